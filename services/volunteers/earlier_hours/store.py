@@ -36,7 +36,7 @@ _RUNNING = {"status": {"$in": ["approving", "reversing"]}}
 _PERSON_FIELDS = (
     *("number", "name", "phone", "birth_date", "identity.kind", "identity.indexes"),
     *("organisation_path", "by_name_only", "merged_into", "merged_ids", "merge_targets"),
-    *("closed", "died_on"),
+    *("status", "closed", "died_on"),
 )
 
 
@@ -57,6 +57,14 @@ class StoredRow(NamedTuple):
     captions: Sequence[str]
     """Hashes of the titles of the import's tables. Releases up to 0.3 stored none."""
 
+    @property
+    def content(self) -> str:
+        return self.key.rpartition(".")[0]
+
+    @property
+    def position(self) -> int:
+        return int(self.key.rpartition(".")[2])
+
 
 class EarlierHours:
     """The repository of imported hours, from submission to reversal."""
@@ -71,43 +79,35 @@ class EarlierHours:
     ) -> list[Document]:
         """Find the records with any of these keys. ``holder`` is the survivor of any merges."""
         keys = {"number": numbers, "phone": phones, "identity.indexes": indexes}
-        if not (
-            alternatives := [{name: {"$in": values}} for name, values in keys.items() if values]
-        ):
-            return []
-        present, records = {"closed": {"$ne": "erased"}}, []
-        for record in self._people.find({"$or": alternatives, **present}, _PERSON_FIELDS):
-            holder: Document | None = record
-            while holder and (survivor := holder.get("merged_into")):
-                holder = self._people.find_one({"_id": survivor, **present}, _PERSON_FIELDS)
-            if holder:
-                records.append({**record, "holder": holder})
-        return records
-
-    def record_ids(self, volunteer_ids: Sequence[str]) -> dict[str, list[str]]:
-        """Map each volunteer to all records of the same person. Erased people are left out."""
-        fields = ("merged_into", "merged_ids", "closed")
-        result = {}
-        for record in self._people.find({"_id": {"$in": volunteer_ids}}, fields):
-            holder = record
-            while survivor := holder.get("merged_into"):
-                holder = self._people.find_one({"_id": survivor}, fields) or {"_id": survivor}
-            if holder.get("closed") != "erased":
-                result[record["_id"]] = [holder["_id"], *holder.get("merged_ids", ())]
-        return result
+        alternatives = [{name: {"$in": values}} for name, values in keys.items() if values]
+        query = {"$or": alternatives, "closed": {"$ne": "erased"}}
+        records = self._with_holders(query) if alternatives else ()
+        return [record for record in records if record["holder"].get("closed") != "erased"]
 
     def kept_profiles(
         self, volunteer_ids: Sequence[str], session: ClientSession | None = None
     ) -> dict[str, Document]:
-        """Map each volunteer to the status and dates of the profile that survives any merges."""
-        fields = ("number", "status", "closed", "birth_date", "died_on", "merged_into")
-        profiles = {}
-        for record in self._people.find({"_id": {"$in": volunteer_ids}}, fields, session=session):
-            holder = record
-            while survivor := holder.get("merged_into"):
-                holder = self._people.find_one({"_id": survivor}, fields, session=session) or {}
-            profiles[record["_id"]] = holder
-        return profiles
+        """Map each volunteer to the profile that survives any merges."""
+        records = self._with_holders({"_id": {"$in": volunteer_ids}}, session)
+        return {record["_id"]: record["holder"] for record in records}
+
+    def record_ids(self, volunteer_ids: Sequence[str]) -> dict[str, list[str]]:
+        """Map each volunteer to all records of the same person. Erased people are left out."""
+        return {
+            key: [holder["_id"], *holder.get("merged_ids", ())]
+            for key, holder in self.kept_profiles(volunteer_ids).items()
+            if holder.get("closed") != "erased"
+        }
+
+    def _with_holders(
+        self, query: Document, session: ClientSession | None = None
+    ) -> Iterator[Document]:
+        for record in self._people.find(query, _PERSON_FIELDS, session=session):
+            holder: Document | None = record
+            while holder and (survivor := holder.get("merged_into")):
+                holder = self._people.find_one({"_id": survivor}, _PERSON_FIELDS, session=session)
+            if holder:
+                yield {**record, "holder": holder}
 
     def pending_periods(self, import_id: str) -> dict[str, set[str]]:
         """Return the periods of each volunteer's rows that await approval."""
@@ -138,38 +138,16 @@ class EarlierHours:
         }
         return {key: owners[entry] for key, entry in entry_ids.items() if entry in owners}
 
-    def approved_periods(
+    def stored_rows(
         self,
         records: Mapping[str, Sequence[str]],
         import_id: str,
         session: ClientSession | None = None,
-    ) -> dict[str, dict[str, str]]:
-        """Return the periods that other imports brought each volunteer, by row key.
+    ) -> dict[str, list[StoredRow]]:
+        """Return the approved and pending rows that other imports have for each volunteer.
 
         They include those of the volunteer's other ``records`` and earlier, deleted accounts.
         """
-        records = self._with_deleted_accounts(records)
-        stored: dict[str, dict[str, str]] = {key: {} for ids in records.values() for key in ids}
-        query = {
-            "volunteer_id": {"$in": list(stored)},
-            "status": "approved",
-            "import_id": {"$ne": import_id},
-        }
-        for group in self._rows.find(
-            query, ["volunteer_id", "rows.key", "rows.date"], session=session
-        ):
-            stored[group["volunteer_id"]] |= {
-                row["key"]: row["date"] or "" for row in group["rows"]
-            }
-        return {
-            volunteer_id: {key: period for other in ids for key, period in stored[other].items()}
-            for volunteer_id, ids in records.items()
-        }
-
-    def stored_rows(
-        self, records: Mapping[str, Sequence[str]], import_id: str
-    ) -> dict[str, list[StoredRow]]:
-        """Return each volunteer's approved and pending rows, of the accounts named above."""
         records = self._with_deleted_accounts(records)
         stored: dict[str, list[StoredRow]] = {key: [] for ids in records.values() for key in ids}
         query = {
@@ -177,7 +155,7 @@ class EarlierHours:
             "status": {"$ne": "reversed"},
             "import_id": {"$ne": import_id},
         }
-        for group in self._rows.find(query, {FIELD: 0}):
+        for group in self._rows.find(query, {FIELD: 0}, session=session):
             origin = group["import_id"], group["status"] == "approved", group.get("captions", ())
             stored[group["volunteer_id"]] += (
                 StoredRow(

@@ -139,11 +139,15 @@ def test_an_unused_phone_is_masked_and_a_group_is_one_question(browser):
 
 
 @pytest.mark.parametrize("stored", ["2025-04,义卖", ",", "2025-04-12,", "2025-04-12,实际"])
-def test_a_file_that_was_read_with_less_detail_is_asked_about(hours, browser, bearer, stored):
+@pytest.mark.parametrize("is_approved", [False, True])
+def test_a_file_that_was_read_with_less_detail_is_asked_about(
+    hours, browser, bearer, stored, is_approved
+):
     """The first upload stores what release 0.4 may have read from the second."""
     page = upload(browser, f"姓名,手机号,日期,活动,时长\n李梅,13800000002,{stored},2")
     confirm(hours, page)
-    approve(hours, page.request.path.rpartition("/")[2], bearer)
+    if is_approved:
+        approve(hours, page.request.path.rpartition("/")[2], bearer)
     page = upload(browser, "姓名,手机号,日期,活动,实际时长\n李梅,13800000002,2025-04-12,义卖,2")
     assert "是同一批时长吗" in page.text
 
@@ -165,3 +169,25 @@ def test_the_upload_starts_at_the_organisation_of_the_list(browser):
     page = browser.get(f"/office/people?organisation_id={keys[-1]}")
     link = page.html.select_one('a[href^="/office/people/import?"]')["href"]
     assert form_with(browser.get(link), "file")["organisation_id"].value == keys[-1]
+
+
+@pytest.mark.parametrize("is_approved", [False, True])
+def test_the_same_file_with_other_hours_is_credited_once(hours, bearer, is_approved):
+    """Release 0.4 took the length of one service for the hours."""
+    table = "姓名,手机号,次数,每次时长\n李梅,13800000002,12,2"
+    first = hours.run_import(table, json.dumps({"headings": {"每次时长": "hours"}}), source="台账")
+    if is_approved:
+        approve(hours, first["id"], bearer)
+    product = {"headings": {"次数": "service_counts", "每次时长": "service_length"}}
+    [question] = hours.run_import(table, json.dumps(product), source="台账")["questions"]
+    results = [
+        counts(hours.run_import(table, json.dumps(product | option["choices"]), source="台账"))
+        for option in question["options"]
+    ]
+    assert results == [("done", 0, 1, 0), ("done", 1, 0, 0)]
+
+
+def test_a_row_that_was_skipped_is_added_without_a_question(hours):
+    table = "姓名,手机号,日期,时长\n李梅,13800000002,2019-03-05,2\n李梅,13800000002,2019-03-05,3"
+    hours.run_import(table, json.dumps({"rows": {"2": "skip"}}), source="台账")
+    assert not hours.run_import(table, source="台账")["questions"]

@@ -40,7 +40,6 @@ from shared.parsing.identity_numbers import redact
 from shared.refusal import NotFound, Refusal
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import Waiver, decide_alone, waive
-from shared.storage.mongo import Document
 from shared.storage.outbox import outbox_entry
 from shared.storage.repeats import is_retry
 
@@ -277,31 +276,32 @@ def _approve_batch(
         has_own_rows = repository.with_status(key, "pending", [], 1, session)
         record["status"] = "pending" if has_own_rows else "approved"
     records = repository.record_ids([group["volunteer_id"] for group in groups])
-    imported = repository.approved_periods(records, key, session)
+    imported = repository.stored_rows(records, key, session)
     people = repository.kept_profiles([*records], session)
     for group in groups:
         group["status"], group["approved_by"] = "approved", approver
         group["decided_alone"] = was_alone
-        if (known := imported.get(group["volunteer_id"])) is None:  # erased since the upload
+        if (stored := imported.get(group["volunteer_id"])) is None:  # erased since the upload
             group["rows"] = []
             continue
-        if left_out := _drop_impossible_rows(group, people[group["volunteer_id"]]):
+        person = people[group["volunteer_id"]]
+        impossible = (
+            row for row in group["rows"] if any(lifetime_conditions(person, row["date"] or ""))
+        )
+        if left_out := _drop_rows(group, {row["key"] for row in impossible}):
             record["impossible_minutes"] = record.get("impossible_minutes", 0) + left_out
             record.setdefault("impossible_by_volunteer", {})[group["volunteer_id"]] = left_out
-        submitted = _minutes(group)
-        group["rows"] = [row for row in group["rows"] if row["key"] not in known]
+        credited = {row.key for row in stored if row.is_approved}
+        record["repeated_minutes"] += _drop_rows(group, credited)
         record["credited_people"] += bool(group["rows"])
         record["credited_minutes"] += _minutes(group)
-        record["repeated_minutes"] += submitted - _minutes(group)
     return groups
 
 
-def _drop_impossible_rows(group: VolunteerRows, person: Document) -> int:
-    """Remove the rows dated outside the volunteer's life, and return their minutes."""
+def _drop_rows(group: VolunteerRows, keys: set[str]) -> int:
+    """Remove some rows, and return their minutes."""
     submitted = _minutes(group)
-    group["rows"] = [
-        row for row in group["rows"] if not any(lifetime_conditions(person, row["date"] or ""))
-    ]
+    group["rows"] = [row for row in group["rows"] if row["key"] not in keys]
     return submitted - _minutes(group)
 
 

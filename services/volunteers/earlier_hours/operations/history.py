@@ -8,12 +8,14 @@ amounts with a day or a record ID. Others are questioned if they come from anoth
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from functools import cached_property
 from sys import intern
 from typing import NamedTuple
 
 from services.volunteers.earlier_hours.domain import (
     DAY,
+    MONTH,
     YEAR,
     Amount,
     EarlierRow,
@@ -23,7 +25,6 @@ from services.volunteers.earlier_hours.domain import (
 from services.volunteers.earlier_hours.operations.cells import BALANCE
 from services.volunteers.earlier_hours.operations.reading.amounts import ROUNDING_MINUTES
 from services.volunteers.earlier_hours.operations.reading.plan import plan_of
-from services.volunteers.earlier_hours.operations.reading.workbook import person_key
 from services.volunteers.earlier_hours.store import EarlierHours, StoredRow
 from shared.ids import id_from
 from shared.imports.columns import normalise_code
@@ -84,6 +85,9 @@ class EarlierImports:
             )
         return self._contained.get(stored.import_id, True)
 
+    def is_identical_file(self, stored: StoredRow) -> bool:
+        return stored.import_id in self._job.get("same_file_jobs", ())
+
     def is_named_alike(self, stored: StoredRow, row: ParsedRow) -> bool:
         is_same_name: bool = self._name_of(stored.import_id)[0] == self._job["file_name"]
         return is_same_name or plan_of(row).caption in filter(None, stored.captions)
@@ -101,9 +105,9 @@ class EarlierImports:
         question = Question(
             key,
             f"这些行与此前从“{name}”（{source}）导入的时长相符。是同一批时长吗？"
-            "如要以本表为准，请先冲销那次导入。",
+            "如要以本表为准，请先驳回或冲销那次导入。",
             f"These rows match hours imported from “{name}” ({source}). Are they the same? "
-            "To replace those with this file's, reverse that import first.",
+            "To replace those with this file's, reject or reverse that import first.",
             options,
             group=("都是已导入的时长", "All of these were imported before"),
         )
@@ -112,15 +116,11 @@ class EarlierImports:
     def _name_of(self, import_id: str) -> tuple[str, str]:
         """Return an import's file name and source, unless it belongs to another office."""
         if import_id not in self._names:
-            record = self._repository.find(import_id)
-            paths = (
-                sorted((record["organisation_path"], self._job["organisation_path"]))
-                if record
-                else []
-            )
-            is_related = bool(paths) and paths[1].startswith(paths[0])
-            name = record["file_name"] if record and is_related else "…"
-            self._names[import_id] = name, record["source"] if record else ""
+            self._names[import_id] = "…", ""
+            if record := self._repository.find(import_id):
+                upper, lower = sorted((record["organisation_path"], self._job["organisation_path"]))
+                name = record["file_name"] if lower.startswith(upper) else "…"
+                self._names[import_id] = name, record["source"]
         return self._names[import_id]
 
 
@@ -138,7 +138,7 @@ class History:
     def __init__(
         self, recorded: Iterable[str], stored: Sequence[StoredRow], imports: EarlierImports
     ) -> None:
-        self._imports = imports
+        self._imports, self._stored = imports, stored
         self._approved = [row for row in stored if row.is_approved]
         self.recorded = Periods(recorded)
         self.imported = Periods(row.period for row in self._approved)
@@ -150,21 +150,18 @@ class History:
         self._occurrences: dict[str, Counter[str]] = defaultdict(Counter)  # by profile and content
         self._by_content: dict[str, list[StoredRow]] = defaultdict(list)
         self._by_period: dict[str, list[StoredRow]] = defaultdict(list)
-        self._within: dict[str, list[StoredRow]] = defaultdict(list)
         self._keys = {row.key for row in self._approved}
+        self._pending_keys = {row.key for row in stored if not row.is_approved}
         self._splits: dict[tuple[str, str], tuple[list[StoredRow], list[StoredRow]]] = {}
-        self._last: dict[str, int] = {}
-        self._firsts: dict[str, str] = {}
-        self._memo: dict[str, StoredRow | None] = {}
-        self._sums: Counter[str] = Counter()
+        self._within: dict[str, list[StoredRow]] = defaultdict(list)
+        self._totals: dict[str, list[StoredRow]] = {}
+        self._outdated: dict[str, StoredRow] | None = None
         self._matched: Counter[str] = Counter()
-        for row in stored:
-            self._by_content[row.key.rpartition(".")[0]].append(row)
-        for row in self._approved:
+        for row in sorted(stored, key=lambda row: row.position):
+            self._by_content[row.content].append(row)
             self._by_period[row.period].append(row)
-            for period in enclosing_periods(row.period):
+            for period in enclosing_periods(row.period[:MONTH]) if row.is_approved else ():
                 self._within[period].append(row)
-                self._sums[period] += row.minutes
 
     def select_new(
         self, amounts: Sequence[Amount], row: ParsedRow, profile_id: str, source: str
@@ -180,11 +177,16 @@ class History:
             seen[content] += 1
             if position := self._free_position(amount, content, seen[content], row):
                 new.append((amount, content, position, seen[content]))
-        if new and self._approved and not reference:
-            if len(new) == len(amounts) and self._was_read_otherwise(amounts, row):
+        if new and self._stored and not reference:
+            # Approval leaves out what a pending import brings first.
+            pending = [item for item in new if f"{item[1]}.{item[2]}" in self._pending_keys]
+            is_whole_row = len(new) == len(amounts) and not pending
+            if is_whole_row and self._was_read_otherwise(amounts, row):
                 return []
             new = [item for item in new if not self._is_restated(item[0], row)]
-            new = [item for item in new if not self._had_less_detail(item[0], row, seen)]
+            new = [
+                item for item in new if item in pending or not self._is_reread(item[0], row, seen)
+            ]
         others = [counts for key, counts in self._occurrences.items() if key != profile_id]
         rows = []
         for amount, content, position, occurrence in new:
@@ -205,7 +207,7 @@ class History:
             untitled = amount._replace(title=amount.title.removeprefix(row.values["title"] or ""))
             if is_imported(_hash(untitled, reference)):
                 return _hash(untitled, reference)
-        if self._approved and 0 < len(amount.period) < DAY and not is_imported(content):
+        if self._stored and 0 < len(amount.period) < DAY and not is_imported(content):
             # Releases up to 0.3 read a date that shows only its month or year as the first day.
             first_day = _hash(amount._replace(period=f"{amount.period}-01-01"[:DAY]), reference)
             if is_imported(first_day):
@@ -220,17 +222,12 @@ class History:
             return occurrence
         if len(amount.period) == DAY or amount.is_balance or row.values["reference"]:
             return 0 if f"{content}.{occurrence}" in self._keys else occurrence
-        own, others = self._split_by_file(content, row)
-        if occurrence <= len(own):  # approval leaves out what a pending import brings first
-            return 0 if own[occurrence - 1].is_approved else _position(own[occurrence - 1])
-        if not others:
-            return self._last_position(content) + occurrence - len(own)
-        index = min(occurrence - len(own), len(others)) - 1
-        if self._imports.is_confirmed_same(others[index], row):
-            if occurrence - len(own) <= len(others):
-                return 0 if others[index].is_approved else _position(others[index])
-            return self._last_position(content) + occurrence - len(own) - len(others)
-        return self._last_position(content) + occurrence - len(own)
+        same, others = self._split_by_file(content, row)
+        if others and (index := min(occurrence - len(same), len(others)) - 1) >= 0:
+            same = same + others if self._imports.is_confirmed_same(others[index], row) else same
+        if occurrence > len(same):
+            return self._by_content[content][-1].position + occurrence - len(same)
+        return 0 if same[occurrence - 1].is_approved else same[occurrence - 1].position
 
     def _split_by_file(
         self, content: str, row: ParsedRow
@@ -238,103 +235,85 @@ class History:
         """Divide the stored amounts with one content into those of this file and the others."""
         key = content, plan_of(row).caption
         if key not in self._splits:
-            stored = sorted(
-                self._by_content[content], key=lambda one: (not one.is_approved, _position(one))
-            )
             own: dict[str, StoredRow] = {}
             others: dict[str, StoredRow] = {}
-            for one in stored:
-                (own if self._imports.is_same_file(one, row) else others).setdefault(one.key, one)
-            self._splits[key] = (
-                [*own.values()],
-                [one for one in others.values() if one.key not in own],
-            )
+            for item in sorted(self._by_content[content], key=lambda item: not item.is_approved):
+                is_own = self._imports.is_same_file(item, row)
+                (own if is_own else others).setdefault(item.key, item)
+            self._splits[key] = [*own.values()], [others[at] for at in others if at not in own]
         return self._splits[key]
-
-    def _last_position(self, content: str) -> int:
-        if content not in self._last:
-            self._last[content] = max(map(_position, self._by_content[content]))
-        return self._last[content]
 
     def _was_read_otherwise(self, amounts: Sequence[Amount], row: ParsedRow) -> bool:
         """Check for the row as it was read without its title's year, its months or its minutes."""
         own = {_hash(amount, None) for amount in amounts}
-        for content in dict.fromkeys(_hash(item, None) for item in _other_readings(amounts, row)):
-            stored = [] if content in own else self._by_content.get(content, [])
-            if self._matched[content] < len(stored) and stored[self._matched[content]].is_approved:
-                self._matched[content] += 1
-                if self._imports.is_confirmed_same(stored[self._matched[content] - 1], row):
-                    return True
-                self._matched[content] -= 1
-        return False
+        contents = dict.fromkeys(_hash(item, None) for item in _other_readings(amounts, row))
+        stored = (self._by_content.get(content, ()) for content in contents if content not in own)
+        return any(self._claim(item, row, 0) for items in stored for item in items)
 
-    def _had_less_detail(self, amount: Amount, row: ParsedRow, seen: Counter[str]) -> bool:
-        """Check for the amount as this file gave it before its day or its activity was read."""
+    def _is_reread(self, amount: Amount, row: ParsedRow, seen: Counter[str]) -> bool:
+        """Check for the amount as this file gave it before: in less detail, or in another size."""
         texts = " ".join([amount.title, *(normalise_code(p.heading.label) for p in row.parts)])
-        for period in reversed(enclosing_periods(amount.period)):
-            for one in self._by_period.get(period, ()):
-                if one.minutes != amount.minutes or one.title not in texts:
-                    continue
-                content = one.key.rpartition(".")[0]
-                if (
-                    seen[content] + self._matched[content] < _position(one)
-                    and self._imports.is_named_alike(one, row)
-                    and self._imports.is_confirmed_same(one, row)
-                ):
-                    self._matched[content] += 1
-                    return True
-        return False
+        return any(
+            self._claim(item, row, seen[item.content])
+            for period in reversed(enclosing_periods(amount.period))
+            for item in self._by_period.get(period, ())
+            if item.minutes == amount.minutes and item.title in texts
+            if self._imports.is_named_alike(item, row)
+        ) or any(
+            self._imports.is_confirmed_same(item, row)
+            for period, item in self._find_outdated(row).items()
+            if period.startswith(amount.period) or amount.period.startswith(period)
+        )
+
+    def _claim(self, stored: StoredRow, row: ParsedRow, repeated: int) -> bool:
+        """Ask whether a stored amount is this row's, unless earlier rows account for it."""
+        is_free = repeated + self._matched[stored.content] < stored.position
+        is_same = is_free and self._imports.is_confirmed_same(stored, row)
+        self._matched[stored.content] += is_same
+        return is_same
+
+    def _find_outdated(self, row: ParsedRow) -> dict[str, StoredRow]:
+        """Return by period what was stored from the identical file, and is no longer read in it."""
+        if self._outdated is None:
+            stored = [*filter(self._imports.is_identical_file, self._stored)]
+            read = {_hash(amount, None) for amount in (_listed_amounts(row) if stored else ())}
+            self._outdated = {
+                item.period: item for item in stored if read and item.content not in read
+            }
+        return self._outdated
 
     def _is_restated(self, amount: Amount, row: ParsedRow) -> bool:
         """Check for a total whose details were imported, or a detail of an imported total."""
         if amount.is_balance:
             return False
-        parts = self._within.get(amount.period, ())
-        is_sum = abs(self._sums[amount.period] - amount.minutes) <= ROUNDING_MINUTES
-        totals = [parts[0]] if len(parts) > 1 and is_sum and len(amount.period) < DAY else []
-        for period in enclosing_periods(amount.period):
-            if len(period) < DAY and period in self._by_period:
-                totals += filter(None, [self._once(period, self._find_total, row)])
-        if (balance := self._once("balance", self._find_balance, row)) and (
-            amount.period < self._first_period(balance.import_id)
-        ):
-            totals.append(balance)
-        return any(self._imports.is_confirmed_same(total, row) for total in totals)
+        parts = self._within.get(amount.period, [])
+        stored = parts[:1] if _is_sum(amount.minutes, parts) else []
+        for period in enclosing_periods(amount.period[:MONTH]):
+            stored += self._find_totals(period, row)[:1]
+        stored += (balance for balance, year in self._balances[:1] if amount.period < year)
+        return any(self._imports.is_confirmed_same(item, row) for item in stored)
 
-    def _once(
-        self, key: str, find: Callable[[str, ParsedRow], StoredRow | None], row: ParsedRow
-    ) -> StoredRow | None:
-        if key not in self._memo:
-            self._memo[key] = find(key, row)
-        return self._memo[key]
+    def _find_totals(self, period: str, row: ParsedRow) -> list[StoredRow]:
+        """List the approved amounts that are the sum of those that the file has in their period."""
+        if period not in self._totals:
+            stored = [item for item in self._by_period.get(period, ()) if item.is_approved]
+            listed = _listed_amounts(row) if stored else []
+            parts = [amount for amount in listed if amount.period.startswith(period)]
+            self._totals[period] = [item for item in stored if _is_sum(item.minutes, parts)]
+        return self._totals[period]
 
-    def _find_total(self, period: str, row: ParsedRow) -> StoredRow | None:
-        """Return a stored amount that is the sum of several that the file has for its period."""
-        workbook = plan_of(row).workbook
-        count, minutes = workbook.sum_within(person_key(row), period) if workbook else (0, 0)
-        equal = (
-            item
-            for item in self._by_period[period]
-            if abs(item.minutes - minutes) <= ROUNDING_MINUTES
-        )
-        return next(equal, None) if count > 1 else None
-
-    def _find_balance(self, _key: str, _row: ParsedRow) -> StoredRow | None:
-        return next(
-            (item for item in self._by_period.get("", ()) if BALANCE.search(item.title)), None
-        )
-
-    def _first_period(self, import_id: str) -> str:
-        """Return the period before which an import's balance was served."""
-        if import_id not in self._firsts:
-            periods = (item.period for item in self._approved if item.import_id == import_id)
-            self._firsts[import_id] = min(filter(None, periods), default="9999")[:YEAR]
-        return self._firsts[import_id]
+    @cached_property
+    def _balances(self) -> list[tuple[StoredRow, str]]:
+        """The approved balances, each with the year before which it was served."""
+        dated = sorted((item.period, item.import_id) for item in self._approved if item.period)
+        years = {import_id: period[:YEAR] for period, import_id in reversed(dated)}
+        rows = (item for item in self._approved if not item.period and BALANCE.search(item.title))
+        return [(item, years.get(item.import_id, "9999")) for item in rows]
 
     def _net_balance(self, amount: Amount, row: ParsedRow) -> int:
         """Return the part of a balance brought forward that is to be imported. May ask."""
         workbook = plan_of(row).workbook
-        first = workbook.first_period(person_key(row)) if workbook and self._approved else ""
+        first = workbook.first_period(row) if workbook and self._approved else ""
         earlier = sum(item.minutes for item in self._approved if item.period < (first or "9999"))
         if not earlier or (rule := row.answers.get(_BALANCES)) == _WHOLE:
             return amount.minutes
@@ -355,8 +334,12 @@ class History:
         raise MayBeImported(field="name").asking(question)
 
 
-def _position(stored: StoredRow) -> int:
-    return int(stored.key.rpartition(".")[2])
+def _listed_amounts(row: ParsedRow) -> list[Amount]:
+    return workbook.amounts_of(row) if (workbook := plan_of(row).workbook) else []
+
+
+def _is_sum(minutes: int, parts: Sequence[Amount | StoredRow]) -> bool:
+    return len(parts) > 1 and abs(sum(part.minutes for part in parts) - minutes) <= ROUNDING_MINUTES
 
 
 def _clean_title(amount: Amount) -> str:

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from functools import cached_property
 from typing import NamedTuple
 
-from services.volunteers.earlier_hours.domain import Amount, enclosing_periods
+from services.volunteers.earlier_hours.domain import Amount
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
 from services.volunteers.earlier_hours.operations.reading import amounts
 from services.volunteers.earlier_hours.operations.reading.plan import Plan
@@ -47,7 +47,7 @@ class Service(NamedTuple):
         return sum(amount.minutes for amount in self.amounts if not amount.is_balance)
 
 
-def person_key(row: ParsedRow) -> str:
+def _person_key(row: ParsedRow) -> str:
     return normalise_name(row.values["name"] or row.values["number"] or "")
 
 
@@ -65,13 +65,18 @@ class Workbook:
         """List the rows of the tables that are not left out, in file order."""
         return [service for service in self._services if not service.layout.problem]
 
-    def by_person(self) -> list[list[Service]]:
-        """Group the rows by name, and by the numbers, phones or villages that a name always has."""
+    def _group_by_name(self) -> dict[str, list[Service]]:
         by_name: dict[str, list[Service]] = defaultdict(list)
         for service in self.services():
             by_name[service.person].append(service)
+        return by_name
+
+    _by_name = cached_property(_group_by_name)  # for use once no more tables are left out
+
+    def by_person(self) -> list[list[Service]]:
+        """Group the rows by name, and by the numbers, phones or villages that a name always has."""
         people: dict[tuple[str, ...], list[Service]] = defaultdict(list)
-        for name, services in by_name.items():
+        for name, services in self._group_by_name().items():
             given = [at for at in range(len(_DETAILS)) if all(s.details[at] for s in services)]
             tables: dict[int, set[str]] = defaultdict(set)
             for service in services if given else ():
@@ -87,30 +92,15 @@ class Workbook:
         all_amounts = (amount for service in self.services() for amount in service.amounts)
         return Counter((amount.period, amount.minutes) for amount in all_amounts)
 
-    def sum_within(self, person: str, period: str) -> tuple[int, int]:
-        """Return the number and the minutes of a person's amounts in a period."""
-        counts, minutes = self._sums
-        return counts[person, period], minutes[person, period]
+    def amounts_of(self, row: ParsedRow) -> list[Amount]:
+        """List the non-zero amounts of all rows with this row's name."""
+        services = self._by_name.get(_person_key(row), ())
+        return [amount for service in services for amount in service.amounts if amount.minutes]
 
-    def first_period(self, person: str) -> str:
-        """Return the earliest period in which the file has hours for a person, or ""."""
-        return self._first_periods.get(person, "")
-
-    @cached_property
-    def _first_periods(self) -> dict[str, str]:
-        dated = (service for service in self.services() if service.period)
-        latest_first = sorted(dated, key=lambda service: service.period, reverse=True)
-        return {service.person: service.period for service in latest_first}
-
-    @cached_property
-    def _sums(self) -> tuple[Counter[tuple[str, str]], Counter[tuple[str, str]]]:
-        counts, minutes = Counter[tuple[str, str]](), Counter[tuple[str, str]]()
-        for service in self.services():
-            for amount in (amount for amount in service.amounts if amount.minutes):
-                for period in enclosing_periods(amount.period):
-                    counts[service.person, period] += 1
-                    minutes[service.person, period] += amount.minutes
-        return counts, minutes
+    def first_period(self, row: ParsedRow) -> str:
+        """Return the earliest period in which the file lists this row's name, or ""."""
+        periods = (service.period for service in self._by_name.get(_person_key(row), ()))
+        return min(filter(None, periods), default="")
 
 
 def _read_services(layout: Layout) -> Iterator[Service]:
@@ -126,7 +116,7 @@ def _read_services(layout: Layout) -> Iterator[Service]:
         yield Service(
             layout,
             row.number,
-            person_key(row),
+            _person_key(row),
             tuple(row.values[name] or "" for name in _DETAILS),
             min((item.period for item in own or () if not item.is_balance), default=period),
             row.values["title"] or "",
