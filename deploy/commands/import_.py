@@ -2,7 +2,7 @@
 
 import json
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from functools import partial
 from http import HTTPStatus
 from pathlib import Path
@@ -150,7 +150,7 @@ def _import_with_answers(
     while True:
         refusal, job = None, {}
         try:
-            job = client.wait_for_job(kind, client.start(kind, file, mapping, form))
+            job = client.run_import(kind, file, mapping, form)
         except QuestionsOpen as error:
             refusal = error
         questions = refusal.questions if refusal else job.get("questions", [])
@@ -224,8 +224,9 @@ def _report_hours(job: dict[str, Any], language: str) -> None:
 
 def _report(client: "Client", kind: str, job: dict[str, Any], problems: Path) -> None:
     verb = "imported" if job["state"] == "done" and not job["dry_run"] else "would be imported"
+    rows = agree(f"{job['accepted']} row[s]", job["accepted"])
     click.echo(
-        f"{_rows(job['accepted'])} {verb}, {job['repeated']} already present, "
+        f"{rows} {verb}, {job['repeated']} already present, "
         f"{job['refused']} rejected, {job['skipped']} skipped by the mapping"
     )
     if "summary" in job:
@@ -246,10 +247,6 @@ def _report(client: "Client", kind: str, job: dict[str, Any], problems: Path) ->
         reason = "fix the rows, or use --accept-valid" if job["state"] == "refused" else "it failed"
         reason = "answer the questions" if job.get("unconfirmed") else reason
         raise click.ClickException(f"nothing was written: {reason}")
-
-
-def _rows(count: int) -> str:
-    return "1 row" if count == 1 else f"{count} rows"
 
 
 class CodeNeeded(click.ClickException):
@@ -300,50 +297,43 @@ class Client:
             raise click.ClickException("specify the organisation with --organisation ID")
         return str(organisation_ids.pop())
 
-    def start(
+    def run_import(
         self, kind: str, file: Path, mapping: bytes | None, form: dict[str, str]
     ) -> dict[str, Any]:
+        """Upload a file, and show progress until its job ends."""
         files = {"file": (file.name, file.read_bytes())}
         if mapping:
             files["mapping"] = ("mapping", mapping)
-        response = self._request("POST", f"imports/{kind}", data=form, files=files)
-        return dict(response.json())
-
-    def wait_for_job(self, kind: str, job: dict[str, Any]) -> dict[str, Any]:
-        """Show progress until the job ends. Gives up after a minute without progress."""
+        started = self._request("POST", f"imports/{kind}", data=form, files=files).json()
         columns = (TextColumn("{task.description}"), BarColumn(), MofNCompleteColumn())
         with Progress(*columns, TimeElapsedColumn(), console=Console(stderr=True)) as progress:
-            task = progress.add_task(f"importing {kind}", total=job["total"])
-            seen, deadline = None, 0.0
-            while job["state"] in ("waiting", "writing"):
-                if (now := [job.get(field) for field in ("state", "done", "written")]) != seen:
-                    seen, deadline = now, time.monotonic() + _TIMEOUT_SECONDS
-                elif time.monotonic() > deadline:
-                    raise click.ClickException(
-                        f"job {job['id']} has stalled: check that the worker is running"
-                    )
-                time.sleep(0.2)
-                job = self._request("GET", f"imports/{kind}/{job['id']}").json()
+            task = progress.add_task(f"importing {kind}", total=started["total"])
+            for job in self._poll(f"imports/{kind}/{started['id']}", "state", "waiting", "writing"):
                 progress.update(task, completed=job["done"])
         return job
 
-    def decide_hours(
-        self, import_id: str, action: str, body: dict[str, str | bool | None]
-    ) -> dict[str, Any]:
+    def decide_hours(self, import_id: str, action: str, body: object) -> dict[str, Any]:
         """Send a decision on imported hours and wait until it is applied."""
         path = f"imports/hours/{quote(import_id, safe='')}"
-        record = self._request("POST", f"{path}/{action}", json=body).json()
-        seen, deadline = None, 0.0
+        record = self.json("POST", f"{path}/{action}", body)
         with Console(stderr=True).status(record["status"]) as status:
-            while record["status"] in ("approving", "reversing"):
-                if record != seen:
-                    seen, deadline = record, time.monotonic() + _TIMEOUT_SECONDS
-                elif time.monotonic() > deadline:
-                    raise click.ClickException("saved, but stalled: check that the worker runs")
-                time.sleep(0.2)
-                record = self._request("GET", f"{path}/approval").json()
+            for record in self._poll(f"{path}/approval", "status", "approving", "reversing"):
                 status.update(f"volunteers credited: {record['credited_people']:,}")
-        return dict(record)
+        return record
+
+    def _poll(self, path: str, field: str, *running: str) -> Iterator[dict[str, Any]]:
+        """Yield a record until it stops running. Gives up after a minute without a change."""
+        seen, deadline = None, 0.0
+        while (record := self.json("GET", path))[field] in running:
+            if record != seen:
+                seen, deadline = record, time.monotonic() + _TIMEOUT_SECONDS
+            elif time.monotonic() > deadline:
+                raise click.ClickException(
+                    f"{record['id']} has stalled: check that the worker is running"
+                )
+            yield record
+            time.sleep(0.2)
+        yield record
 
     def save(self, path: str, file: Path) -> None:
         kind = "csv" if file.suffix.lower() == ".csv" else "xlsx"
