@@ -6,10 +6,10 @@ from services.volunteers.earlier_hours.domain import YEARS
 from services.volunteers.earlier_hours.operations import cells
 from services.volunteers.earlier_hours.operations.headings import is_plain_duration
 from services.volunteers.registration.operations.columns import COLUMNS as PEOPLE_COLUMNS
-from shared.imports.captions import stated_year
-from shared.imports.columns import Column, Parse, parse_code, text_up_to
-from shared.imports.people import PLACE_COLUMNS
+from shared.imports.columns import Column, Parse, text_up_to
+from shared.imports.people import PERSON_COLUMNS, PLACE_COLUMNS
 from shared.imports.reading.name_lists import LIST_HEADINGS
+from shared.imports.years import YEAR
 from shared.parsing.numbers import HOURS, MINUTES
 
 MAX_SOURCE_LENGTH = 100
@@ -23,6 +23,13 @@ PER_PERSON_HEADINGS = ("每人时长", "人均时长", "每人服务时长", "�
 _PEOPLE_HEADINGS = {column.name: (column.zh, column.en, *column.also) for column in PEOPLE_COLUMNS}
 CONSENT_HEADINGS = _PEOPLE_HEADINGS["consent"]
 """A list of people has 是 under these, which is no attendance."""
+_AS_IN_PROFILE = "与志愿者资料一致。", "As in the volunteer's profile."
+_ONLY_TO_FIND = "仅用于查找本人，不另行保存。", "Only used to find the volunteer."
+
+
+def _person_column(name: str, zh_help: str, en_help: str, *also: str) -> Column:
+    column = next(column for column in PERSON_COLUMNS if column.name == name)
+    return replace(column, zh_help=zh_help, en_help=en_help, also=also, listed=True)
 
 
 def _unlisted(name: str, zh: str, en: str, parse: Parse, *also: str) -> Column:
@@ -39,57 +46,26 @@ def _amount_column(name: str, zh: str, en: str, *also: str, unit: str = HOURS) -
     return replace(column, unit=unit, fits=_is_no_other_number, known_as=is_plain_duration)
 
 
+def _repeated(name: str, zh: str, en: str, parse: Parse, *also: str) -> Column:
+    return replace(_unlisted(name, zh, en, parse, *also), repeats=True)
+
+
 def _span_column(name: str, zh: str, en: str, parse: Parse, *also: str) -> Column:
-    return replace(_unlisted(name, zh, en, parse, *also), repeats=True, is_usually_single=True)
+    return replace(_repeated(name, zh, en, parse, *also), is_usually_single=True)
 
 
 COLUMNS = (
-    Column(
+    _person_column(
         "number",
-        "志愿者编号",
-        "Volunteer number",
         "本系统的编号；也可只填姓名，最好加上手机号或身份证号。",
         "The number in this system. Otherwise give the name, best with a phone or ID number.",
-        parse=parse_code,
-        identifies=True,
     ),
-    Column(
-        "name",
-        "姓名",
-        "Name",
-        "与志愿者资料一致。",
-        "As in the volunteer's profile.",
-        required=True,
-        unless=("number",),
-        example="王小芳",
-        also=("学生姓名", *_PEOPLE_HEADINGS["name"], *LIST_HEADINGS),
-        names_person=True,
-        keeps_distinctions=True,
-        lists_people=True,
-        identifies=True,
-    ),
-    Column(
-        "identity_number",
-        "身份证号",
-        "ID number",
-        "仅用于查找本人，不另行保存。",
-        "Only used to find the volunteer.",
-        parse=parse_code,
-        secret=True,
-        also=_PEOPLE_HEADINGS["identity_number"],
-        identifies=True,
-    ),
-    Column(
-        "phone",
-        "手机号",
-        "Phone",
-        "与志愿者资料一致。",
-        "As in the volunteer's profile.",
-        parse=parse_code,
+    _person_column("name", *_AS_IN_PROFILE, "学生姓名", *_PEOPLE_HEADINGS["name"], *LIST_HEADINGS),
+    _person_column("identity_number", *_ONLY_TO_FIND, *_PEOPLE_HEADINGS["identity_number"]),
+    replace(
+        _person_column("phone", *_AS_IN_PROFILE, *_PEOPLE_HEADINGS["phone"]),
         secret=True,
         example="13800138000",
-        also=_PEOPLE_HEADINGS["phone"],
-        identifies=True,
     ),
     Column(
         "date",
@@ -102,16 +78,11 @@ COLUMNS = (
         example="2019-03-05",
         also=("活动日期", "日期", "Service date"),
     ),
-    Column(
-        "year",
-        "年份",
-        "Year",
-        "整张表属于同一年时填写。",
-        "Use this if the whole file is for one year.",
+    replace(
+        YEAR,
+        zh_help="整张表属于同一年时填写。",
+        en_help="Use this if the whole file is for one year.",
         parse=cells.parse_year,
-        stated_in=stated_year,
-        listed=False,
-        same_for_all=True,
         also=("年度", "服务年度", "服务年份", "年", "所属年度"),
     ),
     Column(
@@ -143,8 +114,6 @@ COLUMNS = (
             "志愿服务时长",
             "志愿时长",
             "服务时数",
-            "服务时长(h)",
-            "服务时长/小时",
             "时长",
             "时数",
             "工时",
@@ -202,28 +171,18 @@ COLUMNS = (
         *("签退时间", "服务结束时间", "终止时间", "离岗时间", "结束", "签退", "End time"),
     ),
     _span_column("times", "起止时刻", "From and to", cells.parse_time_ranges),
-    replace(
-        _unlisted(
-            "service_counts", "次数（乘以每次时长）", "Count (× length)", cells.parse_service_count
-        ),
-        repeats=True,
+    _repeated(
+        "service_counts", "次数（乘以每次时长）", "Count (× length)", cells.parse_service_count
     ),
     _amount_column("service_length", "每次时长（乘以次数）", "Length (× count)"),
     _unlisted("unit", "时长单位", "Unit of the hours", text_up_to(200)),
     _amount_column("running", "累计数（只核对）", "Running total (only checked)"),
     replace(
-        _unlisted("amounts", "分项时长", "Hours by period or activity", cells.parse_grid_cell),
+        _repeated("amounts", "分项时长", "Hours by period or activity", cells.parse_grid_cell),
         unit=HOURS,
-        repeats=True,
         variants=tuple(f"in_{year}" for year in YEARS),
     ),
     replace(_amount_column("subtotals", "小计（只核对）", "Subtotal (only checked)"), repeats=True),
-    replace(
-        _unlisted("amount_dates", "各次的日期", "Date of each service", cells.parse_when),
-        repeats=True,
-    ),
-    replace(
-        _unlisted("amount_titles", "各次的活动", "Activity of each service", text_up_to(200)),
-        repeats=True,
-    ),
+    _repeated("amount_dates", "各次的日期", "Date of each service", cells.parse_when),
+    _repeated("amount_titles", "各次的活动", "Activity of each service", text_up_to(200)),
 )
