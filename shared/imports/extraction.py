@@ -112,8 +112,9 @@ def extract_table(
     if len(table.rows) > max_rows:
         raise too_long(max_rows)
     inferred = [(item, rows) for item, rows in read if rows and not (rules or item.is_verbatim)]
-    waiting = [*filter(_lacks_only_constants, wanted)] * (for_review and len(wanted) == 1)
+    waiting = [*filter(_awaits_columns, wanted)] * (for_review and len(wanted) == 1)
     table.proposals = list_proposals([layout for layout, _ in inferred] or waiting, columns)
+    inferred += ((layout, _unclaimed_cells(layout)) for layout in waiting)
     table.proposals += list_facets(inferred, has_amounts=any(c.unit for c in columns))
     tables = Counter(layout.sheet for layout in layouts)
     for layout in layouts:
@@ -128,9 +129,21 @@ def extract_table(
     return table
 
 
-def _lacks_only_constants(layout: Layout) -> bool:
+def _awaits_columns(layout: Layout) -> bool:
+    """Check for a table that answers can complete, so that its proposals come with those."""
     questions = layout.problem.questions if layout.problem else ()
-    return bool(questions) and all(q.options and q.options[0].choices.constants for q in questions)
+    return bool(questions) and all(question.options for question in questions)
+
+
+def _unclaimed_cells(layout: Layout) -> list[Row]:
+    """Return a waiting table's rows, blank in the columns that the likeliest answers use."""
+    questions = (*layout.questions, *(layout.problem.questions if layout.problem else ()))
+    used = {name for q in questions for first in q.options[:1] for name in first.choices.headings}
+    rows, field_map = [], FieldMap({})
+    for line in layout.data:
+        cells = {h.name: "" if h.name in used else h.text_in(line) for h in layout.headings}
+        rows.append(Row(layout.label, line.number, cells, field_map, {}, ""))
+    return rows
 
 
 def read_on_trial(layout: Layout, columns: Sequence[Column]) -> Iterator[ParsedRow]:

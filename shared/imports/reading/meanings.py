@@ -119,11 +119,12 @@ def settle_fields(layout: Layout, columns: Sequence[Column], index: HeadingIndex
     present = {*layout.fields.values(), *layout.stated, *layout.section_fields}
     present |= layout.choices.constants.keys()
     missing = [c for c in columns if c.required and present.isdisjoint({c.name, *c.unless})]
-    if missing and not layout.problem:
+    if missing and isinstance(layout.problem, ColumnsMissing | None):
         zh, en = "、".join(c.zh for c in missing), ", ".join(c.en for c in missing)
         needed = [c for c in missing if not any(other.name in c.unless for other in missing)]
-        questions = (_ask_for_missing(layout, column) for column in needed or missing)
-        layout.problem = ColumnsMissing(field="file", zh=zh, en=en).asking(*questions)
+        own = layout.problem.questions if layout.problem else ()  # the importer's, about amounts
+        asked = (_ask_for_missing(layout, c) for c in needed or missing if not (own and c.unit))
+        layout.problem = ColumnsMissing(field="file", zh=zh, en=en).asking(*asked, *own)
     elif any(heading.name == WENJUANXING_MARK for heading in layout.headings):
         _refuse_option_numbers(layout, columns)
 

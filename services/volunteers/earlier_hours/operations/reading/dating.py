@@ -14,9 +14,11 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
     SAMPLE_SIZE,
     SPAN_FIELDS,
-    choose,
     filled,
     holds,
+    offer_title,
+    tick_column,
+    unchosen,
 )
 from shared.imports.captions import SHEET_NAME, TITLE
 from shared.imports.choices import ABOVE, EMPTY, Choices
@@ -60,10 +62,8 @@ def assign_date_columns(layout: Layout, plan: Plan) -> None:
         for heading in layout.headings_of(field):
             if has_days or not _mostly(layout, heading, parse):
                 layout.assign(heading, "")
-    dates = (item for name in ("date", "year") for item in layout.headings_of(name))
-    plan.has_new_dates = any(
-        normalise_heading(item.name) not in FIRST_DATE_HEADINGS for item in dates
-    )
+    dates = {normalise_heading(item.name) for item in layout.headings_of("date", "year")}
+    plan.has_new_dates = not dates.issubset(FIRST_DATE_HEADINGS)
 
 
 def _assign_by_contents(layout: Layout, heading: Heading) -> None:
@@ -165,36 +165,18 @@ def offer_dates(layout: Layout, plan: Plan) -> None:
         or any(_mostly(layout, item, _parse_full_date) for item in layout.headings_of("start"))
     ):
         return
-    key = f"date of {layout.key}"
     is_daily = _fits(layout, 24) and not plan.is_cumulative
     titles = [text for text in layout.open_titles if is_daily and not CUMULATIVE.search(text)]
     whens = {text: split_when(text)[0] for text in titles if "year" not in layout.stated}
-    periods = {when.period: text for text, when in whens.items() if when.year and when.day}
-    if (period := layout.answers.get(key)) in periods:
-        layout.stated["date"] = [Statement(TITLE, period)]
-    offers = [
-        (f"“{text[:40]}”", Choices(answers={key: day}), Choices(answers={key: UNDATED}))
-        for day, text in sorted(periods.items(), key=lambda pair: bool(_CLERICAL.search(pair[1])))[
-            :1
-        ]
-        if not period
-    ]
-    unused = [
-        item
-        for item in layout.headings_of("")
-        if not (layout.is_chosen(item) or OTHER_MEASURE.search(item.label))
-        and _mostly(layout, item, _parse_plain_date)
-    ]
-    offers[:0] = (
-        (f"{h.label} {filled(layout, h)[0][:20]}", choose([h], "date"), choose([h], ""))
-        for h in unused
-    )
-    likely = [text for text, _, _ in offers if not _CLERICAL.search(text)]
-    layout.covered.update(item.name for item in unused)
-    layout.offers += (
-        Tick(f"{text} → 服务日期", f"{text} → Date", on, off, is_daily and likely == [text])
-        for text, on, off in offers
-    )
+    days = [text for text, when in whens.items() if when.year and when.day]
+    days = sorted(days, key=lambda text: bool(_CLERICAL.search(text)))[:1]
+    columns = [item for item in unchosen(layout) if not OTHER_MEASURE.search(item.label)]
+    columns = [item for item in columns if _mostly(layout, item, _parse_plain_date)]
+    texts = [*days, *(item.label for item in columns)]
+    likely = [text for text in texts if is_daily and not _CLERICAL.search(text)]
+    layout.offers += (tick_column(layout, h, "date", is_on=likely == [h.label]) for h in columns)
+    for text in days:
+        offer_title(layout, text[:40], "date", whens[text].period, is_on=likely == [text])
 
 
 def offer_shortened_days(layout: Layout) -> None:
@@ -251,36 +233,22 @@ def ask_about_blanks(layout: Layout) -> None:
     """Ask whether a date or activity that stands only in the first of some rows holds for all."""
     if layout.headings_of("reference", "source"):
         return
-    names = [layout.texts(item) for name in ("name", "number") for item in layout.headings_of(name)]
-    titles = [layout.texts(item) for item in layout.headings_of("title")[:1]]
-    details = list(zip(*names, *titles, strict=True))
     groups: dict[tuple[int, ...], list[Heading]] = {}
-    for field in ("year", "month", "day", "date", "title"):
-        for heading in layout.headings_of(field)[:1]:
-            if heading.name in layout.choices.blanks:
-                continue
-            texts = layout.texts(heading)
-            merged = {n for m in layout.merges_in(heading) for n in range(m.top, m.bottom + 1)}
-            blanks = [
-                index
-                for index, line in enumerate(layout.data)
-                if not texts[index] and line.number not in merged
-            ]
-            if blanks and (
-                field == "title" or _is_first_row_only(layout, field, texts, blanks, details)
-            ):
-                groups.setdefault(tuple(blanks), []).append(heading)
+    fields = ("year", "month", "day", "date", "title")
+    for heading in (item for field in fields for item in layout.headings_of(field)[:1]):
+        field, texts = layout.fields[heading.name], layout.texts(heading)
+        merged = {n for m in layout.merges_in(heading) for n in range(m.top, m.bottom + 1)}
+        lines = enumerate([] if heading.name in layout.choices.blanks else layout.data)
+        blanks = [index for index, line in lines if not texts[index] and line.number not in merged]
+        if blanks and (field == "title" or _is_first_row_only(layout, field, texts, blanks)):
+            groups.setdefault(tuple(blanks), []).append(heading)
     for blanks_of_group, headings in groups.items():
         if layout.fields[headings[0].name] != "title":
             layout.ask(_ask_if_above(layout, headings, blanks_of_group[0]))
 
 
 def _is_first_row_only(
-    layout: Layout,
-    field: str,
-    texts: Sequence[str],
-    blanks: Sequence[int],
-    details: Sequence[tuple[str, ...]],
+    layout: Layout, field: str, texts: Sequence[str], blanks: Sequence[int]
 ) -> bool:
     if not texts[0] or any(text and text == other for text, other in pairwise(texts)):
         return False
@@ -289,6 +257,9 @@ def _is_first_row_only(
     when = split_when(texts[0])[0]
     if not when.month:
         return len(blanks) > 1
+    names = [layout.texts(item) for name in ("name", "number") for item in layout.headings_of(name)]
+    titles = [layout.texts(item) for item in layout.headings_of("title")[:1]]
+    details = list(zip(*names, *titles, strict=True))
     is_distinct = not details or any(
         details[index][0] != details[index - 1][0] or not details[index][0] or details[index][-1]
         for index in blanks

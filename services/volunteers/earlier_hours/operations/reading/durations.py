@@ -19,6 +19,7 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     holds_amounts,
     is_in_minutes,
     label,
+    unchosen,
 )
 from shared.imports.layout import Layout
 from shared.imports.questions import Option, Question, answer
@@ -104,11 +105,7 @@ def _drop_length_of_each(layout: Layout, meanings: Meanings) -> None:
 def _find_running_total(layout: Layout, meanings: Meanings) -> None:
     """Recognise a running total by its numbers, whatever it is called."""
     known = [item for name in ("hours", "minutes", "total") for item in layout.headings_of(name)]
-    unused = [
-        item
-        for item in layout.headings_of("")
-        if item in meanings and not meanings[item].is_other and not layout.is_chosen(item)
-    ]
+    unused = [item for item in unchosen(layout) if not meanings[item].is_other]
     if not known or len(known) + len(unused) < 2 or layout.headings_of("amounts"):
         return
     columns = [*known, *(item for item in unused if holds_amounts(layout, item))][:8]
@@ -152,10 +149,9 @@ def _find_own_amount(layout: Layout, meanings: Meanings) -> None:
     totals = layout.headings_of("total")
     unused = [
         item
-        for item in layout.headings_of("")
-        if meanings[item].may_be_hours
-        and not (layout.is_chosen(item) or meanings[item].is_balance)
-        and holds(layout, item, cells.read_minutes if "长" in item.name else cells.is_amount)
+        for item in unchosen(layout)
+        if meanings[item].may_be_hours and not meanings[item].is_balance
+        if holds(layout, item, cells.read_minutes if "长" in item.name else cells.is_amount)
     ]
     cumulative = [item for item in totals if meanings[item].is_cumulative]
     plain = [

@@ -1,7 +1,6 @@
 """Find the columns of hours per period or activity, and the subtotals among them."""
 
 import re
-from collections import Counter
 from collections.abc import Sequence
 
 from services.volunteers.earlier_hours.operations import cells
@@ -31,11 +30,12 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     is_in_minutes,
     label,
     lies_in,
+    tick_column,
 )
 from shared.imports.choices import Choices
 from shared.imports.headings import is_serial_heading
 from shared.imports.layout import Heading, Layout
-from shared.imports.questions import Option, Question, Tick
+from shared.imports.questions import Option, Question
 from shared.imports.units import split_unit
 
 _KINDS = ("信用", "荣誉")
@@ -183,12 +183,8 @@ class GridFinder:
     ) -> list[Heading]:
         """Return the columns that are hours. A total proves it, and otherwise the user is asked."""
         layout, both = self._layout, [*periods, *activities]
-        known = [
-            item
-            for name in DURATION_FIELDS
-            for item in layout.headings_of(name)
-            if item not in (*both, *subtotals, *balances)
-        ]
+        divided = (*both, *subtotals, *balances)
+        known = [item for item in layout.headings_of(*DURATION_FIELDS) if item not in divided]
         if not any(filled(layout, item) for item in both):
             return [] if known else periods
         if self._select_ticks(both, known):
@@ -212,22 +208,23 @@ class GridFinder:
             return []
         if self._ask_about_measures([item for item in both if self.meanings[item].is_time]):
             return []
-        sure = periods if not is_counted else []
-        is_sure = self._says_hours and not self._says_other and not periods
-        is_sure &= not any(_MONEY.search(item.name) for item in both)
-        is_sure &= not self._has_spans()
-        sure += [
-            item for item in both if item not in sure and (self.meanings[item].is_time or is_sure)
-        ]
-        self._doubt([item for item in both if item not in sure and filled(layout, item)], sure)
-        return sure
+        return self._select_unproven(both, periods)
 
-    def _doubt(self, doubtful: Sequence[Heading], sure: Sequence[Heading]) -> None:
-        if (sure or self._has_spans()) and all(_MONEY.search(item.name) for item in doubtful):
-            self._layout.covered.update(item.name for item in doubtful)
-            self._layout.offers += (self._tick(item, is_on=False) for item in doubtful)
+    def _select_unproven(
+        self, columns: Sequence[Heading], periods: Sequence[Heading]
+    ) -> list[Heading]:
+        """Return the columns that headings or titles call hours, and ask about the others."""
+        layout, has_spans = self._layout, self._has_spans()
+        money = [item for item in columns if _MONEY.search(item.name)]
+        is_said = self._says_hours and not (self._says_other or periods or money or has_spans)
+        dated = periods if self._says_hours or not self._says_other else []
+        sure = [h for h in columns if is_said or h in dated or self.meanings[h].is_time]
+        doubtful = [item for item in columns if item not in sure and filled(layout, item)]
+        if (sure or has_spans) and set(doubtful) <= set(money):
+            layout.offers += (tick_column(layout, h, "amounts", is_on=False) for h in doubtful)
         elif doubtful:
-            self._ask_if_hours(doubtful, ())
+            self._ask_if_hours(doubtful, (), is_likely=self._says_hours and not (sure or has_spans))
+        return sure
 
     def _are_apart(self, headings: Sequence[Heading]) -> bool:
         return not any(self.meanings[item].measure for item in headings)
@@ -277,26 +274,18 @@ class GridFinder:
         return self.meanings[heading].is_dated and not self.meanings[heading].title
 
     def _has_spans(self) -> bool:
-        spans = self._layout.headings_of("end", "times")
-        return any(map(self._layout.sample, spans)) or any(
-            holds(self._layout, item, cells.is_time_range) for item in self.meanings
-        )
+        layout = self._layout
+        has_range = any(holds(layout, item, cells.is_time_range) for item in layout.headings)
+        return has_range or any(map(layout.sample, layout.headings_of("end", "times")))
 
-    def _is_likely(self, heading: Heading) -> bool:
-        """Doubt money, one number for everybody, and any column beside another source of hours."""
-        has_source = self._has_spans() or any(
-            self._is_period(item) or (meaning.is_time and holds_amounts(self._layout, item))
-            for item, meaning in self.meanings.items()
-        )
+    def _may_be_hours(self, heading: Heading) -> bool:
+        """Doubt money, and one number for everybody."""
         is_varied = len(set(self._layout.texts(heading))) > 1 or len(self._layout.data) == 1
-        return is_varied and not (has_source or _MONEY.search(heading.name))
+        return is_varied and not _MONEY.search(heading.name)
 
-    def _tick(self, heading: Heading, *, is_on: bool) -> Tick:
-        text = f"{heading.label} {''.join(filled(self._layout, heading)[:1])[:10]}"
-        on, off = choose([heading], "amounts"), choose([heading], "")
-        return Tick(f"{text} → 计入时长", f"{text} → counts as hours", on, off, is_on)
-
-    def _ask_if_hours(self, columns: Sequence[Heading], totals: Sequence[Heading]) -> None:
+    def _ask_if_hours(
+        self, columns: Sequence[Heading], totals: Sequence[Heading], *, is_likely: bool = False
+    ) -> None:
         names, counts = label(columns), choose(totals, "") | choose(columns, "service_counts")
         options = [
             Option("是服务时长", "Yes, they are hours", choose(columns, "amounts")),
@@ -308,7 +297,7 @@ class GridFinder:
             f"Are the numbers under “{names}” hours served?",
         )
         ticks = [
-            self._tick(item, is_on=self._says_hours and self._is_likely(item))
+            tick_column(self._layout, item, "amounts", is_on=is_likely and self._may_be_hours(item))
             for item in columns
             if not (totals or (len(columns) > 1 and all(map(self._is_period, columns))))
         ]
@@ -324,14 +313,9 @@ class GridFinder:
             return False
         names = label([group[0] for group in by_measure.values()])
         options = [Option("各不相同，相加", "Separate hours: add them", choose(columns, "amounts"))]
-        options += [
-            Option(
-                f"只用“{label(group)}”",
-                f"Only “{label(group)}”",
-                choose(columns, "") | choose(group, "amounts"),
-            )
-            for group in by_measure.values()
-        ]
+        for group in by_measure.values():
+            only = choose(columns, "") | choose(group, "amounts")
+            options.append(Option(f"只用“{label(group)}”", f"Only “{label(group)}”", only))
         zh, en = (
             f"“{names}”都是时长。应如何计算？",
             f"“{names}” all hold hours. Which of them count?",
@@ -354,14 +338,10 @@ class GridFinder:
 
     def _drop_restated(self, parts: Sequence[Heading]) -> None:
         """Leave out a period's minutes where they only restate its hours."""
-        layout, slots = self._layout, self._plan.slots
-        shared = Counter(slots[item.name] for item in parts)
-        for heading in (
-            item for item in parts if shared[slots[item.name]] == 2 and is_in_minutes(item)
-        ):
-            twin = next(
-                o for o in parts if o != heading and slots.get(o.name) == slots[heading.name]
-            )
+        layout, by_slot = self._layout, dict[Slot, list[Heading]]()
+        for heading in sorted(parts, key=is_in_minutes):
+            by_slot.setdefault(self._plan.slots[heading.name], []).append(heading)
+        for twin, heading in (h for h in by_slot.values() if len(h) == 2 and is_in_minutes(h[1])):
             pairs = zip(column_minutes(layout, heading), column_minutes(layout, twin), strict=True)
             if all(abs((own or 0) - (other or 0)) <= 3 for own, other in pairs):
                 layout.assign(heading, "")

@@ -14,22 +14,24 @@ from services.volunteers.earlier_hours.operations.reading.plan import Plan
 from services.volunteers.earlier_hours.operations.reading.sources import SourceFinder
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
-    choose,
-    filled,
     holds,
+    offer_title,
+    tick_column,
+    unchosen,
 )
 from services.volunteers.earlier_hours.operations.reading.workbook import Workbook
 from shared.ids import id_from
-from shared.imports.captions import TITLE
-from shared.imports.choices import SKIP, Choices
 from shared.imports.layout import Layout, Statement
-from shared.imports.questions import Tick
+from shared.imports.reading.meanings import ColumnsMissing
 from shared.storage.names import normalise_name
 
 _DEFAULT_SHEET_NAME = re.compile(r"(?:sheet|工作表|表)? ?\d?", re.I)
 _WORDS = re.compile(r"[^\W\d]{2}")
 _BATCH = re.compile("批|期|阶段|周次|时间|活动|项目|batch|term|period", re.I)
-_ACTIVITY = re.compile("(?:项目|内容|活动|事[项由情]|任务|主题|[干做].?(?:啥|什么))(?:名称?)?$")
+_ACTIVITY = re.compile(
+    "^(?!.*(?:是否|备注)).*(?:项目|内容|活动|事[项由情]|任务|主题|[干做].?(?:啥|什么))(?:名称?)?$",
+    re.S,
+)
 _NAMED = re.compile(
     r"(?:活动|项目|服务)(?:名称|主题|内容|项目)? ?[:：] *"
     r"([^:：；;\n]{2,100}?)\s*(?:$|[；;]|[\s，]\S+[:：])",
@@ -41,15 +43,25 @@ _TIME_RANGE = re.compile(r"\d[:：]\d\d ?[-–—~～至] ?\d\d?[:：]\d")
 def interpret(layouts: Sequence[Layout]) -> None:
     naming.name_people(layouts)
     tables = [layout for layout in layouts if naming.has_person(layout)]
+    for layout in () if tables else layouts:
+        _prepare_nameless(layout, is_alone=len(layouts) == 1)
     workbook = Workbook(tables)
-    for layout in () if tables else layouts:  # so that times are not reported as missing hours
-        dating.assign_date_columns(layout, Plan())
     for layout in tables:
         layout.findings = plan = Plan(caption=_hash_captions(layout), workbook=workbook)
         if not layout.is_verbatim:
             _interpret_table(layout, plan, is_alone=len(tables) == 1)
     if not any(layout.questions or layout.is_verbatim for layout in tables):
         _relate_rows(workbook)
+
+
+def _prepare_nameless(layout: Layout, *, is_alone: bool) -> None:
+    """Find the hours too, so that their questions come with the one for the missing name."""
+    if layout.choices.constants.keys() & {"name", "number"}:
+        dating.assign_date_columns(layout, Plan())
+        return
+    _interpret_table(layout, Plan(), is_alone=is_alone)
+    error = layout.problem or ColumnsMissing(field="file", zh="姓名", en="Name")
+    layout.problem, layout.questions = error.asking(*error.questions, *layout.questions), []
 
 
 def _interpret_table(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
@@ -62,12 +74,12 @@ def _interpret_table(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
         layout.stated["times"] = [Statement("", "")]  # so that no column of hours is required
     elif layout.data and not layout.questions:
         SourceFinder(layout, plan, grid.meanings).run()
-    if layout.problem:
+    if layout.problem and not is_alone:
         return
     plan.headings = {field: name for name, field in layout.fields.items()}
     naming.choose_volunteer(layout)
     dating.settle_captions(layout, plan, is_alone=is_alone)
-    if not layout.questions:
+    if not (layout.questions or layout.problem):
         dating.settle_year(layout, plan)
     dating.ask_about_blanks(layout)
     dating.offer_dates(layout, plan)
@@ -84,20 +96,11 @@ def _offer_activities(layout: Layout, plan: Plan) -> None:
     if layout.headings_of("title", "amount_titles"):
         return
     if named := _NAMED.search(re.sub("(?<=[:：])\n", "", "\n".join(layout.open_titles))):
-        key, text = f"activity of {layout.key}", named[1]
-        on, off = Choices(answers={key: text}), Choices(answers={key: SKIP})
-        if layout.answers.get(key) == text:
-            layout.stated["title"] = [Statement(TITLE, text)]
-        elif key not in layout.answers:
-            layout.offers.append(Tick(f"“{text}” → 活动名称", f"“{text}” → Activity", on, off))
+        offer_title(layout, named[1], "title", named[1])
         return
-    for item in layout.headings_of(""):
-        is_likely = _ACTIVITY.search(item.label) and not re.search("是否|备注", item.label)
-        if is_likely and not layout.is_chosen(item) and holds(layout, item, _WORDS.search):
-            text = f"{item.label} {''.join(filled(layout, item)[:1])[:20]} → "
-            on, off = choose([item], "title"), choose([item], "")
-            layout.offers.append(Tick(f"{text}活动名称", f"{text}Activity", on, off))
-            return
+    likely = (item for item in unchosen(layout) if _ACTIVITY.search(item.label))
+    for item in [item for item in likely if holds(layout, item, _WORDS.search)][:1]:
+        layout.offers.append(tick_column(layout, item, "title"))
 
 
 def has_durations(layout: Layout) -> bool:

@@ -4,15 +4,15 @@ import re
 from collections.abc import Sequence
 
 from services.volunteers.earlier_hours.operations.reading.table import (
-    choose,
-    filled,
     holds,
     label,
+    tick_column,
+    unchosen,
 )
 from shared.imports.captions import SHEET_NAME, TITLE
 from shared.imports.columns import normalise_code
 from shared.imports.layout import Heading, Layout, Statement
-from shared.imports.questions import Option, Question
+from shared.imports.reading.other_people import ask_who
 
 _NAME = "[\u4e00-\u9fff·]{2,4}"
 _NOT_A_NAME = re.compile(
@@ -41,7 +41,7 @@ _NAMES = re.compile(rf"{_NAME}(?:[、，,\s]+{_NAME})*")
 def name_people(layouts: Sequence[Layout]) -> None:
     """Find the person of a table without 姓名: in a column, form lines, the title or the name."""
     for layout in () if any(map(has_person, layouts)) else layouts:
-        unused = layout.headings_of("")
+        unused = unchosen(layout)
         workers = [item for item in unused if _WORKER.fullmatch("".join(item.parts))]
         for heading in [*filter(_says_volunteer, unused)] or workers * (len(layouts) == 1):
             layout.assign(heading, "name" * holds(layout, heading, _NAMES.fullmatch))
@@ -79,12 +79,6 @@ def choose_volunteer(layout: Layout) -> None:
     named = layout.headings_of("name")
     if not named or any(map(layout.is_chosen, named)) or all(map(_says_volunteer, named)):
         return
-    if (
-        len(named) == 1
-        and _WORKER.fullmatch(named[0].name)
-        and not any(map(_says_volunteer, layout.headings))
-    ):
-        return
     used = next((item for item in named if item.name == "姓名"), named[0])
     rivals = [
         item
@@ -96,25 +90,15 @@ def choose_volunteer(layout: Layout) -> None:
     if not rivals:
         return
     people = sorted([used, *rivals], key=lambda item: not _says_volunteer(item))
-    zh, en = "一行中有不止一个人。时长记给谁？", "A row names several people. Who gets the hours?"
-    options = [_credit(layout, item, people) for item in people]
-    question = Question(f"volunteer in {label(people)}", zh, en, options)
     for heading in (item for item in named if item != used):
         layout.assign(heading, "")
     if people[0] != used or (len(named) > 1 and [h.parts[-1] for h in named].count("姓名") != 1):
-        layout.ask(question)
+        layout.ask(ask_who(layout, "name", people))
     else:
-        layout.propose(question, covers=[used.name])
+        tick, others = tick_column(layout, used, "name"), label(rivals)
+        zh, en = f"{tick.zh}，不记给“{others}”", f"{tick.en}, and not “{others}”"
+        layout.offers.append(tick._replace(zh=zh, en=en))
 
 
 def _says_volunteer(heading: Heading) -> bool:
     return bool(_VOLUNTEER.fullmatch("".join(heading.parts)))
-
-
-def _credit(layout: Layout, person: Heading, people: Sequence[Heading]) -> Option:
-    """Use one person's name, without the phones and ID numbers that follow an earlier name."""
-    first = min(item.position for item in people)
-    details = layout.headings_of("phone", "identity_number")
-    foreign = [item for item in details if first < item.position < person.position]
-    text = f"{person.label} {''.join(filled(layout, person)[:1])[:20]}"
-    return Option(text, text, choose([*people, *foreign], "") | choose([person], "name"))

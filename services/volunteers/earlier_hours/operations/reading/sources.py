@@ -23,8 +23,10 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     SPAN_FIELDS,
     Meanings,
     choose,
+    filled,
     holds,
     label,
+    unchosen,
 )
 from shared.imports.choices import SKIP, Choices
 from shared.imports.extraction import read_on_trial
@@ -62,6 +64,9 @@ class SourceFinder:
         self._clocks = [item for item in clocks if holds(layout, item, cells.is_clock_time)]
         self._numbers = [item for item in free if holds(layout, item, cells.is_amount)]
         self._counts = [item for item in free if holds(layout, item, cells.is_count)]
+        self._counts = [
+            h for h in self._counts if not all(map(cells.is_absence, filled(layout, h)))
+        ]
         self._counts.sort(key=lambda item: not _COUNT.search(item.label))
         self._length_key = _LENGTH + f" in {layout.key}" * bool(layout.label)
 
@@ -84,6 +89,7 @@ class SourceFinder:
         elif is_blank or self._is_contradicted():
             is_usable = not is_blank and fields.isdisjoint(SPAN_FIELDS)
             layout.ask(self._ask([*self._built_ways(), *[self._used] * is_usable]))
+            layout.covered.update(item.name for item in self._used)
         else:
             self._propose_over_rivals()
 
@@ -95,7 +101,7 @@ class SourceFinder:
         """Use the only span, or the only count with the length in a note, as a proposal."""
         layout, clocks, lengths = self._layout, self._clocks, self._noted_lengths()
         ways: list[Way] = [{item: "times"} for item in self._ranges]
-        if len(clocks) == 2 and _IN_AND_OUT.match("|".join(item.label for item in clocks)):
+        if len(clocks) == 2 and _is_in_and_out(clocks):
             ways.append({clocks[0]: "start", clocks[1]: "end"})
         elif clocks:
             return False
@@ -116,7 +122,8 @@ class SourceFinder:
     def _report_missing(self) -> None:
         """Leave the table out, which stops a file that has no other."""
         layout = self._layout
-        question = self._ask([*self._built_ways(), *self._plain_ways(self._numbers)])
+        plain = ({item: "hours"} for item in self._numbers[:_MAX_WAYS])
+        question = self._ask([*self._built_ways(), *plain])
         question = question._replace(
             key="missing hours" + self._length_key.removeprefix(_LENGTH),
             zh=f"没有找到“服务时长”。{question.zh}每行时长都相同的，请直接填写小时数。",
@@ -151,14 +158,13 @@ class SourceFinder:
     def _propose_over_rivals(self) -> None:
         """Have the present source confirmed if unused columns could give other hours."""
         layout, meanings, used = self._layout, self._meanings, self._used
-        unused = [item for item in layout.headings_of("") if not layout.is_chosen(item)]
-        unused = [item for item in unused if item.name not in layout.covered]
+        unused = [item for item in unchosen(layout) if item.name not in layout.covered]
         rivals = [item for item in unused if item in self._numbers and meanings[item].may_be_hours]
         if rivals:
             self._plan.notes.append(Note("unused_hours", layout.header[-1].number, label(rivals)))
         unused = [item for item in unused if not self._is_settled(item)]
         rivals = [item for item in rivals if item in unused]
-        ways = [*self._plain_ways(rivals)]
+        ways = [{item: "hours"} for item in rivals[:_MAX_WAYS]]
         if rivals and set(used.values()) <= {"hours", "amounts"}:
             ways.append(dict.fromkeys([*used, *rivals], "amounts"))
         if any(slot.title for slot in self._plan.slots.values()) and "total" not in used.values():
@@ -194,7 +200,8 @@ class SourceFinder:
         named = {item: field for item, field in self._used.items() if field in SPAN_FIELDS}
         if [*named.values()].count("start") == [*named.values()].count("end") > 1:
             yield named
-        for paired in combinations(clocks, len(clocks) // 2 * 2):  # an odd one is something else
+        even = combinations(clocks, len(clocks) // 2 * 2)  # an odd one is something else
+        for paired in sorted(even, key=_is_in_and_out, reverse=True):
             if way := {item: SPAN_FIELDS[at % 2] for at, item in enumerate(paired)} | ranges:
                 yield way
         yield from ({item: "times"} for item in ranges)
@@ -205,6 +212,7 @@ class SourceFinder:
         yield from islice(self._span_ways(), _MAX_WAYS)
         dated = [item for item in self._counts if self._meanings[item].is_dated]
         lengths = [item for item in self._numbers if not self._meanings[item].is_other]
+        lengths.sort(key=lambda item: self._meanings[item].is_time)
         single = [[item] for item in self._counts if item not in dated]
         counts = [
             dict.fromkeys(group, "service_counts")
@@ -215,9 +223,6 @@ class SourceFinder:
             if length not in (*way, *dated):
                 yield way | {length: "service_length"}
         yield from counts
-
-    def _plain_ways(self, headings: Sequence[Heading]) -> Iterator[Way]:
-        return ({item: "hours"} for item in headings[:_MAX_WAYS])
 
     def _ask(self, ways: Sequence[Way]) -> Question:
         layout = self._layout
@@ -235,6 +240,10 @@ class SourceFinder:
         if names := label([*self._used]):
             zh, en = f"单看“{names}”不能确定。{zh}", f"“{names}” leaves a doubt. {en}"
         return Question(f"hours in {names}", zh, en, options)
+
+
+def _is_in_and_out(clocks: Sequence[Heading]) -> bool:
+    return bool(_IN_AND_OUT.match("|".join(item.label for item in clocks[:2])))
 
 
 def _describe(layout: Layout, way: Way, meanings: Meanings) -> tuple[str, str]:

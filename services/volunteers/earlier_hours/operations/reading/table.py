@@ -6,9 +6,11 @@ from itertools import islice
 
 from services.volunteers.earlier_hours.operations import cells
 from services.volunteers.earlier_hours.operations.headings import Meaning
-from shared.imports.choices import Choices
+from shared.imports.captions import TITLE
+from shared.imports.choices import SKIP, Choices
 from shared.imports.columns import has_text
-from shared.imports.layout import Heading, Layout
+from shared.imports.layout import Heading, Layout, Statement
+from shared.imports.questions import Tick
 from shared.imports.rows import mask_long_numbers
 from shared.imports.units import split_unit
 from shared.parsing.numbers import HOURS, MINUTES
@@ -17,6 +19,12 @@ from shared.spreadsheets.number_formats import Money
 DURATION_FIELDS = ("recognised", "hours", "minutes", "total", "credit", "honorary")
 SPAN_FIELDS = ("start", "end", "times")
 SAMPLE_SIZE = 200
+_OFFERED = {
+    "name": ("时长记给此人", "gets the hours"),
+    "date": ("服务日期", "Date"),
+    "title": ("活动名称", "Activity"),
+    "amounts": ("计入时长", "counts as hours"),
+}
 
 Meanings = dict[Heading, Meaning]
 
@@ -33,6 +41,29 @@ def label(headings: Sequence[Heading]) -> str:
 
 def choose(headings: Sequence[Heading], field: str) -> Choices:
     return Choices({heading.name: field for heading in headings})
+
+
+def unchosen(layout: Layout) -> list[Heading]:
+    """List the unused columns, except those that the user left out."""
+    return [item for item in layout.headings_of("") if not layout.is_chosen(item)]
+
+
+def tick_column(layout: Layout, heading: Heading, field: str, *, is_on: bool = True) -> Tick:
+    """Offer a meaning for a column, as in 走访日期 5月6日 → 服务日期."""
+    text, (zh, en) = f"{heading.label} {''.join(filled(layout, heading)[:1])[:20]}", _OFFERED[field]
+    on, off = choose([heading], field), choose([heading], "")
+    layout.covered.add(heading.name)
+    return Tick(f"{text} → {zh}", f"{text} → {en}", on, off, is_on)
+
+
+def offer_title(layout: Layout, text: str, field: str, value: str, *, is_on: bool = True) -> None:
+    """Offer a value in a title for all rows, or apply it once it is accepted."""
+    key, (zh, en) = f"{field} of {layout.key}", _OFFERED[field]
+    if layout.answers.get(key) == value:
+        layout.stated[field] = [Statement(TITLE, value)]
+    elif key not in layout.answers:
+        on, off = Choices(answers={key: value}), Choices(answers={key: SKIP})
+        layout.offers.append(Tick(f"“{text}” → {zh}", f"“{text}” → {en}", on, off, is_on))
 
 
 def is_in_minutes(heading: Heading) -> bool:

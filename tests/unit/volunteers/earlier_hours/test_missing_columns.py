@@ -1,0 +1,30 @@
+"""A table that lacks a column gets its other questions with the question for that column."""
+
+import pytest
+
+from services.volunteers.earlier_hours.operations.columns import COLUMNS
+from services.volunteers.earlier_hours.operations.reading.interpret import interpret
+from shared.imports.choices import Choices
+from shared.imports.extraction import extract_table
+from tests.unit.volunteers.earlier_hours.files import read
+from tests.unit.volunteers.earlier_hours.test_built_hours import csv
+
+
+@pytest.mark.parametrize(
+    "table",
+    [
+        "2023年登记表|巾帼,到场,离场|王兰,8:00,11:00",
+        "巾帼,积分,服务次数,每次时长|王兰,30,2,1.5",
+        "巾帼,护河,敬老|王兰,1,2",
+        "巾帼,时长,备注|王兰,3,|李梅,2,请假",
+        "2023年登记表|姓名,打卡时间,到场,离场|王兰,8:30,8:00,11:00",
+        "2023年登记表|姓名,服务次数,每次时长,奖励金,带队人|王兰,2,1.5,100,张强",
+    ],
+)
+def test_two_answers_in_one_round_give_the_hours(table):
+    review = extract_table(COLUMNS, None, ("a", csv(table)), interpret=interpret, for_review=True)
+    questions = [*review.problem.questions, *review.proposals]
+    assert len(questions) <= 2
+    answers = Choices.combine(question.options[0].choices for question in questions)
+    reading = read(csv(table), mapping=answers.to_json(), strict=True)
+    assert (reading.hours(0), reading.amounts[0][0]) == ({"": 3}, "王兰")
