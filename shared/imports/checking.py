@@ -56,6 +56,7 @@ def check_file(
         )
     validation.questions.add(table.proposals)
     outcome = validation.outcome() | {"unmapped": True if table.problem else None}
+    outcome["ignored"] = table.ignored  # a register may have gained a column since the upload
     outcome["skipped_by_choice"] = skipped_by_choice
     outcome["unconfirmed"] = True if table.proposals and jobs.is_strict(job) else None
     if not importer.confidential:

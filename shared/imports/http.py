@@ -143,9 +143,13 @@ def blueprint(
     upload_schema: type[List] = List,
     job_schema: type[Job] = Job,
     decision_schema: type[Decision] = Decision,
+    rule: str = "",
 ) -> Blueprint:
-    """Build the routes. ``scope_of`` returns an organisation's path or raises NotFound."""
-    name = importer.name
+    """Build the routes. ``scope_of`` returns an organisation's path or raises NotFound.
+
+    With a ``rule`` in place of its name, ``importer`` may be a proxy that the URL resolves.
+    """
+    name = rule or importer.name
     routes = Routes(f"imports_{name}", __name__, url_prefix=f"/api/v1/imports/{name}")
     routes.before_request(raise_upload_limit)
 
@@ -235,7 +239,7 @@ def blueprint(
         jobs.get_authorised(database, importer, job_id, current())
         by, now = current().volunteer_id, clock()
         return jobs.confirm_preview(
-            job_id, args["accept_valid"], by, name=name, database=database, now=now
+            job_id, args["accept_valid"], by, name=importer.name, database=database, now=now
         )
 
     return routes

@@ -361,6 +361,22 @@ def requeue_preview(database: Db, job: Document) -> Document:
     return get(database, job["name"], job["_id"])
 
 
+def outdate_previews(
+    database: Db, name: str, session: ClientSession, *, keeps_choices: bool
+) -> None:
+    """Hold an importer's previews, after its columns changed, until they are checked again."""
+    changes = {"review": None, "unmapped": True, "outdated": True}
+    changes |= {} if keeps_choices else {"mapping": None, "labels": None}
+    previews = {"name": name, "kept_until": {"$ne": None}}
+    database[COLLECTION].update_many(previews, {"$set": changes}, session=session)
+
+
+def pending_with_prefix(database: Db, prefix: str) -> list[str]:
+    """Return the importers that have a job to run, among those whose names start alike."""
+    query = {"name": {"$regex": f"^{prefix}"}, "state": {"$in": ["waiting", "writing"]}}
+    return database[COLLECTION].distinct("name", query)
+
+
 def submitters(job: Document) -> list[str]:
     """List everyone who uploaded the file, repaired it or confirmed it, uploader first."""
     people = (*job.get("earlier_by", ()), job["by"], job.get("decided_by", job["by"]))

@@ -72,6 +72,7 @@ class ImportPageConfig:
     """The folder of begin.html and job.html, which may extend the shared ones."""
     done_label: Bilingual = _COMPLETED
     sequel: Sequel | None = None
+    next_step: tuple[str, Bilingual] | None = None
     statement: str = ""
     """The name of a tick of the upload form that can still be given with the confirmation."""
 
@@ -126,9 +127,12 @@ class ImportPageConfig:
         )
 
 
-def pages(config: ImportPageConfig) -> Pages:
-    """Build the upload page at ``href`` and the template, job and error report pages below it."""
-    routes = Pages(f"imports_{config.importer.name}", __name__, url_prefix=config.href)
+def pages(config: ImportPageConfig, rule: str = "") -> Pages:
+    """Build the upload page at ``href`` and the template, job and error report pages below it.
+
+    With a ``rule`` in place of ``href``, ``config`` may be a proxy that the URL resolves.
+    """
+    routes = Pages(f"imports_{rule or config.importer.name}", __name__, rule or config.href)
     routes.add_app_template_global(display.word_rows)
     # Must run before the CSRF check, which reads the form.
     routes.before_request_funcs.setdefault(None, []).insert(0, raise_upload_limit)
@@ -247,7 +251,7 @@ def _find_next_step(config: ImportPageConfig, job: Document) -> tuple[str, Bilin
         name = sequel.config.importer.name
         if preview := jobs.find_sequel(config.database, name, job, config.clock()):
             return sequel.config.url_of(preview), sequel.label
-    return display.find_next_step(job)
+    return config.next_step or display.find_next_step(job)
 
 
 def _open_job(config: ImportPageConfig, job: Document) -> Response:

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from decimal import Decimal
 from itertools import pairwise
 
-from shared.parsing.numbers import HOURS, MINUTES, YUAN, number_in
+from shared.parsing.numbers import HOURS, MINUTES, YUAN, number_in, number_in_own_unit
 from shared.spreadsheets.number_formats import Money
 
 PEOPLE = "人"
@@ -51,7 +51,8 @@ def _compact(text: str) -> str:
 
 def unit_options(native: str) -> tuple[tuple[str, str], ...]:
     """List the units that a column can be given, as (Chinese word, English label)."""
-    return _LABELS[HOURS if native == MINUTES else native]
+    family = {MINUTES: HOURS, "万元": YUAN}.get(native, native)
+    return _LABELS.get(family, ((native, native),))
 
 
 def is_unit(text: str) -> bool:
@@ -114,7 +115,10 @@ def size_of(unit: str, native: str) -> Decimal | None:
     """Return how many of the ``native`` unit make one ``unit``, or None if that is not known."""
     if re.fullmatch(_SPANS, unit) or (unit in ("千", "万") and native in (HOURS, MINUTES)):
         return None
-    return number_in(f"1{_spelling(unit)}", native)
+    if native == "万元":
+        yuan = size_of(unit, YUAN)
+        return yuan and yuan / 10_000
+    return (number_in if native == PEOPLE else number_in_own_unit)(f"1{_spelling(unit)}", native)
 
 
 def with_unit(text: str, unit: str) -> str:
