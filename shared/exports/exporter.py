@@ -8,14 +8,14 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from shared.context import Context
 from shared.exports.archive import ExportFile, ExportTable, write_archive
 from shared.parsing.identity_numbers import redact
 from shared.refusal import Invalid, NotFound
 from shared.security.auth import Identity
 from shared.storage.audit import AuditLog
-from shared.storage.mongo import Db, Document, one_snapshot
+from shared.storage.mongo import Document, one_snapshot
 from shared.storage.subtrees import in_subtrees
-from shared.time.clock import Clock
 
 MOVE_OUTS = "move_outs"
 _MIN_REASON_LENGTH = 4
@@ -45,8 +45,7 @@ class Exporter:
     tables: Callable[[ExportScope], Iterable[ExportTable | ExportFile]]
     find_organisation: Callable[[str], Mapping[str, Any] | None]
     find_person: Callable[[str], Mapping[str, Any] | None]
-    database: Db
-    clock: Clock
+    context: Context[Any, Any]
 
     def run(
         self,
@@ -69,15 +68,17 @@ class Exporter:
             "identity_numbers": identity_numbers,
             "reason": redact(reason),
         }
-        AuditLog(self.database, MOVE_OUTS).append(by.volunteer_id, self.clock(), entry)
+        database = self.context.store.database
+        AuditLog(database, MOVE_OUTS).append(by.volunteer_id, self.context.clock(), entry)
         scope = ExportScope(
             organisation_id, organisation["path"], by.volunteer_id, identity_numbers
         )
-        with one_snapshot(self.database):
+        with one_snapshot(database):
             return write_archive(self.tables(scope), language)
 
     def list_recent(self, reader: Identity) -> list[Document]:
         """List the latest exports in the reader's scope, each with its user's ``name``."""
         query = in_subtrees("organisation_path", reader.paths("coordinator"))
-        entries, _ = AuditLog(self.database, MOVE_OUTS).newest(query, None, _LOG_ENTRIES_SHOWN)
+        log = AuditLog(self.context.store.database, MOVE_OUTS)
+        entries, _ = log.newest(query, None, _LOG_ENTRIES_SHOWN)
         return [row | {"name": (self.find_person(row["by"]) or {}).get("name")} for row in entries]

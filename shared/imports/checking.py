@@ -1,6 +1,7 @@
 """Check a job's file: validate its rows, and store its review and its open questions."""
 
 from collections.abc import Iterator
+from itertools import chain
 
 from shared.ids import new_id
 from shared.imports import jobs
@@ -13,7 +14,6 @@ from shared.imports.review.masking import mask_ids
 from shared.imports.review.model import OVERVIEW, QUESTIONS, Overview
 from shared.imports.review.recorder import ReviewRecorder
 from shared.imports.review.sheet import error_text
-from shared.imports.review.unread import ask_about_unread
 from shared.imports.validation import ImportValidation
 from shared.storage.mongo import Db, Document
 from shared.time.clock import Clock
@@ -27,10 +27,9 @@ def check_file(
 ) -> tuple[list[Entry], Document]:
     """Return the new entries, and the results to store in the job."""
     upload = jobs.unseal_upload(importer, job)
-    table, choices = jobs.extract(importer, upload), read_rules(upload.mapping, importer.columns)[1]
+    table = jobs.extract(importer, upload, jobs.is_from_page(job))
+    choices = read_rules(upload.mapping, importer.columns)[1]
     is_preview = job["dry_run"] and job.get("preview")
-    if is_preview and jobs.is_from_page(job):
-        ask_about_unread(table)
     recorder = ReviewRecorder(table, importer.columns) if is_preview else None
     overview: Overview = {
         "tables": recorder.tables if recorder else [],
@@ -66,7 +65,9 @@ def check_file(
         questions = [item for item in questions if item["is_proposal"] and not item["count"]]
     if recorder or questions:
         outcome["review"], until = new_id(), clock() + jobs.PREVIEW_LIFETIME
-        parts = _list_parts(validation, overview, questions)
+        # The overview is last, as the pages count each table's refused rows.
+        pages = chain(recorder.pages(validation.known), [(OVERVIEW, overview)]) if recorder else ()
+        parts: Iterator[tuple[str, object]] = chain([(QUESTIONS, questions)], pages)
         store.save(database, importer, job["_id"], outcome["review"], parts, until)
     is_imported = not (job["dry_run"] or is_refused(job, outcome))
     if is_imported and validation.entries:
@@ -79,15 +80,6 @@ def check_file(
 def is_refused(job: Document, outcome: Document) -> bool:
     has_errors = outcome["refused"] and not job["accept_valid"]
     return bool(outcome["unmapped"] or outcome["unconfirmed"] or has_errors)
-
-
-def _list_parts(
-    validation: ImportValidation, overview: Overview, questions: object
-) -> Iterator[tuple[str, object]]:
-    yield QUESTIONS, questions
-    if validation.recorder:
-        yield from validation.recorder.pages(validation.known)
-        yield OVERVIEW, overview  # last, as the pages count each table's refused rows
 
 
 def _list_edits(overview: Overview) -> list[Document]:

@@ -34,6 +34,7 @@ _ALLOWED = {
     "counted": (SKIP, KEEP),
 }
 NESTED = ("values", "counted")
+Path = Sequence[str]
 
 
 class BadMapping(Invalid):
@@ -67,16 +68,17 @@ class Choices:
     @classmethod
     def of(cls, path: Sequence[str], value: str) -> "Choices":
         """Build one choice from its path, such as ("cells", "C7") or ("values", field, text)."""
-        part: Any = value
-        for key in reversed(path):
-            part = {key: part}
-        return cls.from_json(part)
+        return cls.from_json(cls.from_items([(path, value)]).to_json())
 
     @classmethod
     def combine(cls, sets: Iterable["Choices"]) -> "Choices":
         """Combine sets of choices. Where they differ, the later one counts."""
+        return cls.from_items(item for choices in sets for item in choices.items())
+
+    @classmethod
+    def from_items(cls, items: Iterable[tuple[Path, str]]) -> "Choices":
         parts: dict[str, Any] = {}
-        for (*parents, key), value in (item for choices in sets for item in choices.items()):
+        for (*parents, key), value in items:
             part = parts
             for name in parents:
                 part = part.setdefault(name, {})

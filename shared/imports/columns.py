@@ -185,11 +185,14 @@ class Column:
     fits: Callable[[str], bool] | None = None
     """Whether a text looks like this field. If half do not, the meaning must be confirmed."""
 
-    def options(self, language: str) -> list[tuple[str, str]]:
-        """List the (value, label) pairs of a choice or yes/no column."""
+    @property
+    def labels(self) -> Mapping[str, tuple[str, ...]]:
+        """The Chinese and English labels of a choice or yes/no column, by value."""
         yes_no = {"yes": ("是", "Yes"), "no": ("否", "No")} if self.parse is parse_yes_no else {}
-        choices = self.choices or yes_no
-        return [(value, labels[language != "zh"]) for value, labels in choices.items()]
+        return self.choices or yes_no
+
+    def options(self, language: str) -> list[tuple[str, str]]:
+        return [(value, labels[language != "zh"]) for value, labels in self.labels.items()]
 
     @property
     def has_options(self) -> bool:
@@ -234,8 +237,7 @@ class Column:
         return [question] if options else []
 
     def _ask_about(self, text: str) -> Question:
-        pairs = zip(self.options("zh"), self.options("en"), strict=True)
-        options = [(value, zh, en) for (value, zh), (_, en) in pairs]
+        options = [(value, zh, en) for value, (zh, en, *_) in self.labels.items()]
         blank = [("", "不填", "Leave empty")] * (not self.required)
         return unknown_value(self.name, text, [*options, *blank])
 

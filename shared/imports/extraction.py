@@ -1,8 +1,8 @@
 """Extract the rows from the sheets of an uploaded file, and account for everything else."""
 
+import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
-from copy import deepcopy
 from dataclasses import dataclass, field, replace
 from itertools import groupby
 
@@ -14,7 +14,7 @@ from shared.imports.layout import Interpret, Layout, Reason
 from shared.imports.mapping import FieldMap, check_header, read_rules, variant_fields
 from shared.imports.organisations import drop_report_places
 from shared.imports.parsing import RowParser
-from shared.imports.questions import FileAmbiguous, Question
+from shared.imports.questions import FileAmbiguous, Option, Question
 from shared.imports.reading import meanings
 from shared.imports.reading.cells import edit_cells, remove_merged_copies
 from shared.imports.reading.facets import keep_counted, list_facets
@@ -22,7 +22,7 @@ from shared.imports.reading.filling import RowBuilder
 from shared.imports.reading.lines import ABOVE_HEADER, BY_CHOICE, HIDDEN_SHEET, LineSorter
 from shared.imports.reading.name_lists import split_rows
 from shared.imports.reading.other_people import ask_about_other_people
-from shared.imports.reading.proposals import list_proposals
+from shared.imports.reading.proposals import list_proposals, propose_name
 from shared.imports.reading.tables import find_tables
 from shared.imports.rows import Row, format_ranges, mask_long_numbers
 from shared.imports.sheets import GUIDE
@@ -34,6 +34,7 @@ from shared.spreadsheets import NotATable, Sheet, iter_sheets
 from shared.spreadsheets.sheets import MAX_ROWS, too_long
 from shared.storage.mongo import Document
 
+_NOT_DATA = re.compile("说明|封面|目录|guide|instructions|read ?me", re.I)
 _SAMPLE_LINES = 40
 _LINES_PER_ROW = 1.4  # allowance for the titles and subtotals of several sheets
 
@@ -86,35 +87,29 @@ def extract_table(
     quotes_cells: bool = True,
     interpret: Interpret | None = None,
     for_review: bool = False,
+    on_page: bool = False,
 ) -> ExtractedTable:
     """Read the rows of every table that has the required columns.
 
     Raises NotATable, TableTooLarge and BadMapping. Unless it is ``for_review``, it also raises
-    FileAmbiguous, or ColumnsMissing if no table is usable.
+    FileAmbiguous, or ColumnsMissing if no table is usable. For ``on_page``, see ``Layout``.
     """
-    rules, choices = read_rules(mapping, columns)
-    table, index = ExtractedTable(quotes_cells=quotes_cells), HeadingIndex(columns)
-    sheets = _read_within_limit(
-        file, max_rows, lambda sheet: _has_columns(sheet, columns, index, rules, choices)
-    )
+    table, reader = ExtractedTable(quotes_cells=quotes_cells), _Reader(columns, mapping)
+    sheets = _read_within_limit(file, max_rows, reader.has_columns)
     release_free_memory()  # the reader's buffers are as large as the rows built from here on
     for sheet in filter(lambda sheet: sheet.hidden, sheets):
         table.record_skipped(sheet.name, HIDDEN_SHEET)
-    layouts = list(_find_layouts(sheets, columns, index, rules, choices, table.replaced))
+    layouts = list(reader.find_layouts(sheets, table.replaced, on_page=on_page))
     wanted = [layout for layout in layouts if not layout.problem]
-    drop_report_places(wanted, columns)
-    if interpret and not rules:
-        interpret(wanted)
-    for layout in () if rules else wanted:
-        ask_about_other_people(layout, columns)
-    read = [(layout, list(_read_rows(layout, columns, index, rules))) for layout in wanted]
+    reader.settle(wanted, interpret)
+    read = [(layout, list(reader.rows(layout))) for layout in wanted if not layout.problem]
     table.rows = [row for _, rows in read for row in rows]
     if len(table.rows) > max_rows:
         raise too_long(max_rows)
-    inferred = [(item, rows) for item, rows in read if rows and not (rules or item.is_verbatim)]
-    waiting = [*filter(_awaits_columns, wanted)] * (for_review and len(wanted) == 1)
-    table.proposals = list_proposals([layout for layout, _ in inferred] or waiting, columns)
-    inferred += ((layout, _unclaimed_cells(layout)) for layout in waiting)
+    if for_review and not read:  # so that everything is asked in one round
+        read = [(layout, _unclaimed_cells(layout)) for layout in wanted if _awaits_columns(layout)]
+    inferred = [(t, rows) for t, rows in read if rows and not (t.is_mapped or t.is_verbatim)]
+    table.proposals = list_proposals([layout for layout, _ in inferred], columns)
     table.proposals += list_facets(inferred, has_amounts=any(c.unit for c in columns))
     tables = Counter(layout.sheet for layout in layouts)
     for layout in layouts:
@@ -148,20 +143,9 @@ def _unclaimed_cells(layout: Layout) -> list[Row]:
 
 def read_on_trial(layout: Layout, columns: Sequence[Column]) -> Iterator[ParsedRow]:
     """Yield the valid rows that a table has with its present meanings, without changing it."""
-    changing = (
-        "fields",
-        "units",
-        "merged_amounts",
-        "skipped",
-        "questions",
-        "proposals",
-        "uncounted",
-    )
-    trial = replace(layout, stated=deepcopy(layout.stated))
-    for name in changing:
-        setattr(trial, name, getattr(layout, name).copy())
-    parser = RowParser(columns)
-    for row in _read_rows(trial, columns, HeadingIndex(columns), None):
+    trial, reader, parser = layout.copy(), _Reader(columns), RowParser(columns)
+    meanings.settle_fields(trial, columns, reader.index)
+    for row in () if trial.problem else reader.rows(trial):
         parsed, problems = parser.parse(row)
         if not problems:
             yield parsed
@@ -195,72 +179,71 @@ def _read_within_limit(
     return sheets
 
 
-def _has_columns(
-    sheet: Sheet,
-    columns: Sequence[Column],
-    index: HeadingIndex,
-    rules: FieldMap | None,
-    choices: Choices,
-) -> bool:
-    """Judge from a copy of its first lines whether a sheet will be imported."""
-    lines = [replace(line, cells=[*line.cells]) for line in sheet.lines[:_SAMPLE_LINES]]
-    sample, unedited = replace(sheet, lines=lines), replace(choices, cells={})
-    layout = next(_find_layouts([sample], columns, index, rules, unedited, {}), None)
-    if layout and not (rules or layout.problem):
-        meanings.settle_fields(layout, columns, index)
-    return bool(layout and not layout.problem)
+class _Reader:
+    """Reads tables by a mapping file's ``fields`` if it has any, or else by their headings."""
 
+    def __init__(self, columns: Sequence[Column], mapping: bytes | None = None) -> None:
+        self._columns, self.index = columns, HeadingIndex(columns)
+        self._rules, self._choices = read_rules(mapping, columns)
 
-def _find_layouts(
-    sheets: Sequence[Sheet],
-    columns: Sequence[Column],
-    index: HeadingIndex,
-    rules: FieldMap | None,
-    choices: Choices,
-    replaced: dict[str, str],
-) -> Iterator[Layout]:
-    """Yield the tables with proposed meanings and sorted lines. Edits are added to ``replaced``."""
-    filled = [sheet for sheet in sheets if sheet.lines]
-    by_name = {sheet.name if len(filled) > 1 else "": sheet for sheet in filled}
-    for sheet in filled:
-        remove_merged_copies(sheet)
-    replaced |= edit_cells(by_name, choices.cells)
+    def has_columns(self, sheet: Sheet) -> bool:
+        """Judge from a copy of its first lines whether a sheet will be imported."""
+        lines = [replace(line, cells=[*line.cells]) for line in sheet.lines[:_SAMPLE_LINES]]
+        layout = next(self.find_layouts([replace(sheet, lines=lines)]), None)
+        if layout and not (self._rules or layout.problem):
+            meanings.settle_fields(layout, self._columns, self.index)
+        return bool(layout and not layout.problem)
 
-    def field_of(title: str) -> str | None:
-        if rules:
-            return title if title in rules.used else None
-        match = index.find(title)
-        return choices.headings.get(title) or (match.field if match else None)
+    def find_layouts(
+        self, sheets: Sequence[Sheet], edited: dict[str, str] | None = None, on_page: bool = False
+    ) -> Iterator[Layout]:
+        """Yield the tables with meanings and sorted lines. Edits apply if ``edited`` takes them."""
+        filled = [sheet for sheet in sheets if sheet.lines]
+        by_name = {sheet.name if len(filled) > 1 else "": sheet for sheet in filled}
+        for sheet in filled:
+            remove_merged_copies(sheet)
+        if edited is not None:
+            edited |= edit_cells(by_name, self._choices.cells)
+        for name, sheet in by_name.items():
+            words = None if self._rules or sheet.is_export else self.index.words
+            for layout in find_tables(sheet, name, self._choices, self._field_of, words):
+                if self._rules:
+                    _apply_mapping(layout, self._rules, variant_fields(self._columns))
+                else:
+                    meanings.propose_fields(layout, self.index)
+                layout.is_verbatim, layout.is_on_page = is_own_export(sheet, layout), on_page
+                LineSorter(layout, self._columns).run()
+                if SKIP in map(self._choices.sheets.get, (sheet.name, layout.key)):
+                    layout.problem = SheetSkipped(field="file")
+                elif tuple(sheet.lines[0].cells) in GUIDE.values():
+                    layout.problem = SheetIsGuide(field="file")
+                elif not (self._rules or layout.is_verbatim):
+                    meanings.propose_statements(layout, self._columns)
+                yield layout
 
-    for name, sheet in by_name.items():
-        is_one_table = rules or sheet.is_export
-        for layout in find_tables(
-            sheet, name, choices, field_of, None if is_one_table else index.words
-        ):
-            if rules:
-                _apply_mapping(layout, rules, variant_fields(columns))
-            else:
-                meanings.propose_fields(layout, index)
-            layout.is_verbatim = is_own_export(sheet, layout)
-            LineSorter(layout, columns).run()
-            if SKIP in (choices.sheets.get(sheet.name), choices.sheets.get(layout.key)):
-                layout.problem = SheetSkipped(field="file")
-            elif tuple(sheet.lines[0].cells) in GUIDE.values():
-                layout.problem = SheetIsGuide(field="file")
-            elif not (rules or layout.is_verbatim):
-                meanings.propose_statements(layout, columns)
-            yield layout
+    def settle(self, layouts: Sequence[Layout], interpret: Interpret | None) -> None:
+        """Give the columns their final meanings. A table that lacks one gets a ``problem``."""
+        if self._rules:
+            return
+        drop_report_places(layouts, self._columns)
+        if interpret:
+            interpret(layouts)
+        propose_name(layouts, self._columns)
+        for layout in layouts:
+            ask_about_other_people(layout, self._columns)
+            meanings.settle_fields(layout, self._columns, self.index)
 
-
-def _read_rows(
-    layout: Layout, columns: Sequence[Column], index: HeadingIndex, rules: FieldMap | None
-) -> Iterator[Row]:
-    if not rules:
-        meanings.settle_fields(layout, columns, index)
-    if not layout.problem:
+    def rows(self, layout: Layout) -> Iterator[Row]:
+        columns = self._columns
         meanings.settle_units(layout, columns)
-        rows = RowBuilder(layout, columns, _build_field_map(layout, columns, rules)).rows()
-        yield from split_rows(keep_counted(rows, layout), layout, columns)
+        rows = RowBuilder(layout, columns, _build_field_map(layout, columns, self._rules)).rows()
+        return split_rows(keep_counted(rows, layout), layout, columns)
+
+    def _field_of(self, title: str) -> str | None:
+        if self._rules:
+            return title if title in self._rules.used else None
+        match = self.index.find(title)
+        return self._choices.headings.get(title) or (match.field if match else None)
 
 
 def _apply_mapping(layout: Layout, rules: FieldMap, variants: dict[str, str]) -> None:
@@ -293,10 +276,7 @@ def _build_field_map(layout: Layout, columns: Sequence[Column], rules: FieldMap 
         lists=frozenset(column.name for column in columns if column.holds_list),
         stated=frozenset((*layout.stated, *layout.section_fields)),
         headings={heading.name: heading for heading in layout.headings},
-        letters={
-            heading.name: f"{layout.sheet}!" * bool(layout.sheet) + heading.letter
-            for heading in layout.headings
-        },
+        sheet=layout.sheet,
         answers=choices.answers,
         findings=layout.findings,
     )
@@ -329,17 +309,33 @@ def _report_unused(table: ExtractedTable, layout: Layout, *, is_alone: bool) -> 
 
 def _find_problem(layouts: Sequence[Layout]) -> Invalid | None:
     """Return the open questions as an error, or else the error of the closest unusable table."""
-    questions: dict[str, Question] = {}
-    for layout in layouts:
-        if not isinstance(layout.problem, SheetSkipped):
-            questions |= {item.key: item for item in layout.questions if item.key not in questions}
-    if questions:
-        zh, en = (
-            " ".join(getattr(q, name) for q in [*questions.values()][:3]) for name in ("zh", "en")
+    wanted = [layout for layout in layouts if not isinstance(layout.problem, SheetSkipped)]
+    asked = [question for layout in wanted for question in layout.questions]
+    errors = [layout.problem for layout in wanted if layout.problem]
+    if len(errors) == len(wanted) and not asked:
+        return min(errors, key=lambda error: len(str(error)), default=None)
+    if not any(layout.is_verbatim and not layout.problem for layout in wanted):
+        asked += (q for layout in wanted for q in _ask_about_unread(layout, len(layouts) == 1))
+    first: dict[str, Question] = {}
+    questions = [first.setdefault(q.key, q) for q in asked if q.key not in first]
+    zh, en = " ".join(q.zh for q in questions[:3]), " ".join(q.en for q in questions[:3])
+    return FileAmbiguous(field="file", zh=zh, en=en).asking(*questions) if questions else None
+
+
+def _ask_about_unread(layout: Layout, is_alone: bool) -> Iterator[Question]:
+    """Ask about a table that has rows but lacks a column, so that a page loses none unnoticed."""
+    problem, count = layout.problem, len(layout.data)
+    if not (layout.is_on_page and isinstance(problem, meanings.ColumnsMissing) and count):
+        return
+    if is_alone:  # a missing column may follow from the other answers, but a constant does not
+        yield from (q for q in problem.questions if any(o.choices.constants for o in q.options))
+    elif not _NOT_DATA.search(layout.sheet_name):
+        missing, name = problem.questions[0], layout.label or layout.title
+        skip = Option("跳过此表", "Skip this table", Choices(sheets={layout.key: SKIP}))
+        yield missing._replace(
+            key=f"unread {layout.key}",
+            zh=f"“{name}”有 {count} 行无法读取：{missing.zh}",
+            en=f"“{name}” has rows that cannot be read ({count}): {missing.en}",
+            options=[skip, *missing.options],
+            group=("跳过所有无法识别的表", "Skip all tables that were not recognised"),
         )
-        return FileAmbiguous(field="file", zh=zh, en=en).asking(*questions.values())
-    errors = [layout.problem for layout in layouts if layout.problem]
-    if len(errors) < len(layouts):
-        return None
-    errors = [error for error in errors if not isinstance(error, SheetSkipped)]
-    return min(errors, key=lambda error: len(str(error)), default=None)

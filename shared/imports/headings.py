@@ -16,6 +16,7 @@ _REMARK = re.compile(
     r"e\.?g\.?.*|[yYmMdD年月日/.\-]+|[^()]{1,4}/[^()]{1,4}|小时|人|hours)\)"
 )
 _RATE = re.compile(r"[(（].+[/／].+[)）]")
+_OWNER = re.compile(r"[(（](?:单位|[^()（）年月日yYmMdD]+[/／][^()（）]+[)）])")
 _MAX_HEADING_LENGTH = 500
 _SERIAL_HEADINGS = ("序号", "序", "编号", "no", "no.", "#", "序列", "序次")
 
@@ -38,11 +39,12 @@ def is_serial_heading(title: str) -> bool:
 
 
 def is_declared(heading: Heading, column: Column) -> bool:
-    """Check the whole heading, with its upper lines. 时长（小时/次） is not 时长."""
+    """Check the whole heading, with its upper lines. 时长（小时/次） and 电话（父/母） say more."""
     if column.known_as and column.known_as(heading):
         return True
     whole = "".join(heading.parts)
-    return bool(HeadingIndex([column]).find(whole)) and not (column.unit and _RATE.search(whole))
+    is_qualified = (_RATE if column.unit else _OWNER).search(whole) and not column.has_options
+    return bool(HeadingIndex([column]).find(whole)) and not is_qualified
 
 
 class HeadingIndex:

@@ -41,9 +41,10 @@ A job's document:
 """
 
 import zlib
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from datetime import datetime, timedelta
+from functools import partial
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
@@ -52,10 +53,9 @@ from pymongo.client_session import ClientSession
 
 from shared.context import request_id
 from shared.ids import command_id
-from shared.imports.choices import BadMapping, Choices
+from shared.imports.choices import BadMapping
 from shared.imports.extraction import ExtractedTable, extract_table
 from shared.imports.importer import Importer
-from shared.imports.layout import Layout
 from shared.imports.mapping import add_choices, read_rules
 from shared.imports.questions import FileAmbiguous
 from shared.imports.reading.meanings import ColumnsMissing
@@ -66,14 +66,14 @@ from shared.refusal import Conflict, Forbidden, NotFound
 from shared.security.auth import Identity
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.indexes import Indexes
-from shared.storage.mongo import Db, Document, transaction
+from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "imports"
 STAGED = "imports_staged"
 _RETENTION_SECONDS = 90 * 24 * 3600
 PREVIEW_LIFETIME = timedelta(days=1)
-_WITHOUT_FILES = {"file": 0, "mapping": 0, "labels": 0}
+WITHOUT_FILES = {"file": 0, "mapping": 0, "labels": 0}
 _OPEN_WORK = ("accepted", "refused", "unmapped", "unconfirmed")
 INDEXES: Indexes = {
     COLLECTION: [
@@ -136,32 +136,30 @@ def start(
     importer: Importer,
     file: tuple[str, bytes],
     mapping: bytes | None,
-    facts: Mapping[str, Any],
+    facts: Document,
     *,
     database: Db,
     now: datetime,
-    keep_unmapped: bool = False,
     use_remembered: bool = False,
 ) -> Document:
     """Queue a file (name and bytes). ``facts`` holds by, dry_run, accept_valid and the scope.
 
     A retried command returns the original job. An unreadable file is rejected immediately with
-    NotATable, TableTooLarge, BadMapping, ColumnsMissing or FileAmbiguous. With ``keep_unmapped``,
+    NotATable, TableTooLarge, BadMapping, ColumnsMissing or FileAmbiguous. On a page,
     the last two are left to the review.
     """
-    upload = Upload(file, mapping)
-    if is_from_page(facts) and (earlier := _find_same_file(importer, file[1], facts, database)):
+    upload, on_page = Upload(file, mapping), is_from_page(facts)
+    find = partial(same_file.find_imports, importer, file[1], database[COLLECTION])
+    same = ("organisation_id", "by") if importer.confidential else ("organisation_id",)
+    if on_page and (earlier := next(find(name=importer.name, **{n: facts[n] for n in same}), None)):
         facts = {**facts, "imported_at": earlier.at}
         if earlier.mapping and not mapping:
             with suppress(BadMapping):  # they were made for an earlier release's columns
                 read_rules(earlier.mapping, importer.columns)
                 upload, facts = Upload(file, earlier.mapping), {**facts, "repeats_choices": True}
     if names := importer.people_from:
-        query = {"name": {"$in": names}, "state": "done", "file_size": len(file[1])}
-        done = database[COLLECTION].find(query, ["sealed_choices", "finished_at"])
-        same = (row["_id"] for row in done if same_file.find_import(importer, file[1], [row]))
-        facts = {**facts, "same_file_jobs": list(same)}
-    table = extract(importer, upload)
+        facts = {**facts, "same_file_jobs": [item.job_id for item in find(name={"$in": names})]}
+    table = extract(importer, upload, on_page)
     if use_remembered and not any(layout.is_mapped for layout in table.layouts):
         key = remembered.layout_id(importer, table.layouts, facts)
         facts = {**facts, "layout": key}
@@ -170,54 +168,20 @@ def start(
             choices = recalled | read_rules(mapping, importer.columns)[1]
             with suppress(BadMapping):  # they were made for an earlier release's columns
                 candidate = Upload(file, add_choices(None, choices))
-                table, upload = extract(importer, candidate), candidate
+                table, upload = extract(importer, candidate, on_page), candidate
                 facts |= {"remembered": True}
     is_question = isinstance(table.problem, ColumnsMissing | FileAmbiguous)
-    if table.problem and not (keep_unmapped and (is_question or facts.get("remembered"))):
+    if table.problem and not (on_page and (is_question or facts.get("remembered"))):
         raise table.problem
-    job = _build_job(importer, upload, table, facts, now)
+    job = build_job(importer, upload, table, facts, now)
     del table
     release_free_memory()  # before the worker reads the same file
     database[COLLECTION].update_one({"_id": job["_id"]}, {"$setOnInsert": job}, upsert=True)
     return get(database, importer.name, job["_id"])
 
 
-def keep_for_sequel(
-    importer: Importer,
-    upload: Upload,
-    job: Document,
-    facts: Mapping[str, Any],
-    *,
-    has_content: Callable[[Layout], bool],
-    used: set[str],
-    database: Db,
-    now: datetime,
-) -> None:
-    """Keep a job's file as another importer's preview, if a table ``has_content`` for that one.
-
-    That table must use a column that the job did not. The preview is checked only when it is
-    opened, so that it sees the records that the job creates. All values count in the columns that
-    the job ``used``.
-    """
-    table = extract(importer, upload)
-    tables = (item for item in table.layouts if not item.fields.keys().isdisjoint(job["ignored"]))
-    if not any(map(has_content, tables)):
-        return
-    ticks = (tick for question in table.proposals for tick in question.ticks if tick.is_on)
-    settled = Choices.combine(tick.on for tick in ticks if used.intersection(tick.on.counted))
-    upload = upload._replace(mapping=add_choices(upload.mapping, settled))
-    shared = ("organisation_id", "organisation_path", "dry_run", "preview", "confirms_names")
-    facts = {**facts, **{name: job[name] for name in shared}, "accept_valid": False}
-    facts |= {"follows": job["_id"], "same_file_jobs": [job["_id"]]}
-    facts |= {"earlier_by": submitters(job)}
-    sequel = _build_job(importer, upload, table, facts, now)
-    sequel |= {"state": "done", "unmapped": True, "kept_until": now + PREVIEW_LIFETIME}
-    key = {"name": importer.name, "follows": job["_id"]}
-    database[COLLECTION].update_one(key, {"$setOnInsert": sequel}, upsert=True)
-
-
 def find_sequel(database: Db, name: str, job: Document, now: datetime) -> Document | None:
-    """Return the preview that ``keep_for_sequel`` left, while it awaits confirmation."""
+    """Return the preview that ``Review.pass_on`` left, while it awaits confirmation."""
     query = {"name": name, "follows": job["_id"], "kept_until": {"$gt": now}}
     return database[COLLECTION].find_one(query, ["_id"])
 
@@ -231,22 +195,12 @@ def is_strict(job: Mapping[str, Any]) -> bool:
     return is_from_page(job) or bool(job.get("strict"))
 
 
-def _find_same_file(
-    importer: Importer, file: bytes, facts: Mapping[str, Any], database: Db
-) -> same_file.EarlierImport | None:
-    query = {"name": importer.name, "state": "done", "file_size": len(file)}
-    query |= {"organisation_id": facts["organisation_id"]}
-    query |= {"by": facts["by"]} if importer.confidential else {}
-    found = database[COLLECTION].find(query, ["sealed_choices", "finished_at"])
-    return same_file.find_import(importer, file, found.sort("_id", DESCENDING))
-
-
 def has_nothing_new(job: Document) -> bool:
     """Return whether a checked preview leaves nothing to import, correct or answer."""
     return not any(map(job.get, _OPEN_WORK))
 
 
-def extract(importer: Importer, upload: Upload) -> ExtractedTable:
+def extract(importer: Importer, upload: Upload, on_page: bool) -> ExtractedTable:
     """Read an upload for a review: the caller decides what its ``problem`` means."""
     return extract_table(
         importer.columns,
@@ -256,15 +210,12 @@ def extract(importer: Importer, upload: Upload) -> ExtractedTable:
         quotes_cells=not importer.confidential,
         interpret=importer.interpret,
         for_review=True,
+        on_page=on_page,
     )
 
 
-def _build_job(
-    importer: Importer,
-    upload: Upload,
-    table: ExtractedTable,
-    facts: Mapping[str, Any],
-    now: datetime,
+def build_job(
+    importer: Importer, upload: Upload, table: ExtractedTable, facts: Document, now: datetime
 ) -> Document:
     job_id = command_id()
     return {
@@ -300,14 +251,6 @@ def unseal_upload(importer: Importer, job: Document) -> Upload:
     )
 
 
-def read_upload(importer: Importer, job: Document, *, database: Db, now: datetime) -> Upload:
-    """Return the files of a preview that awaits confirmation. Raises as ``why_closed``."""
-    stored = database[COLLECTION].find_one({"_id": job["_id"], "kept_until": {"$gt": now}})
-    if stored is None:
-        raise why_closed(get(database, importer.name, job["_id"]))
-    return unseal_upload(importer, stored)
-
-
 def why_closed(job: Document) -> Conflict:
     """Return the reason why a job cannot be reviewed or repaired."""
     if job.get("replaced_by"):
@@ -315,42 +258,6 @@ def why_closed(job: Document) -> Conflict:
     if not job["dry_run"]:
         return PreviewConfirmed()
     return StillExamined() if job["state"] == "waiting" else PreviewGone()
-
-
-def find_own_replacement(database: Db, job: Document) -> Document | None:
-    """Return the preview with which an earlier attempt of this command replaced the job."""
-    is_retry = job.get("replaced_by") == command_id()
-    return get(database, job["name"], job["replaced_by"]) if is_retry else None
-
-
-def replace_preview(
-    importer: Importer, job: Document, upload: Upload, by: str, *, database: Db, now: datetime
-) -> Document:
-    """Move a preview's file to a new preview. Raises BadMapping, or as ``why_closed``.
-
-    The new preview has its own id, so that nobody confirms results that they have not seen.
-    """
-    own_fields = ("unmapped", "kept_until", "summary", "review", "edits", "outdated")
-    facts = {name: value for name, value in job.items() if name not in own_fields}
-    facts |= {"by": by, "earlier_by": list(dict.fromkeys([*job.get("earlier_by", ()), job["by"]]))}
-    replacement = _build_job(importer, upload, extract(importer, upload), facts, now)
-    release_free_memory()
-    jobs, new_id = database[COLLECTION], replacement["_id"]
-
-    def work(session: ClientSession) -> None:
-        update = {
-            "$set": {"replaced_by": new_id, "problems": [], "edits": []},
-            "$unset": {**_WITHOUT_FILES, "kept_until": "", "review": ""},
-        }
-        is_open = {"_id": job["_id"], "kept_until": {"$gt": now}}
-        if jobs.update_one(is_open, update, session=session).matched_count:
-            jobs.insert_one(replacement, session=session)
-
-    transaction(database, work)
-    if (current := get(database, importer.name, job["_id"])).get("replaced_by") != new_id:
-        raise why_closed(current)
-    reviews.delete(database, job["_id"])
-    return get(database, importer.name, new_id)
 
 
 def requeue_preview(database: Db, job: Document) -> Document:
@@ -407,7 +314,7 @@ def pending_names(database: Db, names: Sequence[str]) -> list[str]:
 
 def get(database: Db, name: str, job_id: str) -> Document:
     """Return a job without its file. Raises NotFound."""
-    job = database[COLLECTION].find_one({"_id": job_id, "name": name}, _WITHOUT_FILES)
+    job = database[COLLECTION].find_one({"_id": job_id, "name": name}, WITHOUT_FILES)
     if job is None:
         raise NotFound
     return job
@@ -454,7 +361,7 @@ def confirm_preview(
             | ({statement: True, f"{statement}_by": by} if statement else {}),
             "$unset": {"kept_until": "", "review": ""},
         },
-        _WITHOUT_FILES,
+        WITHOUT_FILES,
     )
     if previewed and previewed.get("review"):
         reviews.delete(database, job_id, previewed["review"])
@@ -477,7 +384,7 @@ def list_recent(
     }
     if by:
         query["by"] = by
-    cursor = database[COLLECTION].find(query, {**_WITHOUT_FILES, "problems": 0}, limit=limit)
+    cursor = database[COLLECTION].find(query, {**WITHOUT_FILES, "problems": 0}, limit=limit)
     return list(cursor.sort("created_at", DESCENDING))
 
 
@@ -495,5 +402,5 @@ def expire_previews(database: Db, now: datetime) -> None:
     """Delete the files and reviews of expired previews."""
     reviews.delete_expired(database, now)
     expired = {"kept_until": {"$lte": now}}
-    unset = {**_WITHOUT_FILES, "kept_until": "", "edits": ""}
+    unset = {**WITHOUT_FILES, "kept_until": "", "edits": ""}
     database[COLLECTION].update_many(expired, {"$unset": unset})

@@ -1,6 +1,7 @@
 """One table of an uploaded file, and what each of its columns and lines is taken to mean."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from copy import deepcopy
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
@@ -96,6 +97,8 @@ class Layout:
     """True for an export of Kindhours, in which every line is a record."""
     is_mapped: bool = False
     """True if the ``fields`` of a mapping file decide the meanings, and not the headings."""
+    is_on_page: bool = False
+    """True if every proposal will be answered, so that a likely guess need not be a question."""
     findings: Any = None
     """Anything that ``interpret`` wants the table's rows to carry, as ``ParsedRow.findings``."""
     proposals: list[Question] = field(default_factory=list)
@@ -103,6 +106,8 @@ class Layout:
     """Readings that join the proposed meanings, but apply only once they are accepted."""
     covered: set[str] = field(default_factory=set)
     """The headings and fields that ``proposals`` are about, and that need no other."""
+    uncertain: set[str] = field(default_factory=set)
+    """The headings whose meaning is proposed even if they are declared."""
     readings: dict[str, Reason] = field(default_factory=dict)
     """By heading name, how a proposal words the column's ``sample``. {} is the usual wording."""
     uncounted: list[tuple[str, str]] = field(default_factory=list)
@@ -162,6 +167,11 @@ class Layout:
             for merge in self.merges
             if merge.left == heading.position and first < merge.top < merge.bottom
         ]
+
+    def copy(self) -> "Layout":
+        """Copy what reading changes. The lines themselves are shared."""
+        parts = {n: v.copy() for n, v in vars(self).items() if isinstance(v, list | dict | set)}
+        return Layout(**{**vars(self), **parts, "stated": deepcopy(self.stated)})
 
     def is_chosen(self, heading: Heading) -> bool:
         return heading.name in self.choices.headings

@@ -20,13 +20,13 @@ import codecs
 import json
 import re
 import tomllib
-from collections.abc import Mapping, Sequence, Set
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import chain
 from typing import Any
 
-from shared.imports.choices import PARTS, BadMapping, Choices
+from shared.imports.choices import PARTS, BadMapping, Choices, Path
 from shared.imports.columns import Column, normalise_code
 from shared.imports.layout import Heading
 from shared.imports.units import with_unit
@@ -61,8 +61,7 @@ class FieldMap:
     stated: frozenset[str] = frozenset()
     """The fields that captions state."""
     headings: Mapping[str, Heading] = field(default_factory=dict)
-    letters: Mapping[str, str] = field(default_factory=dict)
-    """By heading, the start of its cells' addresses."""
+    sheet: str = ""
     answers: Mapping[str, str] = field(default_factory=dict)
     findings: object = None
 
@@ -147,7 +146,10 @@ def read_rules(data: bytes | None, columns: Sequence[Column]) -> tuple[FieldMap 
         names |= field_map.fields.keys()
         unknown |= field_map.values.keys() - names
     variants = variant_fields(columns)
-    _refuse_unknown(unknown | (names - variants.keys() - {column.name for column in columns}))
+    unknown |= names - variants.keys() - {column.name for column in columns}
+    if unknown:
+        text = ", ".join(sorted(unknown))
+        raise BadMapping(field="mapping", zh=f"无法识别字段 {text}", en=f"there is no field {text}")
     if not field_map and not names.isdisjoint(variants):
         named = {title: name for title, name in choices.headings.items() if name in variants}
         choices |= Choices(
@@ -163,11 +165,12 @@ def variant_fields(columns: Sequence[Column]) -> dict[str, str]:
     return {variant: column.name for column in columns for variant in column.variants}
 
 
-def add_choices(data: bytes | None, choices: Choices) -> bytes:
-    """Return a valid mapping file with further choices, as JSON."""
-    config = _load(data) if data else {}
-    earlier = {name: config.pop(name) for name in PARTS if name in config}
-    combined = Choices(**earlier) | choices
+def add_choices(data: bytes | None, choices: Choices, removed: Sequence[Path] = ()) -> bytes:
+    """Return a valid mapping file as JSON, with further choices and without the ``removed``."""
+    config, gone = _load(data) if data else {}, set(map(tuple, removed))
+    earlier = Choices(**{name: config.pop(name) for name in PARTS if name in config})
+    kept = ((path, value) for path, value in earlier.items() if gone.isdisjoint((path, path[:2])))
+    combined = Choices.from_items(kept) | choices
     return json.dumps(config | combined.to_json(), default=str).encode()
 
 
@@ -175,21 +178,11 @@ def _value_key(text: str) -> str:
     return normalise_code(text).casefold()
 
 
-def _refuse_unknown(unknown: Set[str]) -> None:
-    if unknown:
-        names = ", ".join(sorted(unknown))
-        raise BadMapping(
-            field="mapping", zh=f"无法识别字段 {names}", en=f"there is no field {names}"
-        )
-
-
 def check_header(field_map: FieldMap, header: Sequence[str]) -> None:
     """Raise BadMapping if the table lacks a column that the mapping file names."""
-    if absent := field_map.used - set(header):
-        names = ", ".join(sorted(absent))
-        raise BadMapping(
-            field="mapping", zh=f"表格没有列 {names}", en=(f"the table has no column {names}")
-        )
+    if absent := ", ".join(sorted(field_map.used - set(header))):
+        zh, en = f"表格没有列 {absent}", f"the table has no column {absent}"
+        raise BadMapping(field="mapping", zh=zh, en=en)
 
 
 def _load(data: bytes) -> dict[str, Any]:

@@ -8,11 +8,9 @@ from urllib.parse import parse_qsl
 from flask import Response, make_response, redirect, request
 
 from shared.imports import display, jobs, sheets
-from shared.imports.choices import Choices
 from shared.imports.http import file_response, mapping_response, raise_upload_limit
 from shared.imports.importer import Importer
 from shared.imports.layout import Layout
-from shared.imports.mapping import add_choices, read_rules
 from shared.imports.processing import check_preview
 from shared.imports.review.form import read_changes
 from shared.imports.review.repairs import Review
@@ -122,7 +120,6 @@ class ImportPageConfig:
             | {"dry_run": True, "accept_valid": False, "preview": True, "confirms_names": True},
             database=self.database,
             now=self.clock(),
-            keep_unmapped=True,
             use_remembered=True,
         )
 
@@ -208,8 +205,9 @@ def _confirm(config: ImportPageConfig, job: Document) -> Response:
         en = "This preview has just been changed, so it was not imported. Check the new results."
         return done(config.url_of(config.latest(job)), zh, en, is_refusal=True)
     is_answered = not (job.get("unmapped") or job.get("unconfirmed"))
-    if config.sequel and config.is_undecided(job) and is_answered:
-        _keep_for_sequel(config, config.sequel, job)
+    if (sequel := config.sequel) and job["ignored"] and config.is_undecided(job) and is_answered:
+        facts = {**sequel.facts(job), "by": current().volunteer_id}
+        config.review(job).pass_on(sequel.config.importer, facts, sequel.has_content)
     jobs.confirm_preview(
         job["_id"],
         request.form.get("accept_valid") == "on",
@@ -221,29 +219,6 @@ def _confirm(config: ImportPageConfig, job: Document) -> Response:
         statement=config.statement if request.form.get(config.statement) == "on" else "",
     )
     return done(config.url_of(job), "开始导入。", "Import started.")
-
-
-def _keep_for_sequel(config: ImportPageConfig, sequel: Sequel, job: Document) -> None:
-    """Pass on the file with its corrected cells and the values that count."""
-    if not job["ignored"]:
-        return
-    database, now = config.database, config.clock()
-    upload = jobs.read_upload(config.importer, job, database=database, now=now)
-    made = read_rules(upload.mapping, config.importer.columns)[1]
-    mapping = add_choices(None, Choices(cells=made.cells, counted=made.counted))
-    overview = config.review(job).overview
-    tables = [table for table in overview["tables"] if not table["problem"]] if overview else []
-    facts = {**sequel.facts(job), "by": current().volunteer_id}
-    jobs.keep_for_sequel(
-        sequel.config.importer,
-        jobs.Upload(upload.file, mapping),
-        job,
-        facts,
-        has_content=sequel.has_content,
-        used={item["name"] for table in tables for item in table["columns"] if item["field"]},
-        database=database,
-        now=now,
-    )
 
 
 def _find_next_step(config: ImportPageConfig, job: Document) -> tuple[str, Bilingual]:
@@ -300,7 +275,7 @@ def _repair(config: ImportPageConfig, job: Document, form: Form) -> Response | N
     """Apply the review form and return to its place. Return None if the form has errors."""
     review, destination = config.review(job), request.form.get("go")
     try:
-        if replacement := jobs.find_own_replacement(config.database, job):  # submitted twice
+        if replacement := review.own_replacement():  # submitted twice
             return _redirect(config.url_of(replacement, request.query_string.decode()))
         overview = review.require_overview()
     except Conflict as error:

@@ -84,7 +84,8 @@ class Row:
 
     def address(self, heading: str) -> str:
         """Return the address of the cell that holds a column's text for this row."""
-        return f"{self.field_map.letters[heading]}{self.origin_of(heading)}"
+        sheet, letter = self.field_map.sheet, self.field_map.headings[heading].letter
+        return f"{sheet}!" * bool(sheet) + f"{letter}{self.origin_of(heading)}"
 
     def origin_of(self, heading: str) -> int:
         return self.origins.get(heading, self.number)

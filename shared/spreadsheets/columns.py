@@ -1,6 +1,7 @@
 """Convert between a column's letters, such as "AB", and its position from zero."""
 
 import re
+from collections.abc import Container
 from functools import lru_cache
 
 
@@ -16,3 +17,11 @@ def column_index(letters: str) -> int:
 def column_name(position: int) -> str:
     leading, last = divmod(position, 26)
     return (column_name(leading - 1) if leading else "") + chr(ord("A") + last)
+
+
+def unique_name(title: str, position: int, taken: Container[str]) -> str:
+    """Name a column: "title (2)" for a duplicate, and its letter if it has no title."""
+    name, repeat = title or column_name(position), 2
+    while name in taken:
+        name, repeat = f"{title or column_name(position)} ({repeat})", repeat + 1
+    return name

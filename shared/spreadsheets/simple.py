@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from itertools import zip_longest
 
-from shared.spreadsheets.columns import column_name
+from shared.spreadsheets.columns import unique_name
 from shared.spreadsheets.reading import read_sheets
 from shared.spreadsheets.sheets import NotATable
 
@@ -40,8 +40,5 @@ def _column_names(headings: list[str]) -> tuple[str, ...]:
         headings = headings[:-1]
     names: list[str] = []
     for index, heading in enumerate(headings):
-        name, repeat = heading or column_name(index), 2
-        while name in names:
-            name, repeat = f"{heading} ({repeat})", repeat + 1
-        names.append(name)
+        names.append(unique_name(heading, index, names))
     return tuple(names)

@@ -3,7 +3,6 @@
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
-from typing import NamedTuple
 
 from flask import Response, request
 
@@ -33,107 +32,6 @@ class PeopleUpload(imports.Begin, AdultStatement):
     """The upload form's fields other than the files."""
 
 
-class Step(NamedTuple):
-    href: str
-    title: Bilingual
-    about: Bilingual
-
-
-STEPS = (
-    Step(
-        "/office/organisations/import",
-        Bilingual("组织机构", "Organisations"),
-        Bilingual(
-            "镇街和村（社区）。须由系统管理员导入。",
-            "Towns and villages. This needs an administrator.",
-        ),
-    ),
-    Step(
-        "/office/people/import",
-        Bilingual("志愿者", "Volunteers"),
-        Bilingual(
-            "有姓名和所在村即可导入。名单中的服务队可一并创建。",
-            "A name and village are enough. Teams in the list can be created with it.",
-        ),
-    ),
-    Step(
-        "/office/teams/import",
-        Bilingual("服务队", "Teams"),
-        Bilingual(
-            "名称、队长和队员。再次导入只会补充人员。",
-            "Names, leaders and members. Importing again only adds people.",
-        ),
-    ),
-    Step(
-        "/office/people/import-hours",
-        Bilingual("历史时长", "Earlier hours"),
-        Bilingual(
-            "经审核后计入时长、星级和服务证明。",
-            "They count for stars and certificates once they are approved.",
-        ),
-    ),
-    Step(
-        "/office/people/import-qualifications",
-        Bilingual("资格", "Qualifications"),
-        Bilingual("急救员等资格及其有效期。", "First aid and others, with their expiry dates."),
-    ),
-    Step(
-        "/office/records/import-trainings",
-        Bilingual("培训记录", "Training records"),
-        Bilingual("每人每次培训一行。", "One row per person and training."),
-    ),
-    Step(
-        "/office/records/import-honours",
-        Bilingual("荣誉", "Honours"),
-        Bilingual("每人每项荣誉一行。", "One row per person and honour."),
-    ),
-    Step(
-        "/desk/families/import",
-        Bilingual("家庭档案", "Families"),
-        Bilingual(
-            "困难家庭及其成员。只有所属组织的妇联干部能查看。",
-            "Families in need. Only the coordinators of their organisation can read them.",
-        ),
-    ),
-    Step(
-        "/desk/places/import",
-        Bilingual("阵地", "Venues"),
-        Bilingual(
-            "妇女之家、儿童之家、志愿服务站和家长学校。",
-            "Women's and children's homes, service stations and parenting schools.",
-        ),
-    ),
-    Step(
-        "/office/activities/import",
-        Bilingual("历年活动", "Past activities"),
-        Bilingual(
-            "含志愿者人数、受益人数和款物。上传时选择归档已结束的活动。",
-            "With volunteers, people reached, goods and money. Archive them when you upload.",
-        ),
-    ),
-)
-_OTHER_EXPORTS = (
-    (
-        "hours",
-        Bilingual("时长、培训和荣誉", "Hours, training and honours"),
-        Bilingual("下载时长数据", "Download hours"),
-    ),
-    (
-        "activities",
-        Bilingual("活动及其成果", "Activities and their results"),
-        Bilingual("下载活动数据", "Download activities"),
-    ),
-    (
-        "registers",
-        Bilingual(
-            "阵地、计划、指标、通知报送和执委", "Venues, plans, indicators, returns and committees"
-        ),
-        Bilingual("下载工作记录", "Download office records"),
-    ),
-)
-"""The other services that export, with each one's heading and button."""
-
-
 def overview_pages(
     context: Context, organisations: Callable[[], list[tuple[str, str]]]
 ) -> list[Pages]:
@@ -143,7 +41,7 @@ def overview_pages(
     @routes.get("/move-in")
     @allow("coordinator")
     def move_in() -> Response:
-        return show("import_export/move_in.html", title=t("数据迁入", "Move in"), steps=STEPS)
+        return show("import_export/move_in.html", title=t("数据迁入", "Move in"))
 
     @routes.route("/move-out", methods=["GET", "POST"])
     @allow("coordinator")
@@ -161,7 +59,6 @@ def overview_pages(
             status=form.status,
             form=form,
             options=options,
-            exports=_OTHER_EXPORTS,
             chosen=chosen,
             is_administrator=current().has("administrator"),
         )

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from shared.imports.layout import Heading
 from shared.imports.units import is_unit
 from shared.spreadsheets import Merge, Sheet
-from shared.spreadsheets.columns import column_name
+from shared.spreadsheets.columns import unique_name
 
 _SEARCHED_LINES, _MAX_LINES, _MAX_GROUP_LENGTH = 50, 5, 16
 _NUMBER = re.compile(r"[\d\s.,:/+-]+")
@@ -112,18 +112,11 @@ class HeaderFinder:
         return columns
 
     def headings(self, parts: Sequence[Parts], positions: range) -> list[Heading]:
-        """Name the columns: "title (2)" for a duplicate, and the letter if there is no title."""
         headings: dict[str, Heading] = {}
         for position in positions:
             own = parts[position] if position < len(parts) else ()
             is_alone = sum(other[:1] == own[:1] for other in parts) == 1
-            title = self._name(own, is_alone=is_alone)
-            name, occurrence = title or column_name(position), 2
-            while name in headings:
-                name, occurrence = (
-                    f"{title or column_name(position)} ({occurrence})",
-                    occurrence + 1,
-                )
+            name = unique_name(self._name(own, is_alone=is_alone), position, headings)
             headings[name] = Heading(name, position, own)
         return list(headings.values())
 

@@ -17,6 +17,7 @@ from shared.imports.headings import HeadingIndex, is_serial_heading
 from shared.imports.layout import Heading, Layout, Statement
 from shared.imports.questions import Option, Question, answer
 from shared.imports.reading.name_lists import split_phone
+from shared.imports.reading.other_people import ANOTHERS
 from shared.imports.surveys import WENJUANXING_CHANNEL, WENJUANXING_MARK, AnswersAreNumbers
 from shared.imports.units import size_of, split_unit, stated_units, unit_captions, unit_options
 from shared.people.names import is_full_name
@@ -24,9 +25,6 @@ from shared.refusal import Invalid
 
 _SAMPLE_SIZE = 50
 _MOBILE = re.compile(r"(?:\+?86)?[ -]?1(?:[ -]?[\d*]){10}")
-_THIRD_PARTY = re.compile(
-    "(?:记录|填[表报]|审核|负责|联系|经办|推荐|介绍|排班)人|对象|家[属庭]|紧急|备用|办公"
-)
 _PERIOD, _MADE = "period", "made"
 
 
@@ -190,7 +188,7 @@ def _likeliest_first(layout: Layout, column: Column, headings: Sequence[Heading]
             bool(is_full_name(split_phone(t)[0]) if column.names_person else _MOBILE.match(t))
             for t in texts
         )
-        return count / _SAMPLE_SIZE if _THIRD_PARTY.search(heading.label) else count
+        return count / _SAMPLE_SIZE if ANOTHERS.search(heading.label) else count
 
     return sorted(headings, key=score, reverse=True)
 
@@ -225,14 +223,9 @@ def _choose_statement(layout: Layout, column: Column) -> None:
     name = layout.sheet_name
     zh, en = (f"工作表“{name}”的名称和标题", f"The name and title of sheet “{name}”")
     zh, en = (zh, en) if name else ("表格标题", "The lines of the title")
-    layout.ask(
-        Question(
-            key,
-            f"{zh}中的“{column.zh}”不一致：{'、'.join(statements)}。以哪个为准？",
-            f"{en} disagree on “{column.en}”: {', '.join(statements)}. Which is right?",
-            [answer(key, text, text, text) for text in statements],
-        )
-    )
+    zh += f"中的“{column.zh}”不一致：{'、'.join(statements)}。以哪个为准？"
+    en += f" disagree on “{column.en}”: {', '.join(statements)}. Which is right?"
+    layout.ask(Question(key, zh, en, [answer(key, text, text, text) for text in statements]))
 
 
 def _ask_about_month(text: str) -> Question:
@@ -250,14 +243,10 @@ def _ask_about_month(text: str) -> Question:
 
 
 def _ask_for_missing(layout: Layout, column: Column) -> Question:
+    values = column.labels if column.same_for_all else {}
     options = [
         Option(f"所有行都是：{zh}", f"For every row: {en}", Choices(constants={column.name: value}))
-        for (value, zh), (_, en) in zip(column.options("zh"), column.options("en"), strict=True)
-        if column.same_for_all
-    ]
-    options += [
-        Option(f"所有行都是：{zh}", f"For every row: {en}", Choices(constants={column.name: zh}))
-        for zh, en in column.suggestions
+        for value, (zh, en, *_) in {**values, **{s[0]: s for s in column.suggestions}}.items()
     ]
     options += [
         Option(
@@ -276,7 +265,7 @@ def _ask_for_missing(layout: Layout, column: Column) -> Question:
         f"没有找到“{column.zh}”。{zh}",
         f"“{column.en}” was not found. {en}".strip(),
         options,
-        ("constants", column.name) if column.same_for_all and not column.options("en") else (),
+        ("constants", column.name) if column.same_for_all and not values else (),
     )
 
 

@@ -7,11 +7,11 @@ from shared.imports.choices import Choices
 from shared.imports.columns import Column, has_text
 from shared.imports.headings import normalise_heading
 from shared.imports.layout import Heading, Layout
-from shared.imports.questions import Option, Question, confirm
+from shared.imports.questions import Option, Question, Tick, ask_with_ticks
 from shared.imports.review.masking import mask_ids
 from shared.people.names import is_form_of_address, is_full_name
 
-_OWN, _OTHER = "own", "other"
+_OTHER = "other"
 _SAMPLE_SIZE = 50
 _DETAIL = re.compile(
     "(?:联系|移动|[居公]民)?(?:电话|手机|方式|身份[证号]|证件)|性别|出生|生日|年龄|phone|mobile"
@@ -21,8 +21,9 @@ _BACKGROUND = re.compile(
 )
 _PERSON = re.compile(".*(?:姓名|[人员者童师妈亲长]|干部|领导|主任|对象|配偶|家属|执委|name)")
 _NO_SECOND_PERSON = re.compile("曾用名|别名|昵称|拼音|签[名字]|特长|籍贯|是否|[党团]员$")
-_ANOTHERS = re.compile(
-    "紧急|[父母夫妻]|子女|家[属长人]|配偶|对象|监护|联系人|单位|办公|干部|[组队]长"
+ANOTHERS = re.compile(
+    "紧急|[父母夫妻]|子女|家[属长人]|配偶|对象|监护|单位|办公|备用|干部|领导|[组队]长"
+    "|(?:记录|填[表报]|审核|负责|联系|经办|推荐|介绍|排班|走访|[监计]票)人"
 )
 
 
@@ -32,7 +33,7 @@ def is_own_detail(layout: Layout, heading: Heading) -> bool:
     start = own.position if own.position < heading.position else -1
     between = (item for item in layout.headings if start < item.position < heading.position)
     return "本人" in heading.label or not (
-        _ANOTHERS.search(heading.label) or any(_names_another(layout, h, own) for h in between)
+        ANOTHERS.search(heading.label) or any(_names_another(layout, h, own) for h in between)
     )
 
 
@@ -144,27 +145,22 @@ def _ask_whose(
         for h in between
     )
     is_others = repeated or (is_adjacent and _PERSON.fullmatch(_whole(name)) and not is_looked_up)
-    choice = layout.choices.confirmed.get(key := f"details after {name.name}")
-    shares = {_OTHER: details, _OWN: []} | {str(n): details[:n] for n in range(1, len(details))}
-    proposed = _OTHER if is_others else _OWN
-    for heading in shares.get(choice or "", shares[proposed]):
-        pair = fields.get(name.name), fields[heading.name]
-        layout.assign(heading, "guardian_phone" * (pair == ("guardian_name", "phone")))
+    is_settled = layout.choices.confirmed.get(key := f"details after {name.name}") == _OTHER
+    hers, theirs, ticks = quote_column(layout, own), quote_column(layout, name), []
+    for heading in details:
+        field, label = fields[heading.name], f"“{heading.label}” ({heading.letter})"
+        other = "guardian_phone" * ((fields.get(name.name), field) == ("guardian_name", "phone"))
+        layout.assign(heading, other if is_others or is_settled else field)
         layout.covered.add(heading.name)
-    if choice in shares:
+        zh = f"{label}是{hers}本人的（否则是{theirs}的）"
+        en = f"{label} is that of {hers}, rather than of {theirs}"
+        on, off = Choices({heading.name: field}), Choices({heading.name: other})
+        ticks.append(Tick(zh, en, on, off, is_on=not is_others))
+    if is_settled:
         return
-    options = []
-    for value in sorted(shares, key=lambda value: value != proposed):
-        label = quote_column(layout, own if value == _OWN else name)
-        zh, en = f"是{label}的", f"That of {label}"
-        if value.isdecimal():
-            letters = ", ".join(heading.letter for heading in shares[value])
-            zh, en = f"只有 {letters} 列{zh}", f"{en}, but only {letters}"
-        options.append(confirm(key, value, zh, en))
-    listed = ", ".join(f"“{heading.label}” ({heading.letter})" for heading in details)
-    zh, en = f"{listed}是谁的？", f"Whose is {listed}?"
-    question = Question(key, zh, en, options)
-    if is_others and (repeated != details or not _PERSON.fullmatch(_whole(name))):
-        layout.ask(question)
+    is_unclear = is_others and (repeated != details or not _PERSON.fullmatch(_whole(name)))
+    if is_unclear and not layout.is_on_page:
+        zh, en = f"{theirs}之后的哪些列是{hers}本人的？", f"What after {theirs} is about {hers}?"
+        layout.ask(ask_with_ticks(key, zh, en, ticks)._replace(is_proposal=False))
     else:
-        layout.propose(question, covers=[name.name, *(heading.name for heading in details)])
+        layout.offers += ticks

@@ -14,13 +14,16 @@ from shared.imports.headings import is_declared
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Option, Question, Tick, ask_with_ticks
 from shared.imports.reading.meanings import read_caption, units_in_heading
-from shared.imports.reading.other_people import is_own_detail
+from shared.imports.reading.name_lists import split_phone
+from shared.imports.reading.other_people import ANOTHERS, is_own_detail
 from shared.imports.review.masking import mask_ids, mask_secret
 from shared.imports.units import size_of, unit_options, with_unit
+from shared.people.names import is_full_name
 
 UNUSUAL = "values of "
 """Starts the key that confirms values which do not fit. It holds for one file only."""
 _SAMPLE_SIZE, _MAX_QUOTED, _MAX_EXAMPLES = 200, 40, 3
+_CARED_FOR = re.compile("户|儿童|孩|老人|妈|受[助益]|帮扶|慰问")
 _KINDS = {
     "phone": (r"(?:\+?86)?1[3-9]\d{9}(?!\d)|0\d{9,11}$", ""),
     "identity_number": (r"\d{6}(?:19|20)\d{9}[\dxX]$", ""),
@@ -54,6 +57,33 @@ def list_proposals(layouts: Sequence[Layout], columns: Sequence[Column]) -> list
     return [inferred] * bool(ticks) + [q._replace(is_proposal=True) for q in proposals.values()]
 
 
+def propose_name(layouts: Sequence[Layout], columns: Sequence[Column]) -> None:
+    """Where no heading says whom a row is about, read on with the only column of names."""
+    column = next((c for c in columns if c.required and c.names_person), None)
+    if not column or any(
+        t.questions or t.headings_of(column.name, *column.unless) for t in layouts
+    ):
+        return
+    for layout in (item for item in layouts if item.is_on_page and not item.is_verbatim):
+        match [heading for heading in layout.headings_of("") if _lists_names(layout, heading)]:
+            case [heading] if not layout.is_chosen(heading):
+                layout.assign(heading, column.name)
+                layout.offers.append(_offer(layout, heading, column, _sample(layout, heading)[0]))
+
+
+def _lists_names(layout: Layout, heading: Heading) -> bool:
+    texts, label = _sample(layout, heading), heading.label
+    names = {text for text in texts if is_full_name(split_phone(text)[0])}
+    is_doubtful = ANOTHERS.search(label) or _CARED_FOR.search(label) or is_full_name(label)
+    return 2 * len(names) > len(texts) and not is_doubtful
+
+
+def _offer(layout: Layout, heading: Heading, column: Column, text: str) -> Tick:
+    layout.covered.add(heading.name)
+    on, off = Choices({heading.name: column.name}), Choices({heading.name: ""})
+    return Tick(*_word_cell(layout, heading, column, text), on, off)
+
+
 def _offer_unused(layout: Layout, column: Column) -> Iterator[Tick]:
     """Offer the unused columns whose values suit a field that has none. One at most is ticked."""
     if column.name not in _KINDS or any(map(layout.sample, layout.headings_of(column.name))):
@@ -64,13 +94,9 @@ def _offer_unused(layout: Layout, column: Column) -> Iterator[Tick]:
         fitting = [text for text in texts if re.match(values, re.sub(r"[\s-]", "", text))]
         is_settled = layout.is_chosen(heading) or name in layout.covered or mask_ids(name) != name
         if 2 * len(fitting) > len(texts) and not (is_settled or name in layout.choices.counted):
-            is_on = (
-                is_open and bool(re.search(words, name, re.I)) and is_own_detail(layout, heading)
-            )
-            is_open &= not is_on
-            zh, en = _word_cell(layout, heading, column, fitting[0])
-            layout.covered.add(name)
-            yield Tick(zh, en, Choices({name: column.name}), Choices({name: ""}), is_on)
+            is_likely = bool(re.search(words, name, re.I)) and is_own_detail(layout, heading)
+            yield _offer(layout, heading, column, fitting[0])._replace(is_on=is_open and is_likely)
+            is_open &= not is_likely
 
 
 def _sample(layout: Layout, heading: Heading) -> list[str]:
@@ -85,7 +111,7 @@ def _check_column(layout: Layout, heading: Heading, column: Column) -> Tick | No
     is_named = (
         layout.is_chosen(heading)
         or confirmed.get(heading.label) == column.name
-        or is_declared(heading, column)
+        or (is_declared(heading, column) and name not in layout.uncertain)
     )
     unfit = [text for text in texts if not column.fits(text)] if column.fits else []
     is_unusual = 2 * len(unfit) >= len(texts) and confirmed.get(UNUSUAL + name) != column.name
@@ -96,14 +122,10 @@ def _check_column(layout: Layout, heading: Heading, column: Column) -> Tick | No
     tick = Tick(zh, en, Choices(confirmed=dict.fromkeys(keys, column.name)), Choices({name: ""}))
     if is_named or not is_unusual:
         return tick
-    layout.ask(
-        Question(
-            UNUSUAL + name,
-            f"{zh}？这一列的内容不像“{column.zh}”。",
-            f"{en}? The values of this column do not look like “{column.en}”.",
-            [Option("不使用此列", "Leave it out", tick.off), Option("是的", "Yes", tick.on)],
-        )
-    )
+    zh += f"？这一列的内容不像“{column.zh}”。"
+    en += f"? The values of this column do not look like “{column.en}”."
+    options = [Option("不使用此列", "Leave it out", tick.off), Option("是的", "Yes", tick.on)]
+    layout.ask(Question(UNUSUAL + name, zh, en, options))
     return None
 
 

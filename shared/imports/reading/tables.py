@@ -109,11 +109,8 @@ def _is_title_line(line: Line) -> bool:
     texts = [text for text in line.cells if text]
     if not texts or is_total(texts[0]) or is_signature(texts[0]):
         return False
-    return (
-        is_form_line(texts)
-        or (len(texts) == 1 and len(texts[0]) > 4)
-        or (len(texts) == 1 and texts[0].isdecimal() and len(texts[0]) == 4)
-    )
+    is_long_or_year = len(texts[0]) > 4 or (len(texts[0]) == 4 and texts[0].isdecimal())
+    return is_form_line(texts) or (len(texts) == 1 and is_long_or_year)
 
 
 def _blocks(parts: Sequence[Parts], width: int) -> list[range]:
@@ -140,15 +137,6 @@ def _narrow(layout: Layout, finder: HeaderFinder, parts: Sequence[Parts], block:
         return [line for line in narrowed if any(line.cells)]
 
     letters = f"{column_name(block.start)}:{column_name(block.stop - 1)}"
-    return Layout(
-        sheet_name=layout.sheet_name,
-        sheet=layout.sheet,
-        label=f"{layout.sheet} ({letters})".strip(),
-        above=layout.above,
-        header=narrow(layout.header),
-        below=narrow(layout.below),
-        headings=finder.headings(parts, block),
-        merges=layout.merges,
-        hidden_columns=layout.hidden_columns,
-        choices=layout.choices,
-    )
+    own = replace(layout, header=narrow(layout.header), below=narrow(layout.below)).copy()
+    own.label, own.headings = f"{layout.sheet} ({letters})".strip(), finder.headings(parts, block)
+    return own

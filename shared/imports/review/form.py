@@ -6,11 +6,11 @@ Fields are numbered, because a heading or a question's key may be any text.
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from shared.imports.choices import KEEP, SKIP, Choices
+from shared.imports.choices import KEEP, SKIP, Choices, Path
 from shared.imports.columns import Column, blaming
 from shared.imports.review.model import SheetColumn, SheetRow, SheetTable
 from shared.imports.review.open_questions import OpenQuestion
-from shared.imports.review.repairs import Path, Review
+from shared.imports.review.repairs import Review
 from shared.imports.review.view import Position, group_questions, list_cells
 from shared.refusal import Invalid
 

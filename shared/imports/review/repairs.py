@@ -1,25 +1,28 @@
 """Read a preview's review, and repair the preview with further choices."""
 
 import json
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property
 from typing import cast
 
+from pymongo.client_session import ClientSession
+
+from shared.ids import command_id
 from shared.imports import jobs
-from shared.imports.choices import NESTED, PARTS, Choices
+from shared.imports.choices import Choices, Path
 from shared.imports.importer import Importer
-from shared.imports.mapping import add_choices
+from shared.imports.layout import Layout
+from shared.imports.mapping import add_choices, read_rules
 from shared.imports.review import remembered, store
 from shared.imports.review.listing import label_answers
 from shared.imports.review.masking import is_masked, mask_ids
 from shared.imports.review.model import OVERVIEW, QUESTIONS, Overview, SheetRow, page_name
 from shared.imports.review.open_questions import OpenQuestion
+from shared.memory import release_free_memory
 from shared.refusal import Invalid
-from shared.storage.mongo import Db, Document
-
-Path = Sequence[str]
+from shared.storage.mongo import Db, Document, transaction
 
 
 class EditMasked(Invalid):
@@ -61,11 +64,11 @@ class Review:
 
         Raises EditMasked, BadMapping, PreviewReplaced, StillExamined and PreviewGone.
         """
-        if replacement := jobs.find_own_replacement(self.database, self.job):
+        if replacement := self.own_replacement():
             return replacement
         for address in (address for address, text in added.cells.items() if is_masked(text)):
             raise EditMasked(field="choices", cell=address)
-        upload = jobs.read_upload(self.importer, self.job, database=self.database, now=self.now)
+        upload = self._upload()
         starts_afresh = forget and self.job.get("repeats_choices")
         if starts_afresh:
             upload = jobs.Upload(upload.file, None)
@@ -74,20 +77,18 @@ class Review:
             recalled = remembered.recall(self.database, self.importer, key)
             removed = [*removed, *(path for path, _ in recalled.items())]
         revised = upload._replace(
-            mapping=add_choices(_remove_choices(upload.mapping, removed), added),
+            mapping=add_choices(upload.mapping, added, removed),
             labels={**upload.labels, **label_answers(self.questions, added)},
         )
         job = self.job | {"remembered": False, "repeats_choices": False} if forget else self.job
-        replacement = jobs.replace_preview(
-            self.importer, job, revised, by, database=self.database, now=self.now
-        )
+        replacement = self._replace(job, revised, by)
         if key:
             remembered.forget(self.database, key)
         return replacement
 
     def mapping_file(self) -> bytes:
         """Return the choices as a mapping file, without those that quote an ID number."""
-        upload = jobs.read_upload(self.importer, self.job, database=self.database, now=self.now)
+        upload = self._upload()
         listed = self.require_overview()["choices"]
         hidden = [
             choice["path"]
@@ -95,21 +96,74 @@ class Review:
             if (choice["path"][0] in ("cells", "values") and is_masked(choice["en"]))
             or any(mask_ids(part) != part for part in choice["path"])
         ]
-        config = json.loads(_remove_choices(upload.mapping, hidden))
+        config = json.loads(add_choices(upload.mapping, Choices(), hidden))
         return json.dumps(config, ensure_ascii=False, indent=2).encode()
+
+    def own_replacement(self) -> Document | None:
+        """Return the preview with which an earlier attempt of this command replaced this one."""
+        is_retry = self.job.get("replaced_by") == command_id()
+        return self._get(self.job["replaced_by"]) if is_retry else None
+
+    def pass_on(self, to: Importer, facts: Document, has_content: Callable[[Layout], bool]) -> None:
+        """Keep the file, its edited cells and the values that count as another importer's preview.
+
+        A table must have content for it, in a column that this job left unused. The preview is
+        checked only when it is opened, so that it sees the records that this job creates.
+        """
+        job, (file, mapping, _) = self.job, self._upload()
+        made = read_rules(mapping, self.importer.columns)[1]
+        mapping = add_choices(None, Choices(cells=made.cells, counted=made.counted))
+        table, unused = jobs.extract(to, jobs.Upload(file, mapping), False), set(job["ignored"])
+        if not any(has_content(item) for item in table.layouts if unused & item.fields.keys()):
+            return
+        tables = [t for t in self.overview["tables"] if not t["problem"]] if self.overview else []
+        used = {column["name"] for item in tables for column in item["columns"] if column["field"]}
+        ticks = (tick for question in table.proposals for tick in question.ticks if tick.is_on)
+        settled = Choices.combine(tick.on for tick in ticks if used.intersection(tick.on.counted))
+        shared = ("organisation_id", "organisation_path", "dry_run", "preview", "confirms_names")
+        key = {"name": to.name, "follows": job["_id"]}
+        facts = {**facts, **key, **{name: job[name] for name in shared}, "accept_valid": False}
+        facts |= {"same_file_jobs": [job["_id"]], "earlier_by": jobs.submitters(job)}
+        upload = jobs.Upload(file, add_choices(mapping, settled))
+        sequel = jobs.build_job(to, upload, table, facts, self.now)
+        sequel.update(state="done", unmapped=True, kept_until=self.now + jobs.PREVIEW_LIFETIME)
+        self.database[jobs.COLLECTION].update_one(key, {"$setOnInsert": sequel}, upsert=True)
+
+    def _replace(self, job: Document, upload: jobs.Upload, by: str) -> Document:
+        """Move the file to a preview with a new id, so that nobody confirms unseen results."""
+        own_fields = ("unmapped", "kept_until", "summary", "review", "edits", "outdated")
+        facts = {name: value for name, value in job.items() if name not in own_fields}
+        facts |= {"by": by, "earlier_by": [*dict.fromkeys([*job.get("earlier_by", ()), job["by"]])]}
+        table = jobs.extract(self.importer, upload, jobs.is_from_page(job))
+        replacement = jobs.build_job(self.importer, upload, table, facts, self.now)
+        del table
+        release_free_memory()
+        rows, new_id = self.database[jobs.COLLECTION], replacement["_id"]
+
+        def work(session: ClientSession) -> None:
+            update = {
+                "$set": {"replaced_by": new_id, "problems": [], "edits": []},
+                "$unset": {**jobs.WITHOUT_FILES, "kept_until": "", "review": ""},
+            }
+            is_open = {"_id": job["_id"], "kept_until": {"$gt": self.now}}
+            if rows.update_one(is_open, update, session=session).matched_count:
+                rows.insert_one(replacement, session=session)
+
+        transaction(self.database, work)
+        if (current := self._get(job["_id"])).get("replaced_by") != new_id:
+            raise jobs.why_closed(current)
+        store.delete(self.database, job["_id"])
+        return self._get(new_id)
+
+    def _upload(self) -> jobs.Upload:
+        """Return the files while the preview awaits confirmation. Raises as ``why_closed``."""
+        is_open = {"_id": self.job["_id"], "kept_until": {"$gt": self.now}}
+        if not (stored := self.database[jobs.COLLECTION].find_one(is_open)):
+            raise jobs.why_closed(self._get(self.job["_id"]))
+        return jobs.unseal_upload(self.importer, stored)
+
+    def _get(self, job_id: str) -> Document:
+        return jobs.get(self.database, self.importer.name, job_id)
 
     def _read(self, part: str) -> object:
         return store.read(self.database, self.importer, self.job, part, self.now)
-
-
-def _remove_choices(mapping: bytes | None, paths: Sequence[Path]) -> bytes:
-    config = json.loads(add_choices(mapping, Choices()))
-    for *parents, key in (path for path in paths if len(path) > 1 and path[0] in PARTS):
-        part = config
-        for name in parents:
-            part = part.get(name) if isinstance(part, dict) else None
-        if isinstance(part, dict):
-            part.pop(key, None)
-    for nested in NESTED:
-        config[nested] = {name: pairs for name, pairs in config.get(nested, {}).items() if pairs}
-    return json.dumps({name: part for name, part in config.items() if part}).encode()

@@ -5,12 +5,13 @@ upload. Only the identical file opens them, and no hash is stored. They expire w
 """
 
 import hashlib
-from collections.abc import Iterable
+from collections.abc import Iterator
 from contextlib import suppress
 from datetime import datetime
 from typing import NamedTuple
 
 from cryptography.exceptions import InvalidTag
+from pymongo.collection import Collection
 
 from shared.imports.importer import Importer
 from shared.security import keyring
@@ -18,6 +19,7 @@ from shared.storage.mongo import Document
 
 
 class EarlierImport(NamedTuple):
+    job_id: str
     at: datetime
     mapping: bytes | None
 
@@ -28,12 +30,13 @@ def seal_choices(importer: Importer, job_id: str, file: bytes, mapping: bytes | 
     return {"file_size": len(file), "sealed_choices": importer.seal(encrypted, job_id)}
 
 
-def find_import(importer: Importer, file: bytes, jobs: Iterable[Document]) -> EarlierImport | None:
-    """Return the first of the jobs that imported this file."""
-    key = hashlib.sha256(file).digest()
-    for job in jobs:
+def find_imports(
+    importer: Importer, file: bytes, jobs: Collection[Document], **query: object
+) -> Iterator[EarlierImport]:
+    """Yield the jobs that match the query and imported this file, the latest first."""
+    key, query = hashlib.sha256(file).digest(), query | {"state": "done", "file_size": len(file)}
+    for job in jobs.find(query, ["sealed_choices", "finished_at"]).sort("_id", -1):
         with suppress(InvalidTag, keyring.KeyMissing):  # another file, or a retired key
             encrypted = importer.unseal(job["sealed_choices"], job["_id"])
             mapping = keyring.decrypt(key, encrypted, job["_id"])
-            return EarlierImport(job["finished_at"], mapping or None)
-    return None
+            yield EarlierImport(job["_id"], job["finished_at"], mapping or None)

@@ -26,6 +26,7 @@ from shared.spreadsheets import write_xlsx
 from shared.storage.mongo import Document
 from shared.web.problems import language
 
+_Names = OrganisationNames[Document]
 _DUTY_HEADINGS = (
     (
         *("名称", "主办单位", "地点", "周几", "时间", "每班人数", "节假日照常"),
@@ -45,24 +46,19 @@ _ENTRY_LABELS = {"member": ("值班人员", "member"), "leave": ("请假", "leav
 
 def build_exporter(context: Context) -> Exporter:
     store, columns = context.store, without(COLUMNS, "starts", "ends", "map", "year")
-    return Exporter(
-        "activities",
-        lambda scope: [
-            ExportTable("activities", columns, _rows(scope, context), "external_id"),
-            *_duty_files(scope, context),
-        ],
-        store.copies.organisation,
-        store.people.get,
-        store.database,
-        context.clock,
-    )
+
+    def files(scope: ExportScope) -> Iterator[ExportTable | ExportFile]:
+        names = OrganisationNames(store.copies.within([scope.path]), scope.organisation_id)
+        yield ExportTable("activities", columns, _rows(scope.path, names, context), "external_id")
+        yield from _duty_files(scope.path, names, context)
+
+    return Exporter("activities", files, store.copies.organisation, store.people.get, context)
 
 
-def _duty_files(scope: ExportScope, context: Context) -> Iterator[ExportFile]:
+def _duty_files(path: str, names: _Names, context: Context) -> Iterator[ExportFile]:
     """List the duties' settings, people and leave, to be read. Assignments stay behind."""
-    names = OrganisationNames(context.store.copies.within([scope.path]), scope.organisation_id)
     index = int(language() != "zh")
-    duties = context.store.duties.list_within([scope.path])
+    duties = context.store.duties.list_within([path])
     rows = [
         [
             *(duty["title"], names.label(duty["organisation_path"]), duty["address"]),
@@ -81,9 +77,7 @@ def _duty_files(scope: ExportScope, context: Context) -> Iterator[ExportFile]:
         yield ExportFile("records/duty-people.xlsx", content)
 
 
-def _duty_people(
-    duty: Duty, names: OrganisationNames[Document], index: int, context: Context
-) -> Iterator[list[object]]:
+def _duty_people(duty: Duty, names: _Names, index: int, context: Context) -> Iterator[list[object]]:
     entries = context.store.duty_entries.list_for_month(duty["_id"], month_key(context.today))
     people = context.store.people.get_many({entry["volunteer_id"] for entry in entries})
     for entry in entries:
@@ -100,11 +94,10 @@ def _format_weekdays(keys: list[str], index: int) -> str:
     return " ".join(labels[index] for key, labels in WEEKDAYS.items() if key in keys)
 
 
-def _rows(scope: ExportScope, context: Context) -> Iterator[Cells]:
-    names = OrganisationNames(context.store.copies.within([scope.path]), scope.organisation_id)
+def _rows(path: str, names: _Names, context: Context) -> Iterator[Cells]:
     now, zone = context.clock(), context.settings.zone
-    settings = SettingCells(context.store, names, scope.path, context.today)
-    for activity in iter_activities(context.store.database, scope.path):
+    settings = SettingCells(context.store, names, path, context.today)
+    for activity in iter_activities(context.store.database, path):
         longitude, latitude = point["coordinates"] if (point := activity["point"]) else (None, None)
         common = {
             **{

@@ -53,14 +53,7 @@ def build_exporter(context: Context) -> Exporter:
                 _records(records, scope, context),
             )
 
-    return Exporter(
-        "hours",
-        tables,
-        store.copies.organisation,
-        store.copies.person,
-        store.database,
-        context.clock,
-    )
+    return Exporter("hours", tables, store.copies.organisation, store.copies.person, context)
 
 
 def _batches(scope: ExportScope, context: Context) -> Iterator[dict[str, Cells]]:

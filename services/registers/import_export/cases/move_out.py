@@ -45,14 +45,7 @@ def build_exporter(context: Context) -> Exporter:
             yield from part()
 
     store = context.store
-    return Exporter(
-        "registers",
-        files,
-        store.copies.organisation,
-        store.copies.person,
-        store.database,
-        context.clock,
-    )
+    return Exporter("registers", files, store.copies.organisation, store.copies.person, context)
 
 
 def _workbook(name: str, headings: Sequence[str], rows: Iterable[Sequence[object]]) -> ExportFile:

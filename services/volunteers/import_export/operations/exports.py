@@ -28,15 +28,8 @@ _AGE_HEADINGS = {
 
 
 def build_exporter(context: Context) -> Exporter:
-    store = context.store
-    return Exporter(
-        "volunteers",
-        lambda scope: _Tables(scope, context).build(),
-        store.organisations.find,
-        store.people.find,
-        store.database,
-        context.clock,
-    )
+    find = context.store.organisations.find, context.store.people.find
+    return Exporter("volunteers", lambda scope: _Tables(scope, context).build(), *find, context)
 
 
 class _Tables:

@@ -7,6 +7,7 @@ whose indexed field changes can then move past the scan's position, in either di
 import io
 import time
 from importlib import import_module
+from types import SimpleNamespace
 from zipfile import ZipFile
 
 import pytest
@@ -65,7 +66,8 @@ def samples(make_settings, monkeypatch):
 def export(database, tables):
     """Run a full export, and return the names of its files."""
     county = {"name": "东区", "path": "/county/"}
-    exporter = Exporter("hours", tables, {"county": county}.get, {}.get, database, system_clock)
+    context = SimpleNamespace(store=SimpleNamespace(database=database), clock=system_clock)
+    exporter = Exporter("hours", tables, {"county": county}.get, {}.get, context)
     by = Identity("0" * 24, "V1", (Grant("coordinator", county["path"]),))
     return ZipFile(io.BytesIO(exporter.run(by, "zh", "county"))).namelist()
 

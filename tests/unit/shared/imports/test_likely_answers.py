@@ -21,6 +21,7 @@ from tests.unit.volunteers.earlier_hours.files import read
 from tests.unit.volunteers.earlier_hours.test_built_hours import csv
 
 DAY, PHONE = "2025-04-12", "13800138000"
+ON_PAGE = {"for_review": True, "on_page": True}
 PEOPLE = COLUMNS, None
 COMMITTEE = CommitteeImporter.columns, CommitteeImporter.interpret
 FAMILIES = columns.COLUMNS, partial(headings.interpret, today=date(2026, 1, 1))
@@ -32,7 +33,7 @@ def as_ticked(question):
 
 
 def save_one_card(importer, table):
-    extract = partial(extract_table, importer[0], interpret=importer[1], for_review=True)
+    extract = partial(extract_table, importer[0], interpret=importer[1], **ON_PAGE)
     [card] = extract(None, ("a", csv(table))).proposals
     saved = extract(add_choices(None, as_ticked(card)), ("a", csv(table)))
     assert (saved.problem, saved.proposals) == (None, [])
@@ -151,7 +152,7 @@ def test_a_phone_that_may_be_anothers_is_asked_about(line):
 
 def test_the_recipient_is_proposed_over_the_head_in_the_first_round():
     file = "a", csv("户主,慰问对象,类别|李强,王兰,低保")
-    table = extract_table(FAMILIES[0], None, file, interpret=FAMILIES[1], for_review=True)
+    table = extract_table(FAMILIES[0], None, file, interpret=FAMILIES[1], **ON_PAGE)
     assert "慰问对象 王兰 → 姓名" in table.proposals[0].options[0].zh
 
 
@@ -166,3 +167,44 @@ def test_the_rows_with_an_unknown_value_can_be_skipped():
     for row in extract_table(COLUMNS, None, ("a", csv("姓名,性别|王兰,女|李梅,女"))).rows:
         questions.add([unknown_value("post", "落选", [])], row)
     assert questions.to_json()[0]["options"][-1]["choices"] == {"rows": {"2": "skip", "3": "skip"}}
+
+
+@pytest.mark.parametrize(
+    ("importer", "table", "unused"),
+    [
+        (PEOPLE, f"介绍人,被保险人,长号,性别|李梅,王兰,{PHONE},女", ["介绍人"]),
+        (COMMITTEE, f"当选人,当选职务,手机,监票人|王兰,主席,{PHONE},李梅", ["监票人"]),
+        (PEOPLE, f"姓名,长号,推荐人,电话|王兰,{PHONE},李梅,13900139000", ["推荐人", "电话"]),
+        (PEOPLE, f"姓名,介绍人电话|王兰,{PHONE}", ["介绍人电话"]),
+    ],
+)
+def test_whose_a_column_is_takes_no_question_of_its_own(importer, table, unused):
+    assert save_one_card(importer, table).ignored == unused
+
+
+@pytest.mark.parametrize(
+    "table", ["甲方,乙方,性别|王兰,李梅,女", "户主,性别|王兰,女", "王兰,女|李梅,女"]
+)
+def test_a_doubtful_column_of_names_is_not_proposed(table):
+    problem = extract_table(COLUMNS, None, ("a", csv(table)), **ON_PAGE).problem
+    assert problem.questions[0].key == "missing name"
+
+
+@pytest.mark.parametrize(
+    ("importer", "table"),
+    [
+        (PEOPLE, f"姓名,电话（父/母）|王兰,{PHONE}"),
+        (PEOPLE, f"姓名,电话（单位）|王兰,{PHONE}"),
+        (FAMILIES, f"姓名,类别,建档依据,丈夫姓名,电话|王兰,低保,本人同意,李强,{PHONE}"),
+    ],
+)
+def test_a_declared_phone_that_may_be_anothers_is_shown(importer, table):
+    read = extract_table(importer[0], None, ("a", csv(table)), interpret=importer[1])
+    assert any(tick.zh.startswith("电话") for card in read.proposals for tick in card.ticks)
+
+
+def test_a_status_is_asked_about_together_with_a_missing_constant():
+    file = "a", csv("姓名,类别,备注|王兰,低保,|李梅,低保,已迁出")
+    table = extract_table(FAMILIES[0], None, file, interpret=FAMILIES[1], **ON_PAGE)
+    keys = [question.key for question in (*table.problem.questions, *table.proposals)]
+    assert (keys, table.rows) == (["missing consent", "counted in 备注"], [])

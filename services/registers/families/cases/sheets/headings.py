@@ -105,22 +105,15 @@ def _is_yes_or_no(text: str) -> bool:
 
 def _assign_ticks(layout: Layout) -> None:
     """Find tick columns. One with other texts too counts only if nothing else gives situations."""
-    has_types = layout.headings_of("types") or "types" in {
-        *layout.stated,
-        *layout.choices.constants,
-    }
+    has_types = "types" in {*layout.fields.values(), *layout.stated, *layout.choices.constants}
     for heading in filter(ticked_type, layout.headings_of("")):
         ticks = [*map(_is_yes_or_no, filter(has_text, set(layout.texts(heading))))]
         if any(ticks) and (all(ticks) or not has_types):
             layout.assign(heading, "type_tick")
-    for heading in () if has_types or layout.label else layout.headings_of(""):
-        is_given = {"types", "type_tick", "household"} & {
-            *layout.fields.values(),
-            *layout.section_fields,
-        }
-        if not is_given and 2 * sum(map(bool, map(type_named, layout.texts(heading)))) > len(
-            layout.data
-        ):
+    is_stated = has_types or layout.label or "types" in layout.section_fields
+    for heading in () if is_stated else layout.headings_of(""):
+        is_likely = 2 * sum(map(bool, map(type_named, layout.texts(heading)))) > len(layout.data)
+        if is_likely and not layout.headings_of("types", "type_tick", "household"):
             layout.assign(heading, "types")
 
 
@@ -253,14 +246,10 @@ class _People:
             elif meaning and (field in ("", "head", "member", "guardian", *PERSON_FIELDS)):
                 texts = [text for text in layout.texts(heading) if has_text(text) and text != "无"]
                 is_bare = not field and not re.search("名|name", heading.name, re.I)
-                if meaning.detail != "name" or not is_bare or self._holds_names(texts):
-                    is_whole = len(heading.parts) == 1 and not (
-                        is_bare and meaning.detail == "name"
-                    )
-                    if (
-                        meaning.owner and is_whole
-                    ):  # such as 父亲电话, which leaves nothing to infer
-                        layout.covered.add(heading.name)
+                is_guessed = is_bare and meaning.detail == "name"
+                if meaning.owner and len(heading.parts) == 1 and not is_guessed:
+                    layout.covered.add(heading.name)  # 父亲电话 leaves nothing to infer
+                if not is_guessed or self._holds_names(texts):
                     yield heading, meaning
 
     @staticmethod
@@ -338,14 +327,8 @@ class _People:
             if others and any(map([*self._meanings.values()].count, rivals)):
                 self._ask_whose(heading, meaning.detail, others[0])
             return ""
-        is_repeated = (
-            sum(
-                other.detail == meaning.detail
-                for other in self._meanings.values()
-                if not other.owner or other.owner in self._own_owners
-            )
-            > 1
-        )
+        hers = {_Meaning(owner, meaning.detail) for owner in ("", *self._own_owners)}
+        is_repeated = sum(other in hers for other in self._meanings.values()) > 1
         if meaning.detail == "relation":
             is_own = nearest == HEAD or (HEAD in heading.name and _MEMBER not in nearest)
             return "" if is_own else nearest
@@ -353,6 +336,8 @@ class _People:
             return nearest
         if meaning.detail in _PRIVATE_DETAILS:
             return self._judge(heading, meaning.detail, left[-1])
+        if heading.position == left[-1].position + 1 or meaning.detail == "phone":
+            self._layout.uncertain.add(heading.name)
         return ""
 
     def _judge(self, heading: Heading, detail: str, name: Heading) -> str:
@@ -366,10 +351,9 @@ class _People:
         is_young = any(age < _YOUNGEST_CARER for age in ages)
         if is_carer and ages and is_about_children and not is_young:
             return person
-        if is_carer and (
-            is_young or (detail != "age" and self._differs_for_one_name(heading, name))
-        ):
-            layout.propose(self._whose(heading, detail, name), covers=[heading.name])
+        varies = detail != "age" and self._differs_for_one_name(heading, name)
+        if is_carer and (is_young or varies):
+            layout.uncertain.add(heading.name)
         else:
             self._ask_whose(heading, detail, name)
         return ""
@@ -382,9 +366,6 @@ class _People:
         if detail == "age":
             self._doubtful_ages.add(heading)
             return
-        self._layout.ask(self._whose(heading, detail, name))
-
-    def _whose(self, heading: Heading, detail: str, name: Heading) -> Question:
         options = [
             Option(f"{label}的", f"That of {label}", Choices({heading.name: field}))
             for who, field in ((self._own_name, detail), (name, _RELATIVE + detail))
@@ -392,9 +373,8 @@ class _People:
         ]
         options.append(Option("别人的，不导入", "Someone else's", Choices({heading.name: ""})))
         label = f"“{heading.label}” ({heading.letter})"
-        return Question(
-            f"person in {heading.name}", f"{label}是谁的？", f"Whose is {label}?", options
-        )
+        zh, en = f"{label}是谁的？", f"Whose is {label}?"
+        self._layout.ask(Question(f"person in {heading.name}", zh, en, options))
 
     def _ages_beside(self, heading: Heading, name: Heading) -> set[int]:
         """Return the rough ages in a column; for a gender, in the unlabelled ones near it."""
