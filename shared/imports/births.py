@@ -41,7 +41,7 @@ def parse_birth(text: str, formats: Sequence[str] = ()) -> BirthCell:
     if age := _AGE.fullmatch(text):
         return BirthCell(age=int(age[1]))
     if year := _YEAR.fullmatch(text):
-        return BirthCell((year[1] if year[1].isdigit() else numeral_to_digits(year[1]),))
+        return BirthCell((numeral_to_digits(year[1]),))
     if (short := _SHORT_MONTH.fullmatch(text)) and not formats:
         return BirthCell(tuple(f"{century}{short[1]}-{short[2]:0>2}" for century in (19, 20)))
     months: dict[str, list[str]] = defaultdict(list)

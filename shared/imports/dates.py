@@ -144,7 +144,7 @@ def _month(name: str) -> int:
 def numeral_to_digits(text: str) -> str:
     """Convert a Chinese number up to 99, or a year written digit by digit, to digits."""
     if "十" not in text:
-        return "".join(_DIGITS[sign] for sign in text)
+        return "".join(_DIGITS.get(sign, sign) for sign in text)
     number = number_in(text)
     return text if number is None else str(number)
 

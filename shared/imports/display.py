@@ -26,11 +26,11 @@ _STATUSES = {
 }
 
 
-_PEOPLE = ("/office/people/import", Bilingual("导入志愿者", "Import volunteers"))
+PEOPLE_IMPORT = ("/office/people/import", Bilingual("导入志愿者", "Import volunteers"))
 _HOURS = ("/office/people/import-hours", Bilingual("导入历史时长", "Import earlier hours"))
 _NEXT_STEPS = {
-    "organisations": _PEOPLE,
-    "teams": _PEOPLE,
+    "organisations": PEOPLE_IMPORT,
+    "teams": PEOPLE_IMPORT,
     "volunteers": _HOURS,
     "activities": ("/organise", Bilingual("查看活动", "View activities")),
     "families": ("/desk/families", Bilingual("查看家庭", "View families")),
@@ -38,11 +38,11 @@ _NEXT_STEPS = {
     "places": ("/desk/places", Bilingual("查看阵地", "View venues")),
 }
 _OTHER_RECORDS = ("/office/move-in", Bilingual("迁入其他数据", "Move in other records"))
-_FAMILIES = ("/desk/families/import", Bilingual("导入家庭", "Import families"))
+FAMILY_IMPORT = ("/desk/families/import", Bilingual("导入家庭", "Import families"))
 _TYPICAL_HEADINGS = (
-    ("families", _FAMILIES, ("户主", "家庭|困难", "人口|收入|致贫")),
+    ("families", FAMILY_IMPORT, ("户主", "家庭|困难", "人口|收入|致贫")),
     ("hours", _HOURS, ("姓名|人员|(?i:name)", "时长|时数|(?i:hours)")),
-    ("volunteers", _PEOPLE, ("性别|(?i:sex)", "出生|年龄|(?i:birth)", "政治面貌|特长|民族")),
+    ("volunteers", PEOPLE_IMPORT, ("性别|(?i:sex)", "出生|年龄|(?i:birth)", "政治面貌|特长|民族")),
 )
 _RANGES = re.compile(r"(?:(.*?) )??(\d+(?:–\d+)?(?:, \d+(?:–\d+)?)*(?: …)?)")
 

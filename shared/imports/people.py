@@ -48,6 +48,18 @@ PLACE_COLUMNS = (
         is_hint=True,
     ),
 )
+ID_NUMBER = Column(
+    "identity_number",
+    "身份证号",
+    "ID number",
+    "只核对其中的出生日期和性别，不保存。",
+    "Only its birth date and sex are compared. It is not stored.",
+    parse=parse_code,
+    secret=True,
+    identifies=True,
+    listed=False,
+    also=("身份证号码", "证件号码", "公民身份号码"),
+)
 PERSON_COLUMNS = (
     Column(
         "name",
@@ -79,18 +91,7 @@ PERSON_COLUMNS = (
         identifies=True,
         also=("手机号码", "手机", "联系电话", "电话", "联系方式"),
     ),
-    Column(
-        "identity_number",
-        "身份证号",
-        "ID number",
-        "只核对其中的出生日期和性别，不保存。",
-        "Only its birth date and sex are compared. It is not stored.",
-        parse=parse_code,
-        secret=True,
-        identifies=True,
-        listed=False,
-        also=("身份证号码", "证件号码", "公民身份号码"),
-    ),
+    ID_NUMBER,
     *PLACE_COLUMNS,
 )
 

@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from decimal import Decimal
 from itertools import pairwise
 
+from shared.imports.place_names import name_key
 from shared.parsing.numbers import HOURS, MINUTES, YUAN, number_in, number_in_own_unit
 from shared.spreadsheets.number_formats import Money
 
@@ -45,10 +46,6 @@ _LABELS = {
 }
 
 
-def _compact(text: str) -> str:
-    return "".join(unicodedata.normalize("NFKC", text).casefold().split())
-
-
 def unit_options(native: str) -> tuple[tuple[str, str], ...]:
     """List the units that a column can be given, as (Chinese word, English label)."""
     family = {MINUTES: HOURS, "万元": YUAN}.get(native, native)
@@ -57,7 +54,7 @@ def unit_options(native: str) -> tuple[tuple[str, str], ...]:
 
 def is_unit(text: str) -> bool:
     """Check for a cell in a line of units under a header."""
-    return bool(_ONLY_UNIT.fullmatch(_compact(text)))
+    return bool(_ONLY_UNIT.fullmatch(name_key(text)))
 
 
 def looks_like_duration(text: str) -> bool:
@@ -67,7 +64,7 @@ def looks_like_duration(text: str) -> bool:
 
 def split_unit(heading: str) -> tuple[str, str]:
     """Split 时长（单位：min） into 时长 and min. Either may be empty."""
-    heading = _compact(heading)
+    heading = name_key(heading)
     if match := _ONLY_UNIT.fullmatch(heading) or _ENDING.search(heading):
         return heading[: match.start()], next(filter(None, match.groups()))
     return heading, ""
@@ -76,7 +73,7 @@ def split_unit(heading: str) -> tuple[str, str]:
 def unit_captions(texts: Iterable[str]) -> list[str]:
     """Return the distinct texts that state a unit, which may stand in the cell after 单位：."""
     joined = (
-        before + text if _compact(before).endswith("单位:") else text
+        before + text if name_key(before).endswith("单位:") else text
         for before, text in pairwise(["", *texts])
     )
     return [text for text in dict.fromkeys(joined) if _STATEMENT.search(_clauses(text))]
@@ -108,7 +105,7 @@ def stated_units(texts: Iterable[str], native: str, heading: str = "") -> set[st
 
 
 def _clauses(text: str) -> str:
-    return _compact(re.sub(r"(?<=\w)\s+(?=\w+[:：])", ";", text))
+    return name_key(re.sub(r"(?<=\w)\s+(?=\w+[:：])", ";", text))
 
 
 def size_of(unit: str, native: str) -> Decimal | None:

@@ -5,23 +5,15 @@ from services.registers.families.cases.importing import FamilyImporter
 from services.registers.import_export.cases.move_out import build_exporter
 from services.registers.venues.cases.sheets import PlaceImporter
 from shared.exports import routes as exports
+from shared.imports.display import FAMILY_IMPORT
 from shared.imports.replicated import import_pages
 from shared.pages import Bilingual, Pages
 
 
 def import_blueprints(context: Context) -> list[Pages]:
+    venues = "/desk/places/import", Bilingual("导入阵地", "Import venues")
     return [
-        import_pages(
-            PlaceImporter,
-            "/desk/places/import",
-            Bilingual("导入阵地", "Import venues"),
-            context,
-        ),
-        import_pages(
-            FamilyImporter,
-            "/desk/families/import",
-            Bilingual("导入家庭", "Import families"),
-            context,
-        ),
+        import_pages(PlaceImporter, *venues, context),
+        import_pages(FamilyImporter, *FAMILY_IMPORT, context),
         exports.pages(build_exporter(context)),
     ]

@@ -21,10 +21,13 @@ from services.volunteers.organisations.pages import picker
 from shared.exports.routes import MoveOutPeopleArgs, download
 from shared.exports.routes import pages as export_pages
 from shared.imports import pages as imports
+from shared.imports.display import PEOPLE_IMPORT
 from shared.imports.importer import Importer
 from shared.pages import Bilingual, Form, Pages, show, t
 from shared.web import allow, current
 
+_ORGANISATIONS = Bilingual("导入组织机构", "Import organisations")
+_QUALIFICATIONS = Bilingual("导入资格", "Import qualifications")
 _CONTINUE = Bilingual("继续导入表中的时长", "Continue with the hours in this file")
 
 
@@ -76,54 +79,38 @@ def pages(context: Context) -> list[Pages]:
         roots = organisations_views.list_roots(context.store, paths) if choice.searched else []
         return [(root["organisation_id"], root["name"]) for root in roots] or choice.options
 
-    config = imports.ImportPageConfig(
-        new_importer=partial(VolunteerImporter, context),
-        href="/office/people/import",
-        title=Bilingual("导入志愿者", "Import volunteers"),
-        back=("/office/people", Bilingual("志愿者", "Volunteers")),
-        scope_of=partial(active_path, context),
-        organisations=organisation_options,
-        database=context.store.database,
-        clock=context.clock,
-    )
+    def configure(
+        factory: Callable[[Context], Importer], href: str, title: Bilingual
+    ) -> imports.ImportPageConfig:
+        return imports.ImportPageConfig(
+            partial(factory, context),
+            href,
+            title,
+            back=imports.MOVE_IN,
+            scope_of=partial(active_path, context),
+            organisations=organisation_options,
+            database=context.store.database,
+            clock=context.clock,
+        )
+
     hours = replace(
-        config,
-        new_importer=partial(HoursImporter, context),
-        href=earlier_hours_pages.UPLOAD_URL,
-        title=earlier_hours_pages.UPLOAD_TITLE,
-        back=imports.MOVE_IN,
+        configure(HoursImporter, earlier_hours_pages.UPLOAD_URL, earlier_hours_pages.UPLOAD_TITLE),
         form_schema=earlier_hours_pages.HoursUpload,
         templates=earlier_hours_pages.TEMPLATES,
         done_label=Bilingual("已上传", "Uploaded"),
     )
-    others: list[tuple[Callable[[Context], Importer], str, Bilingual]] = [
-        (
-            OrganisationImporter,
-            "/office/organisations/import",
-            Bilingual("导入组织机构", "Import organisations"),
-        ),
-        (TeamImporter, "/office/teams/import", Bilingual("导入服务队", "Import teams")),
-        (
-            QualificationImporter,
-            "/office/people/import-qualifications",
-            Bilingual("导入资格", "Import qualifications"),
-        ),
-    ]
     people = replace(
-        config,
+        configure(VolunteerImporter, *PEOPLE_IMPORT),
+        back=("/office/people", Bilingual("志愿者", "Volunteers")),
         form_schema=PeopleUpload,
         statement="adults",
         templates="import_export/people",
         sequel=imports.Sequel(hours, _CONTINUE, earlier_hours_pages.name_source, has_durations),
     )
-    configs = [people, hours] + [
-        replace(
-            config,
-            new_importer=partial(factory, context),
-            href=href,
-            title=title,
-            back=imports.MOVE_IN,
-        )
-        for factory, href, title in others
-    ]
-    return [*map(imports.pages, configs), *overview_pages(context, organisation_options)]
+    others = (
+        configure(OrganisationImporter, "/office/organisations/import", _ORGANISATIONS),
+        configure(TeamImporter, "/office/teams/import", Bilingual("导入服务队", "Import teams")),
+        configure(QualificationImporter, "/office/people/import-qualifications", _QUALIFICATIONS),
+    )
+    overview = overview_pages(context, organisation_options)
+    return [*map(imports.pages, (people, hours, *others)), *overview]

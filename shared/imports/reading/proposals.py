@@ -88,6 +88,9 @@ def _offer_unused(layout: Layout, column: Column) -> Iterator[Tick]:
     """Offer the unused columns whose values suit a field that has none. One at most is ticked."""
     if column.name not in _KINDS or any(map(layout.sample, layout.headings_of(column.name))):
         return
+    asked = (*layout.questions, *(layout.problem.questions if layout.problem else ()))
+    if any(question.key.startswith(("missing name", "person of ")) for question in asked):
+        return  # whose a detail is depends on that answer
     (values, words), is_open = _KINDS[column.name], True
     for heading in layout.headings_of(""):
         name, texts = heading.name, _sample(layout, heading)

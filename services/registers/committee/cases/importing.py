@@ -38,6 +38,7 @@ from shared.imports.headings import normalise_heading
 from shared.imports.importer import Entry, ParsedRow, failures
 from shared.imports.layout import Heading, Layout
 from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
+from shared.imports.people import ID_NUMBER
 from shared.imports.periods import parse_last_period
 from shared.imports.place_names import level_of, name_key, place_of
 from shared.imports.questions import Option, Question, unknown_value
@@ -94,7 +95,7 @@ def _seat_in(title: str) -> str | None:
 
 def _parse_ordinal(text: str, _formats: Sequence[str]) -> int:
     if match := re.fullmatch(rf"第?{_NUMERAL}届?", parse_code(text)):
-        return int(match[1] if match[1].isdecimal() else numeral_to_digits(match[1]))
+        return int(numeral_to_digits(match[1]))
     raise CellUnreadable(zh="届次，例如第五届", en="a term number, such as 5")
 
 
@@ -167,17 +168,7 @@ COLUMNS = (
         parse=_parse_ordinal,
         stated_in=_term_in,
     ),
-    Column(
-        "identity_number",
-        "身份证号",
-        "ID number",
-        "不保存。",
-        "It is not stored.",
-        secret=True,
-        is_hint=True,
-        listed=False,
-        also=("身份证号码", "证件号码", "公民身份号码"),
-    ),
+    replace(ID_NUMBER, identifies=False, is_hint=True, parse=text_up_to(200)),  # only to mask it
 )
 
 

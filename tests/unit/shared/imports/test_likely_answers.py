@@ -208,3 +208,8 @@ def test_a_status_is_asked_about_together_with_a_missing_constant():
     table = extract_table(FAMILIES[0], None, file, interpret=FAMILIES[1], **ON_PAGE)
     keys = [question.key for question in (*table.problem.questions, *table.proposals)]
     assert (keys, table.rows) == (["missing consent", "counted in 备注"], [])
+
+
+def test_no_phone_is_offered_before_it_is_known_whom_a_row_is_about():
+    file = "a", csv(f"甲方,长号,乙方,性别|王兰,{PHONE},李梅,女")
+    assert extract_table(COLUMNS, None, file, **ON_PAGE).proposals == []

@@ -158,10 +158,7 @@ def _owner_in(text: str) -> tuple[str, str]:
     """Split 家庭成员二姓名 into 成员2 and 姓名."""
     for owner, words in _OWNERS.items():
         if match := re.match(f"({words})(?:{_NUMBER})?(?:(?:基本)?(?:信息|情况)$|的)?", text):
-            number = (
-                numeral_to_digits(match[2]) if match[2] and not match[2].isascii() else match[2]
-            )
-            return (owner or match[1]) + (number or ""), text[match.end() :]
+            return (owner or match[1]) + numeral_to_digits(match[2] or ""), text[match.end() :]
     return "", text
 
 
