@@ -9,7 +9,7 @@ from pymongo.client_session import ClientSession
 
 from shared.imports.columns import Column
 from shared.imports.layout import Heading, Layout
-from shared.imports.questions import Question, answer
+from shared.imports.questions import Labels, Words, ask_to_choose
 from shared.imports.rows import ALONE, Place, Share
 from shared.refusal import Refusal
 from shared.spreadsheets.sheets import MAX_ROWS
@@ -58,21 +58,12 @@ class ParsedRow(NamedTuple):
         return Place(self.sheet, self.number)
 
     def choose(
-        self,
-        error: Refusal,
-        key: str,
-        wording: tuple[str, str],
-        labels: Mapping[str, Sequence[str]],
-        group: tuple[str, str] | None = None,
+        self, error: Refusal, key: str, wording: Words, labels: Labels, group: Words | None = None
     ) -> str:
-        """Return the answer, or raise ``error`` to ask. A label is a name, or (zh, en)."""
+        """Return the user's answer, or raise ``error`` with the question."""
         if key in self.answers and self.answers[key] in labels:
             return self.answers[key]
-        options = [
-            answer(key, value, *((label, label) if isinstance(label, str) else label[:2]))
-            for value, label in labels.items()
-        ]
-        raise error.asking(Question(key, *wording, options, group=group)) from None
+        raise error.asking(ask_to_choose(key, *wording, labels)._replace(group=group)) from None
 
 
 class Entry(NamedTuple):

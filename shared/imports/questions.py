@@ -8,12 +8,15 @@ A proposal is a question whose first option is already applied: ``Layout.propose
 a strict import, as every import on a page is.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from shared.imports.choices import Choices
+from shared.imports.choices import Choices, Path
 from shared.refusal import Invalid
 
+Words = tuple[str, str]
+Labels = Mapping[str, Sequence[str]]
+"""The label of each value: a name, or its Chinese and English."""
 _MAX_LISTED_TICKS = 12
 
 
@@ -64,9 +67,13 @@ def answer(key: str, value: str, zh: str, en: str) -> Option:
     return Option(zh, en, Choices(answers={key: value}))
 
 
-def confirm(key: str, value: str, zh: str, en: str) -> Option:
-    """Like ``answer``, for ``choices.confirmed``. It is remembered, so it must name nobody."""
-    return Option(zh, en, Choices(confirmed={key: value}))
+def ask_to_choose(key: str, zh: str, en: str, labels: Labels, path: Path = ()) -> Question:
+    """Ask for the value of one choice, such as ("rows", "7"), or by default for an answer."""
+    options = []
+    for value, label in labels.items():
+        words = (label, label) if isinstance(label, str) else label
+        options.append(Option(words[0], words[1], Choices.of(path or ("answers", key), value)))
+    return Question(key, zh, en, options)
 
 
 def ask_with_ticks(key: str, zh: str, en: str, ticks: Sequence[Tick]) -> Question:

@@ -7,12 +7,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 
 from shared.imports.captions import SECTION_TITLE, numbering_style
-from shared.imports.choices import ABOVE, EACH, EMPTY, KEEP, ONCE, SECTION, SKIP, Choices
+from shared.imports.choices import ABOVE, EACH, EMPTY, KEEP, ONCE, SECTION, SKIP
 from shared.imports.columns import Column, has_text
 from shared.imports.headings import is_serial_heading
 from shared.imports.layout import Heading, Layout
 from shared.imports.mapping import FieldMap
-from shared.imports.questions import Option, Question
+from shared.imports.questions import Question, ask_to_choose
 from shared.imports.reading.lines import BY_CHOICE, TOTAL_ROW, UNUSED_ONLY
 from shared.imports.reading.meanings import read_caption
 from shared.imports.rows import Row
@@ -20,7 +20,9 @@ from shared.parsing.numbers import HOURS, MINUTES
 from shared.refusal import Invalid
 from shared.spreadsheets import Line
 
+_Merged = dict[int, dict[str, tuple[int, str]]]
 _DITTO = frozenset(("同上", "同前", "同上。", "〃", "″", "々", '"', "”", "“", "ditto", "Ditto"))
+_KEEP = {KEEP: ("一条记录，要导入", "A record to import")}
 _TOTAL_HEADING = re.compile("[合总小累共]|total|sum", re.I)
 
 
@@ -56,6 +58,7 @@ class RowBuilder:
         self._amounts = {heading: column for heading, column in used.items() if column.unit}
         self._identity = [heading.name for heading, column in used.items() if column.identifies]
         self._details = [h.name for h, c in used.items() if not (c.unit or c.identifies)]
+        self._lines = {line.number: line for line in layout.below} if layout.merges else {}
         self._merged = self._find_merged_cells()
         self._blanks = {**layout.blanks, **layout.choices.blanks}
         self._blank_is_same_person = self._is_usual_to_leave_names_blank()
@@ -159,25 +162,20 @@ class RowBuilder:
             return True
         return (len(blank) > 1 or not serials) and 4 * len(blank) >= len(people)
 
-    def _find_merged_cells(self) -> dict[int, dict[str, tuple[int, str]]]:
+    def _find_merged_cells(self) -> _Merged:
         """Return the origin and text of merged cells, by line and heading. See ``Row.inherit``."""
         layout = self._layout
-        merged: dict[int, dict[str, tuple[int, str]]] = {}
-        if not layout.merges:
-            return merged
-        lines = {line.number: line for line in layout.below}
+        merged: _Merged = {}
+        lines = self._lines
         numbers = [line.number for line in layout.data]
         for heading in sorted(layout.headings, key=self._amounts.__contains__):
             spans = [
-                (
-                    merge.top,
-                    numbers[bisect_left(numbers, merge.top) : bisect_right(numbers, merge.bottom)],
-                )
-                for merge in layout.merges_in(heading)
-                if merge.top in lines and has_text(heading.text_in(lines[merge.top]))
+                (top, numbers[bisect_left(numbers, top) : bisect_right(numbers, bottom)])
+                for top, _, bottom, _ in layout.merges_in(heading)
+                if top in lines and has_text(heading.text_in(lines[top]))
             ]
             shared = [span for _, span in spans if len(span) > 1]
-            is_once = heading in self._amounts and self._counts_once(heading, shared, merged, lines)
+            is_once = heading in self._amounts and self._counts_once(heading, shared, merged)
             for top, span in spans:
                 for number in (number for number in span if number != top):
                     text = "" if is_once and number != span[0] else heading.text_in(lines[top])
@@ -185,13 +183,7 @@ class RowBuilder:
                         merged.setdefault(number, {})[heading.name] = top, text
         return merged
 
-    def _counts_once(
-        self,
-        heading: Heading,
-        spans: Sequence[Sequence[int]],
-        merged: Mapping[int, Mapping[str, tuple[int, str]]],
-        lines: Mapping[int, Line],
-    ) -> bool:
+    def _counts_once(self, heading: Heading, spans: Sequence[list[int]], merged: _Merged) -> bool:
         """Decide whether a merged amount is the total of its rows, or ask.
 
         One person's total counts once, and the length of an activity counts for each participant.
@@ -204,7 +196,7 @@ class RowBuilder:
 
         def people(span: Sequence[int]) -> int:
             named = {
-                tuple(item.text_in(lines[number]) for item in identity)
+                tuple(item.text_in(self._lines[number]) for item in identity)
                 for number in span
                 if not merged.get(number, {}).keys() & set(self._identity)
             }
@@ -233,54 +225,32 @@ def _open_section(sections: Mapping[int, str], title: str) -> dict[int, str]:
 
 
 def _ask_about_line(row: Row) -> Question:
-    reference, text = row.reference, row.beginning()[:30]
-    return Question(
-        f"row {reference}",
-        f"{row.place:zh}只有“{text}”。这是什么？",
-        f"Row {row.place} has only “{text}”. What is it?",
-        [
-            Option("小标题", "A section title", Choices(rows={reference: SECTION})),
-            Option("一条记录，要导入", "A record to import", Choices(rows={reference: KEEP})),
-            Option("备注，跳过", "A note to skip", Choices(rows={reference: SKIP})),
-        ],
-    )
+    place, text = row.place, row.beginning()[:30]
+    zh, en = f"{place:zh}只有“{text}”。这是什么？", f"Row {place} has only “{text}”. What is it?"
+    uses = {SECTION: ("小标题", "A section title"), **_KEEP, SKIP: ("备注，跳过", "A note to skip")}
+    return ask_to_choose(f"row {row.reference}", zh, en, uses, ("rows", row.reference))
 
 
 def _ask_about_total(row: Row) -> Question:
-    reference = row.reference
-    return Question(
-        f"row {reference}",
-        f"{row.place:zh}是合计，还是一条记录？",
-        f"Is row {row.place} a total or a record?",
-        [
-            Option("合计，跳过", "A total to skip", Choices(rows={reference: SKIP})),
-            Option("一条记录，要导入", "A record to import", Choices(rows={reference: KEEP})),
-        ],
-        group=("这些行都是合计，跳过", "These rows are all totals: skip them"),
-    )
+    zh, en = f"{row.place:zh}是合计，还是一条记录？", f"Is row {row.place} a total or a record?"
+    uses = {SKIP: ("合计，跳过", "A total to skip"), **_KEEP}
+    question = ask_to_choose(f"row {row.reference}", zh, en, uses, ("rows", row.reference))
+    return question._replace(group=("这些行都是合计，跳过", "These rows are all totals: skip them"))
 
 
 def _ask_about_blanks(name: str) -> Question:
-    return Question(
-        f"blanks in {name}",
-        f"有些行的“{name}”是空的。这些行与上一行是同一人吗？如有小计行，请先跳过。",
-        f"“{name}” is blank in some rows. Are they about the person above? Skip any subtotals.",
-        [
-            Option("是同一人", "Yes, the same person", Choices(blanks={name: ABOVE})),
-            Option("不是，是漏填了", "No, the name is missing", Choices(blanks={name: EMPTY})),
-        ],
-    )
+    zh = f"有些行的“{name}”是空的。这些行与上一行是同一人吗？如有小计行，请先跳过。"
+    en = f"“{name}” is blank in some rows. Are they about the person above? Skip any subtotals."
+    yes, no = ("是同一人", "Yes, the same person"), ("不是，是漏填了", "No, the name is missing")
+    return ask_to_choose(f"blanks in {name}", zh, en, {ABOVE: yes, EMPTY: no}, ("blanks", name))
 
 
 def _ask_about_merged(layout: Layout, heading: Heading, span: Sequence[int]) -> Question:
-    name, address = heading.name, layout.address(span[0], heading.position)
-    return Question(
-        f"merged cells in {name}",
-        f"“{name}”列的 {address} 合并了 {len(span)} 行。这个数是这几行的合计，还是每行都是这个数？",
-        f"Cell {address} of “{name}” is merged across {len(span)} rows. Is it their total, or the "
-        "amount of each row?",
-        [
-            Option("是合计，只计一次", "Their total: count it once", Choices(merged={name: ONCE})),
-            Option("每行都是这个数", "The amount of each row", Choices(merged={name: EACH})),
-        ],
-    )
+    name, cell = heading.name, layout.address(span[0], heading.position)
+    zh = f"“{name}”列的 {cell} 合并了 {len(span)} 行。这个数是这几行的合计，还是每行都是这个数？"
+    en = f"Cell {cell} of “{name}” is merged across {len(span)} rows. What does its amount mean?"
+    labels = {
+        ONCE: ("是合计，只计一次", "Their total: count it once"),
+        EACH: ("每行都是这个数", "The amount of each row"),
+    }
+    return ask_to_choose(f"merged cells in {name}", zh, en, labels, ("merged", name))

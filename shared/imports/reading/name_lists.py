@@ -45,6 +45,7 @@ _WITH_PHONE = re.compile(
     r"(1[3-9]\d(?:[ -]?\d{4}){2}|0\d{2,3}-?\d{7,8})[)）]?"
 )
 _RELATIVE = re.compile("..(?:丈夫|老[公伴]|爱人|家[属长人]|[父母]亲|儿子|女儿|[爸妈爷奶婆])")
+_REMARKS = "remarks after names"
 _MAX_NAME_LENGTH = 200
 _DISTINCTION = re.compile(r"[大小老甲乙A-Z]|\d{1,4}|.+[村组区]")
 _PERSONAL = ("number", "identity_number", "phone", "birth_date", "workplace", "volunteer_id")
@@ -195,8 +196,9 @@ class _NameColumn:
         is_shared = len(self._spellings[name]) > 1
         if column.keeps_distinctions and (is_shared or _DISTINCTION.fullmatch(remark)):
             return row
-        is_whole_cell = self._text(row) == row.cells[self._heading]
-        if is_whole_cell and (not remark or (_ROLE.fullmatch(remark) and not is_shared)):
+        may_trim = self._text(row) == row.cells[self._heading]
+        may_trim &= _REMARKS not in self._layout.answers
+        if may_trim and (not remark or (_ROLE.fullmatch(remark) and not is_shared)):
             self._trimmed[text] = name
             row.cells = row.cells | {self._heading: name}
             return row
@@ -205,14 +207,10 @@ class _NameColumn:
     def _ask(self, row: Row, error: type[Invalid], name: str = "") -> Row:
         text, field = self._text(row), self._column.name
         options = [Option(name, name, self._replacing({text: name}))] * bool(name)
-        options += [
-            Option("跳过该行", "Skip the row", Choices(rows={row.reference: SKIP})),
-            Option(
-                "是一个人的姓名", "It is one person's name", self._replacing({text: quote(text)})
-            ),
-        ]
-        if name and not self._column.keeps_distinctions:
-            options.pop()
+        options.append(Option("跳过该行", "Skip the row", Choices(rows={row.reference: SKIP})))
+        if not name or self._column.keeps_distinctions:
+            kept = self._replacing({text: quote(text)})
+            options.append(Option("是一个人的姓名", "It is one person's name", kept))
         question = Question(
             f"{field} in {row.reference} ({row.share.position + 1})",
             f"{row.place:zh}的“{text[:40]}”应如何导入？",
@@ -228,11 +226,8 @@ class _NameColumn:
     def _propose_trimming(self) -> None:
         pairs = [f"{text} → {name}" for text, name in self._trimmed.items()]
         shown = "; ".join(pairs[:3]) + " …" * (len(pairs) > 3)
-        kept = self._replacing({text: quote(text) for text in self._trimmed})
-        options = [Option("只保留姓名", "Keep only the names", self._replacing(self._trimmed))]
-        options += [Option("保留原样", "Keep them", kept)] * self._column.keeps_distinctions
-        key = f"remarks in {self._column.name} of {self._layout.key}"
-        self._layout.propose(Question(key, f"{shown}？", f"{shown}?", options))
+        on, off = self._replacing(self._trimmed), Choices(answers={_REMARKS: "ask"})
+        self._layout.offers.append(Tick(f"只保留姓名：{shown}", f"Names only: {shown}", on, off))
 
     def _replacing(self, texts: dict[str, str]) -> Choices:
         return Choices(values={self._column.name: texts})

@@ -23,7 +23,6 @@ from shared.ids import id_from
 from shared.imports.base import uploader_of
 from shared.imports.births import parse_birth
 from shared.imports.captions import without_numbering
-from shared.imports.choices import Choices
 from shared.imports.columns import (
     CellMissing,
     CellTooLong,
@@ -41,7 +40,7 @@ from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
 from shared.imports.people import ID_NUMBER
 from shared.imports.periods import parse_last_period
 from shared.imports.place_names import level_of, name_key, place_of
-from shared.imports.questions import Option, Question, unknown_value
+from shared.imports.questions import Question, ask_to_choose, unknown_value
 from shared.imports.reading.other_people import quote_column
 from shared.parsing.cells import split_list
 from shared.parsing.phones import parse_phone
@@ -374,13 +373,10 @@ def _ask_about_unused(layout: Layout) -> None:
 
 def _ask_about_column(layout: Layout, heading: Heading, field: str, zh: str, en: str) -> Question:
     name, label = heading.name, quote_column(layout, heading)
-    options = [
-        Option("是，以此列为准", "Yes, follow this column", Choices({name: field})),
-        Option("不是", "No", Choices({name: layout.fields.get(name, "")})),
-    ]
-    return Question(
-        f"{field} in {name}", f"{label}是各人的{zh}吗？", f"Is {label} her {en}?", options
-    )
+    kept = layout.fields.get(name, "")
+    labels = {field: ("是，以此列为准", "Yes, follow this column"), kept: ("不是", "No")}
+    zh, en = f"{label}是各人的{zh}吗？", f"Is {label} her {en}?"
+    return ask_to_choose(f"{field} in {name}", zh, en, labels, ("headings", name))
 
 
 def _is_same(stored: Record, member: Record) -> bool:

@@ -96,7 +96,9 @@ def test_a_name_is_proposed_without_its_remark(kind):
     text = "姓名;杨丽（队长）;马兰(女，回族);王芳 副队长"
     people, [proposal] = read(kind, text)
     assert people == ["杨丽", "马兰", "王芳"]
-    assert "杨丽（队长） → 杨丽" in proposal.zh
+    assert "杨丽（队长） → 杨丽" in proposal.ticks[0].zh
+    with pytest.raises(Refusal, match="remark"):
+        read(kind, text, proposal.ticks[0].off)
     assert read(kind, text, proposal.options[0].choices) == (people, [])
     assert read(kind, "姓名;1.杨丽;2.王芳")[0] == ["杨丽", "王芳"]
     assert accept(kind, f"姓名;杨丽（已退出）;王芳{HERS}") == (["杨丽", f"王芳 {HERS}"], 1)

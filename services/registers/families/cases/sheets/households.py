@@ -11,7 +11,7 @@ from services.registers.families.cases.sheets.relations import HEAD, is_head_wor
 from shared.imports.importer import ParsedRow
 from shared.imports.organisations import name_key
 from shared.imports.place_names import place_of
-from shared.imports.questions import Question, answer
+from shared.imports.questions import Question, ask_to_choose
 from shared.refusal import Invalid
 
 _SAME, _SEPARATE = "same", "separate"
@@ -400,9 +400,6 @@ def _build_question(doubt: _Doubt) -> Question:
         f"{first:zh}与{second:zh}是同一户吗？",
         f"Are rows {first} and {second} one household?",
     )
-    options = [
-        answer(key, _SAME, "是同一户", "Yes, one household"),
-        answer(key, _SEPARATE, "不是，各是一户", "No, separate households"),
-    ]
+    yes, no = ("是同一户", "Yes, one household"), ("不是，各是一户", "No, separate households")
     group = None if kind else ("都是同一户", "Each pair is one household")
-    return Question(key, zh, en, options, group=group)
+    return ask_to_choose(key, zh, en, {_SAME: yes, _SEPARATE: no})._replace(group=group)
