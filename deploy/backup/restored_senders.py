@@ -48,7 +48,8 @@ def describe_senders(client: Client) -> Iterator[str]:
     database = client[_DATABASE]
     if count := database[ENDPOINTS].count_documents(_PAUSED):
         yield f"Webhook endpoints paused: {count}. Resume those still wanted under Settings."
-    configured = database[configuration.COLLECTION].distinct("_id", {"said": {"$exists": True}})
+    keys = database[configuration.COLLECTION].distinct("_id", {"said": {"$exists": True}})
+    configured = {key.partition("/")[0] for key in keys}  # a branch's group has a suffix
     if names := [name for channel, name in _CHANNEL_NAMES.items() if channel in configured]:
         yield (
             f"Channels set up at the time of the backup: {', '.join(names)}. "

@@ -117,6 +117,7 @@ def _referenced_organisations(records: Records) -> Iterator[str]:
     """Yield the IDs of the organisations that the records refer to."""
     for record in (*records["organisations"], *records["issuers"]):
         yield record["_id"]
+    yield from (record["_id"] for record in records[SITE] if record["_id"] != SITE)  # branches
     for name in ("people", "teams", "rules", "offers"):
         yield from (record["organisation_id"] for record in records[name])
     for record in records["people"]:

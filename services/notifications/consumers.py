@@ -10,7 +10,7 @@ notification.
 from collections.abc import Callable, Collection, Sequence
 from functools import partial
 
-from services.notifications.channels.domain.channels import GROUP, Channel
+from services.notifications.channels.domain.channels import Channel
 from services.notifications.channels.operations.queue import queue_alerts, send_code, tell_group
 from services.notifications.context import Context
 from services.notifications.inbox.operations import notify_volunteers
@@ -50,8 +50,7 @@ def handlers(
         )
 
     def handle_group_events(batch: Batch) -> None:
-        if GROUP in by():
-            tell_group(batch.events, context=context)
+        tell_group(batch.events, context=context, by=by())
 
     return {
         "notifications.handle_data_request": data_request_handler(

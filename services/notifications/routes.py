@@ -2,6 +2,7 @@
 
 from functools import partial
 
+from services.notifications.branch_groups import pages as group_pages
 from services.notifications.channels.pages import settings, wechat
 from services.notifications.channels.store.deliveries import has_failed_deliveries
 from services.notifications.channels.store.wechat import has_failing_template
@@ -22,6 +23,7 @@ def blueprints(context: Context) -> list[Pages]:
         preferences.pages(context.store),
         settings.pages(context),
         settings.restore_pages(context),
+        group_pages.pages(context),
         wechat.pages(context),
         inbox.pages(context),
         webhook_pages.pages(context),

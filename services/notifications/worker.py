@@ -8,6 +8,7 @@ import time
 from functools import partial
 
 from services.notifications import settings
+from services.notifications.branch_groups.operations import BranchGroupSender
 from services.notifications.channels.domain.channels import (
     EMAIL,
     GROUP,
@@ -53,6 +54,8 @@ def build(general: Settings) -> WorkerConfig:
         seconds = GROUP_SECONDS if channel is GROUP else 1
         state = ChannelState(channel, context, lanes=("codes", "notices"))
         senders.append(Job(name, seconds, partial(run_channel, state), on_any_clock=True))
+    groups = BranchGroupSender(context)
+    senders.append(Job("send_branch_groups", GROUP_SECONDS, groups.send_due, on_any_clock=True))
     wechat = WeChatSender(context)
     senders.append(Job("send_deliveries_wechat", 1, wechat.send_due, on_any_clock=True))
     senders.append(Job("check_wechat_results", 5, wechat.hand_over_undelivered, on_any_clock=True))

@@ -6,6 +6,7 @@ from pathlib import Path
 from flask import Flask
 
 from services.notifications import routes
+from services.notifications.branch_groups import api as groups_api
 from services.notifications.channels import api as channels_api
 from services.notifications.context import Context
 from services.notifications.inbox import api as inbox_api
@@ -40,6 +41,7 @@ def create(
             *inbox_api.blueprints(context),
             channels_api.blueprint(context),
             channels_api.live_blueprint(context),
+            groups_api.blueprint(context),
             webhooks_api.blueprint(context),
             task_api("notifications", partial(list_tasks, context=context)),
         ],

@@ -17,6 +17,8 @@ from services.volunteers.accounts.pages import (
 )
 from services.volunteers.api_keys import api as api_keys_api
 from services.volunteers.api_keys import pages as api_keys_pages
+from services.volunteers.branches import api as branches_api
+from services.volunteers.branches import pages as branches_pages
 from services.volunteers.checklist import api as checklist_api
 from services.volunteers.checklist import pages as checklist_pages
 from services.volunteers.claims import api as claims_api
@@ -110,6 +112,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         roles_api.blueprint(context),
         invitations_api.blueprint(context),
         api_keys_api.blueprint(context),
+        branches_api.blueprint(context),
         checklist_api.blueprint(context),
         secrets_file_api.blueprint(context),
         earlier_hours_api.blueprint(context),
@@ -167,6 +170,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         earlier_hours_pages.pages(context),
         earlier_hours_pages.result_pages(context),
         *moving_pages.pages(context),
+        branches_pages.pages(context),
         site_pages.settings_pages(context),
         _status_pages(context.store),
     ]

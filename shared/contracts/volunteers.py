@@ -411,6 +411,23 @@ class SiteChanged(Contract):
     revision = integer()
 
 
+class BranchSiteChanged(Contract):
+    """An organisation directly under the top one changed its own site settings. Null inherits."""
+
+    type = "volunteers.branch_site_changed"
+    site_id = text(metadata={"description": "The organisation's id."})
+    name = fields.String(required=True, allow_none=True)
+    name_en = fields.String(required=True, allow_none=True)
+    colour = fields.String(required=True, allow_none=True, validate=validate.OneOf(COLOURS))
+    welcome = fields.String(required=True, allow_none=True)
+    welcome_en = fields.String(required=True, allow_none=True)
+    contact = fields.String(required=True, allow_none=True)
+    logo = fields.String(required=True, allow_none=True)
+    logo_version = fields.String(required=True, allow_none=True)
+    hidden_areas = fields.List(fields.String(), required=True, allow_none=True)
+    revision = integer()
+
+
 class TeamChanged(Contract):
     """A team was created, renamed, moved or dissolved, or its leaders changed."""
 

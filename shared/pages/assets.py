@@ -29,11 +29,15 @@ def blueprint(service: str, service_folder: Path) -> Blueprint:
     def common(version: str, name: str) -> Response:
         return _file_response(_find_shared_file(name), version)
 
-    @routes.get("/assets/<string:_>/logo.png")
-    def logo(_: str) -> Response:
+    @routes.get("/assets/<string:version>/logo.png")
+    def logo(version: str) -> Response:
         """Serve the office's logo. Its URL changes with each version (shared/replicas/site.py)."""
-        image = load_logo(current_app.extensions["kindhours"].database)
-        return _cache_for_a_year(Response(image, mimetype="image/png")) if image else abort(404)
+        database = current_app.extensions["kindhours"].database
+        if image := load_logo(database, version):
+            return _cache_for_a_year(Response(image, mimetype="image/png"))
+        # The version is outdated, or has yet to be replicated.
+        image = load_logo(database) or abort(404)
+        return Response(image, mimetype="image/png", headers={"Cache-Control": "no-cache"})
 
     @routes.get(f"/{service}/assets/<string:version>/<string:name>")
     def particular(version: str, name: str) -> Response:

@@ -493,6 +493,17 @@ _REPORTS = Section(
     ),
 )
 
+LOCAL_SETTINGS = MenuPage(
+    "/office/settings/local",
+    "本级设置",
+    "Local settings",
+    "administrator",
+    icon="geo-alt",
+    about=(
+        "区县或镇街自己的名称、菜单、短信份额和企业微信群",
+        "A county's or town's own name, menu, SMS share and WeCom group",
+    ),
+)
 SETTINGS = Section(
     "settings",
     "gear",
@@ -514,6 +525,7 @@ SETTINGS = Section(
                         "Name, logo, colour and the areas shown in the menu",
                     ),
                 ),
+                LOCAL_SETTINGS,
                 MenuPage(
                     "/office/settings/first-day",
                     "初始设置",

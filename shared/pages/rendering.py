@@ -17,6 +17,7 @@ from shared.pages.notices import Undo, leave_notice, read_notice
 from shared.pages.return_urls import safe_local_url
 from shared.pages.tour import current_tour
 from shared.pages.words import Bilingual
+from shared.replicas.branches import branch_id_of, viewer_branch_id
 from shared.replicas.site import Site, load_site
 from shared.replicas.usage import Usage, load_usage
 from shared.security.auth import ROLES
@@ -156,10 +157,17 @@ def template_globals() -> dict[str, Any]:
     }
 
 
+def show_visitors_site_of(path: str) -> None:
+    """Show a signed-out visitor the site of the organisation whose public page this is."""
+    g.host_branch_id = branch_id_of(path)
+
+
 def current_site() -> Site:
-    """Return the site settings, cached for the request."""
+    """Return the settings of the user's branch, cached for the request."""
     if "site" not in g:
-        g.site = load_site(current_app.extensions["kindhours"].database)
+        user = g.get("identity")
+        branch_id = viewer_branch_id(user) if user else g.get("host_branch_id", "")
+        g.site = load_site(current_app.extensions["kindhours"].database, branch_id)
     return cast(Site, g.site)
 
 

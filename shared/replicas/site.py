@@ -1,7 +1,8 @@
 """Site branding: the name, colour, logo and text used on pages, posters and certificates.
 
-Each service has one document in its ``site`` collection. The volunteers service owns it, and the
-others replicate it from ``site_changed`` events in their ``keep_site`` handlers.
+Each service's ``site`` collection has the site's document, and one for each branch with settings of
+its own, in which None means inherited. The volunteers service owns them, and the others replicate
+them in their ``keep_site`` handlers.
 """
 
 import base64
@@ -19,6 +20,7 @@ TEXT_FIELDS = (
 )
 """The text fields of the ``site_changed`` event."""
 PUBLISHED_FIELDS = (*TEXT_FIELDS, "logo", "logo_version", "hidden_areas")
+BRANCH_FIELDS = tuple(name for name in PUBLISHED_FIELDS if name not in ("filing", "police_filing"))
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,17 +50,25 @@ def create_replica(database: Db) -> Replica:
     return Replica(database, COLLECTION, "site_id", PUBLISHED_FIELDS)
 
 
-def load_site(database: Db) -> Site:
-    """Load the current site settings."""
-    record = database[COLLECTION].find_one(
-        {"_id": ID}, {**dict.fromkeys(TEXT_FIELDS, 1), "logo_version": 1, "hidden_areas": 1}
-    )
-    return _read(record or {})
+def load_site(database: Db, branch_id: str = "") -> Site:
+    """Load the settings of the site or of a branch, in one query."""
+    fields = (*TEXT_FIELDS, "logo_version", "hidden_areas")
+    rows = database[COLLECTION].find({"_id": {"$in": [ID, branch_id]}}, fields)
+    records = {row["_id"]: row for row in rows}
+    return resolve_site(records.get(ID, {}), records.get(branch_id, {}))
 
 
-def load_logo(database: Db) -> bytes | None:
-    """Return the logo as PNG, or None if there is none."""
-    record = database[COLLECTION].find_one({"_id": ID}, {"logo": 1}) or {}
+def resolve_site(site: Mapping[str, Any], branch: Mapping[str, Any]) -> Site:
+    """Apply a branch's own settings. Its own text never gets the site's translation."""
+    own = {name: branch[name] for name in BRANCH_FIELDS if branch.get(name) is not None}
+    untranslated = {f"{name}_en": "" for name in ("name", "welcome") if name in own}
+    return _read({**site, **untranslated, **own})
+
+
+def load_logo(database: Db, version: str = "") -> bytes | None:
+    """Return the logo with this version as PNG, by default the site's. None if there is none."""
+    query = {"logo_version": version} if version else {"_id": ID}
+    record = database[COLLECTION].find_one(query, {"logo": 1}) or {}
     return base64.b64decode(record["logo"]) if record.get("logo") else None
 
 
@@ -70,11 +80,11 @@ class Letterhead:
     logo: bytes | None
 
 
-def letterhead(database: Db, language: str) -> Letterhead:
+def letterhead(database: Db, language: str, branch_id: str = "") -> Letterhead:
     """Return the letterhead in ``language``, falling back to the Chinese name."""
-    site = load_site(database)
+    site = load_site(database, branch_id)
     name = site.name if language == "zh" else site.name_en or site.name
-    return Letterhead(name, load_logo(database) if site.logo else None)
+    return Letterhead(name, load_logo(database, site.logo) if site.logo else None)
 
 
 def _read(record: Mapping[str, Any]) -> Site:

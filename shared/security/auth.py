@@ -155,6 +155,8 @@ class Identity:
     active_at: int = field(default=0, compare=False)
     """The last recorded action in Unix seconds, if the session has an idle limit."""
     restriction: Restriction | None = None
+    home_branch_id: str = field(default="", compare=False)
+    """The branch whose site a person without roles sees. It opens nothing."""
 
     @property
     def opens_powers(self) -> bool:

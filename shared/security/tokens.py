@@ -63,12 +63,13 @@ def sign(identity: Identity, private_key: str, *, at: datetime, minutes: int) ->
         claims["limited"] = True
     if identity.proof != "password":
         claims["proof"] = identity.proof
-    if identity.generation:
-        claims["gen"] = identity.generation
-    if identity.session_id:
-        claims["sid"] = identity.session_id
-    if identity.child_ids:
-        claims["children"] = identity.child_ids
+    optional = {
+        "gen": identity.generation,
+        "sid": identity.session_id,
+        "children": identity.child_ids,
+        "branch": "" if identity.grants else identity.home_branch_id,
+    }
+    claims |= {key: value for key, value in optional.items() if value}
     if identity.rank:
         claims["baseline"] = [identity.rank, identity.active_at, identity.restriction]
     if name := identity.name:
@@ -122,6 +123,7 @@ def _decode_token(token: str, public_keys: str) -> tuple[Identity, int]:
         rank=rank,
         active_at=active_at,
         restriction=restriction,
+        home_branch_id=str(claims.get("branch", "")),
     )
     return identity, int(claims["exp"])
 

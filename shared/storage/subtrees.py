@@ -16,3 +16,8 @@ def in_subtrees(field: str, paths: Iterable[str]) -> Document:
     """
     prefixes = [re.escape(path.removesuffix("/")) for path in paths]
     return {field: {"$in": [Regex(f"^{prefix}/") for prefix in prefixes]}}
+
+
+def at_depth(field: str, depth: int) -> Document:
+    """Build a filter for the paths with ``depth`` ids. The top organisation's has one."""
+    return {field: {"$regex": f"^/{'[^/]+/' * depth}$"}}

@@ -54,7 +54,6 @@ _VALUES = {
     "sequence": 1,
     "token": "x" * 12,
     "version": "1",
-    "_": "1",
     "word": "林梅",
     "reason": _TEXT,
 }

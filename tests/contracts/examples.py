@@ -136,6 +136,14 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "hidden_areas": ["rewards"],
         "revision": 1,
     },
+    "volunteers.branch_site_changed": {
+        "site_id": "o2",
+        "name": "东区妇联",
+        **dict.fromkeys(("name_en", "colour", "welcome", "welcome_en", "logo", "logo_version")),
+        "contact": "0755-12338",
+        "hidden_areas": [],
+        "revision": 1,
+    },
     "notifications.live_confirmed": {
         "restore_id": "r1",
         "by": "v2",

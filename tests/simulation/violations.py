@@ -18,6 +18,7 @@ Property = Literal[
     "No gain",
     "Copies agree",
     "As intended",
+    "Own things",
 ]
 
 

@@ -42,7 +42,7 @@ from services.activities.store import Store
 from shared.json_types import JsonDict
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.maps import map_url
-from shared.pages.rendering import current_site
+from shared.pages.rendering import current_site, show_visitors_site_of
 from shared.pages.words import day, dial
 from shared.security.auth import Identity
 from shared.web import allow, current, current_or_none
@@ -317,6 +317,7 @@ def activity_pages(context: Context) -> Pages:
         contact = booked["contact"]["phone"] if booked and booked["contact"] else None
         contact = activity["contact"] or (contact if contact != "—" else None) or ""
         pictured = get_illustrations([activity], store=context.store)[0]
+        show_visitors_site_of(stored["organisation_path"])
         return show(
             "browsing/activity.html",
             title=activity["title"],

@@ -18,9 +18,9 @@ from services.activities.news.operations import (
 from services.activities.news.store import FRONT
 from shared.json_types import JsonDict
 from shared.pages import EditForm, Form, Pages, Undo, done, show, t
-from shared.pages.rendering import current_site
 from shared.pictures.previews import PreviewSize, make_preview
 from shared.pictures.render_cache import PICTURES
+from shared.replicas.site import load_site
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Input, Instant, Prose, Text
@@ -76,7 +76,8 @@ def public_pages(context: Context) -> Pages:
     def serve_drawing(drawing: str) -> Response:
         if drawing not in ILLUSTRATIONS:
             abort(404)
-        image = PICTURES.render(news_views.draw_preview_image, drawing, current_site().colour)
+        colour = load_site(context.store.database).colour  # the same for all, as it is cached
+        image = PICTURES.render(news_views.draw_preview_image, drawing, colour)
         headers = {"Cache-Control": "public, max-age=86400"}
         return Response(image, mimetype="image/jpeg", headers=headers)
 

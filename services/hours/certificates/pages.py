@@ -42,6 +42,7 @@ from shared.language.english import agree
 from shared.language.stored_texts import localise
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.words import full_date, minutes
+from shared.replicas.branches import branch_id_of
 from shared.replicas.site import load_site
 from shared.web import allow, current
 from shared.web.caller import client_network
@@ -263,7 +264,8 @@ def office_pages(context: OfficeContext) -> Pages:
         issuer, inherited_from = _load_signatories(organisation_id, context)
         if needs_signatories := not issuer["responsible"]:
             caller = context.store.copies.person(current().volunteer_id) or {}
-            contact = load_site(context.store.database).contact
+            path = context.store.copies.known_organisation(organisation_id)["path"]
+            contact = load_site(context.store.database, branch_id_of(path)).contact
             issuer |= {"handler": caller.get("name") or current().name, "contact": contact}
         forms = {
             "issuer": EditForm({**issuer, "organisation_id": organisation_id}, name="issuer"),

@@ -9,6 +9,7 @@ from marshmallow import Schema, fields
 from services.hours.context import Context
 from services.hours.year_review.views.card import Card, build_card, render_card
 from services.hours.year_review.views.summary import YearReview, get_year_review
+from shared.replicas.branches import viewer_branch_id
 from shared.web import allow, current, sends
 from shared.web.files import FileName, serve_file
 from shared.web.schemas import Input
@@ -40,7 +41,9 @@ class YearInReview(Schema):
 
 def own_card(review: YearReview, context: Context, *, named: bool) -> Card:
     person = context.store.copies.person(current().volunteer_id) if named else None
-    return build_card(review, person["name"] if person else "", context)
+    # A card without a name does not give away her county either.
+    name, branch_id = (person["name"], viewer_branch_id(current())) if person else ("", "")
+    return build_card(review, name, branch_id, context)
 
 
 def card_response(args: dict[str, Any], context: Context) -> Response:

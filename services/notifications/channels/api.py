@@ -8,6 +8,7 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, ValidationError, fields, validate, validates_schema
 
 from services.notifications.channels.domain.channels import WECHAT
+from services.notifications.channels.domain.configuration import parse_bot_key
 from services.notifications.channels.domain.wechat import FIELD_TYPES, TOPICS
 from services.notifications.channels.domain.wechat_pushes import PUSH_MODES
 from services.notifications.channels.operations.configure import configure_channel, disable_channel
@@ -107,6 +108,23 @@ class WeChatAnswer(Schema):
         keys=fields.String(), values=fields.String(), required=True, allow_none=True
     )
     revision = fields.Integer(required=True)
+
+
+def _validate_webhook(value: str) -> None:
+    if not fullmatch("[A-Za-z0-9-]*", parse_bot_key(value)):
+        raise ValidationError(
+            t(
+                "这不是企业微信群机器人的地址，请在群里重新复制。",
+                "This is not a WeCom bot's webhook URL. Copy it from the group again.",
+            )
+        )
+
+
+class GroupInput(Input):
+    """A WeCom bot. ``key`` may be the full webhook URL; an empty one keeps the stored key."""
+
+    key = fields.String(load_default="", validate=[validate.Length(max=1000), _validate_webhook])
+    language = fields.String(required=True, validate=validate.OneOf(("zh", "en")))
 
 
 class LiveConfirmationInput(Input):

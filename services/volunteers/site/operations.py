@@ -7,7 +7,7 @@ overwrite later edits.
 import base64
 import hashlib
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any
 
@@ -228,6 +228,13 @@ def set_up_office(token: str, form: OfficeSetup, *, context: Context) -> Volunte
     return store.transaction(work)
 
 
+def encode_logo(upload: bytes) -> dict[str, str]:
+    """Return the stored fields of a logo. Raises PhotoTooLarge, NotAPhoto."""
+    picture = resize_logo(upload)
+    version = hashlib.sha256(picture).hexdigest()[:12]
+    return {"logo": base64.b64encode(picture).decode(), "logo_version": version}
+
+
 def change_site(
     fields: dict[str, Any],
     *,
@@ -239,16 +246,16 @@ def change_site(
     """Save the site settings idempotently.
 
     ``logo`` is the uploaded file. If it is empty, the current logo is kept unless ``without_logo``
-    is set. Raises OutOfScope, PhotoTooLarge, NotAPhoto, PoliceFilingUnreadable.
+    is set. Raises OutOfScope, PhotoTooLarge, NotAPhoto, PoliceFilingUnreadable, SharesAboveLimit.
     """
     actor.must_reach("administrator", context.store.organisations.root()["path"])
-    changes = dict(fields)
+    changes, budget = dict(fields), context.store.sms_counts.load_budget()
+    if (total := changes.get("sms_code_limit", budget.total)) < budget.total:
+        replace(budget, total=total).check()
     if number := changes.get("police_filing"):
         changes["police_filing"] = parse_police_filing(number)
     if logo:
-        picture = resize_logo(logo)
-        version = hashlib.sha256(picture).hexdigest()[:12]
-        changes |= {"logo": base64.b64encode(picture).decode(), "logo_version": version}
+        changes |= encode_logo(logo)
     elif without_logo:
         changes |= {"logo": None, "logo_version": ""}
 

@@ -18,12 +18,15 @@ from services.volunteers.registration.pages.forms import StaffPage
 from services.volunteers.site.domain import AlreadySetUp, SetupLinkInvalid
 from services.volunteers.site.operations import OfficeSetup, change_site, check_link, set_up_office
 from services.volunteers.site.store import LINK_HOURS
+from services.volunteers.sms_budget.domain import MAX_LIMIT
 from shared.contracts.volunteers import COLOURS
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.error_pages import status_of
-from shared.pages.menu import OPTIONAL_AREAS, SETTINGS
-from shared.pages.navigation import build_navigation
+from shared.pages.menu import LOCAL_SETTINGS, OPTIONAL_AREAS, SETTINGS, MenuPage, Tab
+from shared.pages.navigation import Navigation, build_navigation
 from shared.pages.rendering import current_site, current_usage
+from shared.replicas.branches import is_branch_path, list_branches
+from shared.replicas.site import ID
 from shared.web import allow, current, current_or_none
 from shared.web.problems import language
 from shared.web.revisions import lock_for_edit
@@ -117,8 +120,18 @@ class SitePage(Input):
     privacy = Prose(load_default="", min=0, max=5000)
     filing = Text(load_default="", min=0, max=60)  # the ICP registration number (备案号)
     police_filing = Text(load_default="", min=0, max=60)
-    sms_code_limit = WholeNumber(min=1, max=100_000)
+    sms_code_limit = WholeNumber(min=1, max=MAX_LIMIT)
     hidden_areas = fields.List(fields.String(validate=validate.OneOf(OPTIONAL_AREAS)))
+
+
+def _list_groups(navigation: Navigation) -> list[tuple[Tab, list[MenuPage]]]:
+    """List the settings pages by tab. A branch's administrator also gets its local settings."""
+    groups = [(tab, navigation.pages(tab)) for tab in SETTINGS.tabs]
+    if any(map(is_branch_path, current().paths("administrator"))):
+        for tab, pages in groups:
+            if LOCAL_SETTINGS in tab.pages and LOCAL_SETTINGS not in pages:
+                pages.insert(0, LOCAL_SETTINGS)
+    return [(tab, pages) for tab, pages in groups if pages]
 
 
 def settings_pages(context: Context) -> Pages:
@@ -129,11 +142,15 @@ def settings_pages(context: Context) -> Pages:
     @allow("public")
     def about() -> Response:
         """Show the site operator's contact details and privacy notice."""
+        records = context.store.site.get_all()
+        contacts = {key: row["contact"] for key, row in records.items() if key != ID}
+        branches = list_branches(context.store.database) if any(contacts.values()) else []
         return show(
             "site/about.html",
             title=t("联系与隐私", "Contact and privacy"),
             settings=context.settings,
-            privacy=context.store.site.get()["privacy"],
+            privacy=records[ID]["privacy"],
+            contacts=[(row.name, contacts[row.id]) for row in branches if contacts.get(row.id)],
         )
 
     @routes.get(SETTINGS.home)
@@ -148,7 +165,7 @@ def settings_pages(context: Context) -> Pages:
         return show(
             "site/index.html",
             title=t(SETTINGS.zh, SETTINGS.en),
-            groups=[(tab, pages) for tab in SETTINGS.tabs if (pages := navigation.pages(tab))],
+            groups=_list_groups(navigation),
             unused=navigation.unused_pages(),
             is_administrator=current().has("administrator"),
         )

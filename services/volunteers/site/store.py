@@ -7,6 +7,7 @@ logo          str, PNG in base64, or None; logo_version: str, a hash of the logo
 hidden_areas  the areas left out of the office menu; missing in earlier releases
 revision, outbox
 
+a branch      _id: its organisation's; BRANCH_FIELDS and sms_code_limit, each None unless set
 a link        _id: SHA-256 of its token; expires_at
 completion    _id: "completed"; administrator_id; at
 checklist     _id: "checklist"; is_open; skipped: {step: bool}. Without it, Today shows none
@@ -22,11 +23,13 @@ from pymongo.client_session import ClientSession
 from pymongo.errors import DuplicateKeyError
 
 from services.volunteers.organisations.store.queries import WITHOUT_OUTBOX, save
-from shared.contracts.volunteers import SiteChanged
+from services.volunteers.sms_budget.domain import DEFAULT_LIMIT
+from shared.contracts.volunteers import BranchSiteChanged, SiteChanged
 from shared.refusal import Changed
-from shared.replicas.site import COLLECTION, ID, PUBLISHED_FIELDS, TEXT_FIELDS
+from shared.replicas.site import BRANCH_FIELDS, COLLECTION, ID, PUBLISHED_FIELDS, TEXT_FIELDS
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry, outbox_entry, outbox_index
+from shared.storage.repeats import command_id_field
 
 INDEXES = [outbox_index()]
 DEFAULTS: Document = {
@@ -37,13 +40,18 @@ DEFAULTS: Document = {
     "logo": None,
     "logo_version": "",
     "hidden_areas": [],
-    "sms_code_limit": 1000,
+    "sms_code_limit": DEFAULT_LIMIT,
     "revision": 0,
 }
 
 SETUP = "setup"
 LINK_HOURS = 24
 _COMPLETED, _CHECKLIST = "completed", "checklist"
+
+
+def empty_branch(branch_id: str) -> Document:
+    """Return the record of a branch that inherits everything."""
+    return {"_id": branch_id, **dict.fromkeys((*BRANCH_FIELDS, "sms_code_limit")), "revision": 0}
 
 
 class SiteSettings:
@@ -55,6 +63,14 @@ class SiteSettings:
     def get(self, session: ClientSession | None = None) -> Document:
         return DEFAULTS | (self._rows.find_one({"_id": ID}, WITHOUT_OUTBOX, session=session) or {})
 
+    def get_branch(self, branch_id: str) -> Document:
+        return self._rows.find_one({"_id": branch_id}, WITHOUT_OUTBOX) or empty_branch(branch_id)
+
+    def get_all(self) -> dict[str, Document]:
+        """Return the site's record and the stored ones of branches by id, without their logos."""
+        records = {row["_id"]: row for row in self._rows.find({}, WITHOUT_OUTBOX | {"logo": 0})}
+        return records | {ID: DEFAULTS | records.get(ID, {})}
+
     def change(
         self,
         before: Document,
@@ -62,21 +78,25 @@ class SiteSettings:
         at: datetime,
         session: ClientSession | None = None,
     ) -> None:
-        """Save with site_changed in one write. Raises Changed on a write conflict."""
+        """Save with the event in one write. Raises Changed on a write conflict."""
         after = {**before, **changes, "revision": before["revision"] + 1}
         event = _build_event(after, at)
         if before["revision"]:
             save(self._rows, before, changes, [event], session)
             return
         try:
-            self._rows.insert_one({**after, "outbox": [event]}, session=session)
+            self._rows.insert_one(
+                {**after, **command_id_field(), "outbox": [event]}, session=session
+            )
         except DuplicateKeyError:
             raise Changed from None
 
 
 def _build_event(site: Document, at: datetime) -> OutboxEntry:
-    payload = {name: site[name] for name in (*PUBLISHED_FIELDS, "revision")}
-    return outbox_entry(SiteChanged, ID, {"site_id": ID, **payload}, at=at)
+    key = site["_id"]
+    fields = PUBLISHED_FIELDS if key == ID else BRANCH_FIELDS
+    payload = {"site_id": key, **{name: site[name] for name in (*fields, "revision")}}
+    return outbox_entry(SiteChanged if key == ID else BranchSiteChanged, key, payload, at=at)
 
 
 class Setup:

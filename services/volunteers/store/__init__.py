@@ -31,6 +31,7 @@ from services.volunteers.people.store.staff import ProfileStaff
 from services.volunteers.privacy.store import DataRequests
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.site.store import Setup, SiteSettings
+from services.volunteers.sms_budget.store import SmsCounts
 from services.volunteers.staff_invitations.store import Invitations
 from services.volunteers.store.format import FORMAT
 from services.volunteers.store.inventory import INVENTORY
@@ -80,6 +81,7 @@ class Store:
         self.saved_searches = SavedViews(database, "saved_searches", "search")
         self.teams = Teams(database)
         self.site = SiteSettings(database)
+        self.sms_counts = SmsCounts(database)
         self.api_keys = api_keys_store.ApiKeys(database)
         self.setup = Setup(database)
         self.channels = ChannelReplica(database)

@@ -15,11 +15,13 @@ from services.volunteers.people.views import list_with_closed_powers
 from services.volunteers.powers.views import list_desk_factor_tasks, list_regrant_tasks
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.secrets_file.store import load_offer
+from services.volunteers.sms_budget.views import ReachedLimit, list_reached_limits
 from shared.office.checklist import STEPS
 from shared.office.import_tasks import list_import_tasks
 from shared.office.listed_people import ADULTS_URL, CONFIRM_URL
 from shared.office.tasks import MAX_PER_KIND, Action, Task, TaskKind
 from shared.pages import Bilingual, now, t
+from shared.pages.menu import LOCAL_SETTINGS
 from shared.pages.words import when
 from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
@@ -214,17 +216,8 @@ def _setup_tasks(by: Identity, context: Context) -> Iterator[Task]:
     """Yield what the caller's own account and the top organisation still lack."""
     person, root = context.store.people.get(by.volunteer_id), context.store.organisations.root()
     is_top = root["path"] in by.paths("administrator")
-    sms_limit = context.store.site.get()["sms_code_limit"]
-    if is_top and context.store.daily_counts.has_spent(sms_limit, context.today):
-        href = "/office/settings#sms-codes"
-        yield SETUP.task(
-            "sms_code_limit",
-            t("今天的短信验证码已达上限", "Today's limit of SMS codes is reached"),
-            t("志愿者今天收不到验证码", "Volunteers get no more codes today"),
-            href=href,
-            actions=[Action(t("调整上限", "Change the limit"), href)],
-            due=context.today,
-        )
+    for limit in list_reached_limits(by, is_top=is_top, context=context):
+        yield _sms_limit_task(limit, context)
     if is_top:
         yield from _secrets_task(context)
     if is_second_factor_overdue(person, now()):
@@ -250,6 +243,21 @@ def _setup_tasks(by: Identity, context: Context) -> Iterator[Task]:
             "",
             Action(t("补填证件号码", "Add ID number"), href),
         )
+
+
+def _sms_limit_task(limit: ReachedLimit, context: Context) -> Task:
+    key, href = "sms_code_limit", "/office/settings#sms-codes"
+    label = t("调整上限", "Change the limit")
+    detail = t("志愿者今天收不到验证码", "Volunteers get no more codes today")
+    if limit.is_for_strangers:
+        detail = t("未验证过的手机号今天收不到验证码", "Unverified numbers get no more codes today")
+    if branch := limit.branch:
+        key, detail = f"{key}_{branch.id}", f"{branch.name} · {detail}"
+        href = f"{LOCAL_SETTINGS.href}?organisation_id={branch.id}#sms-codes"
+        label = t("查看份额", "See the share")
+    title = t("今天的短信验证码已达上限", "Today's limit of SMS codes is reached")
+    actions = [Action(label, href)]
+    return SETUP.task(key, title, detail, href=href, actions=actions, due=context.today)
 
 
 def _secrets_task(context: Context) -> Iterator[Task]:

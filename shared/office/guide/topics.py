@@ -112,6 +112,7 @@ TOPICS = {
     "/desk/archives": Topic("archives"),
     "/office/settings": Topic("name-your-site"),
     "/office/settings/all": Topic("settings"),
+    "/office/settings/local": Topic("settings", "Local settings"),
     "/office/settings/sending": Topic("set-up-sms"),
     "/office/settings/webhooks": Topic("settings", "Webhooks"),
     "/office/settings/looks": Topic("settings", "Style guide"),

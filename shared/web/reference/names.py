@@ -37,7 +37,11 @@ TAGS = (
     Tag("Hours", "时长 · Read balances, statements and totals", "hours|journals|records"),
     Tag("Webhooks", "事件推送 · Receive events as they happen", "webhooks"),
     Tag("Volunteers", "志愿者 · Register people and keep their profiles", "volunteers"),
-    Tag("Organisations", "组织 · Organisations, teams and roles", "organisations|teams|grants"),
+    Tag(
+        "Organisations",
+        "组织 · Organisations, teams and roles",
+        "organisations|branches|teams|grants",
+    ),
     Tag("Certificates", "证明 · Issue and check certificates of service", "certificates"),
     Tag(
         "Hour corrections",

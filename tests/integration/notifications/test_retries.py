@@ -41,6 +41,11 @@ COMMANDS: dict[str, tuple[str, str, Any]] = {
 }
 # Retried in channels/test_wechat.py, which has the imitation of WeChat.
 WECHAT_COMMANDS = {"PUT /messages/wechat", "DELETE /messages/wechat", "POST /messages/wechat/test"}
+# They share WeChat's operations. Saving and deleting are repeated in branch_groups/.
+GROUP_COMMANDS = {
+    *(f"{method} /messages/groups/<organisation_id>" for method in ("PUT", "DELETE")),
+    "POST /messages/groups/<organisation_id>/test",
+}
 # Repeated in channels/test_restored_copy.py.
 RESTORE_COMMANDS = {"POST /messages/live-confirmation"}
 # Retried in webhooks/test_endpoints.py, which has a receiver.
@@ -102,6 +107,7 @@ def test_every_command_has_a_retry_case(client: FlaskClient) -> None:
     assert commands_of(client.application) == {
         *COMMANDS,
         *WECHAT_COMMANDS,
+        *GROUP_COMMANDS,
         *WEBHOOK_COMMANDS,
         *RESTORE_COMMANDS,
     }

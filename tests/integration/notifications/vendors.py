@@ -31,6 +31,7 @@ class Vendors:
     port: int
     texts: list[dict[str, Any]] = field(default_factory=list)
     posts: list[str] = field(default_factory=list)
+    other_groups: dict[str, list[str]] = field(default_factory=dict)  # posts by further bots' keys
     answers: dict[str, Any] = field(default_factory=dict)
     failing: int = 0
     asked: int = 0
@@ -110,16 +111,17 @@ class Vendors:
 
     def post(self, body: dict[str, Any], path: str) -> dict[str, Any]:
         """https://developer.work.weixin.qq.com/document/path/91770"""
-        if path != f"/cgi-bin/webhook/send?key={ROBOT_KEY}":
+        groups = {ROBOT_KEY: self.posts, **self.other_groups}
+        if (posts := groups.get(path.removeprefix("/cgi-bin/webhook/send?key="))) is None:
             return {"errcode": 93000, "errmsg": "invalid webhook url"}
         if code := self.answers.get("group"):
             return {"errcode": code, "errmsg": "no"}
         content = body["text"]["content"]
         if body["msgtype"] != "text" or len(content.encode()) > 2048:
             return {"errcode": 45002, "errmsg": "content size out of limit"}
-        if len(self.posts) >= 20:
+        if len(posts) >= 20:
             return {"errcode": 45009, "errmsg": "api freq out of limit"}
-        self.posts.append(content)
+        posts.append(content)
         return {"errcode": 0, "errmsg": "ok"}
 
 

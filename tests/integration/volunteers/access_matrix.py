@@ -480,6 +480,11 @@ ROUTES: dict[str, Entry] = {
         frozenset({"administrator"}),
         lambda s: (f"/organisations/{s.unit()}", {"json": {"status": "closed"}}),
     ),
+    "GET /branches": Entry(frozenset({"administrator", "administrator_out"}), get("/branches")),
+    f"PATCH /branches/{ORGANISATION}": Entry(
+        frozenset({"administrator"}),
+        lambda s: (f"/branches/{s.service.organisation_id('东区')}", {"json": {"colour": "blue"}}),
+    ),
     "GET /teams": Entry(SIGNED_IN, get("/teams")),
     "POST /teams": Entry(
         COORDINATORS,

@@ -370,6 +370,11 @@ def download_secrets(factory: Factory) -> Send:
     return prepare_request(factory, "POST", "/checklist/secrets-file", "root", json=body)
 
 
+def name_branch(factory: Factory) -> Send:
+    path = f"/branches/{factory.service.organisation_id('东区')}"
+    return prepare_request(factory, "PATCH", path, "root", json={"name": "东区妇联"})
+
+
 def skip_step(factory: Factory) -> Send:
     return prepare_request(factory, "POST", "/checklist", "root", json={"skip": ["site"]})
 
@@ -647,6 +652,7 @@ COMMANDS: dict[str, RetryCase] = {
     "POST /checklist/secrets-file": RetryCase(
         SAME_VALUES, [download_secrets], noted=("accesses", "throttles")
     ),
+    "PATCH /branches/<organisation_id>": RetryCase(SAME_VALUES, [name_branch]),
     "POST /checklist": RetryCase(SAME_VALUES, [skip_step]),
     "POST /grants": RetryCase("mark", [grant]),
     "DELETE /grants/<volunteer_id>/<role>/<organisation_id>": RetryCase(

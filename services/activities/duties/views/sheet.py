@@ -12,6 +12,7 @@ from datetime import date, timedelta
 from services.activities.context import Context
 from services.activities.duties.domain.month import Cell, Month
 from shared.pages.words import t, weekday_name
+from shared.replicas.branches import branch_id_of
 from shared.replicas.office_calendar import holiday_on
 from shared.replicas.site import load_site
 from shared.time.births import age_of
@@ -65,6 +66,7 @@ def build_sheet(month: Month, context: Context) -> Sheet:
     days, first, today = sorted(lines), month.first, context.today
     heading = t(f"{first.year}年{first.month}月值班表", f"Duty sheet, {first:%B} {first.year}")
     host = context.store.copies.final_successor(month.duty["organisation_id"])
+    branch_id = branch_id_of(host["path"]) if host else ""
     return Sheet(
         title=month.duty["title"],
         subtitle=" · ".join([heading, *times]) if len(times) == 1 else heading,
@@ -82,7 +84,7 @@ def build_sheet(month: Month, context: Context) -> Sheet:
             f"{today.month}月{today.day}日制表 · 仅供值班人员查看，请勿转发",
             f"As of {today.day} {today:%b} · For the people on duty. Please do not forward it.",
         ),
-        colour=load_site(context.store.database).colour,
+        colour=load_site(context.store.database, branch_id).colour,
     )
 
 

@@ -7,6 +7,7 @@ from services.activities.context import Context
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.views import describe_location, get_visible_activity
 from shared.pages.words import t
+from shared.replicas.branches import branch_id_of
 from shared.replicas.site import Letterhead, letterhead, load_site
 from shared.web.problems import language
 
@@ -52,6 +53,7 @@ def get_poster(activity_id: str, context: Context) -> Poster:
         ),
     )
     prompt, hint = _call_to_action(activity, context, has_dates=bool(dates.next))
+    branch_id = branch_id_of(activity["organisation_path"])
     return Poster(
         title=activity["title"],
         facts=tuple(fact for fact in facts if fact.text),
@@ -60,8 +62,8 @@ def get_poster(activity_id: str, context: Context) -> Poster:
         url=f"{context.url}/activities/{activity_id}",
         photo=store.news.picture(illustration["picture"]) if illustration["picture"] else None,
         drawing=illustration["drawing"],
-        head=letterhead(store.database, language()),
-        colour=load_site(store.database).colour,
+        head=letterhead(store.database, language(), branch_id),
+        colour=load_site(store.database, branch_id).colour,
         language=language(),
     )
 

@@ -6,7 +6,8 @@ from threading import Lock
 from services.hours.certificates.domain.certificate import Certificate
 from services.hours.certificates.store.keys import Signer
 from services.hours.context import Context
-from shared.replicas.site import letterhead
+from shared.replicas.branches import common_branch_id
+from shared.replicas.site import Letterhead, letterhead
 
 _RENDER_LOCK = Lock()
 
@@ -16,7 +17,7 @@ def render_certificate(certificate: Certificate, signer: Signer, *, context: Con
     # Import lazily: the fonts and PDF library take 45 MB.
     from services.hours.certificates.views.pdf_layout import build_pdf
 
-    branding = letterhead(context.store.database, certificate["language"])
+    branding = _load_letterhead([certificate], context)
     with _RENDER_LOCK:
         return build_pdf(
             certificate,
@@ -36,6 +37,13 @@ def render_certificates(certificates: Sequence[Certificate], *, context: Context
         return render_certificate(first, signer, context=context)
     from services.hours.certificates.views.pdf_layout import build_bundle
 
-    branding = letterhead(context.store.database, first["language"])
+    branding = _load_letterhead(certificates, context)
     with _RENDER_LOCK:
         return build_bundle(certificates, whose=branding, url=context.url, zone=context.zone)
+
+
+def _load_letterhead(certificates: Sequence[Certificate], context: Context) -> Letterhead:
+    """Return the letterhead of the issuers' branch, or the site's if they span several."""
+    issuers = context.store.copies.organisations([row["issuer_id"] for row in certificates])
+    branch_id = common_branch_id(issuer["path"] for issuer in issuers.values())
+    return letterhead(context.store.database, certificates[0]["language"], branch_id)

@@ -48,7 +48,7 @@ class Card:
         return " · ".join((self.heading, f"{self.lead} {self.duration}", *figures))
 
 
-def build_card(review: YearReview, name: str, context: Context) -> Card:
+def build_card(review: YearReview, name: str, branch_id: str, context: Context) -> Card:
     """Word the card, with ``name`` unless that is empty. Raises EmptyYear."""
     if review.minutes <= 0:
         raise EmptyYear
@@ -71,8 +71,8 @@ def build_card(review: YearReview, name: str, context: Context) -> Card:
         thanks=t("每一小时，都是一份心意", "Every hour is a kindness"),
         invitation=t("扫码，和我一起做志愿者", "Scan to volunteer with me"),
         url=f"{context.url}/",
-        head=letterhead(context.store.database, language()),
-        colour=load_site(context.store.database).colour,
+        head=letterhead(context.store.database, language(), branch_id),
+        colour=load_site(context.store.database, branch_id).colour,
     )
 
 

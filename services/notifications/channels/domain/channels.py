@@ -5,7 +5,7 @@ chat).
 """
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from typing import Literal
 
@@ -46,6 +46,13 @@ class Channel:
     max_age: timedelta
     batch_size: int = 20
     rounds: int = 10
+    branch_id: str = ""
+    """Set for a branch's own WeCom group."""
+
+    @property
+    def key(self) -> str:
+        """The id of the channel's settings. A group's deliveries are addressed to it."""
+        return f"{self.name}/{self.branch_id}" if self.branch_id else self.name
 
 
 # RFC 5321, 4.5.4.1: "the give-up time generally needs to be at least 4-5 days".
@@ -57,6 +64,10 @@ WECHAT = Channel("wechat", timedelta(days=1))
 TEXT_CHANNELS = (EMAIL, SMS, GROUP)
 """The channels that share one way of sending. WeChat fills in templates instead."""
 CHANNELS = (*TEXT_CHANNELS, WECHAT)
+
+
+def group_of(branch_id: str) -> Channel:
+    return replace(GROUP, branch_id=branch_id)
 
 
 @dataclass(frozen=True)

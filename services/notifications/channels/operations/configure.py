@@ -62,7 +62,7 @@ def configure_channel(
 ) -> None:
     """Save a channel's settings; an empty secret keeps its stored value.
 
-    The caller (``by``) must be a root administrator. Raises SetOutside if environment variables
+    The caller (``by``) must administer the channel. Raises SetOutside if environment variables
     configure the channel, LibraryMissing without the SMS SDK, SecretWanted if a secret is missing,
     TypeItAgain if a changed server needs the password again, and Changed on a concurrent edit.
     """
@@ -110,7 +110,7 @@ def _stored_secrets(before: Document, context: Context) -> Secrets:
 def disable_channel(channel: Channel, *, by: str, context: Context) -> None:
     """Delete the channel's stored settings and secrets.
 
-    The caller (``by``) must be a root administrator. Raises SetOutside if environment variables
+    The caller (``by``) must administer the channel. Raises SetOutside if environment variables
     configure the channel, and Changed on a concurrent edit.
     """
     sending = context.store.sending
@@ -132,7 +132,7 @@ def send_test(
     require_live(context.store)
     config = _settings(channel, context)
     to = _own_address(channel, volunteer_id, context)
-    title, body = (_TEST_GROUP_MESSAGE if channel is GROUP else _TEST_EMAIL)[language]
+    title, body = (_TEST_GROUP_MESSAGE if channel.name == GROUP.name else _TEST_EMAIL)[language]
     message = OutgoingMessage(command_id(), to, title, f"{body}\n\n{context.url}", context.clock())
     if isinstance(config, Sms):
         _test_templates(config, message, language, only)
@@ -184,7 +184,7 @@ def _settings(channel: Channel, context: Context) -> ChannelConfig:
 
 
 def _own_address(channel: Channel, volunteer_id: str, context: Context) -> str:
-    if channel is GROUP:
+    if channel.name == GROUP.name:
         return ""
     if channel is SMS:
         to = context.store.phones.get_number(volunteer_id)

@@ -5,9 +5,17 @@ names the one to use.
 """
 
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 from functools import partial
 
-from services.notifications.channels.domain.channels import ALERT_KINDS, EMAIL, GROUP, SMS, Channel
+from services.notifications.channels.domain.channels import (
+    ALERT_KINDS,
+    EMAIL,
+    GROUP,
+    SMS,
+    Channel,
+    group_of,
+)
 from services.notifications.channels.domain.deliveries import apply_event, due_by_sms, is_open
 from services.notifications.channels.store.alerts import AlertsChange
 from services.notifications.context import Context
@@ -18,6 +26,7 @@ from services.notifications.messages.domain.builders import (
 )
 from services.notifications.store import Store
 from shared.contracts.envelope import Event
+from shared.replicas.branches import branch_id_of
 
 
 def is_alert(event: Event) -> bool:
@@ -62,7 +71,15 @@ def send_code(events: Sequence[Event], *, store: Store, by: Collection[Channel])
         store.queues[channel.name].add(messages)
 
 
-def tell_group(events: Sequence[Event], *, context: Context) -> None:
-    """Queue one group message per event, ignoring duplicates. The messages name no people."""
-    messages = [build_group_message(event, context.zone, context.url) for event in events]
-    context.store.queues[GROUP.name].add([message for message in messages if message])
+def tell_group(events: Sequence[Event], *, context: Context, by: Collection[Channel]) -> None:
+    """Queue each event once, for the group of the host's branch or else the site's.
+
+    The messages name no people.
+    """
+    own_groups, messages = context.store.sending.list_branch_groups(), []
+    for event in events:
+        key = group_of(branch_id_of(event["data"]["organisation_path"])).key
+        to = key if key in own_groups else GROUP.key if GROUP in by else None
+        if to and (message := build_group_message(event, context.zone, context.url)):
+            messages.append(replace(message, to=to))
+    context.store.queues[GROUP.name].add(messages)

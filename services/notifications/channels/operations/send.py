@@ -90,6 +90,8 @@ class SendContext:
     @property
     def deliveries(self) -> Deliveries:
         """Return this channel's delivery queue."""
+        if self.channel.branch_id:
+            return Deliveries(self.context.store.database, self.channel)
         return self.context.store.queues[self.channel.name]
 
 

@@ -14,6 +14,7 @@ from marshmallow import ValidationError, fields, validate
 
 from services.notifications.channels.api import (
     WECHAT_SECRETS,
+    GroupInput,
     LiveConfirmationInput,
     WeChatInput,
     app_id_field,
@@ -27,7 +28,6 @@ from services.notifications.channels.domain.channels import (
     WECHAT,
     Channel,
 )
-from services.notifications.channels.domain.configuration import parse_bot_key
 from services.notifications.channels.domain.deliveries import DEFAULT_DAILY_LIMIT, MAX_DAILY_LIMIT
 from services.notifications.channels.domain.wechat import TOPICS
 from services.notifications.channels.domain.wechat_errors import port_warning
@@ -100,16 +100,6 @@ def _validate_digits(value: str) -> None:
         raise ValidationError(t("只能填写数字。", "Enter numbers only."))
 
 
-def _validate_webhook(value: str) -> None:
-    if not re.fullmatch("[A-Za-z0-9-]*", parse_bot_key(value)):
-        raise ValidationError(
-            t(
-                "这不是企业微信群机器人的地址，请在群里重新复制。",
-                "This is not a WeCom bot's webhook URL. Copy it from the group again.",
-            )
-        )
-
-
 class MailPage(Input):
     """The mail server form."""
 
@@ -134,13 +124,6 @@ class SmsPage(Input):
     daily_limit = WholeNumber(load_default=DEFAULT_DAILY_LIMIT, min=1, max=MAX_DAILY_LIMIT)
 
 
-class GroupPage(Input):
-    """The WeCom bot form; ``key`` may be the full webhook URL."""
-
-    key = fields.String(load_default="", validate=[validate.Length(max=1000), _validate_webhook])
-    language = fields.String(required=True, validate=validate.OneOf(("zh", "en")))
-
-
 class WeChatPage(WeChatInput):
     """The WeChat form. The SMS form on the same page already has a field named ``app_id``."""
 
@@ -150,7 +133,7 @@ class WeChatPage(WeChatInput):
 _SCHEMAS = {
     EMAIL.name: MailPage(),
     SMS.name: SmsPage(),
-    GROUP.name: GroupPage(),
+    GROUP.name: GroupInput(),
     WECHAT.name: WeChatPage(),
 }
 

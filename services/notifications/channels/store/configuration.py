@@ -1,6 +1,7 @@
 """Channel settings, from the environment or the ``sending`` collection. Secrets are encrypted.
 
-_id              "email" | "sms" | "group" | "wechat"; "live" has only an outbox
+_id              "email" | "sms" | "group" | "wechat"; "live" has only an outbox;
+                 "group/<organisation id>" for a branch's group, which publishes no event
 account          for WeChat, as in its event; it stays while the channel is off, and so do links
 said             non-secret values, named as in settings.py; absent when the channel is off
 cipher, version  the encrypted secrets and the version of their key
@@ -75,11 +76,11 @@ class ChannelSettings:
 
     def from_environment(self, channel: Channel) -> ChannelConfig | None:
         """Return the channel's settings from the environment, if any."""
-        return self._env_configs[channel]
+        return self._env_configs.get(channel)
 
     def get_record(self, channel: Channel) -> Document:
         """Return the channel's stored record, or an empty one at revision 0."""
-        return self._rows.find_one({"_id": channel.name}) or {"_id": channel.name, "revision": 0}
+        return self._rows.find_one({"_id": channel.key}) or {"_id": channel.key, "revision": 0}
 
     def channels(self) -> set[Channel]:
         """Return the configured channels."""
@@ -92,9 +93,14 @@ class ChannelSettings:
             if self._env_configs[channel] or channel.name in configured
         }
 
+    def list_branch_groups(self) -> set[str]:
+        """Return the keys of the groups that branches have set up."""
+        query = {"_id": {"$regex": f"^{GROUP.name}/"}, "said": {"$exists": True}}
+        return set(self._rows.distinct("_id", query))
+
     def get_config(self, channel: Channel) -> ChannelConfig | None:
         """Return a text channel's effective settings, or None if it is off. Raises KeyMissing."""
-        if env_config := self._env_configs[channel]:
+        if env_config := self.from_environment(channel):
             return env_config
         record = self.get_record(channel)
         if "said" not in record:
@@ -156,10 +162,9 @@ class ChannelSettings:
         if name == WECHAT.name:
             data["account"] = change["$set"].get("account")
         change["$set"]["revision"] = revision
-        change["$push"] = {
-            "outbox": outbox_entry(SendingChanged, name, data, at=stamp.at),
-            **push_command_id(),
-        }
+        is_published = any(name == channel.key for channel in CHANNELS)
+        events = [outbox_entry(SendingChanged, name, data, at=stamp.at)] if is_published else []
+        change["$push"] = {"outbox": {"$each": events}, **push_command_id()}
         unchanged = {"_id": before["_id"], "revision": before["revision"]}
         try:
             self._rows.update_one(unchanged, change, upsert=True)

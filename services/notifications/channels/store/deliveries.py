@@ -9,7 +9,7 @@ due_at: when it can be claimed; a claim moves it to the lease's end, so a crash 
 case_number: the case that an alert is about (alerts only, and not those of release 0.3),
 code, until: a reset code and its expiry (codes only; the code and texts go once it is settled),
 claim: the current lease's id | None, settled_at: set on reaching a final state,
-to: a previous address; the current address is looked up at sending time,
+to: a previous address or a group's key; the current address is looked up at sending time,
 report: whether an alert SMS arrived (see sms_reports.py).
 """
 
@@ -23,9 +23,11 @@ from services.notifications.channels.domain.channels import (
     ALERT_KINDS,
     CHANNELS,
     EMAIL,
+    GROUP,
     SMS,
     Channel,
     Lane,
+    group_of,
 )
 from services.notifications.channels.domain.deliveries import LONGEST_WAIT, Delivery
 from services.notifications.messages.domain.builders import CodeMessage, Message, Text
@@ -42,6 +44,7 @@ _LANES: dict[Lane, Document] = {
     "notices": {"until": {"$exists": False}, "kind": {"$nin": sorted(ALERT_KINDS)}},
 }
 _WAITING_NOTICES: Document = {"state": "waiting", "due_at": {"$exists": True}, **_LANES["notices"]}
+_BRANCH_GROUP = {"$regex": f"^{GROUP.name}/"}
 SMS_INDEXES = [
     IndexModel(
         [("volunteer_id", ASCENDING), ("settled_at", ASCENDING)],
@@ -87,6 +90,16 @@ class Deliveries:
     def __init__(self, database: Db, channel: Channel) -> None:
         self._channel = channel
         self._deliveries = database[collection_of(channel)]
+        self._own: Document = {"to": channel.key} if channel.branch_id else {}
+
+    def _due(self, now: datetime, lane: Lane) -> Document:
+        """Match due deliveries. The site's group counts and cancels branches', but sends none."""
+        own = {"to": {"$not": _BRANCH_GROUP}} if self._channel is GROUP else self._own
+        return _due_query(now, lane) | own
+
+    def is_retrying(self) -> bool:
+        failed = _WAITING_NOTICES | self._own | {"error": {"$ne": None}}
+        return self._deliveries.find_one(failed, ["_id"]) is not None
 
     def add(self, messages: Sequence[Message]) -> None:
         """Queue a delivery for each message, due immediately. Existing deliveries are unchanged."""
@@ -127,11 +140,11 @@ class Deliveries:
     def count_notices(self, now: datetime) -> int:
         """Count the waiting notices that are recent enough to be sent."""
         recent = {"at": {"$gte": now - self._channel.max_age}}
-        return self._deliveries.count_documents(_WAITING_NOTICES | recent)
+        return self._deliveries.count_documents(_WAITING_NOTICES | self._own | recent)
 
     def cancel_notices(self, now: datetime) -> None:
         change = {"$set": {"state": "cancelled", "settled_at": now}, "$unset": {"due_at": ""}}
-        self._deliveries.update_many(_WAITING_NOTICES, change)
+        self._deliveries.update_many(_WAITING_NOTICES | self._own, change)
 
     def sent_times(self, volunteer_ids: Sequence[str], since: datetime) -> list[datetime]:
         """Return when deliveries were sent to these people."""
@@ -142,7 +155,7 @@ class Deliveries:
         return bool(self._deliveries.find_one(_sent_query([volunteer_id], since) | _ALERTS))
 
     def any_due(self, now: datetime, *, lane: Lane = "notices") -> bool:
-        return self._deliveries.find_one(_due_query(now, lane), {"_id": 1}) is not None
+        return self._deliveries.find_one(self._due(now, lane), {"_id": 1}) is not None
 
     def claim(
         self, now: datetime, until: datetime, limit: int, *, lane: Lane = "notices"
@@ -151,14 +164,14 @@ class Deliveries:
         claim = new_id()
         ids = [
             row["_id"]
-            for row in self._deliveries.find(_due_query(now, lane), {"_id": 1}, limit=limit).sort(
+            for row in self._deliveries.find(self._due(now, lane), {"_id": 1}, limit=limit).sort(
                 "due_at"
             )
         ]
         if not ids:
             return []
         self._deliveries.update_many(
-            {"_id": {"$in": ids}, **_due_query(now, lane)},
+            {"_id": {"$in": ids}, **self._due(now, lane)},
             {"$set": {"claim": claim, "due_at": until}},
         )
         claimed = self._deliveries.find({"_id": {"$in": ids}, "claim": claim})
@@ -186,7 +199,7 @@ class Deliveries:
     def expire_stale_notices(self, now: datetime) -> None:
         """Expire all due notices that are too old to send."""
         self._deliveries.update_many(
-            _due_query(now, "notices") | {"at": {"$lt": now - self._channel.max_age}},
+            self._due(now, "notices") | {"at": {"$lt": now - self._channel.max_age}},
             {
                 "$set": {"state": "expired", "settled_at": now, "claim": None},
                 "$unset": {"due_at": ""},
@@ -212,6 +225,12 @@ class Deliveries:
     def delete_before(self, before: datetime) -> int:
         """Delete deliveries that finished before the given time, in batches."""
         return delete_in_batches(self._deliveries, {"settled_at": {"$lt": before}})
+
+
+def list_waiting_groups(database: Db) -> list[Channel]:
+    """List the branches' groups for which announcements wait."""
+    keys = database[collection_of(GROUP)].distinct("to", _WAITING_NOTICES | {"to": _BRANCH_GROUP})
+    return [group_of(key.partition("/")[2]) for key in keys]
 
 
 def _due_query(now: datetime, lane: Lane) -> Document:
@@ -254,7 +273,8 @@ def from_document(row: Document, claim: str, channel: Channel) -> Delivery:
 def has_failed_deliveries(database: Db, now: datetime) -> bool:
     """Return whether an alert was not delivered, or a channel has sent nothing since a failure.
 
-    One unreachable recipient of an ordinary notice is no fault while other notices go out.
+    One unreachable recipient of an ordinary notice is no fault while other notices go out. Nor is
+    a branch's group, whose failures its own page shows.
     """
     recently = {"$gte": now - _REPORTED_FOR}
     alert: Document = {"kind": {"$in": list(ALERT_KINDS)}}
@@ -268,10 +288,12 @@ def has_failed_deliveries(database: Db, now: datetime) -> bool:
             alert | {"state": {"$in": ["refused", "expired"]}, "settled_at": recently}
         ):
             return True
-        if not rows.find_one(retrying):
+        own: Document = {"to": {"$not": _BRANCH_GROUP}} if channel is GROUP else {}
+        if not rows.find_one(retrying | own):
             continue
-        sent = rows.find_one({"state": "sent", "settled_at": recently}, sort=[("settled_at", -1)])
+        succeeded = own | {"state": "sent", "settled_at": recently}
+        sent = rows.find_one(succeeded, sort=[("settled_at", -1)])
         serious = {"$or": [alert, {"at": {"$gt": sent["settled_at"]}}]} if sent else {}
-        if rows.find_one(retrying | serious):
+        if rows.find_one(retrying | own | serious):
             return True
     return False

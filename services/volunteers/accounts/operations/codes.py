@@ -26,10 +26,10 @@ from services.volunteers.accounts.store.codes import StoredCode
 from services.volunteers.accounts.store.throttles import TooManyTries
 from services.volunteers.context import Context
 from services.volunteers.records.domain.types import Volunteer
+from services.volunteers.sms_budget.domain import TOTAL
 from shared.contracts.envelope import format_instant
 from shared.contracts.volunteers import PasswordCodeRequested
 from shared.ids import new_id
-from shared.observability.logs import logger
 from shared.refusal import Conflict, Invalid
 from shared.storage import restore_hold
 from shared.storage.outbox import outbox_entry
@@ -136,22 +136,17 @@ def _reserve(people: Sequence[Volunteer], channel: str, context: Context) -> boo
     is_allowed = is_allowed and bool(people)
     if channel != "sms":
         return is_allowed
-    counts = context.store.daily_counts
-    key = counts.spending_key(context.today)
-    limit = context.store.site.get()["sms_code_limit"]
-    spent = counts.hit(key if is_allowed else "unsent codes", context.clock(), 2 * _DAY).hits
-    if is_allowed and spent > limit:
-        counts.refund(key)
-        return False
-    if is_allowed and spent == limit:
-        logger().warning("the daily limit of SMS codes is reached", limit=limit)
-    return is_allowed
+    recipients = people if is_allowed else []
+    return context.store.sms_counts.spend(recipients, context.today, context.clock())
 
 
 def is_sms_limit_reached(context: Context) -> bool:
-    """Return whether the site has sent as many SMS codes today as the office allows."""
+    """Return whether the whole site's limit is reached.
+
+    Only this may be shown to a visitor: a used-up share would reveal a number's county.
+    """
     limit = context.store.site.get()["sms_code_limit"]
-    return context.store.daily_counts.has_spent(limit, context.today)
+    return not context.store.sms_counts.load_spending(context.today).allows({TOTAL: limit})
 
 
 def check_code(

@@ -122,7 +122,7 @@ def request_phone_code(*, address: str, actor: Identity, context: Context) -> No
 
 def send_phone_code(person: Volunteer, address: str, context: Context) -> None:
     """Send the code that ``prove_phone`` accepts. Raises SmsLimitReached, TooManyTries."""
-    if codes.is_sms_limit_reached(context):
+    if not context.store.sms_counts.has_room([person], context.today):
         raise codes.SmsLimitReached()
     codes.count_request(person["phone"] or "", address, context=context)
     codes.send_code([person], "sms", _SUBJECT, context=context)

@@ -60,6 +60,8 @@ def request_reset_code(raw_login: object, *, address: str, context: Context) -> 
     if any(is_retry(account) for account in accounts):
         accounts = []  # a retry is still counted, or the rate limit would reveal the account
     count_request(login, address, context=context)
+    if not context.store.sms_counts.has_room(accounts, context.today):
+        channels -= {"sms"}
     by_phone = [
         account for account in accounts if "sms" in channels and can_receive_sms(account["phone"])
     ]

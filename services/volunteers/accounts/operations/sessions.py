@@ -29,6 +29,7 @@ from shared.contracts.volunteers import RenewalReused
 from shared.observability.logs import logger
 from shared.parsing.phones import parse_phone
 from shared.refusal import Changed, Conflict, Invalid
+from shared.replicas.branches import branch_id_of
 from shared.security.auth import Grant, Identity, Proof
 from shared.security.tokens import NotSignedIn, sign
 from shared.storage.mongo import Document
@@ -289,6 +290,7 @@ def build_identity(person: Volunteer, method: str | None = None) -> Identity:
         limited=method is not None,
         proof=proof,
         generation=person.get("generation", 0),
+        home_branch_id=branch_id_of(person["organisation_path"]),
     )
 
 

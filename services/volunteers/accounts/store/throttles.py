@@ -1,6 +1,6 @@
 """The ``throttles`` collection: attempt counters for rate-limiting sign-ins and codes."""
 
-from datetime import date, timedelta
+from datetime import timedelta
 
 from services.volunteers.accounts.domain import (
     COUNTER_TTL_SECONDS,
@@ -40,16 +40,6 @@ class DailyCounts(WindowLimiter):
     """Counters of the codes sent in a day, keyed by a hash of the recipient or IP address."""
 
     collection_name = COLLECTION
-
-    @staticmethod
-    def spending_key(day: date) -> str:
-        """Return the key that counts all of the site's SMS codes on this day."""
-        return f"sms codes on {day}"
-
-    def has_spent(self, limit: int, day: date) -> bool:
-        """Return whether the site has sent ``limit`` SMS codes on this day."""
-        query = {"_id": self.spending_key(day), "count": {"$gte": limit}}
-        return self.collection.find_one(query) is not None
 
     def forget(self, key: str) -> None:
         self.collection.delete_one({"_id": key})

@@ -92,3 +92,15 @@ def test_newcomer_who_scans_the_poster_registers_in_the_hosts_village(
     page = browser_for(service).get(url.removeprefix(service.context.url))
     assert activity["organisation_id"] in page.html.select_one("main a[href^='/register']")["href"]
     assert page.click("海报").html.select_one("main img[src*='poster.jpg']")
+
+
+def test_poster_and_public_page_carry_the_name_of_the_hosts_branch(
+    service: ActivitiesService,
+) -> None:
+    activity_id, database = service.publish_activity()["activity_id"], service.store.database
+    branch_id = database["activities"].find_one(activity_id)["organisation_path"].split("/")[2]
+    database["site"].insert_one({"_id": branch_id, "name": "本级妇联", "colour": "blue"})
+    poster = poster_of(service, activity_id)
+    assert (poster.head.name, poster.colour) == ("本级妇联", "blue")
+    assert "本级妇联" in browser_for(service).get(f"/activities/{activity_id}").text
+    assert "本级妇联" not in browser_for(service).get("/activities").text

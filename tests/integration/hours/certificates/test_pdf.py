@@ -41,6 +41,12 @@ def test_pdf_has_extractable_text_with_the_certified_details(client: Certificate
         assert expected_text in text, expected_text
 
 
+def test_letterhead_is_that_of_the_issuers_branch(client: CertificateClient) -> None:
+    client.service.database["site"].insert_one({"_id": TOWN, "name": "本级妇女联合会"})
+    client.credit_attendance()
+    assert "本级妇女联合会" in text_of(issue_pdf(client))
+
+
 def test_pdf_is_available_in_english(client: CertificateClient) -> None:
     client.credit_attendance()
     text = text_of(issue_pdf(client, language="en"))

@@ -1,0 +1,83 @@
+"""The shares of the daily limit, and the counters that one code uses."""
+
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+from functools import cached_property
+
+from services.volunteers.records.domain.types import Volunteer
+from shared.refusal import Invalid
+
+DEFAULT_LIMIT, MAX_LIMIT = 1_000, 100_000
+TOTAL, COMMON = "", "common"
+"""The names of two counters. A branch's counter is named by its id."""
+
+
+class SharesAboveLimit(Invalid):
+    """Raised when the fixed shares would leave somebody without any codes."""
+
+    zh = "各下级的份额合计{fixed}条，还须为其他人留出余量，而全站每天只有{total}条。"
+    en = (
+        "The shares add up to {fixed} codes and must leave some for everybody else, "
+        "but the site's daily limit is {total}."
+    )
+
+
+@dataclass(frozen=True)
+class SmsBudget:
+    """The site's limit, and the shares that the top administrator has fixed, by branch."""
+
+    total: int
+    fixed: Mapping[str, int]
+    county_ids: Collection[str]
+
+    @cached_property
+    def _automatic(self) -> list[str]:
+        county_ids = self.county_ids if len(self.county_ids) > 1 else ()
+        return [key for key in county_ids if key not in self.fixed]
+
+    @property
+    def _available(self) -> int:
+        return self.total - len(self._automatic) - 1
+
+    @cached_property
+    def shares(self) -> dict[str, int]:
+        """The codes a day by counter. Fixed shares shrink if they have ceased to fit the tree."""
+        shares, promised = dict(self.fixed), sum(self.fixed.values())
+        if promised > self._available:
+            shares = {key: max(1, n * self._available // promised) for key, n in shares.items()}
+        equal = (self.total - sum(shares.values())) // (len(self._automatic) + 1)
+        shares |= dict.fromkeys(self._automatic, max(1, equal))
+        return shares | {COMMON: max(1, self.total - sum(shares.values()))}
+
+    def check(self) -> None:
+        """Raise SharesAboveLimit unless the fixed shares fit."""
+        if self.fixed and (fixed := sum(self.fixed.values())) > self._available:
+            raise SharesAboveLimit(field="sms_code_limit", fixed=fixed, total=self.total)
+
+    def counter_of(self, branch_id: str) -> str:
+        """Name the counter of the share that a branch's people use."""
+        if len(self.shares) == 1:
+            return TOTAL
+        return branch_id if branch_id in self.shares else COMMON
+
+    def share_of(self, branch_id: str) -> int:
+        return self.shares.get(branch_id, self.shares[COMMON])
+
+    def limits(self, branch_id: str, *, is_stranger: bool) -> dict[str, int]:
+        """Return the limits that one code must keep to, by counter, the narrowest first.
+
+        Anybody can register any number in any county, so strangers get only half of a share.
+        """
+        counter, share = self.counter_of(branch_id), self.share_of(branch_id)
+        if counter == TOTAL:
+            return {TOTAL: self.total}
+        kind, part = ("strangers", max(1, share // 2)) if is_stranger else ("members", share)
+        return {f"{counter} {kind}": part, counter: share, TOTAL: self.total}
+
+
+def is_stranger(person: Volunteer) -> bool:
+    """Return whether nothing but its owner's or a guardian's word stands for the number."""
+    typed_by = person.get("reached_by", {}).get("sms", person.get("created_by"))
+    is_known = person.get("phone_proved_at") or person["grants"]
+    guardian_ids = [link["guardian_id"] for link in person.get("guardian_links", ())]
+    return not is_known and typed_by in (None, person["_id"], *guardian_ids)
