@@ -14,6 +14,9 @@ from deploy.verify.readers import Databases, Document
 from services.activities.programme.domain.records import Shift
 from services.activities.turnout import store as turnout_store
 from services.activities.turnout.domain import CountedShift, add_shifts
+from services.registers.custom_registers.domain.definitions import Register
+from services.registers.custom_registers.domain.rows import SumKey, sum_changes
+from services.registers.custom_registers.store.registers import REGISTERS, ROWS, SUMS
 from services.registers.figures.domain.histories import add_change, with_rows
 from services.registers.figures.store.histories import HISTORIES, presences_by_volunteer
 from shared.office.overview.series import Tally, fields_by_series
@@ -45,6 +48,25 @@ def check_service_series(databases: Databases) -> Iterator[str]:
 
     if not databases.scope.checkpoint:
         yield from _compare("service", databases.registers, histories.distinct("places"), recount)
+
+
+@check("I6")
+def check_custom_registers(databases: Databases) -> Iterator[str]:
+    """Recount each custom register's rows and sums."""
+    database = databases.registers
+    for register in () if databases.scope.checkpoint else [*database[REGISTERS].find()]:
+        own = {"register_id": register["_id"]}
+        valid = {**own, "status": {"$ne": "void"}}
+        sums = sum_changes(cast(Register, register), (), database[ROWS].find(valid))
+        recounted = {(key, name): n for key in sums for name, n in sums[key].items() if n}
+        stored = {
+            (SumKey(*(row[part] for part in SumKey._fields)), name): amount.to_decimal()
+            for row in database[SUMS].find(own)
+            for name, amount in row["amounts"].items()
+            if amount.to_decimal() and name not in register["deleted_keys"]
+        }
+        if stored != recounted or register["row_count"] != database[ROWS].count_documents(valid):
+            yield f"custom register {register['_id']}: its count or sums are not what its rows give"
 
 
 @check("I6")

@@ -115,6 +115,7 @@ def list_checks(
             partial(registers.check_rollups, databases),
             partial(series.check_histories, databases),
             partial(series.check_service_series, databases),
+            partial(series.check_custom_registers, databases),
             partial(series.check_turnout, databases),
         ],
         "I7": [

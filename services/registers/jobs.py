@@ -3,6 +3,7 @@
 from services.registers.case_catalogue.cases import TIMED_TYPES
 from services.registers.case_catalogue.operations import count_cases, follow_moves
 from services.registers.context import Context
+from services.registers.custom_registers.store.erasure import erase_deleted_columns
 from services.registers.families.cases.age_review import AgeReview
 from services.registers.families.cases.confirmation import review_all_confirmations
 from services.registers.families.cases.safeguards import maintain_pauses
@@ -68,6 +69,7 @@ def jobs(context: Context) -> tuple[Job, ...]:
         Job("review_confirmations", 60, lambda: review_all_confirmations(context), rest=3600),
         Job("renew_case_keys", 300, context.store.data_keys.renew, rest=3600, on_any_clock=True),
         Job("import_places", 2, lambda: run_imports(context=context), rest=60),
+        Job("erase_columns", 30, lambda: erase_deleted_columns(context.store.database), rest=600),
         Job("enforce_retention", 60, lambda: enforce_retention(context=context), rest=600),
         Job("count_cases", 3600, lambda: count_cases(context=context)),
     )

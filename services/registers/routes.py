@@ -14,6 +14,9 @@ from services.registers.case_forms import pages as forms_pages
 from services.registers.committee import api as committee_api
 from services.registers.committee.pages import roster
 from services.registers.context import Context
+from services.registers.custom_registers.api import routes as custom_api
+from services.registers.custom_registers.pages import definitions as custom_definitions
+from services.registers.custom_registers.pages import rows as custom_rows
 from services.registers.families import api as families_api
 from services.registers.families.pages import visits
 from services.registers.figures import api as figures_api
@@ -92,6 +95,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         plan_text_api.blocks_blueprint(context),
         *families_api.blueprints(context),
         *awards_api.blueprints(context),
+        *custom_api.blueprints(context),
         *committee_api.blueprints(context),
         *import_export_api.blueprints(context),
         *rights_desk_api.help_request_blueprints(context),
@@ -141,6 +145,9 @@ def page_blueprints(context: Context) -> list[Pages]:
         plan_table_pages.pages(context),
         closing_report.pages(context),
         tables_pages.pages(context),
+        custom_definitions.pages(context),
+        custom_rows.pages(context),
+        custom_rows.import_pages(context),
         venues_pages.public_pages(context),
         venues_pages.sign_pages(context),
         *visits.blueprints(context),

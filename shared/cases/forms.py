@@ -117,7 +117,7 @@ class CaseForms:
         """
         for field in fields:
             if field.members:
-                form.submitted = _without_empty_rows(form.submitted, field)
+                form.submitted = without_empty_rows(form.submitted, field.name)
         body = form_to_json(schema, form.submitted)
         for field in fields:
             if field.kind == "file" and (upload := request.files.get(field.name)):
@@ -164,9 +164,9 @@ class CaseForms:
         return [(case_id, f"{row.heading} {row.summary}".strip()) for case_id, row in rows.items()]
 
 
-def _without_empty_rows(data: MultiDict[str, str], field: CaseField) -> MultiDict[str, str]:
+def without_empty_rows(data: MultiDict[str, str], field: str) -> MultiDict[str, str]:
     """Drop a field's empty rows and renumber the rest, so that errors appear on the right row."""
-    pattern = re.compile(rf"{re.escape(field.name)}\.([0-9]{{1,4}})\.(.+)")
+    pattern = re.compile(rf"{re.escape(field)}\.([0-9]{{1,4}})\.(.+)")
     items = [(pattern.fullmatch(name), name, value) for name, value in data.items(multi=True)]
     filled = sorted({int(match[1]) for match, _, value in items if match and value.strip()})
     positions = {row: position for position, row in enumerate(filled)}
@@ -175,5 +175,5 @@ def _without_empty_rows(data: MultiDict[str, str], field: CaseField) -> MultiDic
         if match is None:
             result.add(name, value)
         elif int(match[1]) in positions:
-            result.add(f"{field.name}.{positions[int(match[1])]}.{match[2]}", value)
+            result.add(f"{field}.{positions[int(match[1])]}.{match[2]}", value)
     return result

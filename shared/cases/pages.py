@@ -142,6 +142,10 @@ class CasePages:
 
     # Extension points.
 
+    def load_page(self, **options: Any) -> CasePage:
+        """Load the list's cases. Override this to add filters."""
+        return self.cases.page(**options)
+
     def list_context(self, page: CasePage) -> dict[str, Any]:
         """Return variables to add to those of ``list_template``, or to replace some."""
         return {}
@@ -221,7 +225,7 @@ class CasePages:
         if search.sent or sort.removeprefix("-") not in sortable:
             sort = ""
         if not search.sent:
-            page = self.cases.page(
+            page = self.load_page(
                 by=by,
                 state=state if state in case_type.states else None,
                 organisation_id=organisation_id,

@@ -429,7 +429,7 @@ class CaseRepository:
 
     def edit(self, case_id: str, values: Record, *, by: Principal) -> CaseView:
         """Replace the given values and keep the earlier ones in the history."""
-        return self._write(by, lambda writer: writer.edit(case_id, values))
+        return self._write(by, lambda writer: writer.edit(case_id, values), values)
 
     def apply(
         self, case_id: str, name: str, values: Record | None = None, *, by: Principal

@@ -16,7 +16,7 @@ from shared.cases.display import entry_fields
 from shared.cases.repository import PAGE_SIZE, CaseRepository
 from shared.cases.retention import RetentionPage, RetentionStatus
 from shared.cases.transitions import by_verdict
-from shared.cases.views import AccessLogPage, CasePage, CaseView
+from shared.cases.views import AccessLogPage, CasePage, CaseView, HistoryPage
 from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.access import current_or_none
@@ -25,7 +25,7 @@ from shared.web.middleware import MAX_UPLOAD_BODY_BYTES
 from shared.web.revisions import Tagged, etag, if_match
 
 View = Callable[..., Any]
-_HISTORY_PAGE = schemas.page_schema(schemas.CaseChange())
+HISTORY_PAGE = schemas.page_schema(schemas.CaseChange())
 _ACCESS_LOG_PAGE = schemas.page_schema(schemas.CaseDisclosure())
 _RETENTION = schemas.CaseRetention()
 _RETENTION_PAGE = schemas.page_schema(_RETENTION)
@@ -63,6 +63,16 @@ def attachment_response(file: File, attachment_id: str, *, confidential: bool = 
     return serve_file(file.content, "application/octet-stream", name)
 
 
+def dump_history(case_type: CaseType, page: HistoryPage) -> JsonDict:
+    items = []
+    for entry in page["items"]:
+        fields, item = entry_fields(case_type, entry), asdict(entry)
+        for name in ("values", "previous"):
+            item[name] = schemas.dump_values(fields, item[name])
+        items.append(item)
+    return {**page, "items": items}
+
+
 class CaseRoutes:
     """A builder that adds some or all of a case type's routes to a blueprint."""
 
@@ -81,7 +91,7 @@ class CaseRoutes:
         self.page_schema = schemas.page_schema(self._response)
         self._id, self._case_rule = id_parameter, f"/<string:{id_parameter}>"
         if case_type.has_attachments:
-            blueprint.before_request(_allow_uploads)
+            blueprint.before_request(allow_uploads)
 
     def add_all(self, page_size: int = PAGE_SIZE) -> None:
         self.add_lists(page_size)
@@ -154,20 +164,14 @@ class CaseRoutes:
         def get_history(args: JsonDict, **path: str) -> JsonDict:
             """List a record's changes, newest first."""
             page = self._cases.history(path[self._id], by=current(), **args)
-            items = []
-            for entry in page["items"]:
-                fields, item = entry_fields(self._type, entry), asdict(entry)
-                for name in ("values", "previous"):
-                    item[name] = schemas.dump_values(fields, item[name])
-                items.append(item)
-            return {**page, "items": items}
+            return dump_history(self._type, page)
 
         def post_correction(body: JsonDict, sequence: int, **path: str) -> CaseView:
             """Append a correction to an entry of the history. The entry itself stays."""
             return self._cases.correct(path[self._id], sequence, body["text"], by=current())
 
         rule = f"{self._case_rule}/history"
-        self._add("GET", rule, get_history, schemas.paging_schema(PAGE_SIZE), _HISTORY_PAGE)
+        self._add("GET", rule, get_history, schemas.paging_schema(PAGE_SIZE), HISTORY_PAGE)
         self._add("POST", f"{rule}/<int:sequence>/corrections", post_correction, _CORRECTION)
 
     def add_attachments(self) -> None:
@@ -266,6 +270,6 @@ class CaseRoutes:
         self._blueprint.route(rule, methods=[method])(view)
 
 
-def _allow_uploads() -> None:
+def allow_uploads() -> None:
     if current_or_none():
         request.max_content_length = MAX_UPLOAD_BODY_BYTES

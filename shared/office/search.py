@@ -35,6 +35,7 @@ KINDS = {
     "projects": Kind(Bilingual("项目", "Projects"), "kanban"),
     "awards": Kind(Bilingual("评选表彰", "Award rounds"), "award"),
     "notices": Kind(Bilingual("通知与报送", "Notices and returns"), "megaphone"),
+    "registers": Kind(Bilingual("自建台账", "Custom registers"), "table"),
     "guide": Kind(Bilingual("使用指南", "Guide"), "question-circle"),
 }
 """The kinds of hit, in the order of their groups on the page."""

@@ -40,6 +40,8 @@ def collect(
             continue
         projection = dict.fromkeys((*_INTERNAL_FIELDS, *entry.hidden), 0)
         if records := list(database[entry.collection].find(entry.query(record_ids), projection)):
+            if entry.describe:
+                records = [entry.describe(database, record, record_ids) for record in records]
             name = f"{service}.{entry.collection}"
             sections.append({"name": name, "zh": entry.zh, "en": entry.en, "records": records})
     return sections

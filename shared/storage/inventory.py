@@ -26,6 +26,7 @@ class Personal:
     drop       keys to remove from the documents that stay, at any depth
     counts_if  the condition under which a retained document is evidence of service
     hidden     fields to leave out of a download: secrets and other people's data
+    describe   rewrites a document for the download of the person with these ids
     exported   False if the documents only repeat what another collection holds
     immutable  True if the documents are signed or hash-chained and must never be edited
     on_merge   when the person is merged into another, "move" the documents (by the first ``owner``,
@@ -43,6 +44,7 @@ class Personal:
     drop: tuple[str, ...] = ()
     counts_if: Mapping[str, object] = field(default_factory=dict)
     hidden: tuple[str, ...] = ()
+    describe: Callable[[Db, Document, Sequence[str]], Document] | None = None
     exported: bool = True
     immutable: bool = False
     on_merge: Literal["move", "custom", "stay"] = "stay"

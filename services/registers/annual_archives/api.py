@@ -8,6 +8,7 @@ from functools import partial
 
 from services.registers.annual_archives.views import table_section
 from services.registers.context import Context
+from services.registers.custom_registers.cases.exporting import archive_entries
 from services.registers.documents.views.tables import Table
 from services.registers.logbooks.api.catalogue import REGISTERS, register_rows
 from services.registers.logbooks.api.definition import MAX_ROWS, NUMBER
@@ -29,7 +30,7 @@ def list_papers(scope: Scope, context: Context) -> Iterator[Entry | Notice]:
     """List the organisation's registers, and the plans and reports of it and those below it."""
     store, year = context.store, scope.year
     home = store.copies.known_organisation(scope.organisation_id)
-    registers = [*_registers(home, scope, context)]
+    registers = [*_registers(home, scope, context), *archive_entries(scope, context)]
     yield from registers
     for organisation in store.copies.within_year([home["path"]], year):
         spans = [Span(year), *store.plans.long_spans(organisation["_id"])]

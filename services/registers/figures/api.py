@@ -121,6 +121,9 @@ class FigureAnswer(Schema):
         required=True,
         metadata={"description": "The amount counted from confidential cases, which has no rows."},
     )
+    register_url = fields.String(
+        metadata={"description": "The page of a custom register's rows, which are not in items."}
+    )
     withheld = fields.String(
         required=True,
         validate=validate.OneOf(("nothing", "rows", "rows_and_value")),

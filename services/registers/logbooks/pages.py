@@ -10,6 +10,7 @@ from marshmallow import fields
 from werkzeug.datastructures import FileStorage
 
 from services.registers.context import Context
+from services.registers.custom_registers.cases import definitions
 from services.registers.documents.cases import export_footer
 from services.registers.documents.pages import BackLink, is_download, table_response
 from services.registers.documents.views.tables import SOURCES, Table
@@ -73,10 +74,14 @@ def pages(context: Context) -> Pages:
         """List the registers and the saved layouts."""
         layouts = _layouts(context, selected_organisation(context))
         care = _titles(confidential=True) if current().has("coordinator") else []
+        custom = definitions.list_registers(current(), context)
         return show(
             "logbooks/registers.html",
             title=t("台账", "Registers"),
             own=layouts,
+            custom=sorted(custom, key=lambda register: register["status"]),
+            offices=context.store.copies.organisations({row["organisation_id"] for row in custom}),
+            can_define=current().has("coordinator"),
             groups=[
                 (t("日常工作", "Everyday work"), "table", _titles(confidential=False)),
                 (t("关爱（保密）", "Families (confidential)"), "shield-lock", care),

@@ -8,6 +8,7 @@ from services.registers.awards.cases.rounds import ROUNDS
 from services.registers.case_catalogue.cases import KINDS
 from services.registers.committee.cases.records import MEMBERS, MEMBERS_URL
 from services.registers.context import Context
+from services.registers.custom_registers.cases.search import find_in_registers
 from services.registers.figures.views.confidential_types import REGISTERED
 from services.registers.notices_and_returns.cases.types import NOTICES, RETURNS
 from services.registers.notices_and_returns.domain.records import NOTICES_URL, RETURNS_URL
@@ -79,6 +80,8 @@ def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
         groups += query.group(kind, titled)
     if query.includes("plans"):
         groups += query.group("plans", _find_plans(query, user, context))
+    if query.includes("registers"):
+        groups += query.group("registers", find_in_registers(query, user, context))
     return groups
 
 

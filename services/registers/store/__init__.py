@@ -14,6 +14,7 @@ from services.registers.case_catalogue import store as case_store
 from services.registers.case_catalogue.store import Cases
 from services.registers.case_forms.store import collections
 from services.registers.case_forms.store.settings import Forms
+from services.registers.custom_registers.store.registers import CustomRegisters
 from services.registers.families.store import Pauses
 from services.registers.figures.store.histories import Histories
 from services.registers.figures.store.indicators import Indicators
@@ -72,6 +73,7 @@ class Store:
         self.alert_deliveries = AlertDeliveries(database)
         self.awards = Awards(database)
         self.cases = Cases(database)
+        self.custom_registers = CustomRegisters(database)
         self.desks = Desks(database, self.copies)
         self.pauses = Pauses(database)
         self.honours = Honours(database)

@@ -6,6 +6,7 @@ See docs/develop/storage.md for how to add a migration.
 from services.registers.case_catalogue import store as case_store
 from services.registers.case_forms.store import settings
 from services.registers.committee import store as committee_store
+from services.registers.custom_registers.store import registers as custom_registers
 from services.registers.families import store as families_store
 from services.registers.figures.store import histories, indicators, rows, subjects
 from services.registers.figures.store.recount import (
@@ -65,6 +66,7 @@ FORMAT = Format(
         returns_store.INDEXES,
         families_store.INDEXES,
         committee_store.INDEXES,
+        custom_registers.INDEXES,
         case_store.INDEXES,
         SHARED_INDEXES,
         tables_store.INDEXES,

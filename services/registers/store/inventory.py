@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from services.registers.awards import store as awards_store
 from services.registers.committee import store as committee_store
+from services.registers.custom_registers.store import erasure as custom_erasure
 from shared.storage.inventory import Inventory, Personal, derived, located
 from shared.storage.powers import Power
 
@@ -98,6 +99,15 @@ INVENTORY = Inventory(
             hidden=("by",),
             on_merge="stay",
         ),
+        Personal(
+            "custom_rows",
+            "自建台账记录",
+            "Rows of custom registers",
+            "pseudonymous",
+            owner=("_people.volunteer_id",),
+            describe=custom_erasure.describe_for_download,
+            on_merge="stay",  # they are read as the kept profile's
+        ),
         derived("people", "_id"),
         derived("alert_deliveries"),
         derived("service_histories", "_id"),
@@ -144,6 +154,7 @@ INVENTORY = Inventory(
     erasure_steps=(
         committee_store.erase_volunteer,
         awards_store.erase_nominee,
+        custom_erasure.erase_volunteer,
     ),
     office=(
         "sole_decisions",
@@ -153,6 +164,7 @@ INVENTORY = Inventory(
         "calls",
         "case_history",
         "committee_terms",
+        "custom_registers",
         "expenses",
         "honours",
         "indicators",
@@ -167,6 +179,7 @@ INVENTORY = Inventory(
         *("case_accesses", "case_counters", "case_releases"),
         *("case_files.chunks", "case_files.files", "case_files.pending"),
         *("families", "gifts"),  # encrypted, and linked to no account
+        *("custom_reads", "custom_sums"),
         "forms",
         "help_requests",  # encrypted evidence, which must not reach the people it names
         "incidents",  # likewise
@@ -186,22 +199,25 @@ INVENTORY = Inventory(
         *located("rewrite", "indicators"),
         *located("rewrite", "plans"),
         *located("rewrite", "office_notices", "returns"),
-        *located("lookup", "plan_drafts"),
+        *located("rewrite", "custom_registers", "custom_rows"),
+        *located("lookup", "custom_sums", "plan_drafts"),
         *located("lookup", "sole_decisions", "forms", "layouts"),
         *located("replicate", "people", "teams"),
         *located("custom", "lines", "months", "series", "service_histories"),  # follow_moves
         *located("stay", "activities", "case_accesses", "case_history", "case_releases", "honours"),
     ),
     unlocated=(
-        *("alert_deliveries", "case_counters", "throttles"),
+        *("alert_deliveries", "case_counters", "custom_reads", "throttles"),
         *("case_files.chunks", "case_files.files", "case_files.pending"),
     ),
     move_steps=(awards_store.reassign_reviews,),
     moved_out=(
+        "custom_rows",
         *("committee_duties", "committee_members", "committee_terms", "indicators"),
         *("office_notices", "places", "plans", "reported", "returns", "tasks"),
     ),
     left_behind=(
+        *("custom_reads", "custom_registers", "custom_sums"),
         "published_powers",
         *("activities", "alert_deliveries", "applications", "award_objections", "awards"),
         *("calls", "case_accesses", "case_counters", "case_files.chunks", "case_files.files"),

@@ -108,6 +108,7 @@ TOPICS = {
     "/desk/figures": Topic("figures", "Definitions"),
     "/desk/office-notices": Topic("send-a-notice"),
     "/desk/returns": Topic("answer-a-notice"),
+    "/desk/registers/custom": Topic("custom-registers"),
     "/desk/registers": Topic("work-report", "Registers"),
     "/desk/archives": Topic("archives"),
     "/office/settings": Topic("name-your-site"),

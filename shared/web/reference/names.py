@@ -77,6 +77,7 @@ TAGS = (
         "统计与报告 · Figures, returns, registers and the work report",
         "reports|reported|returns|figures|indicators|overview|registers|forms",
     ),
+    Tag("Custom registers", "自建台账 · Registers that an office defines", "custom-registers"),
     Tag("Projects", "项目 · Calls, proposals and expenses", "projects|calls|applications|expenses"),
     Tag("Venues", "阵地 · The office's venues", "places"),
     Tag("Committee", "执委会 · Terms, members and duties", "committee(-[a-z]+)?"),

@@ -11,6 +11,7 @@ from services.registers.context import Context
 from services.registers.figures.domain.errors import (
     IndicatorInUse,
     IndicatorNameTaken,
+    IndicatorOfRegister,
     InvalidRatioPart,
     NotARatio,
     RatioNotConfidential,
@@ -37,7 +38,7 @@ from shared.security.auth import Identity
 _PARTS = ("numerator", "denominator")
 
 
-def _organisations_in_view(paths: list[str], context: Context) -> list[str]:
+def organisations_in_view(paths: list[str], context: Context) -> list[str]:
     """Return the organisations above, at and below these paths."""
     copies = context.store.copies
     return [*{*copies.lineage(paths), *(row["_id"] for row in copies.within(paths))}]
@@ -45,7 +46,7 @@ def _organisations_in_view(paths: list[str], context: Context) -> list[str]:
 
 def enterable_indicators(by: Identity, context: Context) -> list[Indicator]:
     """List the indicators that take values in any of the caller's organisations."""
-    ids = _organisations_in_view(by.paths("coordinator"), context)
+    ids = organisations_in_view(by.paths("coordinator"), context)
     return [
         indicator
         for indicator in (*context.store.indicators.defined_by(ids), *INDICATORS.values())
@@ -76,7 +77,7 @@ class _InheritedPolicy(RolePolicy):
     """Coordinators also read the definitions of the organisations above theirs."""
 
     def rules(self, caller: Caller) -> AccessRules:
-        ids = _organisations_in_view(caller.paths(self.read_role), caller.context)
+        ids = organisations_in_view(caller.paths(self.read_role), caller.context)
         return AccessRules(content=[{"organisation_id": {"$in": ids}}])
 
     def check_read(self, caller: Caller, record: Record) -> None:
@@ -90,6 +91,10 @@ def _check_definition(change: CaseChange) -> None:
     record["unit"] = record["unit"].replace("％", "%")
     if record["status"] == "retired":
         return
+    if record.get("register_id") and isinstance(change.principal, Identity):
+        for name in ("unit", "kind", "confidential"):
+            if (record.get(name) or "") != (change.before.get(name) or ""):
+                raise IndicatorOfRegister(field=name)
     if change.before.get("is_used"):
         _check_unchanged(change.before, record)
     _check_name(change)
@@ -140,7 +145,7 @@ def _lock_names(path: str, context: Context, session: ClientSession, own_id: str
     """Return the names that other indicators have, which then hold until the transaction ends."""
     indicators = context.store.indicators
     indicators.lock("names", session)
-    ids = _organisations_in_view([path], context)
+    ids = organisations_in_view([path], context)
     return {
         _comparable(name)
         for other in (*INDICATORS.values(), *indicators.defined_by(ids, session))

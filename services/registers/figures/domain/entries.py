@@ -224,8 +224,24 @@ def _shift(day: str, days: int) -> str:
 def combine_stocks(
     entries: Iterable[Entry], period: Period, closures: Mapping[str, str]
 ) -> Decimal | None:
-    """Add up the latest stock of each organisation in one subtree, on the period's last day."""
-    return sum_of(entry.value for entry in counted_stocks(entries, period, closures))
+    """Add up the latest stock of each organisation in one subtree, on the period's last day.
+
+    RECORDED entries are a register's changes. A total includes those up to its day.
+    """
+    known = [entry for entry in entries if entry.day <= period.last]
+    stocks = counted_stocks((row for row in known if row.meaning != RECORDED), period, closures)
+    totals = {entry.path: entry for entry in stocks if entry.is_total}
+
+    def is_included(change: Entry) -> bool:
+        paths = (change.path[: end + 1] for end, sign in enumerate(change.path) if sign == "/")
+        above = (totals[path] for path in paths if path in totals)
+        return any(total.covers(change.path) and change.day <= total.day for total in above)
+
+    changes = (
+        row for row in known if row.meaning == RECORDED and not (totals and is_included(row))
+    )
+    value = sum_of(entry.value for entry in (*stocks, *changes))
+    return value and max(value, _ZERO)
 
 
 def counted_stocks(

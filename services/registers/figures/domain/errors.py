@@ -20,6 +20,11 @@ class IndicatorNameTaken(Conflict):
     )
 
 
+class IndicatorOfRegister(Conflict):
+    zh = "该指标来自自建台账，此处只能改名。"
+    en = "This indicator comes from a custom register. Only its name can be changed here."
+
+
 class IndicatorInUse(Conflict):
     """Raised when an edit would change what existing values mean or who may read them."""
 

@@ -81,6 +81,9 @@ class Indicator(NamedTuple):
     organisation_id: str = ""
     """The organisation that defined it; empty for a preset."""
     is_retired: bool = False
+    register_id: str = ""
+    """The custom register whose rows it counts, or whose ``column`` it sums."""
+    column: str = ""
 
     @property
     def words(self) -> Words:

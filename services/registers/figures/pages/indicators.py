@@ -11,6 +11,7 @@ from services.registers.figures.api import IndicatorValuesArgs, read_usable_indi
 from services.registers.figures.cases.indicators import INDICATOR, label_indicators
 from services.registers.figures.domain.figures import period_of
 from services.registers.figures.domain.indicators import INSTRUCTIONS, KINDS, Indicator
+from services.registers.figures.domain.registers import REGISTERS_URL
 from services.registers.figures.pages.reported import URL as REPORTED_URL
 from services.registers.figures.pages.rows import list_rows
 from services.registers.figures.views.entries import format_value
@@ -87,6 +88,9 @@ class IndicatorPages(CasePages):
         view = CaseView(described, case.access, case.masked)
         display = CaseDisplay(INDICATOR, view, [], URL, self.context)
         instruction = FieldRow(t("填报说明", "What to enter"), t(*INSTRUCTIONS[indicator.kind]))
+        if indicator.register_id:
+            text = t("按台账自动统计，无需填报。", "Nothing: it is counted from the register.")
+            instruction = instruction._replace(text=text)
         return {
             "lead": [*display.lead(), instruction],
             "details": display.details(),
@@ -117,6 +121,9 @@ class IndicatorPages(CasePages):
         }
 
     def detail_actions(self, case: CaseView, permissions: Permissions) -> Sequence[PageAction]:
+        if register_id := case.get("register_id"):
+            href = f"{REGISTERS_URL}/{register_id}"
+            return [PageAction(t("查看台账", "View register"), href, "table", is_primary=True)]
         if case["kind"] == "ratio" or case["status"] == "retired":
             return ()
         href = f"{REPORTED_URL}/new?fact={case['_id']}"
@@ -151,7 +158,7 @@ def _indicator_row(
     indicator: Indicator, reading: Reading, earlier: Reading, scope: FigureScope
 ) -> IndicatorRow:
     is_listable = reading.value is not None and scope.can_list(indicator.figure)
-    takes_values = indicator.kind != "ratio" and not indicator.is_retired
+    takes_values = indicator.kind != "ratio" and not (indicator.is_retired or indicator.register_id)
     query = f"organisation_id={scope.organisation['_id']}&fact={indicator.key}"
     entries_href = figure_page_url(figure_api_url(indicator.figure, scope))
     return IndicatorRow(

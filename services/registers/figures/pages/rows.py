@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from decimal import Decimal
 from typing import Any, NamedTuple
 
-from flask import Response, request
+from flask import Response, make_response, redirect, request
 from marshmallow import ValidationError
 
 from services.registers.context import Context
@@ -113,6 +113,8 @@ def pages(context: Context) -> Pages:
             raise NoSuchFigure from None
         definition, scope = parse_figure_query(args, current(), context)
         page = scope.page(definition, args["cursor"], args["limit"])
+        if "register_url" in page and not page["items"]:
+            return make_response(redirect(page["register_url"], 303))
         label, meaning = _DEFINITIONS.get((args["what"], args["take"]), _TOTAL)
         indicator = (
             scope.indicators.get(args.get("kind", "")) if args["what"] == "reported" else None
@@ -129,6 +131,7 @@ def pages(context: Context) -> Pages:
             last=args["last"],
             organisation=scope.organisation["name"],
             rows=list_rows(page["items"], scope),
+            register_url=page.get("register_url"),
             notes=_privacy_notes(page),
             next_cursor=page["next_cursor"],
             back=("/desk/report", t("工作总结", "Work report")),

@@ -85,6 +85,8 @@ class Indicators:
                 denominator=record.get("denominator") or "",
                 organisation_id=record["organisation_id"],
                 is_retired=record["status"] == "retired",
+                register_id=record.get("register_id", ""),
+                column=record.get("column", ""),
             )
             for record in records
         ]

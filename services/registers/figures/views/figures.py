@@ -43,6 +43,7 @@ from services.registers.figures.domain.privacy import (
     could_identify_people,
     is_confidential,
 )
+from services.registers.figures.domain.registers import rows_url
 from services.registers.figures.domain.rows import organisation_id_of
 from services.registers.figures.domain.series import count_for, slots_of
 from services.registers.figures.store.rows import any_of, build_filter, only_readable
@@ -259,7 +260,13 @@ class FigureScope:
             "next_cursor": next_cursor,
             "withheld": self._withheld(figure),
             "from_cases": self.from_cases(figure),
+            **self._register_link(figure),
         }
+
+    def _register_link(self, figure: Figure) -> dict[str, str]:
+        for key in filter(None, (part.register_id for part in self._parts(figure))):
+            return {"register_url": rows_url(key, self.organisation["_id"], self.period)}
+        return {}
 
     def _listed(self, figure: Figure) -> Document:
         """Match a figure's readable rows. An indicator has its entries, even of 0, and records."""

@@ -39,6 +39,11 @@ from services.registers.figures.domain.indicators import (
 )
 from services.registers.figures.domain.mergers import Mergers
 from services.registers.figures.domain.privacy import RELEASED_LEVELS, could_identify_people
+from services.registers.figures.domain.registers import (
+    FIRST_YEAR,
+    cuts_of,
+    uncut_periods,
+)
 from services.registers.figures.domain.rows import Line, organisation_id_of
 from services.registers.figures.store.indicators import at_paths, spanning
 from services.registers.figures.store.rows import build_filter
@@ -208,13 +213,17 @@ class _Year:
     year: int
     by: Identity
     context: Context
+    outer_cuts: frozenset[str] = frozenset()
+    """For merged units, the days that bound their successors' entries."""
 
     def read(self, indicator: Indicator, organisation: Document) -> Reading:
         path, period = self.path_then(organisation["path"]), self._period
         entries = self.fit(indicator, self._entries.get((indicator.key, path), []))
         if indicator.kind == "stock":
-            return self._stock(entries) if entries else Reading()
+            changes = self._register_sums.get((indicator.key, path), [])
+            return self._stock(entries, changes) if entries or changes else Reading()
         records = self._distinct(self._records.get((indicator.key, path), ()))
+        records += self._register_sums.get((indicator.key, path), ())
         cases = self._cases(indicator.key, organisation) if indicator.key in CONFIDENTIAL else []
         recorded = sum_of(entry.value for entry in _within(period, [*records, *cases]))
         from_cases = int(sum(entry.value for entry in cases))
@@ -278,13 +287,50 @@ class _Year:
 
     def entries_and_records(self, key: str, path: str) -> list[Entry]:
         records = self._distinct(self._records.get((key, path), ()))
+        records += self._register_sums.get((key, path), ())
         return [*self._entries.get((key, path), ()), *records]
 
-    def _stock(self, entries: Sequence[Entry]) -> Reading:
-        stock = combine_stocks(entries, self.whole_period, self._closures)
+    def _stock(self, entries: Sequence[Entry], changes: Sequence[Entry]) -> Reading:
+        closures = self._closures if entries else {}
         current = _within(self.whole_period, entries)
         has_returns = any(entry.is_return for entry in current)
-        return Reading(stock, has_entries=bool(current), has_returns=has_returns)
+        return Reading(
+            combine_stocks([*entries, *changes], self.whole_period, closures),
+            combine_stocks(changes, self.whole_period, {}),
+            has_entries=bool(current),
+            may_count_twice=bool(changes) and has_added_entry(entries),
+            has_returns=has_returns,
+        )
+
+    @cached_property
+    def _cuts(self) -> frozenset[str]:
+        """Return the days at which the period, or an entry, divides a register's sums."""
+        keys = {indicator.key for indicator in self.indicators if indicator.register_id}
+        entries = (row for (key, _), rows in self._entries.items() if key in keys for row in rows)
+        spans = (Period(entry.first, entry.day) for entry in entries)
+        return self.outer_cuts | cuts_of([self._period, *spans])
+
+    @cached_property
+    def _register_sums(self) -> dict[tuple[str, str], list[Entry]]:
+        """Load what custom registers give, by indicator and requested path."""
+        store, sums = self.context.store, defaultdict[tuple[str, str], list[Entry]](list)
+        registers: dict[tuple[str, str], list[Indicator]] = defaultdict(list)
+        for indicator in (row for row in self.indicators if row.register_id):
+            registers[indicator.register_id, indicator.kind].append(indicator)
+        roots = [organisation["path"] for organisation in self.organisations]
+        members = store.copies.within_year(roots, self.year) if registers else []
+        paths = {member["_id"]: member["year_path"] for member in members}
+        for kind in {kind for _, kind in registers}:
+            ids = [key for key, of_kind in registers if of_kind == kind]
+            years = range(FIRST_YEAR if kind == "stock" else self.year, self.year + 1)
+            periods = uncut_periods(years, self._cuts)
+            for part in store.custom_registers.sums(ids, paths, periods, is_stock=kind == "stock"):
+                own, place = registers[part.register_id, kind], paths[part.organisation_id]
+                for row in (row for row in own if row.column in part.amounts):
+                    entry = Entry(place, part.day, part.amounts[row.column], RECORDED)
+                    for path in self._requested_above(entry.path):
+                        sums[row.key, path].append(entry)
+        return sums
 
     @cached_property
     def _period(self) -> Period:
@@ -354,7 +400,7 @@ class _Year:
     def _merged_units(self) -> "_Year":
         """Return the same year for the merged units, which may lie outside the requested ones."""
         units = self.context.store.copies.organisations(self._mergers.units)
-        return replace(self, organisations=[*units.values()])
+        return replace(self, organisations=[*units.values()], outer_cuts=self._cuts)
 
     @cached_property
     def _records(self) -> dict[tuple[str, str], list[_Record]]:

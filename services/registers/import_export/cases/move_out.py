@@ -13,6 +13,7 @@ from services.registers.committee.cases.records import DUTIES, MEMBERS, TERMS
 from services.registers.committee.domain import term_label
 from services.registers.committee.views import village_names
 from services.registers.context import Context
+from services.registers.custom_registers.cases.exporting import move_out_files
 from services.registers.documents.cases import paper_value
 from services.registers.figures.cases.indicators import INDICATOR
 from services.registers.figures.cases.reported import REPORTED
@@ -43,6 +44,7 @@ def build_exporter(context: Context) -> Exporter:
         records = _Records(scope, context)
         for part in (records.committees, records.indicators, records.plans, records.returns):
             yield from part()
+        yield from move_out_files(scope.organisation_id, current(), context)
 
     store = context.store
     return Exporter("registers", files, store.copies.organisation, store.copies.person, context)

@@ -170,4 +170,7 @@ def indicator_progress(
                 value = readings[home["_id"]][key].value
             reached = 0 if value is None else plain_number(value)
             target = Progress(key, plain_number(goal), reached, reached, indicator=indicators[key])
+            if indicators[key].register_id:
+                scope = FigureScope(home, period, by, context)
+                target = target._replace(lines=figure_api_url(indicators[key].figure, scope))
             yield item["_id"], target._replace(has_value=value is not None)

@@ -57,7 +57,8 @@ def wording_of(measure: Indicator | Target) -> Wording:
 
 def _clause(indicator: Indicator, answer: Answer) -> Clause:
     is_ratio = indicator.kind == "ratio"
-    is_current = answer.has_entries or not indicator.is_retired
+    has_dated_rows = bool(indicator.register_id) and indicator.kind == "amount"
+    is_current = answer.has_entries or has_dated_rows or not indicator.is_retired
     return Clause(
         f"value_{indicator.key}",
         *wording_of(indicator).templates,

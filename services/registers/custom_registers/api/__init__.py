@@ -1,0 +1,1 @@
+"""The API of custom registers and their rows."""

@@ -1,0 +1,1 @@
+"""The case types of definitions and rows, and their import, export and search."""

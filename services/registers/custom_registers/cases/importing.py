@@ -1,0 +1,309 @@
+"""Import a register's rows. A row is recognised by its organisation and its values."""
+
+import re
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import cache, partial
+
+from pymongo.client_session import ClientSession
+
+from services.registers.case_forms.cases.importer import RegisterImporter
+from services.registers.context import Context
+from services.registers.custom_registers.cases.definitions import IMPORT_PREFIX, get_register
+from services.registers.custom_registers.cases.row_type import (
+    check_can_enter,
+    entry_paths,
+    get_member,
+    linked_people,
+)
+from services.registers.custom_registers.cases.rows import RegisterRows
+from services.registers.custom_registers.domain import errors
+from services.registers.custom_registers.domain.definitions import (
+    DATES,
+    ENDED_ON,
+    MAX_ROWS,
+    MAX_TEXT,
+    OWNER,
+    Register,
+    RegisterColumn,
+    date_key,
+    heading_of,
+    is_required,
+    shown_columns,
+)
+from services.registers.custom_registers.domain.rows import (
+    clean_value,
+    derive,
+    digest_of,
+    ending_day,
+)
+from services.registers.figures.domain.rows import organisation_id_of
+from shared.cases.storage import HISTORY_LENGTH
+from shared.ids import new_id
+from shared.imports import jobs
+from shared.imports.base import uploader_of
+from shared.imports.choices import Choices
+from shared.imports.columns import Column, normalise_code, text_up_to
+from shared.imports.headings import is_serial_heading, normalise_heading
+from shared.imports.importer import Entry, ParsedRow
+from shared.imports.layout import Heading, Layout
+from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
+from shared.imports.periods import parse_last_period
+from shared.imports.processing import run_next
+from shared.imports.questions import Option, Question, answer, unknown_value
+from shared.imports.surveys import option_text
+from shared.imports.units import split_unit
+from shared.parsing.numbers import number_in_own_unit
+from shared.people.matching import PersonNotFound, PersonUnclear
+from shared.refusal import Refusal
+from shared.security.auth import Identity
+from shared.storage.mongo import Document
+
+_OWNER = replace(
+    ORGANISATION,
+    en=OWNER[1],
+    also=(ORGANISATION.en, *ORGANISATION.also, *VILLAGE_HEADINGS),
+)
+_ENDED = Column("until", *ENDED_ON, "", "", parse=parse_last_period, listed=False)
+_BRACKET = re.compile(r"\((?:单位:?)?([^()]+)\)\W*$")
+_SAME_NAME = Question(
+    "rows with a known name",
+    "有的行与台账中已有的记录同名、同组织，但内容不同。如何处理？",
+    "Some rows have the name and organisation of an existing row, but other values. What are they?",
+    [
+        answer("rows with a known name", *option)
+        for option in (
+            ("update", "是同一条，用表格中填写的内容更新", "The same rows: update them"),
+            ("skip", "是同一条，跳过", "The same rows: skip them"),
+            ("add", "是另一条，新增", "Other rows: add them"),
+        )
+    ],
+)
+
+
+class RowImporter(RegisterImporter):
+    """The importer for one job of one register."""
+
+    batch_size = 200
+
+    def __init__(self, register: Register, context: Context) -> None:
+        super().__init__(context)
+        self.register, self._store = register, context.store.custom_registers
+        self.name, self.confidential = IMPORT_PREFIX + register["_id"], register["names_people"]
+        self.key_name = "imports/registers" if context.store.data_keys.available else ""
+        self._own = [column for column in shown_columns(register) if column["kind"] != "file"]
+        ended = [_ENDED] if register["counting"] == "stock" else []
+        self.columns = (*map(self._build_column, self._own), _OWNER, *ended)
+        self._with_successors = cache(self._copies.with_successors)
+        self._home_id = organisation_id_of(self._copies.successor_path(register))
+        self._namesakes: dict[tuple[str, str], list[Document]] = {}
+        self._room = MAX_ROWS - register["row_count"]
+
+    def check_scope(self, organisation_id: str, by: Identity) -> str:
+        """Return the path of an organisation for which the caller may import."""
+        home = get_member(self.register, organisation_id, "organisation_id", self._context)
+        check_can_enter(self.register, home["path"], by, "coordinator", self._context)
+        return str(home["path"])
+
+    def interpret(self, layouts: Sequence[Layout]) -> None:
+        """Propose the only heading that resembles a missing column, and ask about other units."""
+        for layout in layouts:
+            for column in self._own:
+                similar = [item for item in layout.headings_of("") if _resembles(item, column)]
+                if len(similar) == 1 and not layout.headings_of(column["key"]):
+                    layout.assign(similar[0], column["key"])
+                if column["unit"]:
+                    for heading in layout.headings_of(column["key"]):
+                        _check_unit(layout, heading, column["unit"])
+
+    def look_up(self, rows: Sequence[ParsedRow]) -> None:
+        titles = {row.values.get(self.register["title_key"]) for row in rows} - {None}
+        self._namesakes = defaultdict(list)
+        query = {"title": {"$in": [*titles]}, "register_id": self.register["_id"]}
+        for stored in self._store.find_rows(query):
+            for key in self._with_successors(stored["organisation_id"]):
+                self._namesakes[key, stored["title"]].append(stored)
+
+    def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry | None:
+        [row], register, today = rows, self.register, self._context.today
+        filled = (column for column in self._own if row.values[column["key"]])
+        if not (values := {column["key"]: self._resolve(column, row, job) for column in filled}):
+            return None
+        home, people = self._find_owner(row, job), linked_people(register, [values], self._context)
+        names = {key: person["name"] for key, person in people.items()}
+        record: Document = {**values, **derive(register, values, {}, names, today)}
+        record |= {"_id": new_id(), "organisation_id": home["_id"], "status": "open"}
+        if until := row.values.get(_ENDED.name):
+            record["until"] = ending_day(register, record, until, today, _ENDED.name)
+            record["status"] = "ended"
+        before_merges = [
+            {**values, key: earlier}
+            for key, value in values.items()
+            for earlier in people.get(value, {}).get("merged_ids", ())
+        ]
+        keys = [f"{home['_id']} {digest_of(register, item)}" for item in (values, *before_merges)]
+        staged = {"row": record, "revision": register["revision"], "line": row.reference}
+        return self._compare(Entry(keys, staged), values, row, job)
+
+    def known(self, keys: Sequence[str]) -> set[str]:
+        rows = self._store.find_rows({"_digests": {"$in": [key.split()[1] for key in keys]}})
+        stored = {
+            f"{organisation_id} {digest}"
+            for row in rows
+            for organisation_id in self._with_successors(row["organisation_id"])
+            for digest in row["_digests"]
+        }
+        return stored.intersection(keys) | super().known(keys)
+
+    def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
+        values = rows[0].values
+        texts = [
+            values[item["key"]][:40] + item["unit"] for item in self._own if values[item["key"]]
+        ]
+        text = " · ".join(texts[:8])
+        return (f"更新：{text}", f"Update: {text}") if "updates" in entry.record else (text, text)
+
+    def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
+        register, added = self._store.get(self.register["_id"], session), list[Document]()
+        homes = self._copies.organisations({item["row"]["organisation_id"] for item in records})
+        common = {"register_id": register["_id"], "by": job["by"], HISTORY_LENGTH: 0}
+        common["at"] = self._context.clock()
+        for record in records:
+            row, is_written = record["row"], record["revision"] == register["revision"]
+            if is_written and "updates" in record:
+                is_written = self._update(record, job, session)
+            elif is_written := is_written and register["row_count"] + len(added) < MAX_ROWS:
+                path = homes[row["organisation_id"]]["path"]
+                added.append({**row, **common, "organisation_path": path})
+            if not is_written:
+                database = self._context.store.database
+                jobs.record_outdated(database, job["_id"], f"#{record['line']}", session)
+        if added:
+            self._store.insert_rows(register, added, session)
+
+    def _update(self, record: Document, job: Document, session: ClientSession) -> bool:
+        rows, row = RegisterRows(self.register, self._context, session), record["row"]
+        values = {item["key"]: row[item["key"]] for item in self._own if item["key"] in row}
+        try:
+            rows.edit(record["updates"], values, by=uploader_of(job))
+            if row.get("until"):
+                rows.apply(record["updates"], "end", {"day": row["until"]}, by=uploader_of(job))
+        except Refusal:
+            return False
+        return True
+
+    def _compare(
+        self, entry: Entry, values: Document, row: ParsedRow, job: Document
+    ) -> Entry | None:
+        """Compare with the stored rows of that name. Raises RegisterRowMayExist, RegisterFull."""
+        new, register = entry.record["row"], self.register
+        similar = self._namesakes.get((new["organisation_id"], new["title"]), [])
+        if register["counting"] == "amount":
+            key = date_key(register)
+            similar = [stored for stored in similar if stored[key] == values[key]]
+        digests = {key.split()[1] for key in entry.keys}
+        if any(values.items() <= old.items() or digests & {*old["_digests"]} for old in similar):
+            self._already_imported.update(entry.keys)
+            return entry
+        similar = [stored for stored in similar if stored["status"] == "open"]
+        choice = row.answers.get(_SAME_NAME.key) if similar else "add"
+        if choice == "skip":
+            return None
+        if choice == "update" and len(similar) == 1:
+            target = similar[0]["_id"]
+            return Entry([*entry.keys, f"updates {target}"], entry.record | {"updates": target})
+        if choice != "add":
+            raise errors.RegisterRowMayExist(field=register["title_key"]).asking(_SAME_NAME)
+        may_overflow = register["row_count"] + job["total"] > MAX_ROWS
+        if not (may_overflow and self.known(entry.keys)):
+            self._room -= 1
+            if self._room < 0:
+                raise errors.RegisterFull(limit=f"{MAX_ROWS:,}")
+        return entry
+
+    def _build_column(self, column: RegisterColumn) -> Column:
+        heading, unit = heading_of(column), column["unit"]
+        return Column(
+            column["key"],
+            heading,
+            heading,
+            "",
+            "",
+            parse=partial(self._parse, column),
+            required=is_required(self.register, column),
+            choices={
+                text: (text, text, option_text(normalise_code(text))) for text in column["choices"]
+            },
+            also=(column["name"],),
+            keeps_none=any(
+                re.fullmatch("暂?无|没有|不适用|(?i:none|n/a)", c) for c in column["choices"]
+            ),
+            same_for_all=column["kind"] in ("choice", "counting_date"),
+            unit=unit,
+        )
+
+    def _parse(self, column: RegisterColumn, text: str, formats: Sequence[str]) -> str:
+        parse = parse_last_period if column["kind"] in DATES else text_up_to(MAX_TEXT)
+        return clean_value(self.register, column, parse(text, formats), self._context.today)
+
+    def _resolve(self, column: RegisterColumn, row: ParsedRow, job: Document) -> str:
+        key, text = column["key"], str(row.values[column["key"]])
+        if column["kind"] == "organisation":
+            return str(self._names_within(self._home_id).find(text, key)["_id"])
+        try:
+            is_person = column["kind"] == "volunteer"
+            return self._find_volunteer_id(text, key, job) if is_person else text
+        except (PersonNotFound, PersonUnclear) as error:
+            blank = [] if column["required"] else [("", "不填", "Leave empty")]
+            raise error.asking(unknown_value(key, text, blank, typed=True)) from None
+
+    def _find_owner(self, row: ParsedRow, job: Document) -> Document:
+        """Without an owner's column, a column of the register that is headed like one serves."""
+        if _OWNER.name not in row.present:
+            for column in shown_columns(self.register, "organisation"):
+                if column["name"] in _OWNER.also and (text := row.values[column["key"]]):
+                    return self._names_within(job["organisation_id"]).find(text, column["key"])
+        return self._find_organisation(row, job)
+
+
+def open_importer(register_id: str, by: Identity, context: Context) -> RowImporter:
+    register = get_register(register_id, by, context)
+    if register["status"] != "open":
+        raise errors.RegisterRetired
+    if not entry_paths(register, by, "coordinator", context):
+        raise errors.RegisterLevelBarred
+    return RowImporter(register, context)
+
+
+def run_row_imports(context: Context) -> None:
+    """Run the queued imports, one job of each register in turn."""
+    store = context.store
+    while names := jobs.pending_with_prefix(store.database, IMPORT_PREFIX):
+        for name in names:
+            register = store.custom_registers.get(name.removeprefix(IMPORT_PREFIX))
+            run_next(RowImporter(register, context), database=store.database, clock=context.clock)
+
+
+def _resembles(heading: Heading, column: RegisterColumn) -> bool:
+    names = (_BRACKET.sub("", normalise_heading(name)) for name in (heading.name, column["name"]))
+    short, long = sorted(names, key=len)
+    return len(short) > 1 and short in long and not is_serial_heading(heading.name)
+
+
+def _check_unit(layout: Layout, heading: Heading, unit: str) -> None:
+    """Ask about a unit, such as 公顷, that the import's own reader of units does not know."""
+    if split_unit(heading.label)[1]:
+        return
+    stated, key = _BRACKET.search(normalise_code(heading.label)), f"unit of {heading.name}"
+    if (
+        stated
+        and number_in_own_unit(f"1{stated[1]}", unit) != 1
+        and layout.answers.get(key) != unit
+    ):
+        options = [
+            Option("不是，不导入此列", "No: leave the column out", Choices({heading.name: ""})),
+            answer(key, unit, "是的", "Yes"),
+        ]
+        zh = f"“{heading.label}”列的数字是以“{unit}”为单位吗？"
+        layout.ask(Question(key, zh, f"Are the numbers in “{heading.label}” in {unit}?", options))

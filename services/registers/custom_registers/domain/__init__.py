@@ -1,0 +1,1 @@
+"""The rules for definitions and rows, and their errors."""

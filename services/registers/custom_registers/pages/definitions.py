@@ -1,0 +1,174 @@
+"""The pages that define a register, change it and show who has read it."""
+
+from typing import Any
+
+from flask import Response, request
+from marshmallow import Schema
+
+from services.registers.context import Context
+from services.registers.custom_registers.api.routes import REGISTER
+from services.registers.custom_registers.api.schemas import (
+    CustomRegisterSettings,
+    NewCustomRegister,
+)
+from services.registers.custom_registers.cases.definitions import DEFINITIONS, get_own_register
+from services.registers.custom_registers.cases.presets import list_presets
+from services.registers.custom_registers.cases.rows import READS
+from services.registers.custom_registers.domain.definitions import (
+    COUNTINGS,
+    KINDS,
+    LEVELS,
+    MAX_COLUMNS,
+    Register,
+    get_column,
+    shown_columns,
+)
+from services.registers.custom_registers.domain.errors import RegisterRetired
+from services.registers.figures.domain.registers import REGISTERS_URL
+from services.registers.replicas.views import resolve_organisation
+from shared.cases import CaseRepository, Record
+from shared.cases.display import AccessRow, Names
+from shared.cases.forms import without_empty_rows
+from shared.cases.repository import PAGE_SIZE
+from shared.json_types import JsonDict
+from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.pages.notices import Undo
+from shared.parsing.cells import join_list
+from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
+
+_FIRST_COLUMNS = 3
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("custom_registers", __name__, url_prefix=REGISTERS_URL)
+    cases = CaseRepository(DEFINITIONS, context)
+
+    @routes.route("/new", methods=["GET", "POST"])
+    @allow("coordinator")
+    def define() -> Response:
+        by, presets = current(), list_presets()
+        preset = presets.get(request.args.get("preset", ""), {"columns": []})
+        home = resolve_organisation(None, by, context=context)
+        form = Form(_initial_values(preset) | {"organisation_id": home["_id"]})
+        if form.sent and form.attempt(
+            lambda: cases.create(_load(form, NewCustomRegister()), by=by)
+        ):
+            return done(
+                f"{REGISTERS_URL}/{form.result['_id']}", "台账已建立。", "Register created."
+            )
+        return _show_form(
+            form,
+            None,
+            title=t("新建台账", "New register"),
+            back=("/desk/registers", t("台账", "Registers")),
+            presets=presets,
+            organisations=context.store.copies.choices(by.paths("coordinator")),
+        )
+
+    @routes.route(f"{REGISTER}/settings", methods=["GET", "POST"])
+    @allow("coordinator")
+    def change(custom_register_id: str) -> Response:
+        lock_for_edit(key := custom_register_id)
+        register, url = get_own_register(key, current(), context), f"{REGISTERS_URL}/{key}"
+        if register["status"] != "open":
+            raise RegisterRetired
+        values = _initial_values({**register, "columns": shown_columns(register)})
+        form, schema = EditForm(values, record=register), CustomRegisterSettings()
+        if form.sent and form.attempt(lambda: cases.edit(key, _load(form, schema), by=current())):
+            return done(url, "已修改。", "Changes saved.")
+        title = t("台账设置", "Register settings")
+        return _show_form(form, register, title=title, back=(url, register["title"]), url=url)
+
+    _add_actions(routes, cases, context)
+    return routes
+
+
+def _add_actions(routes: Pages, cases: CaseRepository, context: Context) -> None:
+    @routes.post(f"{REGISTER}/<any(retire,reopen):action>")
+    @allow("coordinator")
+    def set_status(custom_register_id: str, action: str) -> Response:
+        key = get_own_register(custom_register_id, current(), context)["_id"]
+        cases.apply(key, action, by=current())
+        url = f"{REGISTERS_URL}/{key}"
+        if action == "reopen":
+            return done(url, "已恢复。", "Register restored.")
+        return done(
+            url, "已停用，记录保留。", "Retired. Its rows are kept.", undo=Undo(f"{url}/reopen")
+        )
+
+    @routes.post(f"{REGISTER}/columns/<string:column_key>/<any(restore,delete):action>")
+    @allow("coordinator")
+    def decide_column(custom_register_id: str, column_key: str, action: str) -> Response:
+        lock_for_edit(key := custom_register_id)
+        register, url = get_own_register(key, current(), context), f"{REGISTERS_URL}/{key}/settings"
+        if action == "delete":
+            cases.apply(key, "delete_column", {"column": column_key}, by=current())
+            return done(url, "已删除。", "Column deleted.")
+        column = {**get_column(register, column_key), "is_hidden": False}
+        cases.edit(key, {"columns": [column]}, by=current())
+        return done(url, "已恢复。", "Column restored.")
+
+    @routes.get(f"{REGISTER}/accesses")
+    @allow("coordinator")
+    def list_reads(custom_register_id: str) -> Response:
+        return _show_reads(get_own_register(custom_register_id, current(), context), context)
+
+
+def _initial_values(register: Record) -> JsonDict:
+    """Text is the blank option of a column's type, so that an unused column is wholly empty."""
+    columns = [
+        column
+        | {"kind": column["kind"].removeprefix("text")}
+        | {"choices": join_list(column.get("choices", []))}
+        for column in register["columns"]
+    ]
+    return {**register, "columns": columns}
+
+
+def _load(form: Form, schema: Schema) -> JsonDict:
+    form.submitted = without_empty_rows(form.submitted, "columns")
+    return form.load(schema)
+
+
+def _show_form(form: Form, register: Register | None, **variables: Any) -> Response:
+    hidden = [column for column in register["columns"] if column["is_hidden"]] if register else []
+    values = form.submitted if form.sent else form.first
+    filled = {name.split(".")[1] for name in values if name.startswith("columns.") and values[name]}
+    numbers = [index + 1 for index in range(MAX_COLUMNS) if str(index) in filled]
+    return show(
+        "custom_registers/definition.html",
+        status=form.status,
+        form=form,
+        hidden=hidden,
+        unfolded=max(numbers, default=_FIRST_COLUMNS),
+        room=MAX_COLUMNS - len(hidden),
+        kinds=[(key, t(*label)) for key, label in KINDS.items()],
+        countings=[(key, t(*label)) for key, label in COUNTINGS.items()],
+        levels=[(key, t(*label)) for key, label in LEVELS.items()],
+        **variables,
+    )
+
+
+def _show_reads(register: Register, context: Context) -> Response:
+    entries, next_cursor = context.store.custom_registers.reads.newest(
+        {"register_id": register["_id"]}, request.args.get("cursor") or None, PAGE_SIZE
+    )
+    names = Names(DEFINITIONS, (), context, (entry["by"] for entry in entries))
+    rows = [
+        AccessRow(
+            names.person_name(entry["by"]) or names.person(entry["by"]),
+            names.person_number(entry["by"]),
+            t(*READS[entry["action"]]),
+            entry["at"],
+            "",
+        )
+        for entry in entries
+    ]
+    return show(
+        "cases/access_log.html",
+        title=t("访问记录", "Access log"),
+        back=(f"{REGISTERS_URL}/{register['_id']}", register["title"]),
+        rows=rows,
+        next_cursor=next_cursor,
+    )

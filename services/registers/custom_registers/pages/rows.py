@@ -1,0 +1,221 @@
+"""The case pages and import pages of the register that a URL names."""
+
+from collections.abc import Callable, Collection, Sequence
+from dataclasses import replace
+from functools import cached_property, partial
+from typing import Any
+from urllib.parse import urlencode
+
+from flask import Response
+from marshmallow import Schema
+
+from services.registers.context import Context
+from services.registers.custom_registers.api.routes import (
+    REGISTER,
+    export_response,
+    for_requested_register,
+    open_rows,
+    take_register_from_url,
+)
+from services.registers.custom_registers.api.schemas import CustomRowSelection
+from services.registers.custom_registers.cases.definitions import indicator_ids
+from services.registers.custom_registers.cases.importing import RowImporter, open_importer
+from services.registers.custom_registers.cases.row_type import entry_paths, linked_people
+from services.registers.custom_registers.cases.rows import RegisterRows, Selection, log_read
+from services.registers.custom_registers.domain.definitions import (
+    ENDED_ON,
+    NUMBERS,
+    ROW_COUNT,
+    role_for,
+    shown_columns,
+)
+from services.registers.figures.domain.figures import period_of
+from services.registers.figures.domain.indicators import Indicator
+from services.registers.figures.domain.registers import REGISTERS_URL
+from services.registers.figures.domain.rows import organisation_id_of
+from services.registers.figures.views.entries import format_value
+from shared.cases import CaseField, CasePage, CaseView, DetailRow
+from shared.cases.fields import Options
+from shared.cases.forms import CaseForms
+from shared.cases.pages import CasePages
+from shared.imports import pages as imports
+from shared.json_types import JsonDict
+from shared.pages import Bilingual, Form, Pages, t, words
+from shared.pages.form_data import load_query
+from shared.storage.read_cache import cached_reads
+from shared.web import allow, current
+
+_YEARS, _LINE_LENGTH = 8, 60
+
+
+class _RowForms(CaseForms):
+    def load(self, form: Form, schema: Schema, fields: Sequence[CaseField]) -> JsonDict:
+        """Leave alone a file that is not replaced, and a column that is newer than the form."""
+        values = super().load(form, schema, fields)
+        sent = {*form.submitted} - {field.name for field in fields if field.kind == "file"}
+        return {key: value for key, value in values.items() if value or key in sent}
+
+
+class RowPages(CasePages):
+    """The pages of one register, for one request."""
+
+    list_template = "custom_registers/rows.html"
+
+    def __init__(self, rows: RegisterRows) -> None:
+        super().__init__(rows.case_type, rows.context, f"{REGISTERS_URL}/{rows.register['_id']}")
+        self.cases = self._rows = rows
+        self._register, self._copies = rows.register, rows.context.store.copies
+
+    @property
+    def forms(self) -> CaseForms:
+        return _RowForms(self.case_type, self.context, current())
+
+    @cached_property
+    def _selection(self) -> Selection:
+        return Selection(**load_query(CustomRowSelection()))
+
+    @cached_property
+    def _entry_paths(self) -> list[str]:
+        return entry_paths(self._register, current(), role_for(self._register), self._rows.context)
+
+    def load_page(self, **options: Any) -> CasePage:
+        where = self._rows.filter_for(self._selection, current())
+        log_read(self._register, "list", current(), self._rows.context)
+        return self.cases.page(**options | {"organisation_id": None, "where": where})
+
+    def list_context(self, page: CasePage) -> JsonDict:
+        register, selection, by = self._register, self._selection, current()
+        years = range(self.context.today.year, self.context.today.year - _YEARS, -1)
+        periods = {period_of(year): t(f"{year}年", str(year)) for year in years}
+        if selection.period:
+            periods.setdefault(selection.period, " – ".join(selection.period))
+        chosen = selection._asdict() | {"period": "_".join(selection.period or ())}
+        can_enter = register["status"] == "open" and bool(self._entry_paths)
+        return {
+            "register": register,
+            "url": self.url,
+            "back": ("/desk/registers", t("台账", "Registers")),
+            "selection": Form(chosen),
+            "query": urlencode({name: value for name, value in chosen.items() if value}),
+            "periods": [("_".join(period), label) for period, label in periods.items()],
+            "totals": [] if selection.word else self._totals(),
+            "can_enter": can_enter,
+            "can_import": can_enter and by.has("coordinator"),
+            "is_owner": by.reaches("coordinator", self._copies.path_of(register)),
+            **({"is_filtered": True, "is_unused": False} if any(selection) else {}),
+        }
+
+    def _totals(self) -> list[DetailRow]:
+        register, ids = self._register, indicator_ids(self._register)
+        totals = self._rows.totals(self._selection, current())
+        count = t("现有", "Current") if register["counting"] == "stock" else t("合计", "Total")
+        sums = [(row["key"], row["name"], row["unit"]) for row in shown_columns(register, "number")]
+        return [
+            DetailRow(
+                name,
+                format_value(totals[key], Indicator(key, name, name, unit)),
+                f"/desk/indicators/{ids[key]}" if current().has("coordinator") else "",
+            )
+            for key, name, unit in [(ROW_COUNT, count, register["unit"]), *sums]
+        ]
+
+    def detail_context(self, case: CaseView) -> JsonDict:
+        is_stock = self._register["counting"] == "stock"
+        counted = t("计入起始日", "Counts from") if is_stock else t("计入日期", "Counts on")
+        days = {counted: case["status"] != "void" and case["day"], t(*ENDED_ON): case.get("until")}
+        rows = [DetailRow(label, words.full_date(day)) for label, day in days.items() if day]
+        people = linked_people(self._register, [case], self._rows.context).values()
+        deceased = (person["name"] for person in people if person.get("closed") == "deceased")
+        rows += [DetailRow(name, t("已去世", "Deceased")) for name in deceased]
+        # Browsers store titles.
+        untitled = {"title": self._register["title"]} if self._register["names_people"] else {}
+        return {"extra_rows": rows, **untitled}
+
+    def rare_transitions(self, case: CaseView) -> Collection[str]:
+        return ("end", "erase")
+
+    def initial_values(self) -> JsonDict:
+        return {"organisation_id": organisation_id_of(min(self._entry_paths, default=""))}
+
+    def show_form(
+        self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any
+    ) -> Response:
+        controls = [self._as_control(field, form) for field in fields]
+        return super().show_form(form, title, controls, key, **variables)
+
+    def _as_control(self, field: CaseField, form: Form) -> CaseField:
+        """Choose a column's control. A list also offers the row's value, which it may have lost."""
+        column = next((row for row in self._register["columns"] if row["key"] == field.name), None)
+        stored = form.first.get(field.name) or ""
+        if field.kind == "organisation":
+            paths = [self._copies.successor_path(self._register)] if column else []
+            names = dict([*self._copies.choices(self._entry_paths), *self._copies.choices(paths)])
+            if stored and stored not in names:
+                names[stored] = self._copies.known_organisation(stored)["name"]
+            return _with_options(field, [*names.items()])
+        if column and column["kind"] == "choice":
+            texts = dict.fromkeys(filter(None, (*column["choices"], stored)))
+            return _with_options(replace(field, kind="choice"), [(text, text) for text in texts])
+        if column and column["kind"] in NUMBERS:
+            return replace(field, kind="measure")
+        if name := form.first.get(f"{field.name}.name"):
+            return replace(field, hint=(f"不选则保留“{name}”。", f"Leave empty to keep “{name}”."))
+        is_line = field.kind == "prose" and len(stored) <= _LINE_LENGTH and "\n" not in stored
+        return replace(field, kind="text") if is_line else field
+
+    def step_page(self, key: str, name: str) -> Response:
+        self.cases.get(key, by=current())  # the form names the row, which is a read
+        return self.transition_page(key, self.case_type.transition(name))
+
+    def export(self, kind: str) -> Response:
+        return export_response(self._rows, self._selection, "csv" if kind == "csv" else "xlsx")
+
+
+def _with_options(field: CaseField, options: Options) -> CaseField:
+    return replace(field, options=lambda _by, _context: options)
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("custom_rows", __name__, url_prefix=REGISTERS_URL + REGISTER)
+
+    def add(rule: str, name: str, page: Callable[..., Response], *methods: str) -> None:
+        def view(custom_register_id: str, **path: str) -> Response:
+            return page(RowPages(open_rows(custom_register_id, context)), *path.values())
+
+        routes.add_url_rule(rule, name, allow("organiser", secret=True)(view), methods=methods)
+
+    row = "/<string:custom_row_id>"
+    add("", "list", cached_reads()(RowPages.list_page), "GET")
+    add("/new", "new", RowPages.new_page, "GET", "POST")
+    add("/export.<string:kind>", "export", RowPages.export, "GET")
+    add(row, "detail", RowPages.detail_page, "GET")
+    add(f"{row}/change", "edit", RowPages.edit_page, "GET", "POST")
+    add(f"{row}/attachments/<string:attachment_id>", "download", RowPages.download, "GET")
+    for name in ("end", "erase"):
+        add(f"{row}/{name}", name, partial(RowPages.step_page, name=name), "GET", "POST")
+    for name in ("void", "reopen"):
+        add(f"{row}/{name}", name, partial(RowPages.step_page, name=name), "POST")
+    return routes
+
+
+def import_pages(context: Context) -> Pages:
+    def configure(register_id: str) -> imports.ImportPageConfig:
+        by, url = current(), f"{REGISTERS_URL}/{register_id}"
+        importer = open_importer(register_id, by, context)
+        title = importer.register["title"]
+        paths = entry_paths(importer.register, by, "coordinator", context)
+        return imports.ImportPageConfig(
+            new_importer=partial(RowImporter, importer.register, context),
+            href=f"{url}/import",
+            title=Bilingual(f"导入{title}", f"Import into {title}"),
+            back=(url, Bilingual(title, title)),
+            scope_of=partial(importer.check_scope, by=by),
+            organisations=partial(context.store.copies.choices, paths),
+            database=context.store.database,
+            clock=context.clock,
+            next_step=(url, Bilingual("查看台账", "View register")),
+        )
+
+    routes = imports.pages(for_requested_register(configure), f"{REGISTERS_URL}{REGISTER}/import")
+    take_register_from_url(routes)
+    return routes

@@ -1,0 +1,1 @@
+"""Definitions, rows and running sums, and the erasure of values."""

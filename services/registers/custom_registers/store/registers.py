@@ -1,0 +1,150 @@
+"""The collections of custom registers.
+
+custom_registers  see Register; ``writes`` makes every write to a row conflict with a definition's
+custom_rows       register_id, and the fields in domain/rows.py
+custom_sums       register_id, the fields of a SumKey, and ``amounts`` by column key
+custom_reads      the log of registers that name people: register_id, action, row_id
+"""
+
+from collections.abc import Iterable, Iterator, Sequence
+from decimal import Decimal
+from typing import NamedTuple, cast
+
+from bson import Decimal128
+from pymongo import IndexModel, UpdateOne
+from pymongo.client_session import ClientSession
+
+from services.registers.custom_registers.domain.definitions import MAX_ROWS, ROW_COUNT, Register
+from services.registers.custom_registers.domain.errors import RegisterFull
+from services.registers.custom_registers.domain.rows import Row, sum_changes
+from shared.cases.refusals import NoSuchCase
+from shared.refusal import Changed
+from shared.storage.audit import RETENTION_SECONDS, AuditLog
+from shared.storage.expiry import ExpiryIndex
+from shared.storage.indexes import Indexes
+from shared.storage.mongo import Db, Document
+from shared.storage.rows import NEWEST_FIRST, indexes_by
+from shared.time.periods import last_day
+
+REGISTERS, ROWS, SUMS, READS = "custom_registers", "custom_rows", "custom_sums", "custom_reads"
+INDEXES: Indexes = {
+    REGISTERS: [*indexes_by("organisation_id"), IndexModel("deleted_keys", name="deleted")],
+    ROWS: [
+        IndexModel(
+            ["register_id", *NEWEST_FIRST, "organisation_id", "status", "day"], name="newest"
+        ),
+        IndexModel(["register_id", "organisation_id", *NEWEST_FIRST, "title"], name="titled"),
+        IndexModel(["title", "register_id"], name="title"),
+        IndexModel("organisation_path", name="path"),
+        IndexModel("_digests", name="digests"),
+        IndexModel("_people.volunteer_id", name="people", sparse=True),
+    ],
+    SUMS: [IndexModel(["register_id", "period", "organisation_id"], name="period")],
+    READS: [
+        IndexModel(["register_id", ("_id", -1)], name="register"),
+        ExpiryIndex("at", RETENTION_SECONDS, name="expiry"),
+    ],
+}
+
+
+class Sum(NamedTuple):
+    """The change of an organisation's amounts, by column key, in a period that ends on ``day``."""
+
+    register_id: str
+    organisation_id: str
+    day: str
+    amounts: dict[str, Decimal]
+
+
+class CustomRegisters:
+    """Definitions, sums and bulk work on rows. It checks no permissions."""
+
+    def __init__(self, database: Db) -> None:
+        self._registers, self._rows = database[REGISTERS], database[ROWS]
+        self._sums, self.reads = database[SUMS], AuditLog(database, READS)
+
+    def get(self, register_id: str, session: ClientSession | None = None) -> Register:
+        if register := self._registers.find_one({"_id": register_id}, session=session):
+            return cast(Register, register)
+        raise NoSuchCase
+
+    def defined_by(
+        self, organisation_ids: Sequence[str], session: ClientSession | None = None
+    ) -> list[Register]:
+        """List these organisations' registers, oldest first, also retired ones."""
+        rows = self._registers.find({"organisation_id": {"$in": organisation_ids}}, session=session)
+        return cast(list[Register], [*rows.sort([("at", 1), ("_id", 1)])])
+
+    def find_rows(
+        self, query: Document, limit: int = 0, session: ClientSession | None = None
+    ) -> list[Document]:
+        return [*self._rows.find(query, limit=limit, session=session)]
+
+    def find_titled(self, query: Document, limit: int) -> list[Document]:
+        """Search some registers and organisations, comparing titles within the index."""
+        return [*self._rows.find(query, limit=limit, hint="titled")]
+
+    def insert_rows(
+        self, register: Register, rows: Sequence[Document], session: ClientSession
+    ) -> None:
+        self.count_change(register, (), rows, session)
+        self._rows.insert_many(rows, session=session)
+
+    def count_change(
+        self,
+        register: Register,
+        before: Sequence[Row],
+        after: Sequence[Row],
+        session: ClientSession,
+    ) -> None:
+        """Follow a write to rows. Raises RegisterFull, or Changed if the definition is outdated."""
+        old, new = (sum(row["status"] != "void" for row in rows) for rows in (before, after))
+        keys = (column["key"] for column in register["columns"])
+        used = [ROW_COUNT, *(key for key in keys if any(row.get(key) for row in after))]
+        stored = self._registers.find_one_and_update(
+            {"_id": register["_id"], "revision": register["revision"]},
+            {
+                "$inc": {"row_count": new - old, "writes": 1},
+                "$addToSet": {"used_keys": {"$each": used}},
+            },
+            ["row_count"],
+            session=session,
+        )
+        if stored is None:
+            raise Changed
+        if stored["row_count"] + new - old > MAX_ROWS:
+            raise RegisterFull(limit=f"{MAX_ROWS:,}")
+        writes = [
+            UpdateOne(
+                {"_id": "/".join((register["_id"], *key))},
+                {
+                    "$setOnInsert": {"register_id": register["_id"], **key._asdict()},
+                    "$inc": {f"amounts.{name}": Decimal128(amounts[name]) for name in amounts},
+                },
+                upsert=True,
+            )
+            for key, amounts in sum_changes(register, before, after).items()
+        ]
+        if writes:
+            self._sums.bulk_write(writes, ordered=False, session=session)
+
+    def sums(
+        self,
+        register_ids: Iterable[str],
+        organisation_ids: Iterable[str],
+        periods: Iterable[str],
+        *,
+        is_stock: bool,
+    ) -> Iterator[Sum]:
+        """Yield the sums of the added rows and, for a stock, the negated sums of the ended ones."""
+        days = {period: str(last_day(period)) for period in periods}
+        query = {
+            "register_id": {"$in": [*register_ids]},
+            "period": {"$in": [*days]},
+            "organisation_id": {"$in": [*organisation_ids]},
+            f"amounts.{ROW_COUNT}": {"$ne": 0},
+        }
+        for row in self._sums.find(query if is_stock else {**query, "side": "added"}, {"_id": 0}):
+            sign = 1 if row["side"] == "added" else -1
+            amounts = {key: sign * value.to_decimal() for key, value in row["amounts"].items()}
+            yield Sum(row["register_id"], row["organisation_id"], days[row["period"]], amounts)

@@ -1,0 +1,99 @@
+"""Import, export and archive a register's rows."""
+
+from decimal import Decimal
+
+import pytest
+from flask import g
+
+from services.registers.annual_archives.api import list_papers
+from services.registers.custom_registers.cases import importing
+from shared.annual_archives.items import Scope
+from tests.integration.registers.custom_registers.conftest import Workshops, problem
+
+UNTIDY = """共富工坊情况统计表,,,,,
+序号,工坊名称,所在村,成立时间,产值（元）,类别
+1,竹编坊,Hill,2019年,"35,000",手工
+2,茶园,Lake,2026.3.8,1.2万元,种植(露天)
+,,,,,
+3,=豆腐坊,同上,/,,无
+合计,,,,47000,
+"""
+
+
+def test_an_untidy_sheet_is_imported_once(workshops, county):
+    job = workshops.finish(workshops.upload(UNTIDY))
+    assert (job["state"], job["accepted"]) == ("done", 3), job
+    assert workshops.figure("c3") == Decimal("4.7")
+    assert (workshops.figure(office="Lake"), workshops.figure(half=1)) == (2, 2)
+    assert workshops.names("word=无") == ["=豆腐坊"]
+    assert workshops.finish(workshops.upload(UNTIDY))["repeated"] == 3
+    county.merge("Hill", "River")
+    assert workshops.finish(workshops.upload(UNTIDY.replace("Hill", "River")))["repeated"] == 3
+
+
+@pytest.mark.parametrize("kind", ["xlsx", "csv"])
+def test_an_export_fills_another_register_alike(county, kind):
+    columns = ({"name": "档案", "kind": "volunteer"}, {"name": "结对", "kind": "organisation"})
+    first, second = (Workshops(county, *columns, title=title) for title in ("甲台账", "乙台账"))
+    first.add("=1+1", "County", c3="0.1234", c6=first.add_person("王芳"), c7=county.ids["Lake"])
+    county.ok("County", f"{first.add(c2='2019-05', c5='007')}/end", {"day": "2026-01-05"})
+    file = county.ok("County", f"{first.path}/export?format={kind}")
+    assert first.finish(first.upload(file, f"a.{kind}"))["repeated"] == 2
+    second.finish(second.upload(file, f"a.{kind}"))
+    old, new = (county.ok("County", f"{row.path}/export?format=csv") for row in (first, second))
+    assert old == new
+    assert b"'=1+1" in old
+
+
+def test_another_unit_in_a_heading_is_a_question(county):
+    register = Workshops(county, {"name": "面积", "kind": "number", "unit": "亩"})
+    for heading in ("面积（公顷）", "面积（单位：公顷）", "面积（万元）"):
+        assert problem(register.upload(f"名称,{heading}\n甲,2\n")) == "file-ambiguous"
+    register.finish(register.upload("名称,面积（亩）,产值\n甲,2.5亩,3\n"))
+    assert (register.figure("c6"), register.figure("c3")) == (2.5, 3)
+
+
+def test_a_known_name_with_other_values_can_update_its_row(workshops, county):
+    row = workshops.add(office="County", c3=1, c5="保留")
+    job = workshops.finish(workshops.upload("名称,产值\n竹编坊,4\n", preview="true"))
+    path, choices = f"imports/{workshops.path}", job["questions"][0]["options"][0]["choices"]
+    job = workshops.finish(
+        county.call("County", f"{path}/{job['id']}/choices", {"choices": choices})
+    )
+    workshops.finish(county.call("County", f"{path}/{job['id']}/decision", {}))
+    assert (workshops.figure(), workshops.figure("c3")) == (1, 4)
+    assert workshops.values(row)["c5"] == "保留"
+
+
+def test_a_preview_is_checked_again_after_the_definition_changes(workshops, county):
+    upload = workshops.upload("名称,类别,地址\n甲,养殖,东街\n", preview="true")
+    assert problem(workshops.change()) == "register-import-running"
+    job = workshops.finish(upload)
+    assert (job["refused"], job["ignored"]) == (1, ["地址"])
+    workshops.change(
+        columns=[workshops.columns["c4"] | {"choices": ["养殖", "无"]}, {"name": "地址"}]
+    )
+    decision = f"imports/{workshops.path}/{job['id']}/decision"
+    assert county.refusal("County", decision, {}) == "columns-not-chosen"
+    county.browser("County").get(f"{workshops.url}/import/{job['id']}")
+    assert workshops.finish(county.call("County", decision, {}))["ignored"] == []
+    assert workshops.names("word=东街") == ["甲"]
+
+
+def test_a_file_beyond_the_limit_is_refused_whole(workshops, monkeypatch):
+    monkeypatch.setattr(importing, "MAX_ROWS", 2)
+    job = workshops.finish(workshops.upload(UNTIDY))
+    assert "up to 2 rows" in job["problems"][0]["en"]
+    assert workshops.names() == []
+
+
+def test_a_years_archive_holds_the_rows_that_count_in_it(workshops, county):
+    workshops.add(c2="2025")
+    workshops.add("茶园", c2="2026")
+    with county.app.app_context():
+        g.language_chosen = "zh"
+        scope = Scope(county.ids["County"], 2025, county.identity("County"))
+        [entry] = [row for row in list_papers(scope, county.context) if workshops.id in row.key]
+        content = entry.load()
+    assert [row[1] for row in content.sections[0].rows] == ["竹编坊"]
+    assert "竹编坊" in content.attachments[0].read().decode()
