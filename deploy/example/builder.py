@@ -32,6 +32,7 @@ from deploy.example.rights_desk import schedule_rights_desk
 from deploy.example.state import ExampleCounty
 from deploy.example.user_records import list_record_ids
 from deploy.example.venues import create_venues, set_up_kiosk
+from deploy.example.workshops import list_workshops
 from deploy.local.banner import SignIn
 from deploy.local.stack import Stack
 
@@ -77,6 +78,7 @@ class ExampleBuilder:
                 create_plan(example)
                 timeline = Timeline()
                 elect_committee(example, timeline)
+                list_workshops(example)
                 schedule_families(example, timeline)
                 schedule_rights_desk(example, timeline)
                 schedule_recognition(example, timeline)

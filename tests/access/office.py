@@ -26,7 +26,7 @@ Proof = Literal["password", "sms", "reset"]
 
 _SETUPS = (
     *("founding", "teams", "desks", "families", "help_requests", "earlier_hours", "awards"),
-    *("certificates", "committee", "indicators", "stars", "time_credits"),
+    *("certificates", "committee", "indicators", "stars", "time_credits", "custom_registers"),
 )
 # The simulator's actions that leave a record. Each takes its first option, unless one is named.
 _ACTIONS = (
@@ -48,8 +48,10 @@ _ACTIONS = (
     *("moving_in.import_qualification", "claims.enter_person", "claims.claim_by_document"),
     *("stars.import_hours", "stars.apply_for_star", "rosters.save_and_delete_view"),
     *("awards.bring_to_notice", "awards.object_to_nomination"),
+    *("custom_registers.add_row", "custom_registers.import_row"),
 )
 _CHOICES = {
+    "custom_registers.add_row": {"organisation": "Hill Village", "person": "Mei"},
     "help_requests.report_incident": {"place": "Hill Village"},
     "returns.send_notice": {"audience": "village"},
     "pairings.pause": {"anybody": "yes"},
@@ -116,6 +118,8 @@ def build_office(system: System) -> Office:
             _settle(county)
     _play(county, *_ACTIONS)
     office.ids["block_id"] = county.db.registers["plans"].find_one()["blocks"][-1]["id"]
+    row = county.db.registers["custom_rows"].find_one()
+    office.ids["attachment of custom_rows"] = row["c6"]["attachment_id"]
     county.post_page(
         county.administrator, "/office/front/news", {"title": "通知", "text": "周六活动"}
     )

@@ -45,6 +45,7 @@ _COLLECTIONS = {
 # Parameters and required fields that name no record.
 _VALUES = {
     "file_code": "abcdefgh",
+    "column_key": "c5",
     "guide_page": "volunteers",
     "drawing": "x",
     "path": "index.html",
@@ -130,6 +131,9 @@ class _Inputs:
             return self._values.get(name) or rule.defaults[name]
         before = route.partition(f"{{{name}}}")[0].replace("-", "_")
         *_, outer, segment = ["root", "root", *re.findall(r"/(\w+)", before)]
+        if "custom_register_id" in rule.arguments and name in ("attachment_id", "job_id"):
+            job_id = self._find_import(f"register-{self._find_id('custom_register_id')}")
+            return job_id if name == "job_id" else self._ids["attachment of custom_rows"]
         if name == "attachment_id":
             return self._ids.get(f"attachment of {_COLLECTIONS.get(outer, outer)}")
         if name == "job_id":

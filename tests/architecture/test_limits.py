@@ -27,6 +27,8 @@ from services.hours.certificates.domain.period import MAX_YEARS
 from services.hours.certificates.operations.issuing import MAX_SERVICES
 from services.hours.corrections.domain import submissions
 from services.hours.reports import domain as reports_domain
+from services.registers.custom_registers.cases.exporting import MAX_EXCEL_CELLS
+from services.registers.custom_registers.domain import definitions
 from services.registers.plans.domain import outline
 from services.volunteers.organisations.domain import tree
 from services.volunteers.people.domain.volunteers import MAX_TAGS
@@ -91,6 +93,12 @@ LIMITS = {
     "Certificate": [MAX_YEARS, MAX_SERVICES],
     "Printing certificates": [MAX_PRINTED_PEOPLE, MAX_PRINTED_CERTIFICATES, MAX_PRINTED_ENTRIES],
     "Records export": [reports_domain.MAX_DAYS, reports_domain.MAX_ROWS],
+    "[Custom registers](custom-registers.md)": [
+        definitions.MAX_REGISTERS,
+        definitions.MAX_COLUMNS,
+        definitions.MAX_ROWS,
+        MAX_EXCEL_CELLS,
+    ],
     "Moving or closing an organisation": [tree.MAX_DESCENDANTS],
 }
 

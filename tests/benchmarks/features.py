@@ -72,6 +72,10 @@ nginx. MongoDB's files are in memory.""",
 
 Of 20,000 encrypted families, half belong to the county and the rest to 300 villages. Times are
 measured as for help requests.""",
+    "custom_registers": """## A custom register
+
+A register that names people has 40 filled columns and 50,000 rows, from 300 villages and three
+years. Times are measured as for help requests. A list, with its totals, has a target of 150 ms.""",
     "returns": """## Notices and returns
 
 All 300 villages of a county have answered a notice with six indicators. Times are measured as for

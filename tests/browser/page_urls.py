@@ -150,6 +150,9 @@ _EXCLUDED = {
     "/office/records/import-trainings/<string:job_id>": "as an import of volunteers",
     "/desk/families/import/<string:job_id>": "as an import of volunteers",
     "/desk/committee/import/<string:job_id>": "as an import of volunteers",
+    "/desk/registers/custom/<string:custom_register_id>/import/<string:job_id>": "likewise",
+    "/desk/registers/custom/<string:custom_register_id>/<string:custom_row_id>"
+    "/attachments/<string:attachment_id>": "a file",
     "/desk/plan/import/<string:draft_id>": "see test_scenario_plan_and_registers.py",
     "/desk/places/import/<string:job_id>": "as an import of volunteers",
     "/office/hours/stars/<string:key>": "an application for a star: after 100 hours",

@@ -14,6 +14,7 @@ from tests.browser.sample_awards import add_award_round
 from tests.browser.sample_care import add_care_records
 from tests.browser.sample_committee import add_committee
 from tests.browser.sample_office import Plain, SampleOffice
+from tests.browser.sample_register import add_register
 from tests.browser.sample_rights_desk import set_up_desk
 
 HOUR = timedelta(hours=1)
@@ -41,6 +42,7 @@ def add_history(office: SampleOffice) -> None:
     _plan(office)
     add_award_round(office)
     add_committee(office)
+    add_register(office)
     _send_notice(office)
     _news(office)
     _paused_webhook(office)

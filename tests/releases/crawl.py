@@ -176,6 +176,8 @@ class Crawler:
             known = [f"{self._service}.imports"]
         elif names[0] == "archive_id":
             known = [f"{self._service}.archives"]
+        elif names[0] == "custom_register_id":
+            known = ["registers.custom_registers"]  # no release has any
         elif names[0] == "duty_id":
             known = ["activities.duties"]
         elif "/stars/applications/" in path:

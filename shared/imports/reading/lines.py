@@ -238,7 +238,8 @@ class LineSorter:
             return True
         if len(filled) == 2 and _ISSUER.search(filled[min(filled)]):
             return not (_DATE.fullmatch(filled[max(filled)]) and self._follows_gap(line))
-        return len(filled) > 1 and not (self._keys.isdisjoint(filled) and self._follows_gap(line))
+        keys = self._keys or self._used  # a custom register need not require any column
+        return len(filled) > 1 and not (keys.isdisjoint(filled) and self._follows_gap(line))
 
     def _follows_gap(self, line: Line) -> bool:
         """Check for a line that is not a record between the last record and this line."""

@@ -287,7 +287,7 @@ def run_row_imports(context: Context) -> None:
 
 def _resembles(heading: Heading, column: RegisterColumn) -> bool:
     names = (_BRACKET.sub("", normalise_heading(name)) for name in (heading.name, column["name"]))
-    short, long = sorted(names, key=len)
+    short, long = sorted((re.sub("时间|年月|年份", "日期", name) for name in names), key=len)
     return len(short) > 1 and short in long and not is_serial_heading(heading.name)
 
 

@@ -1,0 +1,169 @@
+"""Registers that offices define.
+
+Exact: a register's indicators equal the rows that were entered and still count. Not lost: a note
+survives changes to its column. Private: an erased volunteer is in no row.
+"""
+
+from decimal import Decimal
+
+from tests.simulation.feature import Feature, Turn
+from tests.simulation.features.field_values import today
+from tests.simulation.features.picking import pick_office
+from tests.simulation.features.uploads import Upload
+from tests.simulation.violations import Violation
+
+feature = Feature()
+_COLUMNS = [
+    {"name": "名称"},
+    {"name": "日期", "kind": "counting_date"},
+    {"name": "面积", "kind": "number", "unit": "亩"},
+    {"name": "联系人", "kind": "volunteer"},
+    {"name": "备注"},
+    {"name": "材料", "kind": "file"},
+]
+_AREA, _PERSON, _NOTE = "c3", "c4", "c5"
+
+
+def _define(county, turn, actor, organisation):
+    settings = {"title": f"基地{county.step_number}", "unit": "个", "levels": ["town", "village"]}
+    settings |= {"counting": turn.pick("counting", ("stock", "amount")), "names_people": True}
+    turn.say(f"{actor} defines a register for {organisation}")
+    body = settings | {"organisation_id": organisation.id, "columns": _COLUMNS}
+    created = county.call(actor, "POST custom-registers", **body)
+    facts = {"settings": settings, "home": organisation.id, "indicators": created["indicators"]}
+    county.add("register", created["custom_register_id"], **facts)
+
+
+def _pick_register(county, turn):
+    register = turn.pick("register", county.things("register"))
+    return register, turn.pick("actor", county.staff("coordinator", register.facts["home"]))
+
+
+def _path(row):
+    return f"custom-registers/{row.facts['register']}/rows/{row.id}"
+
+
+def _remember(county, row_id, register, organisation, values):
+    facts = {"register": register.id, "home": organisation.id, "values": values, "counts": True}
+    county.add("register row", row_id, **facts)
+
+
+def _new_values(county, turn):
+    day, step = today(county, -turn.pick("days ago", (0, 200, 400))), county.step_number
+    return {"c1": f"基地{step}", "c2": day, _AREA: f"{step}.1"}
+
+
+@feature.setup
+def define_for_everyone(county):
+    _define(county, Turn({}), county.administrator, county.organisations[0])
+
+
+@feature.action(weight=0.5)
+def define_register(county, turn):
+    _define(county, turn, *pick_office(county, turn))
+
+
+@feature.action(weight=4)
+def add_row(county, turn):
+    register = turn.pick("register", county.things("register"))
+    (actor, organisation), values = pick_office(county, turn), _new_values(county, turn)
+    values[_PERSON] = turn.pick("person", county.volunteers).id
+    if turn.chance("with a note"):
+        values[_NOTE] = f"备注{county.step_number}"
+    turn.say(f"{actor} adds a row of {organisation} to {register}")
+    sent = values | {"c6": {"name": "plan.txt", "content": "cGxhbg=="}}
+    route = f"POST custom-registers/{register.id}/rows"
+    row = county.call(actor, route, organisation_id=organisation.id, values=sent)
+    _remember(county, row["custom_row_id"], register, organisation, values)
+
+
+@feature.action()
+def import_row(county, turn):
+    register = turn.pick("register", county.things("register"))
+    (actor, organisation), values = pick_office(county, turn), _new_values(county, turn)
+    preview = turn.chance("preview", 0.3)
+    turn.say(f"{actor} imports a row of {organisation} into {register}, twice")
+    cells = dict(zip(("名称", "日期", "面积"), values.values(), strict=True))
+    upload = Upload(f"custom-registers/{register.id}", organisation, [cells])
+    upload.send(county, actor, preview=preview)
+    if row := county.db.registers["custom_rows"].find_one({"title": values["c1"]}):
+        _remember(county, row["_id"], register, organisation, values)
+        upload.send(county, actor)
+
+
+@feature.action(weight=3)
+def change_row(county, turn):
+    row = turn.pick("row", county.things("register row"))
+    actor = turn.pick("actor", county.staff("coordinator", row.facts["home"]))
+    step = turn.pick("step", ("edit", "end", "void", "reopen", "erase"))
+    turn.say(f"{actor} chooses to {step} {row}")
+    if step == "edit":
+        shown = county.call(actor, f"GET {_path(row)}")["values"]
+        changed = {_AREA: f"{county.step_number}.2"}
+        county.call(actor, f"PATCH {_path(row)}", values={_PERSON: shown[_PERSON], **changed})
+        row.facts["values"] |= changed
+    elif step == "erase":
+        county.call(actor, f"POST {_path(row)}/erase", columns=[_PERSON])
+        row.facts["values"].pop(_PERSON, None)
+    else:
+        body = {"day": today(county)} if step == "end" else {}
+        county.call(actor, f"POST {_path(row)}/{step}", **body)
+        row.facts["counts"] = step == "reopen"
+
+
+@feature.action(weight=1.5)
+def change_definition(county, turn):
+    register, actor = _pick_register(county, turn)
+    step = turn.pick("step", ("rename", "hide", "delete", "retire", "reopen"))
+    turn.say(f"{actor} changes {register}: {step}")
+    path = f"custom-registers/{register.id}"
+    if step in ("rename", "hide"):
+        column = {"key": _NOTE, "name": f"备注{county.step_number}", "is_hidden": step == "hide"}
+        county.call(actor, f"PUT {path}", columns=[column], **register.facts["settings"])
+    else:
+        is_deletion = step == "delete"
+        county.call(
+            actor, f"DELETE {path}/columns/{_NOTE}" if is_deletion else f"POST {path}/{step}"
+        )
+
+
+@feature.action(weight=3)
+def read_register(county, turn):
+    register, actor = _pick_register(county, turn)
+    turn.say(f"{actor} reads {register} and its indicators")
+    county.bus.settle()
+    home, year = register.facts["home"], today(county)[:4]
+    inside = county.db.volunteers["organisations"].distinct("_id", {"path": {"$regex": home}})
+    rows = [
+        row
+        for row in county.things("register row")
+        if row.facts["register"] == register.id and row.facts["home"] in inside
+    ]
+    listed = county.call(actor, f"GET custom-registers/{register.id}/rows?limit=200")["items"]
+    shown = {row["custom_row_id"]: row["values"] for row in listed}
+    for row in rows:
+        _compare(county, row, shown.get(row.id))
+    since = "" if register.facts["settings"]["counting"] == "stock" else year
+    counted = [row.facts["values"] for row in rows if row.facts["counts"]]
+    areas = [Decimal(values[_AREA]) for values in counted if values["c2"] >= since]
+    figures = county.call(actor, f"GET figures/indicators?organisation_id={home}&year={year}")
+    actual = {row["key"]: row["value"] or 0 for row in figures["items"]}
+    for column, expected in (("rows", len(areas)), (_AREA, float(sum(areas)))):
+        key = register.facts["indicators"][column]
+        has_entries = county.db.registers["lines"].find_one({"what": "reported", "kind": key})
+        if actual[key] != expected and not has_entries:
+            detail = f"{column} of {register} is {actual[key]}, not {expected}."
+            county.report(Violation("Exact", "a register has a wrong sum", detail))
+
+
+def _compare(county, row, shown):
+    entered = row.facts["values"]
+    if shown is None or shown.get(_NOTE, entered.get(_NOTE)) != entered.get(_NOTE):
+        county.report(Violation("Not lost", "a register's row or note is gone", row.label))
+    elif _PERSON in entered:
+        holder = county.holder(county.person(entered[_PERSON]))
+        is_erased = county.profile(holder).get("closed") == "erased"
+        if is_erased and shown[_PERSON]:
+            county.report(Violation("Private", "a row links an erased volunteer", row.label))
+        elif not is_erased and shown[_PERSON] != holder.id:
+            county.report(Violation("Reversible", "a row links the wrong profile", row.label))
