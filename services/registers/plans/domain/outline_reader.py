@@ -3,6 +3,7 @@
 import re
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
+from itertools import islice
 
 from services.registers.plans.domain.outline import (
     MAX_BLOCKS,
@@ -92,11 +93,12 @@ def _propose(blocks: Sequence[Block], years: Years | None) -> Iterator[Row]:
             item = items.get(at)
             covered = item.last_block if item else at
             sources = (Source(own, 0, blocks[own].text) for own in range(at, covered + 1))
-            targets = [
+            found = (
                 target
                 for source in sources
                 for target in find_targets(source, is_review=source.block in past)
-            ]
+            )
+            targets = list(islice(found, MAX_BLOCKS + 1))  # enough to refuse the plan
             yield (item if targets or at not in past else None), targets
 
 
