@@ -8,8 +8,8 @@ from typing import NamedTuple
 
 from shared.imports.captions import stated_month
 from shared.imports.columns import CellUnreadable, Parse, normalise_code, parse_count
-from shared.imports.dates import DayUnreadable, numeral_to_digits, parse_date_prefix, resolve_date
-from shared.imports.periods import parse_span
+from shared.imports.dates import DayUnreadable, numeral_to_digits
+from shared.imports.periods import YearMissing, parse_span
 from shared.imports.units import looks_like_duration
 from shared.parsing.numbers import HOURS, number_in
 from shared.refusal import Invalid
@@ -207,26 +207,17 @@ def parse_when(text: str, formats: Sequence[str] = ()) -> When:
     try:
         if _MONTH_RANGE.search(text) or _QUARTER.search(text):
             raise DayUnreadable
-        days, rest = parse_date_prefix(text, formats)
-    except DayUnreadable:
+        first, last, rest = parse_span(text, formats)
+    except (DayUnreadable, YearMissing):
         when, rest = split_when(text)
         if not (when.month or when.months) or not _TIME_OF_DAY.fullmatch(rest.casefold()):
-            raise
+            raise DayUnreadable from None
         return when._replace(clock=rest)
-    if not _TIME_OF_DAY.fullmatch(rest):
-        return _parse_range(text, formats)
-    if len(days) > 1 == len({(day.year, day.month) for day in days}):
-        return When(days[0].year, days[0].month)
-    day = resolve_date(days)
-    return When(day.year, day.month, day.day, clock=rest)
-
-
-def _parse_range(text: str, formats: Sequence[str]) -> When:
-    """Read 2019年3月5日-7日 as the month or year that contains it."""
-    first, last, rest = parse_span(text, formats)
-    if rest or not (period := common_period([first, last or first])):
+    period = common_period([first[:7], last]) if last else first  # 3月5日-7日 is in March
+    if not (period and _TIME_OF_DAY.fullmatch(rest)) or (last and rest):
         raise DayUnreadable
-    return When(int(period[:4]), int(period[5:7] or 0))
+    day = int(period[8:] or 0)
+    return When(int(period[:4]), int(period[5:7] or 0), day, clock=rest if day else "")
 
 
 def common_period(periods: Sequence[str]) -> str:
@@ -270,7 +261,7 @@ def parse_moment(text: str, formats: Sequence[str] = (), day_part: str = "") -> 
     if not clock:
         when = parse_when(text, formats)
         clock = _CLOCK.fullmatch(when.clock)
-    if not clock:
+    if not clock or int(clock[2]) > 24 or int(clock[3] or clock[4] or 0) > 59:
         raise CellUnreadable(zh="时刻，如 14:30", en="a time such as 14:30")
     return Moment(when, _minute_of_day(clock, "" if days else day_part) + days * DAY_MINUTES)
 
@@ -318,8 +309,6 @@ def is_count(text: str) -> bool:
 def _minute_of_day(clock: re.Match[str], day_part: str = "") -> int:
     day_part, hour = clock[1] or day_part, int(clock[2])
     minute = int(clock[3] or clock[4] or 0) + 30 * bool(clock[5])
-    if hour > 24 or minute > 59:
-        raise CellUnreadable(zh="时刻，如 14:30", en="a time such as 14:30")
     is_late = day_part[:1] in ("下", "晚") or clock[6] == "pm" or (day_part == "中午" and hour < 3)
     hour = 0 if clock[6] == "am" and hour == 12 else hour
     return (hour + 12 * (is_late and hour < 12)) * 60 + minute

@@ -29,7 +29,6 @@ from services.volunteers.earlier_hours.store import EarlierHours, StoredRow
 from shared.ids import id_from
 from shared.imports.columns import normalise_code
 from shared.imports.importer import ParsedRow
-from shared.imports.questions import Question, answer
 from shared.parsing.identity_numbers import redact
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
@@ -95,23 +94,21 @@ class EarlierImports:
     def is_confirmed_same(self, stored: StoredRow, row: ParsedRow) -> bool:
         """Return the user's answer for an import and a sheet. Raises MayBeImported to ask."""
         key = f"repeats {stored.import_id}" + f" in {row.sheet}" * bool(row.sheet)
-        if (chosen := row.answers.get(key)) in (SAME, DIFFERENT):
-            return chosen == SAME
         name, source = self._name_of(stored.import_id)
-        options = [
-            answer(key, SAME, "是同一批时长，不再导入", "The same hours: leave these rows out"),
-            answer(key, DIFFERENT, "是另外的时长，一并导入", "Other hours: import them too"),
-        ]
-        question = Question(
-            key,
+        labels = {
+            SAME: ("是同一批时长，不再导入", "The same hours: leave these rows out"),
+            DIFFERENT: ("是另外的时长，一并导入", "Other hours: import them too"),
+        }
+        zh = (
             f"这些行与此前从“{name}”（{source}）导入的时长相符。是同一批时长吗？"
-            "如要以本表为准，请先驳回或冲销那次导入。",
-            f"These rows match hours imported from “{name}” ({source}). Are they the same? "
-            "To replace those with this file's, reject or reverse that import first.",
-            options,
-            group=("都是已导入的时长", "All of these were imported before"),
+            "如要以本表为准，请先驳回或冲销那次导入。"
         )
-        raise MayBeImported(field="name").asking(question)
+        en = (
+            f"These rows match hours imported from “{name}” ({source}). Are they the same? "
+            "To replace those with this file's, reject or reverse that import first."
+        )
+        group = "都是已导入的时长", "All of these were imported before"
+        return row.choose(MayBeImported(field="name"), key, (zh, en), labels, group) == SAME
 
     def _name_of(self, import_id: str) -> tuple[str, str]:
         """Return an import's file name and source, unless it belongs to another office."""
@@ -315,23 +312,21 @@ class History:
         workbook = plan_of(row).workbook
         first = workbook.first_period(row) if workbook and self._approved else ""
         earlier = sum(item.minutes for item in self._approved if item.period < (first or "9999"))
-        if not earlier or (rule := row.answers.get(_BALANCES)) == _WHOLE:
+        if not earlier or row.answers.get(_BALANCES) == _WHOLE:
             return amount.minutes
         if abs(earlier - amount.minutes) <= ROUNDING_MINUTES:
             return 0
-        if rule == _EXCESS:
-            return max(amount.minutes - earlier, 0)
-        question = Question(
-            _BALANCES,
-            "有的人已导入过以前的时长，与表中的结转数不同。结转数是否包含已导入的部分？",
+        zh = "有的人已导入过以前的时长，与表中的结转数不同。结转数是否包含已导入的部分？"
+        en = (
             "Some people's earlier hours were imported, and differ from the balance brought "
-            "forward. Does the balance include them?",
-            [
-                answer(_BALANCES, _EXCESS, "包含，只导入多出的部分", "Yes: import only the excess"),
-                answer(_BALANCES, _WHOLE, "不包含，全部导入", "No: import all of it"),
-            ],
+            "forward. Does the balance include them?"
         )
-        raise MayBeImported(field="name").asking(question)
+        labels = {
+            _EXCESS: ("包含，只导入多出的部分", "Yes: import only the excess"),
+            _WHOLE: ("不包含，全部导入", "No: import all of it"),
+        }
+        row.choose(MayBeImported(field="name"), _BALANCES, (zh, en), labels)
+        return max(amount.minutes - earlier, 0)
 
 
 def _listed_amounts(row: ParsedRow) -> list[Amount]:

@@ -23,8 +23,7 @@ from services.volunteers.registration.operations.newcomers import (
 )
 from shared.imports.importer import ParsedRow
 from shared.imports.organisations import OrganisationNames
-from shared.imports.questions import Question, answer
-from shared.imports.rows import Place
+from shared.imports.questions import Question
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
@@ -112,20 +111,11 @@ class UnknownPeople:
             if _are_distinct(listed, other):
                 continue
             key = f"same newcomer: {import_key(listed.key() + other.key())}"
-            if row.answers.get(key) == _SAME:
+            zh = f"这位{listed.name}与{other_row.place:zh}的是同一人吗？"
+            en = f"Is this {listed.name} the one in row {other_row.place}?"
+            labels = {_SAME: ("是同一人", "The same person"), NEW: ("是另一个人", "Someone else")}
+            if row.choose(NewcomerUnclear(field="name"), key, (zh, en), labels) == _SAME:
                 return self._by_key[other.key()]
-            if row.answers.get(key) != NEW:
-                name, earlier = listed.name, Place(other_row.sheet, other_row.number)
-                question = Question(
-                    key,
-                    f"这位{name}与{earlier:zh}的是同一人吗？",
-                    f"Is this {name} the one in row {earlier}?",
-                    [
-                        answer(key, _SAME, "是同一人", "The same person"),
-                        answer(key, NEW, "是另一个人", "Someone else"),
-                    ],
-                )
-                raise NewcomerUnclear(field="name").asking(question)
         return None
 
 

@@ -26,7 +26,7 @@ from shared.imports.columns import CellMissing
 from shared.imports.dates import DayUnreadable
 from shared.imports.importer import ParsedRow, Part
 from shared.imports.periods import YearMissing
-from shared.imports.questions import Option, Question, answer
+from shared.imports.questions import Option, Question
 from shared.refusal import Invalid
 
 TOTAL_COLUMNS = ("recognised", "hours", "minutes", "total")
@@ -56,8 +56,8 @@ def read_amounts(row: ParsedRow) -> list[Amount]:
     is_shared = row.share.people > 1
     if row.number in plan.unassignable or (is_shared and row.number in plan.adjusted):
         raise TotalOfSeveralPeople(field=total_column(row))
-    if is_shared and not plan.is_per_person and _sharing(row) not in (_EACH, _TOTAL):
-        raise SharingUnclear(field=total_column(row)).asking(_ask_about_sharing(row))
+    if is_shared and not plan.is_per_person:
+        _require_sharing(row)
     amounts = plan.adjusted.get(row.number)
     return [
         item for item in (read_own_amounts(row) if amounts is None else amounts) if item.minutes
@@ -67,7 +67,7 @@ def read_amounts(row: ParsedRow) -> list[Amount]:
 def read_own_amounts(row: ParsedRow) -> list[Amount]:
     """Return a person's part of a row's amounts, zeros included. Raises Invalid."""
     amounts, (position, people) = _read_cells(row), row.share
-    if people == 1 or _sharing(row) != _TOTAL:
+    if people == 1 or row.answers.get(_sharing_key(row)) != _TOTAL:
         return amounts
     # The first people get the odd minutes, so that the parts add up to the total.
     return [
@@ -79,25 +79,15 @@ def _sharing_key(row: ParsedRow) -> str:
     return "hours of several people" + f" in {row.sheet}" * bool(row.sheet)
 
 
-def _sharing(row: ParsedRow) -> str | None:
-    return row.answers.get(_sharing_key(row))
-
-
-def _ask_about_sharing(row: ParsedRow) -> Question:
-    key = _sharing_key(row)
-    return Question(
-        key,
-        "这些行各有几个人。时长是每人的，还是几个人的合计？",
-        "These rows name several people. Are the hours each person's, or their total?",
-        [
-            answer(key, _EACH, "每人的时长", "Each person's"),
-            answer(key, _TOTAL, "合计，平均分给各人", "Their total: divide it equally"),
-        ],
-        group=(
-            "几人一行的，都是每人的时长",
-            "Where a row names several people, each served its hours",
-        ),
-    )
+def _require_sharing(row: ParsedRow) -> None:
+    zh = "这些行各有几个人。时长是每人的，还是几个人的合计？"
+    en = "These rows name several people. Are the hours each person's, or their total?"
+    labels = {
+        _EACH: ("每人的时长", "Each person's"),
+        _TOTAL: ("合计，平均分给各人", "Their total: divide it equally"),
+    }
+    group = "几人一行的，都是每人的时长", "Where a row names several people, each served its hours"
+    row.choose(SharingUnclear(field=total_column(row)), _sharing_key(row), (zh, en), labels, group)
 
 
 def _read_cells(row: ParsedRow) -> list[Amount]:

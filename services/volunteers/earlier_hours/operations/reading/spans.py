@@ -35,16 +35,14 @@ def sum_spans(spans: Sequence[Span], row: ParsedRow, field: str) -> int:
         covered += max(end - max(start, reached), 0)
         reached = max(reached, end)
     key = "overlapping times" + f" in {row.sheet}" * bool(row.sheet)
-    if added == covered or row.answers.get(key) == _ADD:
+    if added == covered:
         return added
-    if row.answers.get(key) == _ONCE:
-        return covered
-    options = [
-        answer(key, _ONCE, "重叠的时间只计一次", "Count the shared time once"),
-        answer(key, _ADD, "是不同的日子或早晚，全部相加", "Different days or am and pm: add them"),
-    ]
-    zh, en = "这些行的时段有重叠，如何计算？", "The times in these rows overlap. What counts?"
-    raise SpansOverlap(field=field).asking(Question(key, zh, en, options))
+    labels = {
+        _ONCE: ("重叠的时间只计一次", "Count the shared time once"),
+        _ADD: ("是不同的日子或早晚，全部相加", "Different days or am and pm: add them"),
+    }
+    wording = "这些行的时段有重叠，如何计算？", "The times in these rows overlap. What counts?"
+    return added if row.choose(SpansOverlap(field=field), key, wording, labels) == _ADD else covered
 
 
 def _locate(span: Span, row: ParsedRow, field: str) -> tuple[int, int]:

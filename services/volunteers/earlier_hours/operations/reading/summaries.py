@@ -153,9 +153,8 @@ def check_total_rows(layout: Layout, plan: Plan) -> None:
     """Note the 合计 rows that are not the sum of the rows above them, or of all rows."""
     if TOTAL_ROW not in layout.skipped.values():
         return
-    columns = (item for name in (*DURATION_FIELDS, "amounts") for item in layout.headings_of(name))
-    if plan.adds_minutes:
-        columns = (item for item in columns if layout.fields[item.name] not in ("hours", "minutes"))
+    parts = ("hours", "minutes") if plan.adds_minutes else ()
+    columns = layout.headings_of(*{*DURATION_FIELDS, "amounts"}.difference(parts))
     plan.notes += [
         Note("total_row_differs", number, layout.address(number, heading.position))
         for heading in columns
