@@ -130,17 +130,16 @@ def find_targets(
             is_past = (is_past or bool(_PAST.search(clause[0]))) and not _FUTURE.search(clause[0])
             words = plain[clause.start() : clause.end()]
             is_per_person = is_per_person or bool(_EACH_PERSON.match(clause[0]))
-            targets = []
+            target = None
             if not (is_past or is_per_person or _CONDITION.match(clause[0])):
                 own = source._replace(start=source.start + clause.start(), words=words)
                 quoted = own._replace(words=source.words[clause.start() : clause.end()])
-                read = _read_clause(clause[0], own, shared, previous)
-                targets = [target._replace(source=quoted) for target in read]
-            yield from targets
+                for target in _read_clause(clause[0], own, shared, previous):
+                    yield target._replace(source=quoted)
             stated = list(_QUALIFIER.finditer(clause[0]))
             shared = [match for match in stated if _is_shared(match)][:2] or shared
-            if targets:
-                previous = targets[-1].subject
+            if target:
+                previous = target.subject
             elif words.strip() and not _RATE.search(clause[0]):
                 previous = words
 
