@@ -60,9 +60,10 @@ def list_proposals(layouts: Sequence[Layout], columns: Sequence[Column]) -> list
 def propose_name(layouts: Sequence[Layout], columns: Sequence[Column]) -> None:
     """Where no heading says whom a row is about, read on with the only column of names."""
     column = next((c for c in columns if c.required and c.names_person), None)
-    if not column or any(
-        t.questions or t.headings_of(column.name, *column.unless) for t in layouts
-    ):
+    if not column or any(t.questions or t.problem for t in layouts):
+        return
+    given = {name for t in layouts for name in (*t.fields.values(), *t.stated, *t.section_fields)}
+    if not given.isdisjoint((column.name, *column.unless)):
         return
     for layout in (item for item in layouts if item.is_on_page and not item.is_verbatim):
         match [heading for heading in layout.headings_of("") if _lists_names(layout, heading)]:

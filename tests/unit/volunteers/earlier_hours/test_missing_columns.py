@@ -28,3 +28,14 @@ def test_two_answers_in_one_round_give_the_hours(table):
     answers = Choices.combine(question.options[0].choices for question in questions)
     reading = read(csv(table), mapping=answers.to_json(), strict=True)
     assert (reading.hours(0), reading.amounts[0][0]) == ({"": 3}, "王兰")
+
+
+@pytest.mark.parametrize(
+    "table", ["巾帼,到场,离场|王兰,8:00,11:00", "姓名：王兰|日期,时长,同行|2019-03-05,3,李梅"]
+)
+def test_a_page_proposes_the_only_names_unless_the_title_names_the_volunteer(table):
+    [card] = extract_table(
+        COLUMNS, None, ("a", csv(table)), interpret=interpret, on_page=True
+    ).proposals
+    reading = read(csv(table), mapping=card.options[0].choices.to_json(), strict=True)
+    assert (reading.hours(0), reading.amounts[0][0]) == ({"": 3}, "王兰")

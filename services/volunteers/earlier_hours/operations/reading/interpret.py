@@ -4,6 +4,7 @@ import re
 from collections.abc import Sequence
 
 from services.volunteers.earlier_hours.operations.cells import BALANCE
+from services.volunteers.earlier_hours.operations.columns import COLUMNS
 from services.volunteers.earlier_hours.operations.reading import balances, dating, naming, summaries
 from services.volunteers.earlier_hours.operations.reading.durations import settle_durations
 from services.volunteers.earlier_hours.operations.reading.grid import GridFinder
@@ -23,6 +24,7 @@ from services.volunteers.earlier_hours.operations.reading.workbook import Workbo
 from shared.ids import id_from
 from shared.imports.layout import Layout, Statement
 from shared.imports.reading.meanings import ColumnsMissing
+from shared.imports.reading.proposals import propose_name
 from shared.storage.names import normalise_name
 
 _DEFAULT_SHEET_NAME = re.compile(r"(?:sheet|工作表|表)? ?\d?", re.I)
@@ -42,6 +44,7 @@ _TIME_RANGE = re.compile(r"\d[:：]\d\d ?[-–—~～至] ?\d\d?[:：]\d")
 
 def interpret(layouts: Sequence[Layout]) -> None:
     naming.name_people(layouts)
+    propose_name(layouts, COLUMNS)
     tables = [layout for layout in layouts if naming.has_person(layout)]
     for layout in () if tables else layouts:
         _prepare_nameless(layout, is_alone=len(layouts) == 1)
