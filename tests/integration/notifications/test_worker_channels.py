@@ -13,6 +13,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from kombu import Connection
 
+from services.notifications.channels.domain.channels import group_of
+from services.notifications.channels.store.configuration import ChangeStamp
 from services.notifications.channels.store.deliveries import has_failed_deliveries
 from services.notifications.store import Store
 from shared.contracts import activities, volunteers
@@ -20,7 +22,7 @@ from shared.contracts.registers import DangerReported
 from shared.messaging import topology
 from shared.messaging.publisher import Publisher, encode
 from shared.settings import Settings
-from tests.integration.notifications.conftest import SENDING_KEYS
+from tests.integration.notifications.conftest import SENDING_KEYS, SERVICE_SETTINGS
 from tests.integration.notifications.test_worker import until
 from tests.integration.notifications.vendors import ROBOT_KEY, Vendors, vendors
 from tests.unit.notifications.events import event
@@ -72,16 +74,22 @@ def test_duplicate_events_send_one_sms_and_one_group_post(
     code = event(volunteers.PasswordCodeRequested, at=now, code="012345", until=later[0], by="sms")
     shift = {"shift_id": "s1", "start": later[0], "end": later[1]}
     published = event(activities.ActivityPublished, at=now, title="重阳敬老", shifts=[shift])
+    in_east = {"title": "东区助学", "organisation_path": "/city/east/", "shifts": [shift]}
+    local = event(activities.ActivityPublished, event_id="e" * 24, at=now, **in_east)
+    sending, stamp = Store(store.database, SERVICE_SETTINGS).sending, ChangeStamp("v1", now)
+    sending.save(sending.get_record(group_of("east")), {"language": "zh"}, {"key": "east"}, stamp)
+    east_posts = vendor.other_groups["east"] = []
     with Connection(amqp_uri) as connection:
         publisher = Publisher(connection)
         publisher.publish([("", name, encode([registered]), {}) for name in (PHONES, PEOPLE)])
         until(lambda: store.phones.is_replicated("v1") and store.people.look_up(["v1"])["v1"][0])
-        messages = [("", CODES, encode([code]), {}), ("", GROUP, encode([published]), {})]
+        messages = [("", CODES, encode([code]), {}), ("", GROUP, encode([published, local]), {})]
         publisher.publish([*messages, *messages])
-    until(lambda: vendor.texts and vendor.posts)
+    until(lambda: vendor.texts and vendor.posts and east_posts)
     until(lambda: store.database["deliveries_group"].count_documents({"state": "sent"}))
     assert [text["TemplateParamSet"] for text in vendor.texts] == [["012345"]]
     assert [post.splitlines()[0] for post in vendor.posts] == ["新活动：重阳敬老"]
+    assert [post.splitlines()[0] for post in east_posts] == ["新活动：东区助学"]
 
 
 def test_worker_asks_for_an_alerts_delivery_report(
