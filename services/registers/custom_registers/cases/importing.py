@@ -66,6 +66,7 @@ _OWNER = replace(
     also=(ORGANISATION.en, *ORGANISATION.also, *VILLAGE_HEADINGS),
 )
 _ENDED = Column("until", *ENDED_ON, "", "", parse=parse_last_period, listed=False)
+_TOWN = re.compile("(?:所[在属])?[乡镇街][乡镇街道、/（）()]*|town", re.I)
 _BRACKET = re.compile(r"\((?:单位:?)?([^()]+)\)\W*$")
 _SAME_NAME = Question(
     "rows with a known name",
@@ -116,6 +117,9 @@ class RowImporter(RegisterImporter):
                 if column["unit"]:
                     for heading in layout.headings_of(column["key"]):
                         _check_unit(layout, heading, column["unit"])
+            for heading in layout.headings_of(""):
+                if _TOWN.fullmatch(heading.name) and not layout.headings_of(_OWNER.name):
+                    layout.assign(heading, _OWNER.name)
 
     def look_up(self, rows: Sequence[ParsedRow]) -> None:
         titles = {row.values.get(self.register["title_key"]) for row in rows} - {None}
@@ -144,6 +148,7 @@ class RowImporter(RegisterImporter):
         ]
         keys = [f"{home['_id']} {digest_of(register, item)}" for item in (values, *before_merges)]
         staged = {"row": record, "revision": register["revision"], "line": row.reference}
+        staged["owner"] = home["name"]
         return self._compare(Entry(keys, staged), values, row, job)
 
     def known(self, keys: Sequence[str]) -> set[str]:
@@ -161,7 +166,7 @@ class RowImporter(RegisterImporter):
         texts = [
             values[item["key"]][:40] + item["unit"] for item in self._own if values[item["key"]]
         ]
-        text = " · ".join(texts[:8])
+        text = " · ".join([*texts[:8], entry.record["owner"]])
         return (f"更新：{text}", f"Update: {text}") if "updates" in entry.record else (text, text)
 
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
@@ -203,7 +208,10 @@ class RowImporter(RegisterImporter):
             key = date_key(register)
             similar = [stored for stored in similar if stored[key] == values[key]]
         digests = {key.split()[1] for key in entry.keys}
-        if any(values.items() <= old.items() or digests & {*old["_digests"]} for old in similar):
+        same = (
+            old for old in similar if values.items() <= old.items() or digests & {*old["_digests"]}
+        )
+        if any(stored["status"] != "open" or "until" not in new for stored in same):
             self._already_imported.update(entry.keys)
             return entry
         similar = [stored for stored in similar if stored["status"] == "open"]
@@ -212,7 +220,7 @@ class RowImporter(RegisterImporter):
             return None
         if choice == "update" and len(similar) == 1:
             target = similar[0]["_id"]
-            return Entry([*entry.keys, f"updates {target}"], entry.record | {"updates": target})
+            return Entry([f"updates {target}"], entry.record | {"updates": target})
         if choice != "add":
             raise errors.RegisterRowMayExist(field=register["title_key"]).asking(_SAME_NAME)
         may_overflow = register["row_count"] + job["total"] > MAX_ROWS

@@ -53,15 +53,24 @@ def test_another_unit_in_a_heading_is_a_question(county):
     assert (register.figure("c6"), register.figure("c3")) == (2.5, 3)
 
 
-def test_a_known_name_with_other_values_can_update_its_row(workshops, county):
+def test_a_row_after_a_gap_is_kept_though_no_column_is_required(workshops):
+    workshops.change_column("c1", required=False)
+    workshops.finish(workshops.upload("名称,镇（街道）\n甲,East\n,\n乙,West\n"))
+    assert workshops.names(by="West") == ["乙"]
+
+
+@pytest.mark.parametrize(("cells", "figures"), [("4,,", (1, 4)), ("1,保留,2026-09-01", (0, 0))])
+def test_a_known_name_with_other_values_can_update_its_row(workshops, county, cells, figures):
     row = workshops.add(office="County", c3=1, c5="保留")
-    job = workshops.finish(workshops.upload("名称,产值\n竹编坊,4\n", preview="true"))
+    job = workshops.finish(
+        workshops.upload(f"名称,产值,备注,退出日期\n竹编坊,{cells}\n", preview="true")
+    )
     path, choices = f"imports/{workshops.path}", job["questions"][0]["options"][0]["choices"]
     job = workshops.finish(
         county.call("County", f"{path}/{job['id']}/choices", {"choices": choices})
     )
     workshops.finish(county.call("County", f"{path}/{job['id']}/decision", {}))
-    assert (workshops.figure(), workshops.figure("c3")) == (1, 4)
+    assert (workshops.figure(), workshops.figure("c3")) == figures
     assert workshops.values(row)["c5"] == "保留"
 
 
