@@ -69,7 +69,7 @@ def run(uri, count):
     for start in range(0, count, BATCH):
         batch = range(count)[start : start + BATCH]
         context.store.transaction(partial(add_rows, context, register, batch))
-    app = wsgi.create(settings, own=RegistersSettings())
+    app = wsgi.create(settings, clock=context.clock, own=RegistersSettings())
     url = f"/desk/registers/custom/{register['_id']}"
     for title, office, page, limit in (
         ("A county's list", COUNTY, url, TARGET_MS),

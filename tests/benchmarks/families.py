@@ -70,7 +70,7 @@ def run(uri, count):
     for start in range(0, count, BATCH):
         batch = range(count)[start : start + BATCH]
         context.store.transaction(partial(add_families, context, batch))
-    app = wsgi.create(settings, own=RegistersSettings(case_keys=KEYS))
+    app = wsgi.create(settings, clock=context.clock, own=RegistersSettings(case_keys=KEYS))
     for level, office in (("village", VILLAGES[0]), ("county", COUNTY)):
         user = Identity(new_id(), "", (Grant("coordinator", PATHS[office]),))
         person = {"_id": user.volunteer_id, "status": "active", "organisation_id": office}

@@ -115,6 +115,7 @@ def change_row(county, turn):
 def change_definition(county, turn):
     register, actor = _pick_register(county, turn)
     step = turn.pick("step", ("rename", "hide", "delete", "retire", "reopen"))
+    is_undone = step == "retire" and turn.chance("and restores it", 0.8)
     turn.say(f"{actor} changes {register}: {step}")
     path = f"custom-registers/{register.id}"
     if step in ("rename", "hide"):
@@ -125,6 +126,8 @@ def change_definition(county, turn):
         county.call(
             actor, f"DELETE {path}/columns/{_NOTE}" if is_deletion else f"POST {path}/{step}"
         )
+    if is_undone:
+        county.call(actor, f"POST {path}/reopen")
 
 
 @feature.action(weight=3)
