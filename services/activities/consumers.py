@@ -19,6 +19,7 @@ from services.activities.credited_minutes.operations import replicate_credits
 from services.activities.duties.operations.days import note_staffing
 from services.activities.profile_changes.operations.replication import replicate_volunteers
 from services.activities.publishing.operations.organisation_closure import follow_closures
+from services.activities.shelters.operations import replicate_cases
 from services.activities.sign_ups.operations.eligibility import recheck_activity, recheck_teams
 from services.activities.sign_ups.operations.rescheduling import reschedule_sign_ups
 from services.activities.store import OUTBOXES
@@ -114,7 +115,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
             site.create_replica(context.store.database).keep
         ),
         "activities.keep_team": Handler(on_teams),
-        "activities.keep_case": replication_handler(context.store.copies.replicate_cases),
+        "activities.keep_case": replication_handler(partial(replicate_cases, context=context)),
         "activities.reschedule_sign_ups": Handler(on_activity_changed),
         "activities.cancel_sign_ups": Handler(on_activity_cancelled),
         "activities.accept_correction": Handler(on_correction_accepted),

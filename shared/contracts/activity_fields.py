@@ -203,3 +203,12 @@ def with_defaults(record: Mapping[str, Any]) -> dict[str, Any]:
 
 VISIT_ACTIVITY_ID = "0" * 24
 """The id that all visits share, so that the ledger cannot tell one family from another."""
+
+
+WITHHELD_ADDRESS = "地址保密 · address withheld"
+"""The address of every shelter and of its activities. No service stores the real one."""
+
+
+def is_withheld(record: Mapping[str, object] | None) -> bool:
+    """Check whether a venue is a shelter, or an activity is held at one."""
+    return record is not None and record.get("address") == WITHHELD_ADDRESS

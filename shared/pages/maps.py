@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from urllib.parse import quote, urlencode
 
+from shared.contracts.activity_fields import WITHHELD_ADDRESS
 from shared.parsing.coordinates import to_gcj02
 
 
@@ -11,6 +12,8 @@ def map_url(address: str, point: Mapping[str, float] | None = None) -> str:
 
     Amap offers the route from either. Returns "" if there is nothing to find.
     """
+    if address == WITHHELD_ADDRESS:
+        return ""
     if point:
         latitude, longitude = to_gcj02(point["latitude"], point["longitude"])
         query = {"position": f"{longitude},{latitude}", "name": address, "coordinate": "gaode"}

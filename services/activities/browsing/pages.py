@@ -39,6 +39,7 @@ from services.activities.sign_ups.pages.next_step import NextStep, find_next_ste
 from services.activities.sign_ups.pages.offers import Offers
 from services.activities.stand_ins.operations import list_offers
 from services.activities.store import Store
+from shared.contracts.activity_fields import is_withheld
 from shared.json_types import JsonDict
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.maps import map_url
@@ -160,7 +161,7 @@ def search_pages(context: Context) -> Pages:
             title=t("找活动", "Find an activity"),
             cards=add_card_pictures(cards, store=context.store),
             form=Form(filters),
-            place=context.store.copies.case(filters["place"]),
+            place=_public_venue(filters["place"], context.store),
             periods=periods.items(),
             kinds=[(kind, kind) for kind in context.store.programme.kinds(now)],
             districts=[(row["organisation_id"], row["name"]) for row in districts],
@@ -411,3 +412,8 @@ def _other_dates(activity: Activity, now: datetime, store: Store) -> list[Activi
 
 def _team_names(team_ids: list[str], store: Store) -> list[str]:
     return [team["name"] for team in store.copies.teams(team_ids).values()] if team_ids else []
+
+
+def _public_venue(key: str, store: Store) -> JsonDict | None:
+    venue = store.copies.case(key)
+    return None if is_withheld(venue) else venue

@@ -3,7 +3,8 @@
 from collections.abc import Iterable
 from typing import Any
 
-from services.activities.programme.domain.records import Activity, GeoPoint, Record
+from services.activities.programme.domain.records import Activity, ActivityChanges, GeoPoint, Record
+from shared.contracts.activity_fields import WITHHELD_ADDRESS, is_withheld
 from shared.refusal import Invalid
 
 TASK, PROJECT, PLACE = "task", "project", "place"
@@ -50,8 +51,8 @@ def check_case(
 
 
 def join_location(venue: Record | None, address: str) -> str:
-    """Put the venue's name before an address that does not already contain it."""
-    if venue is None or venue["title"] in address:
+    """Put the name of a venue, but not of a shelter, before an address that lacks it."""
+    if venue is None or is_withheld(venue) or venue["title"] in address:
         return address
     return " · ".join(filter(None, (venue["title"], address)))
 
@@ -72,6 +73,15 @@ def apply_venue(venue: Record, fields: Record, before: Activity) -> dict[str, An
         if check_in["radius"] in (None, before.get("check_in", {}).get("radius")):
             merged["check_in"] = {**check_in, "radius": location["radius"]}
     return merged
+
+
+def withheld_location() -> ActivityChanges:
+    """Return the location of an activity at a shelter, whatever was typed."""
+    return {
+        "address": WITHHELD_ADDRESS,
+        "point": None,
+        "check_in": {"location": False, "radius": None},
+    }
 
 
 def to_coordinates(point: GeoPoint | None) -> dict[str, float] | None:

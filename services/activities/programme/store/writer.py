@@ -1,7 +1,7 @@
 """The writer of the ``activities`` collection: a change, its revision and its event are one write.
 
 Every revision of an activity that is not a draft is published. Its search entry changes in the
-same transaction.
+same transaction. No write, not even a copy or an undo, stores the location of a shelter.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -10,11 +10,13 @@ from datetime import datetime
 
 from pymongo.client_session import ClientSession
 
+from services.activities.programme.domain.case_links import withheld_location
 from services.activities.programme.domain.payloads import PUBLISHED_FIELDS, activity_data
 from services.activities.programme.domain.records import Activity, ActivityChanges
 from services.activities.programme.store.annotations import check_unpublished
 from services.activities.programme.store.search_index import SOURCE_FIELDS, reindex
 from shared.contracts.activities import ActivityChanged, ActivityClosed, ActivityRevised
+from shared.contracts.activity_fields import WITHHELD_ADDRESS
 from shared.contracts.envelope import Contract
 from shared.refusal import Changed
 from shared.storage.mongo import Db, Document, transaction
@@ -69,6 +71,7 @@ class ActivityWriter:
         session: ClientSession | None = None,
     ) -> None:
         """Insert an activity. Raises DuplicateKeyError if this command already created it."""
+        self._withhold_locations([activity])
         document = _with_events(activity, activity["created_at"], announcement)
 
         def write(session: ClientSession) -> list[str]:
@@ -80,6 +83,7 @@ class ActivityWriter:
         self, activities: Sequence[Activity], at: datetime, session: ClientSession
     ) -> None:
         """Insert the drafts and closed activities of an import."""
+        self._withhold_locations(activities)
         closed = Announcement(ActivityClosed, {"imported": True})
         documents = [_with_events(activity, at, closed) for activity in activities]
         ids = self.rows.insert_many(documents, session=session).inserted_ids
@@ -96,6 +100,8 @@ class ActivityWriter:
         """Return the updated activity, or None on a revision conflict."""
         fields: ActivityChanges = {**changes, "revision": activity["revision"] + 1}
         after: Activity = {**activity, **fields}
+        if self._withhold_locations([after]):
+            fields.update(withheld_location())
         events = _build_events(activity, after, at, announcement)
 
         def write(session: ClientSession | None) -> list[str]:
@@ -106,7 +112,7 @@ class ActivityWriter:
             )
             return [activity["_id"]] if result.matched_count else []
 
-        if SOURCE_FIELDS.isdisjoint(changes):
+        if SOURCE_FIELDS.isdisjoint(fields):
             return after if write(session) else None
         return after if self._write_and_index(write, session) else None
 
@@ -149,6 +155,16 @@ class ActivityWriter:
             ]
 
         return self._write_and_index(write, session)
+
+    def _withhold_locations(self, activities: Sequence[Activity]) -> bool:
+        """Replace the location of those that are at a shelter, and return whether any is."""
+        ids = [*{key for activity in activities if (key := activity.get("place_id"))}]
+        query = {"_id": {"$in": ids}, "address": WITHHELD_ADDRESS}
+        shelters = self.rows.database["cases"].distinct("_id", query) if ids else []
+        for activity in activities:
+            if activity.get("place_id") in shelters:
+                activity.update(withheld_location())
+        return bool(shelters)
 
     def _write_and_index(
         self, write: Callable[[ClientSession], list[str]], session: ClientSession | None

@@ -20,7 +20,7 @@ from services.activities.publishing.operations.pictures import read_picture, sto
 from services.activities.sign_ups.domain.agreements import get_agreement
 from services.activities.store import Store
 from shared.context import command_key
-from shared.contracts.activity_fields import with_defaults
+from shared.contracts.activity_fields import is_withheld, with_defaults
 from shared.ids import command_id, new_id
 from shared.refusal import Changed, Invalid, NotYet
 from shared.security.auth import Identity
@@ -166,11 +166,13 @@ def _insert(message: DraftActivity, *, context: Context) -> Activity:
 
 
 def with_venue_details(fields: Mapping[str, Any], before: Activity, store: Store) -> dict[str, Any]:
-    """Return the fields with the venue's details applied, if the venue has changed."""
-    place_id: str | None = fields.get("place_id")
+    """Return the fields with the details of a newly chosen venue, or without a shelter's."""
+    place_id: str | None = fields.get("place_id", before.get("place_id"))
+    venue = store.copies.case(place_id) if place_id else None
+    if is_withheld(venue):
+        return {**fields, **case_links.withheld_location()}
     has_changed = place_id != before.get("place_id")
-    venue = store.copies.case(place_id) if place_id and has_changed else None
-    return case_links.apply_venue(venue, fields, before) if venue else dict(fields)
+    return case_links.apply_venue(venue, fields, before) if venue and has_changed else dict(fields)
 
 
 def as_point(coordinates: Mapping[str, float] | None) -> GeoPoint | None:

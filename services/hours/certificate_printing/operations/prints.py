@@ -10,7 +10,11 @@ from services.hours.certificates.domain.certificate import Certificate
 from services.hours.certificates.domain.lines import stated_period
 from services.hours.certificates.domain.rate_limits import ISSUE_LIMIT
 from services.hours.certificates.domain.refusals import CertificateNoLongerValid
-from services.hours.certificates.operations.verification import current_state, is_valid
+from services.hours.certificates.operations.verification import (
+    current_state,
+    is_valid,
+    withhold_shelters,
+)
 from services.hours.context import Context
 from services.hours.replicas.domain import NoSuchVolunteer
 from shared.security.auth import Identity
@@ -77,6 +81,7 @@ def prepare_print(print_id: str, *, by: Identity, context: Context) -> list[Cert
         raise CertificateNoLongerValid
     if others := sorted({row["volunteer_id"] for row in valid} - {by.volunteer_id}):
         store.reads.add(by.volunteer_id, others, context.clock())
+    withhold_shelters(valid, store)
     return valid
 
 

@@ -4,6 +4,7 @@ Anyone who has its number and code may verify it (order 67, article 16).
 """
 
 import hmac
+from collections.abc import Sequence
 from datetime import datetime
 from typing import Any
 
@@ -24,6 +25,7 @@ from services.hours.certificates.store.keys import Signer
 from services.hours.context import Context
 from services.hours.ledger.domain.merges import origin_of
 from services.hours.store import Store
+from shared.contracts.activity_fields import WITHHELD_ADDRESS
 from shared.security.auth import Identity
 
 _UNKNOWN: dict[str, Any] = {"state": "unknown", "since": None, "certificate": None}
@@ -75,7 +77,17 @@ def check_certificate(number: str, code: str, *, address: str, context: Context)
     if _is_withheld(certificate, context.store):
         state = "superseded" if state == "stands" else state  # the hours are yet to move back
         return {"state": state, "since": since or at, "certificate": None}
+    withhold_shelters([certificate], context.store)
     return {"state": state, "since": since, "certificate": _printed_fields(certificate)}
+
+
+def withhold_shelters(certificates: Sequence[Certificate], store: Store) -> None:
+    """Hide, in these copies, the address of a venue that has since become a shelter."""
+    lines = [line for certificate in certificates for line in certificate["services"]]
+    hidden = store.certificates.names.served_at_shelters(line["journals"][0] for line in lines)
+    for line in lines:
+        if line["journals"][0] in hidden:
+            line["place"] = WITHHELD_ADDRESS
 
 
 def _is_withheld(certificate: Certificate, store: Store) -> bool:
@@ -134,4 +146,5 @@ def prepare_download(number: str, *, by: Identity, context: Context) -> tuple[Ce
     count_attempt(ISSUE_LIMIT, by.volunteer_id, store=context.store, at=context.clock())
     if not is_valid(certificate, context.store):
         raise CertificateNoLongerValid
+    withhold_shelters([certificate], context.store)
     return certificate, context.store.keys.signer(certificate["issuer_id"])

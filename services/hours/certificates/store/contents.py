@@ -8,6 +8,7 @@ from services.hours.ledger.domain.merges import next_reversal_id
 from services.hours.ledger.domain.times import to_epoch_minute, volume_of
 from services.hours.ledger.store.journals import journal_collection
 from services.hours.public_notices.store import LISTED, NOTICES
+from shared.contracts.activity_fields import is_withheld
 from shared.storage.mongo import Db, Document
 
 _DAYS_TO_THE_NEXT_MONTH = 31
@@ -99,6 +100,14 @@ class Names:
     def activities(self, ids: Iterable[str]) -> dict[str, Document]:
         """Return {_id, address, kind, person_in_charge_id} by id."""
         return self._find_by_ids("activities", ids, _ACTIVITY)
+
+    def served_at_shelters(self, journal_ids: Iterable[str]) -> set[str]:
+        """Return those of these credits whose activity's address is withheld."""
+        journals = self._find_by_ids("journals", journal_ids, {"activity_id": 1})
+        activities = self.activities(row["activity_id"] for row in journals.values())
+        return {
+            key for key, row in journals.items() if is_withheld(activities.get(row["activity_id"]))
+        }
 
     def people(self, ids: Iterable[str]) -> dict[str, Document]:
         """Return {_id, name} by id."""

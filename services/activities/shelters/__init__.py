@@ -1,0 +1,1 @@
+"""Erase the location of whatever was planned at a venue before it became a shelter."""

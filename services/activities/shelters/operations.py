@@ -1,0 +1,46 @@
+"""Replicate cases, and erase a shelter's location from its duties, activities and sign-ups."""
+
+from collections.abc import Sequence
+from functools import partial
+
+from pymongo.client_session import ClientSession
+
+from services.activities.context import Context
+from services.activities.programme.domain.records import ActivityChanges
+from services.activities.programme.store.writer import Announcement
+from services.activities.shelters.store import revealing_ids, revealing_sign_ups
+from services.activities.sign_ups.store.changes import Change
+from shared.contracts.activity_fields import WITHHELD_ADDRESS, is_withheld
+from shared.replicas.volunteers import State
+
+
+def replicate_cases(states: Sequence[State], *, context: Context) -> None:
+    """Safe to interrupt and repeat. An outdated event erases nothing."""
+    store = context.store
+    store.copies.replicate_cases(states)
+    for key in {state["case_id"] for state in states if is_withheld(state)}:
+        if is_withheld(store.copies.case(key)):
+            for collection, erase in (("duties", _erase_duty), ("activities", _erase_activity)):
+                for record_id in revealing_ids(store.database, collection, key):
+                    store.transaction(partial(erase, record_id, key, context))
+
+
+def _erase_duty(key: str, place_id: str, context: Context, session: ClientSession) -> None:
+    duty = context.store.duties.get(key, session)
+    if duty and duty.get("place_id") == place_id:
+        context.store.duties.save(key, {"address": WITHHELD_ADDRESS}, session)
+
+
+def _erase_activity(key: str, place_id: str, context: Context, session: ClientSession) -> None:
+    """Notify nobody: a message would tell the readers of the old address what it now is."""
+    store, now = context.store, context.clock()
+    activity = store.activities.get(key, session)
+    if activity is None or activity.get("place_id") != place_id:
+        return
+    rows = revealing_sign_ups(store.database, key, session)
+    store.sign_ups.save_many(
+        (Change(row, {"address": WITHHELD_ADDRESS}, now) for row in rows), session
+    )
+    # The writer withholds the location itself. These two could bring it back.
+    snapshots: ActivityChanges = {"before": None, "before_series_edit": {}}
+    store.activities.apply(activity, snapshots, now, Announcement.of_changes("place_id"), session)

@@ -1,0 +1,22 @@
+"""Find the records that still hold a shelter's location."""
+
+from typing import cast
+
+from pymongo.client_session import ClientSession
+
+from services.activities.sign_ups.domain.records import SignUp
+from shared.contracts.activity_fields import WITHHELD_ADDRESS
+from shared.storage.mongo import Db
+
+_REVEALING = {"address": {"$ne": WITHHELD_ADDRESS}}
+
+
+def revealing_ids(database: Db, collection: str, place_id: str) -> list[str]:
+    """List a venue's activities or duties. This is too rare to be worth an index."""
+    query = {"place_id": place_id, "$or": [_REVEALING, {"point": {"$ne": None}}]}
+    return database[collection].distinct("_id", query)
+
+
+def revealing_sign_ups(database: Db, activity_id: str, session: ClientSession) -> list[SignUp]:
+    query = {"activity_id": activity_id, **_REVEALING}
+    return cast(list[SignUp], [*database["sign_ups"].find(query, {"outbox": 0}, session=session)])
