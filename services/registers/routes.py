@@ -28,6 +28,8 @@ from services.registers.import_export import api as import_export_api
 from services.registers.import_export import pages as import_export_pages
 from services.registers.logbooks import pages as tables_pages
 from services.registers.logbooks.api import catalogue
+from services.registers.monitoring import api as monitoring_api
+from services.registers.monitoring import pages as monitoring_pages
 from services.registers.notices_and_returns.api import routes as returns_api
 from services.registers.notices_and_returns.pages import papers, received, sent
 from services.registers.notices_and_returns.pages.plan_items import PlanItemPages
@@ -50,6 +52,7 @@ from services.registers.team_figures import pages as team_figures_pages
 from services.registers.today import pages as today_pages
 from services.registers.today.pages import list_tasks
 from services.registers.venues import pages as venues_pages
+from services.registers.venues.cases.types import TYPES_URL, VENUE_TYPES
 from services.registers.work_reports import api as reports_api
 from services.registers.work_reports import pages as reports_pages
 from shared.annual_archives import routes as archives
@@ -67,7 +70,10 @@ _PAGE_CLASSES: dict[str, type[CasePages]] = {
     "applications": ProposalPages,
     "places": venues_pages.VenuePages,
 }
-_RELATED = {"projects": {"/desk/expenses": ("项目支出", "Project expenses")}}
+_RELATED = {
+    "projects": {"/desk/expenses": ("项目支出", "Project expenses")},
+    "places": {TYPES_URL: VENUE_TYPES.title},
+}
 """The unlisted pages under a list's More menu."""
 
 
@@ -97,6 +103,8 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         *awards_api.blueprints(context),
         *custom_api.blueprints(context),
         *committee_api.blueprints(context),
+        *monitoring_api.blueprints(context),
+        routes(VENUE_TYPES, context, "venue-types"),
         *import_export_api.blueprints(context),
         *rights_desk_api.help_request_blueprints(context),
         rights_desk_api.incidents_blueprint(context),
@@ -150,6 +158,8 @@ def page_blueprints(context: Context) -> list[Pages]:
         custom_rows.import_pages(context),
         venues_pages.public_pages(context),
         venues_pages.sign_pages(context),
+        CasePages(VENUE_TYPES, context, TYPES_URL).blueprint(),
+        *monitoring_pages.blueprints(context),
         *visits.blueprints(context),
         *office.blueprints(context),
         *roster.blueprints(context),

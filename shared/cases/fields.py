@@ -41,6 +41,8 @@ class CaseField(Field):
     missing_error: type[Invalid] = FieldMissing
     options: Callable[[Identity, Any], Options] | None = None
     """Returns the options that a form offers the caller. A hook must validate the choice."""
+    has_own_choices: bool = False
+    """A "choice" also takes a name that an office has defined. A hook must validate it."""
     radios: bool = False
     """Forms show the options as radio buttons, which saves a tap."""
     stored_as: str = ""

@@ -304,6 +304,10 @@ def _input(field: CaseField, verb: str, *, for_form: bool) -> SchemaField:
             return Money(
                 unit="元", validate=validate.Range(field.minimum, field.maximum), **options
             )
+        case "choice" if field.has_own_choices:
+            either = [{"enum": [*field.choices]}, {"type": "string"}]
+            metadata = {"description": field.about, "anyOf": either}
+            return Text(max=field.maximum, metadata=metadata, **options)
         case "choices":
             return _Choices(_one_of(field.choices), validate=length, **options)
         case "members":

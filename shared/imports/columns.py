@@ -166,6 +166,8 @@ class Column:
     suggestions: tuple[tuple[str, str], ...] = ()
     """Texts, in Chinese and English, to offer if a required field is missing. Chinese is stored."""
 
+    has_own_choices: bool = False
+    """Whether a text that is none of the ``choices`` is left for the importer to check."""
     is_hint: bool = False
     """Whether it only helps to answer a question, so that of several columns the first will do."""
     variants: tuple[str, ...] = ()
@@ -227,6 +229,8 @@ class Column:
         for value, labels in self.choices.items():
             if option.casefold() in (value.casefold(), *(label.casefold() for label in labels)):
                 return value
+        if self.has_own_choices:
+            return text
         zh, en = ("/".join(label[n] for label in self.choices.values()) for n in (0, 1))
         raise CellUnreadable(zh=zh, en=en).asking(self._ask_about(text))
 

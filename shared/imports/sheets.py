@@ -33,7 +33,11 @@ def template(columns: Sequence[Column], language: str, kind: str) -> bytes:
         for index, column in enumerate(listed):
             sheet.set_column(index, index, 18, text)
             if labels := [names[language_index] for names in column.choices.values()]:
-                allowed = {"validate": "list", "source": labels}
+                allowed = {
+                    "validate": "list",
+                    "source": labels,
+                    "show_error": not column.has_own_choices,
+                }
                 sheet.data_validation(1, index, MAX_ROWS, index, allowed)
         fill_sheet(book, _TITLES[language][1], GUIDE[language], _guide(listed, language))
     return out.getvalue()

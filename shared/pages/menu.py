@@ -229,7 +229,10 @@ _ACTIVITIES = Section(
         _tab("/organise/to-close", "待结项", "To close", "organiser"),
         _tab("/organise/past", "往期", "Past", "organiser"),
         _tab_of(
-            _VENUES, _unlisted("/desk/places/import", "导入阵地", "Import venues"), key="venues"
+            _VENUES,
+            _unlisted("/desk/places/import", "导入阵地", "Import venues"),
+            _unlisted("/desk/venue-types", "阵地类型", "Venue types", "organiser"),
+            key="venues",
         ),
         _tab_of(_KIOSKS),
         _tab("/office/front", "首页和新闻", "News"),
@@ -428,6 +431,7 @@ _PLANS = Section(
             (
                 _WORK_PLAN,
                 _unlisted("/desk/tasks", "工作事项", "Plan items", "organiser"),
+                _unlisted("/desk/monitored-indicators", "监测指标", "Monitored indicators"),
             ),
         ),
         Tab(

@@ -49,6 +49,7 @@ _ACTIONS = (
     *("stars.import_hours", "stars.apply_for_star", "rosters.save_and_delete_view"),
     *("awards.bring_to_notice", "awards.object_to_nomination"),
     *("custom_registers.add_row", "custom_registers.import_row"),
+    *("venues.define_type", "monitoring.monitor_indicator"),
 )
 _CHOICES = {
     "custom_registers.add_row": {"organisation": "Hill Village", "person": "Mei"},

@@ -83,7 +83,12 @@ _CASES = {
     "/desk/pairings/<string:key>": ("pairing_id", ("", "/change")),
     "/desk/visits/<string:key>": ("visit_id", ("",)),
     "/desk/committee-terms/<string:key>": ("committee_term_id", ("", "/handover", "/roster")),
-    "/desk/committee-members/<string:key>": ("committee_member_id", ("", "/change", "/record")),
+    "/desk/committee-members/<string:key>": (
+        "committee_member_id",
+        ("", "/change", "/record", "/volunteers"),
+    ),
+    "/desk/venue-types/<string:key>": ("venue_type_id", ("", "/change")),
+    "/desk/monitored-indicators/<string:key>": ("monitored_indicator_id", ("", "/change")),
     "/desk/committee-duties/<string:key>": ("committee_duty_id", ("",)),
     "/desk/office-notices/<string:key>": ("office_notice_id", ("", "/paper")),
     "/desk/returns/<string:key>": ("return_id", ("", "/pass-on", "/paper")),

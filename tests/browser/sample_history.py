@@ -228,6 +228,13 @@ def _plan(office: SampleOffice) -> None:
     indicator = {"title": "挂牌家庭", "unit": "户", "kind": "stock"}
     defined = office.post("indicators", indicator | where, office.coordinator)
     office.known["indicator_id"] = defined["indicator_id"]
+    venue_type = office.post("venue-types", {"title": "妇女微家"} | where, office.coordinator)
+    office.known["venue_type_id"] = venue_type["venue_type_id"]
+    rate = {"title": "孕产妇死亡率", "unit": "1/10万", "direction": "fall", "target": 12}
+    rate |= {"year": year - 2, "end_year": year + 2, "department": "卫健局"}
+    rate["yearly_values"] = [{"year": year - 1, "value": 12.5}]
+    monitored = office.post("monitored-indicators", rate | where, office.coordinator)
+    office.known["monitored_indicator_id"] = monitored["monitored_indicator_id"]
     office.known |= {"year": str(year), "register": "activities"}
 
 

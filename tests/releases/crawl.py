@@ -46,6 +46,8 @@ _RECORDS = {
     **{kind: f"registers.{kind}" for kind in ("calls", "applications", "indicators")},
     **{name: f"registers.{name}" for name in ("families", "pairings", "visits", "gifts")},
     **{f"committee-{n}": f"registers.committee_{n}" for n in ("terms", "members", "duties")},
+    "venue-types": "registers.venue_types",
+    "monitored-indicators": "registers.monitored_indicators",
     "office-notices": "registers.office_notices",
     "returns": "registers.returns",
     "screenings": "registers.screenings",

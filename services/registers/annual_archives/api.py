@@ -12,11 +12,18 @@ from services.registers.custom_registers.cases.exporting import archive_entries
 from services.registers.documents.views.tables import Table
 from services.registers.logbooks.api.catalogue import REGISTERS, register_rows
 from services.registers.logbooks.api.definition import MAX_ROWS, NUMBER
+from services.registers.monitoring.views import monitoring_tables
 from services.registers.plans.cases.items import TASKS
 from services.registers.plans.domain.document import Span, full_text, has_text, paragraphs
 from services.registers.plans.views.document import Plan
 from services.registers.work_reports.views.annex import figure_tables
-from services.registers.work_reports.views.document import paper_of, photo_of, photos_of, title_of
+from services.registers.work_reports.views.document import (
+    monitoring_of,
+    paper_of,
+    photo_of,
+    photos_of,
+    title_of,
+)
 from services.registers.work_reports.views.report import Report
 from shared.annual_archives.items import Content, Enclosure, Entry, Scope, Section
 from shared.cases.display import Names, format_state, format_value
@@ -137,6 +144,7 @@ def _report(organisation: Document, half: int | None, scope: Scope, context: Con
             *body,
             Section("", f"{paper['signature']}\n{day}"),
             *map(table_section, figure_tables(report, "zh")),
+            *map(table_section, monitoring_tables(monitoring_of(report), report.year, "zh")),
         ],
         photos=[
             Enclosure(photo["caption"], partial(photo_of, report, photo["photo_id"]))

@@ -3,13 +3,14 @@
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
-from services.registers.committee.cases import records, rosters
+from services.registers.committee.cases import contacts, records, rosters
 from services.registers.committee.cases.handover import hand_over
 from services.registers.committee.cases.importing import CommitteeImporter
 from services.registers.committee.cases.records import DUTIES, MEMBERS, TERMS
+from services.registers.committee.domain import MAX_CONTACTS
 from services.registers.context import Context
 from services.registers.replicas.views import resolve_organisation
-from shared.cases import CaseView
+from shared.cases import CaseRepository, CaseView
 from shared.cases.routes import routes
 from shared.cases.schemas import input_schema, response_schema
 from shared.imports.replicated import import_routes
@@ -91,6 +92,22 @@ class CommitteeYear(Schema):
     hours = fields.Float(allow_none=True, metadata={"description": "Null without a profile."})
 
 
+class NewContactVolunteers(Input):
+    volunteer_ids = fields.List(Id(), required=True, validate=validate.Length(1, MAX_CONTACTS))
+
+
+class ContactVolunteer(Schema):
+    volunteer_id = fields.String(attribute="_id")
+    name = fields.String()
+    number = fields.String()
+    organisation_id = fields.String()
+
+
+class ContactVolunteers(Schema):
+    items = fields.List(fields.Nested(ContactVolunteer))
+    absent = fields.Integer(metadata={"description": "Those who moved away, left or died."})
+
+
 def blueprints(context: Context) -> list[Blueprint]:
     committee = Blueprint("committee", __name__, url_prefix="/api/v1/committee")
     terms = routes(TERMS, context, "committee-terms", answer=_TERM)
@@ -133,6 +150,29 @@ def blueprints(context: Context) -> list[Blueprint]:
         """Get a member's duties and credited hours in a year."""
         year = args["year"] or context.today.year
         return rosters.yearly_record(key, year, current(), context)._asdict()
+
+    @members.get("/<string:key>/volunteers")
+    @allow("coordinator")
+    @members.response(200, ContactVolunteers())
+    def get_volunteers(key: str) -> JsonDict:
+        """List the volunteers with whom a member keeps in touch."""
+        member = CaseRepository(MEMBERS, context).get(key, by=current())
+        return contacts.list_contacts(member, context)._asdict()
+
+    @members.post("/<string:key>/volunteers")
+    @allow("coordinator")
+    @members.arguments(NewContactVolunteers())
+    @members.response(200, ContactVolunteers())
+    def post_volunteers(body: JsonDict, key: str) -> JsonDict:
+        """Add volunteers to a member's list, all or none."""
+        return contacts.add_contacts(key, body["volunteer_ids"], current(), context)._asdict()
+
+    @members.delete("/<string:key>/volunteers/<string:volunteer_id>")
+    @allow("coordinator")
+    @members.response(204)
+    def delete_volunteer(key: str, volunteer_id: str) -> None:
+        """Remove a volunteer from a member's list."""
+        contacts.remove_contact(key, volunteer_id, current(), context)
 
     duties = routes(DUTIES, context, "committee-duties", answer=_DUTY)
     return [committee, terms, members, duties, import_routes(CommitteeImporter(context), context)]

@@ -7,6 +7,7 @@ from itertools import product
 from typing import Any, NamedTuple
 
 from services.registers.figures.domain.office_rows import Lines
+from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.fields import Words
 from shared.language.numerals import chinese_numeral
 from shared.refusal import Conflict, Invalid
@@ -31,6 +32,7 @@ DUTY_KINDS: dict[str, Words] = {
     "help": ("办实事", "Help given"),
     "other": ("其他", "Other"),
 }
+MAX_CONTACTS = 100
 TERM_NOTICE = timedelta(days=90)
 """Notice given before a term ends."""
 PERSONAL_DETAILS: dict[str, str | None] = {
@@ -122,6 +124,23 @@ class VillageNotBelow(Invalid):
     en = "Choose active villages below this organisation."
 
 
+class MemberOutOfOffice(Conflict):
+    zh, en = "她已不在任，不能修改她联系的志愿者。", "She is out of office, so her list is closed."
+
+
+class ContactOutOfReach(Invalid):
+    zh = "第{position}位不是本组织或其下级现有的志愿者。"
+    en = "Person {position} is not a present volunteer of this organisation or one below it."
+
+
+class OwnContact(Invalid):
+    zh, en = "名单中不能有她本人。", "The list cannot include the member herself."
+
+
+class TooManyContacts(Invalid):
+    zh, en = "每人最多联系{limit}名志愿者。", "A member can have up to {limit} volunteers."
+
+
 class Seat(NamedTuple):
     post: str | None
     is_delegate: bool
@@ -185,6 +204,18 @@ def holds_office(member: Record, first: str, last: str = "") -> bool:
     if member["status"] == "void" or member["since"] > (last or first):
         return False
     return not member["until"] or member["until"] > max(first, member["since"])
+
+
+def can_keep_in_touch(member: Record) -> bool:
+    return bool(
+        member["status"] == "open" and not member["until"] and member["title"] != ERASED_NAME
+    )
+
+
+def is_within_reach(member: Record, person: Record) -> bool:
+    """Check that a volunteer is still in the member's organisation or below it."""
+    is_gone = person.get("closed") or person["status"] == "left"
+    return not is_gone and member["organisation_id"] in person["organisation_path"].split("/")
 
 
 def is_duty_of(member: Record, duty: Record) -> bool:

@@ -4,9 +4,11 @@ committee_terms    previous_id: the term from which it was handed over
 committee_members  title: her name; holder_id: the same in all her terms; position: her place in the
                    list; since, until, died_on: derived; import_key: a hash of the imported row
 committee_duties   term_id, holder_id and volunteer_id: those of its member
+committee_contacts holder_id, volunteer_id, at: a volunteer with whom a member keeps in touch
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
+from datetime import datetime
 
 from pymongo import UpdateOne
 from pymongo.client_session import ClientSession
@@ -14,13 +16,16 @@ from pymongo.client_session import ClientSession
 from services.registers.committee.domain import PERSONAL_DETAILS
 from shared.cases.indexes import HISTORY
 from shared.contracts.volunteer_fields import ERASED_NAME
+from shared.ids import id_from
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document, transaction
 from shared.storage.rows import indexes_by, titled_index
 from shared.storage.subtrees import in_subtrees
 
 TERMS, MEMBERS, DUTIES = "committee_terms", "committee_members", "committee_duties"
+CONTACTS = "committee_contacts"
 INDEXES: Indexes = {
+    CONTACTS: indexes_by("holder_id", "volunteer_id"),
     TERMS: indexes_by("organisation_id", "status"),
     MEMBERS: [titled_index(), *indexes_by("term_id", "holder_id", "volunteer_id", "village_ids")],
     DUTIES: indexes_by("organisation_id", "term_id", "holder_id", "volunteer_id"),
@@ -59,6 +64,28 @@ def relink_duties(database: Db, member: Document, session: ClientSession) -> Non
     database[DUTIES].update_many(own, link, session=session)
 
 
+def contact_ids(database: Db, holder_id: str, session: ClientSession | None) -> list[str]:
+    return database[CONTACTS].distinct("volunteer_id", {"holder_id": holder_id}, session=session)
+
+
+def link_contacts(
+    database: Db, holder_id: str, ids: Iterable[str], at: datetime, session: ClientSession
+) -> None:
+    links = [
+        {"_id": id_from(holder_id, key), "holder_id": holder_id, "volunteer_id": key, "at": at}
+        for key in sorted({*ids} - {*contact_ids(database, holder_id, session)})
+    ]
+    if links:
+        database[CONTACTS].insert_many(links, session=session)
+
+
+def unlink_contacts(
+    database: Db, holder_id: str, ids: Sequence[str], session: ClientSession
+) -> None:
+    query = {"holder_id": holder_id, "volunteer_id": {"$in": ids}}
+    database[CONTACTS].delete_many(query, session=session)
+
+
 def erase_volunteer(database: Db, record_ids: Sequence[str]) -> None:
     """Erase the members who are linked to these profiles."""
 
@@ -73,6 +100,7 @@ def erase_volunteer(database: Db, record_ids: Sequence[str]) -> None:
 def erase_holder(database: Db, holder_id: str, session: ClientSession) -> None:
     """Erase a woman's name, details and texts in all her terms. Posts, dates and counts stay."""
     own = {"holder_id": holder_id}
+    database[CONTACTS].delete_many(own, session=session)
     left = own | {"left": {"$ne": None}}
     database[MEMBERS].update_many(left, {"$set": {"left.reason": ""}}, session=session)
     for name, values in ((MEMBERS, ERASED), (DUTIES, {"text": "", "volunteer_id": None})):

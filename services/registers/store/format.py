@@ -15,6 +15,7 @@ from services.registers.figures.store.recount import (
     recount_rows,
 )
 from services.registers.logbooks import store as tables_store
+from services.registers.monitoring import store as monitoring_store
 from services.registers.notices_and_returns import store as returns_store
 from services.registers.plans import store as plans_store
 from services.registers.replicas import store as replicas_store
@@ -25,6 +26,7 @@ from services.registers.store.migrations import (
     confirm_present_members,
     count_mediations,
 )
+from services.registers.venues import store as venues_store
 from services.registers.work_reports import store as reports_store
 from shared.cases.indexes import SHARED_INDEXES
 from shared.health import bus_store
@@ -62,6 +64,8 @@ FORMAT = Format(
         histories.INDEXES,
         indicators.INDEXES,
         plans_store.INDEXES,
+        monitoring_store.INDEXES,
+        venues_store.INDEXES,
         reports_store.INDEXES,
         returns_store.INDEXES,
         families_store.INDEXES,

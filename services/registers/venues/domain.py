@@ -1,8 +1,85 @@
-"""Parse the coordinates of a venue (阵地)."""
+"""The types of venue (阵地), the rules for shelters, and coordinates."""
 
 import re
+import unicodedata
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
 
+from shared.contracts.activity_fields import WITHHELD_ADDRESS
 from shared.refusal import Invalid
+
+
+class VenueType(NamedTuple):
+    """A preset, or an office's own type with the ``id`` of its record."""
+
+    zh: str
+    en: str
+    is_shelter: bool = False
+    id: str | None = None
+    is_retired: bool = False
+
+
+PRESETS = {
+    "women": VenueType("妇女之家", "Women's home"),
+    "children": VenueType("儿童之家", "Children's home"),
+    "station": VenueType("志愿服务站", "Service station"),
+    "school": VenueType("家长学校", "Parenting school"),
+    "rights": VenueType("妇女维权站", "Rights station"),
+    "base": VenueType("巾帼示范基地", "Model base"),
+    "shelter": VenueType("庇护所", "Shelter", is_shelter=True),
+}
+SYNONYMS = {
+    "women": ("村妇女之家", "社区妇女之家", "妇女之家阵地"),
+    "children": ("村儿童之家", "社区儿童之家", "留守儿童之家"),
+    "station": ("巾帼志愿服务站", "志愿者服务站", "巾帼志愿者服务站", "志愿服务站点"),
+    "school": ("村家长学校", "社区家长学校"),
+    "rights": ("维权站", "维权服务站", "妇女儿童维权站"),
+    "base": ("示范基地",),
+    "shelter": ("庇护场所", "庇护中心", "庇护站"),
+}
+"""The presets' other names in imported lists."""
+SHELTER_NAME = re.compile(r"庇护|shelter|\brefuge\b", re.IGNORECASE)
+LOCATION_FIELDS = {"address": WITHHELD_ADDRESS, "point": "", "map": None, "radius": None}
+"""The fields that locate a venue, with their values in a shelter."""
+NO_ADDRESS = ("保密", "地址保密", "withheld", WITHHELD_ADDRESS)
+
+
+class UnknownVenueType(Invalid):
+    zh = "该组织没有这种阵地类型。请另选一种，或先在“阵地类型”中添加。"
+    en = "This organisation has no such type. Choose another, or add it under Venue types."
+
+
+class VenueTypeTaken(Invalid):
+    zh = "已有“{name}”这一类型。如已停用，可将其恢复。"
+    en = "The type “{name}” already exists. If it is retired, you can restore it."
+
+
+class ShelterNotMarked(Invalid):
+    zh = "从名称看这是庇护场所。请勾选此项，否则其地址会公开。"
+    en = "This name is that of a shelter. Tick this box, or its addresses would be public."
+
+
+class ShelterTypeFixed(Invalid):
+    zh = "此项不能修改。请新增一种类型，再修改各阵地的类型。"
+    en = "This cannot be changed. Add another type, then give it to each venue."
+
+
+class ShelterNeedsCoordinator(Invalid):
+    zh = "改为庇护场所或改回其他类型，须由妇联干部办理。"
+    en = "Only a coordinator can turn a venue into a shelter, or back."
+
+
+class ShelterUnconfirmed(Invalid):
+    zh = "改为庇护场所，将删除该阵地及其所有活动的地址和坐标，不能恢复。确认请在此填写“保密”。"
+    en = (
+        "Making this a shelter erases its address and coordinates, also from all its activities, "
+        "for good. To confirm, enter “withheld” here."
+    )
+
+
+class PublicAddressMissing(Invalid):
+    zh = "这类阵地是公开的。请填写可以公开的地址，或将类型选为庇护所。"
+    en = "Venues of this type are public. Enter a public address, or choose the type Shelter."
 
 
 class OutsideCountry(Invalid):
@@ -10,6 +87,26 @@ class OutsideCountry(Invalid):
 
     zh = "请填写中国境内的纬度和经度，例如 29.4501, 119.8902。"
     en = "Enter a latitude and longitude within China, like 29.4501, 119.8902."
+
+
+def with_presets(defined: Iterable[VenueType]) -> dict[str, VenueType]:
+    """Map the values of ``type`` to the types in use. Of namesakes, a shelter wins."""
+    in_order = sorted(defined, key=lambda row: row.is_shelter)
+    return PRESETS | {row.zh: row for row in in_order if not row.is_retired}
+
+
+def check_type_name(name: str, others: Sequence[VenueType], *, is_shelter: bool) -> None:
+    """Raise VenueTypeTaken or ShelterNotMarked."""
+    names = [(row.zh, key, row.en, *SYNONYMS[key]) for key, row in PRESETS.items()]
+    for labels in (*names, *((row.zh,) for row in others)):
+        if _comparable(name) in map(_comparable, labels):
+            raise VenueTypeTaken(field="title", name=labels[0])
+    if SHELTER_NAME.search(name) and not is_shelter:
+        raise ShelterNotMarked(field="is_shelter")
+
+
+def _comparable(name: str) -> str:
+    return "".join(unicodedata.normalize("NFKC", name).casefold().split())
 
 
 _LATITUDES, _LONGITUDES = (3.0, 54.0), (73.0, 136.0)

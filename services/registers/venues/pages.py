@@ -1,5 +1,7 @@
 """A venue's office page, its public page and its printable entrance sign."""
 
+from collections.abc import Collection, Sequence
+from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
@@ -9,19 +11,25 @@ from flask import Response
 from services.registers.context import Context
 from services.registers.figures.domain.figures import period_of
 from services.registers.figures.store.subjects import next_shift
+from services.registers.venues.cases.types import type_options
 from services.registers.venues.cases.venues import PLACES, STANDARD, list_open_venues, position_of
+from services.registers.venues.domain import PRESETS
 from services.registers.venues.views import USAGE_FIGURES, venue_usage
 from shared.cases import (
     SYSTEM,
+    CaseField,
     CaseRepository,
     CaseView,
     DetailRow,
+    Principal,
     Record,
 )
 from shared.cases.display import format_day
 from shared.cases.pages import CasePages
+from shared.cases.refusals import NoSuchCase
+from shared.contracts.activity_fields import is_withheld
 from shared.contracts.envelope import format_instant
-from shared.pages import Pages, show, t
+from shared.pages import Form, Pages, show, t
 from shared.pages.maps import map_url
 from shared.web import allow, current
 
@@ -52,13 +60,41 @@ class VenuePages(CasePages):
             )
             figures.append(DetailRow(label, format_day(last)))
         met = [t(zh, en.capitalize()) for name, (zh, en) in STANDARD.items() if case.get(name)]
-        return {"timeline_title": t("经过", "History"), "figures": figures, "criteria_met": met}
+        return {
+            "timeline_title": t("经过", "History"),
+            "figures": figures,
+            "criteria_met": met,
+            "is_shelter": is_withheld(case),
+        }
+
+    def rare_transitions(self, case: CaseView) -> Collection[str]:
+        return ("leave",)
+
+    def show_form(
+        self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any
+    ) -> Response:
+        """Also offer a venue's present type if that is retired, or belongs to a former parent."""
+        options = dict(type_options(current(), self.context))
+        if key:
+            options.setdefault(form.first["type"], form.first["type"])
+        fields = [
+            replace(field, options=lambda *_: [*options.items()]) if field.name == "type" else field
+            for field in fields
+        ]
+        return super().show_form(form, title, fields, key, **variables)
+
+
+def _get_public(key: str, by: Principal, context: Context) -> CaseView:
+    """Return a venue, of which the templates show the public fields. A shelter looks missing."""
+    venue = CaseRepository(PLACES, context).get(key, by=by)
+    if is_withheld(venue):
+        raise NoSuchCase
+    return venue
 
 
 def public_pages(context: Context) -> Pages:
     """Build the public venue list and detail routes."""
     routes = Pages("public_places", __name__, url_prefix="/places")
-    places = CaseRepository(PLACES, context)  # the templates show only the public fields
 
     @routes.get("")
     @allow("public")
@@ -74,7 +110,7 @@ def public_pages(context: Context) -> Pages:
     @routes.get("/<string:key>")
     @allow("public")
     def place(key: str) -> Response:
-        venue = places.get(key, by=SYSTEM)
+        venue = _get_public(key, SYSTEM, context)
         point = None
         if venue["point"]:
             point = dict(zip(("latitude", "longitude"), position_of(venue), strict=True))
@@ -98,7 +134,7 @@ def sign_pages(context: Context) -> Pages:
     @routes.get("/<string:key>/door")
     @allow("organiser")
     def show_entrance_sign(key: str) -> Response:
-        venue = CaseRepository(PLACES, context).get(key, by=current())
+        venue = _get_public(key, current(), context)
         code = segno.make(f"{context.url}/places/{key}", error="m", micro=False)
         return show(
             "venues/entrance_sign.html",
@@ -112,8 +148,7 @@ def sign_pages(context: Context) -> Pages:
 
 
 def _type_labels() -> dict[str, str]:
-    [field] = [candidate for candidate in PLACES.fields if candidate.name == "type"]
-    return {key: t(*labels) for key, labels in field.choices.items()}
+    return {key: t(row.zh, row.en) for key, row in PRESETS.items()}
 
 
 def _upcoming_activities(place: Record, context: Context) -> list[dict[str, Any]]:

@@ -1,17 +1,26 @@
-"""Venue usage statistics, across all organising bodies."""
+"""An organisation's own types of venue, and each venue's use by all organising bodies."""
 
 from collections.abc import Sequence
+
+from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
 from services.registers.figures.domain.figures import Period, period_of
 from services.registers.figures.views.figures import FigureScope
 from services.registers.figures.views.timelines import activity_events
 from services.registers.plans.domain import TARGETS
+from services.registers.venues.domain import VenueType
+from services.registers.venues.store import types_defined_by
 from shared.cases import Cell, Record, TimelineEvent
 from shared.contracts.envelope import format_instant
 from shared.security.auth import Identity
 
 USAGE_FIGURES = {name: TARGETS[name] for name in ("sessions", "people")}
+
+
+def own_types(path: str, context: Context, session: ClientSession | None = None) -> list[VenueType]:
+    """List the types of an organisation, those above it and those merged into them."""
+    return types_defined_by(context.store.database, context.store.copies.lineage([path]), session)
 
 
 def venue_usage(

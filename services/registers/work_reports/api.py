@@ -7,6 +7,7 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, ValidationError, fields, validate, validates_schema
 
 from services.registers.context import Context
+from services.registers.monitoring.api import MonitoringResult
 from services.registers.replicas.views import resolve_organisation
 from services.registers.work_reports.domain.errors import NoSuchYear
 from services.registers.work_reports.domain.outline import ANNEXES
@@ -24,6 +25,7 @@ from services.registers.work_reports.operations import (
 from services.registers.work_reports.views.document import (
     annexes_of,
     build_breakdowns,
+    monitoring_of,
     paper_of,
     photo_of,
     photos_of,
@@ -190,6 +192,7 @@ class ReportAnswer(Schema):
         required=True, allow_none=True, metadata={"description": "Null until set or submitted."}
     )
     annexes = fields.List(fields.String(), required=True)
+    monitoring = fields.List(fields.Nested(MonitoringResult), required=True)
     photos = fields.List(fields.Nested(ReportPhotoAnswer()), required=True)
 
 
@@ -367,6 +370,7 @@ def serialise_report(report: Report) -> JsonDict:
         "date": paper["date"] if sent else report.record["layout"].get("date"),
         "sections": sections,
         "annexes": annexes_of(report),
+        "monitoring": monitoring_of(report),
         "photos": photos_of(report),
     }
 
@@ -377,5 +381,6 @@ def submit(report: Report) -> None:
         "sentences": {language: report.included_sentences(language) for language in LANGUAGES},
         "paper": {language: paper_of(report, language) for language in LANGUAGES},
         **build_breakdowns(report),
+        "monitoring": monitoring_of(report),
     }
     submit_report(report, snapshot)

@@ -13,6 +13,7 @@ from services.registers.documents.views.tables import format_full_date, format_n
 from services.registers.figures.pages.reported import questions_for
 from services.registers.figures.views.figures import figure_page_url
 from services.registers.figures.views.unclear_entries import UnclearYear, unclear_years
+from services.registers.monitoring.views import monitoring_tables
 from services.registers.replicas.views import resolve_organisation
 from services.registers.work_reports.api import (
     ReportArgs,
@@ -45,6 +46,7 @@ from services.registers.work_reports.views.document import (
     annexes_of,
     by_month,
     by_organisation,
+    monitoring_of,
     paper_of,
     photos_of,
 )
@@ -249,6 +251,7 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
             for section in sections
         ],
         months=[{**row, "name": _month(row["name"])} for row in by_month(report)],
+        monitoring=monitoring_tables(monitoring_of(report), report.year, locale),
         imported_note=imported_note(report, locale),
         organisations=by_organisation(report),
         columns=[(name, t(*labels)) for name, labels in COLUMNS.items()],

@@ -71,7 +71,7 @@ TAGS = (
         "办公 · Today, search and the installation's state",
         "today|search|checklist|sole-decisions|health|clock",
     ),
-    Tag("Plans", "工作计划 · The year's plan and its items", "plans|tasks"),
+    Tag("Plans", "工作计划 · The year's plan and its items", "plans|tasks|monitored-indicators"),
     Tag(
         "Reports",
         "统计与报告 · Figures, returns, registers and the work report",
@@ -79,7 +79,7 @@ TAGS = (
     ),
     Tag("Custom registers", "自建台账 · Registers that an office defines", "custom-registers"),
     Tag("Projects", "项目 · Calls, proposals and expenses", "projects|calls|applications|expenses"),
-    Tag("Venues", "阵地 · The office's venues", "places"),
+    Tag("Venues", "阵地 · The office's venues", "places|venue-types"),
     Tag("Committee", "执委会 · Terms, members and duties", "committee(-[a-z]+)?"),
     Tag("Awards", "评选 · Rounds and nominations", "awards|nominations|award-objections"),
     Tag(

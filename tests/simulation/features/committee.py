@@ -1,9 +1,11 @@
 """Committees. An organisation has one current term, and nobody holds office after her death."""
 
 from collections import Counter
+from dataclasses import dataclass, field
 
 from services.registers.committee.cases import records
-from tests.simulation.feature import Feature, Turn
+from shared.contracts.volunteer_fields import ERASED_NAME
+from tests.simulation.feature import Feature, NotApplicable, Turn
 from tests.simulation.features.field_values import today
 from tests.simulation.features.picking import organisations_where, pick_office
 from tests.simulation.features.workflows import Workflow
@@ -87,3 +89,56 @@ def offices_are_held_once(county):
         for member in MEMBERS.records(county, "open", volunteer_id={"$in": deceased}, until=None):
             label = MEMBERS.label(county, member)
             yield Violation("Still true", "a deceased member is in office", label)
+
+
+@dataclass
+class Links:
+    """The linked profiles by ``holder_id``, which lasts from term to term."""
+
+    by_holder: dict[str, set[str]] = field(default_factory=dict)
+
+
+def _kept_id(county, key):
+    return county.holder(county.person(key)).id
+
+
+@feature.action(weight=3)
+def keep_in_touch(county, turn):
+    if not county.bus.is_settled:
+        raise NotApplicable
+    serving = {} if turn.chance("any member", 0.1) else {"status": "open", "until": None}
+    member = MEMBERS.pick(county, turn, MEMBERS.records(county, **serving))
+    coordinator, person = _coordinator(county, turn, member), turn.pick("person", county.volunteers)
+    links = county.notes(Links).by_holder.setdefault(member["holder_id"], set())
+    path, kept = f"committee-members/{member['_id']}/volunteers", county.holder(person).id
+    same = {key for key in links if _kept_id(county, key) == kept}
+    verb = "unlinks" if same else "links"
+    turn.say(f"{coordinator} {verb} {person} and {MEMBERS.label(county, member)}")
+    if same:
+        county.call(coordinator, f"DELETE {path}/{kept}")
+        links -= same
+    else:
+        county.call(coordinator, f"POST {path}", volunteer_ids=[person.id])
+        links.add(kept)
+
+
+@feature.check
+def contacts_follow_their_profiles(county):
+    """A list has each linked woman once, unless she has left, died or moved away."""
+    linked = county.notes(Links).by_holder
+    for member in MEMBERS.records(county, "open", until=None) if county.bus.is_settled else ():
+        if member["holder_id"] not in linked or member["title"] == ERASED_NAME:
+            continue
+        kept = {_kept_id(county, key) for key in linked[member["holder_id"]]}
+        expected = sorted(
+            row["_id"]
+            for row in (county.profile(county.person(key)) for key in kept)
+            if row["status"] != "left" and member["organisation_id"] in row["organisation_path"]
+        )
+        shown = county.call(
+            county.administrator, f"GET committee-members/{member['_id']}/volunteers"
+        )
+        if sorted(row["volunteer_id"] for row in shown["items"]) != expected:
+            yield Violation(
+                "Not lost", "a member's volunteers are wrong", MEMBERS.label(county, member)
+            )

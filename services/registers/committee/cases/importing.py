@@ -13,9 +13,11 @@ from pymongo.client_session import ClientSession
 
 from services.registers.case_forms.cases.importer import RegisterImporter
 from services.registers.committee import domain
+from services.registers.committee.cases.contacts import check_contacts
 from services.registers.committee.cases.handover import blank_member
 from services.registers.committee.cases.records import MEMBERS, NOT_VOID, TERMS
 from services.registers.committee.cases.rosters import list_members
+from services.registers.committee.store import link_contacts
 from services.registers.context import Context
 from shared.cases import SYSTEM, CaseRepository, CaseView, Record
 from shared.contracts.volunteer_fields import ERASED_NAME
@@ -167,6 +169,15 @@ COLUMNS = (
         parse=_parse_ordinal,
         stated_in=_term_in,
     ),
+    Column(
+        "contact_ids",
+        "联系志愿者",
+        "Contact volunteers",
+        "姓名或志愿者编号，多个用顿号分开。",
+        "Names or volunteer numbers, separated by commas.",
+        parse=text_up_to(2000),
+        also=("联系的志愿者",),
+    ),
     replace(ID_NUMBER, identifies=False, is_hint=True, parse=text_up_to(200)),  # only to mask it
 )
 
@@ -213,6 +224,7 @@ class CommitteeImporter(RegisterImporter):
         member["village_ids"] = self._find_villages(row, term)
         if number := member["volunteer_id"]:
             member["volunteer_id"] = self._find_volunteer_id(number, "volunteer_id", job)
+        member["contact_ids"] = self._find_contacts(row, {**term, **member}, job)
         _check_values(member, term, today)
         details = (member[name] or "" for name in ("title", "workplace", "birth_date"))
         member["import_key"] = id_from(term["_id"], *details, member["phone"] or "")
@@ -248,16 +260,20 @@ class CommitteeImporter(RegisterImporter):
         members, by = CaseRepository(MEMBERS, self._context, session), uploader_of(job)
         for record in records:
             member = {name: value for name, value in record.items() if name != "same_as"}
+            contact_ids = member.pop("contact_ids", ())
             where = {"term_id": member["term_id"], "status": "open"}
             similar = [{"_id": record.get("same_as")}, {"title": member["title"]}]
             similar += [{"volunteer_id": member["volunteer_id"]}] if member["volunteer_id"] else []
             for stored in members.iterate(where | {"$or": similar}, by=SYSTEM):
                 if stored["_id"] == record.get("same_as") or _is_same(stored, member):
-                    members.edit(stored["_id"], _added_seat(stored, member), by=by)
+                    saved = members.edit(stored["_id"], _added_seat(stored, member), by=by)
                     break
             else:
                 key = id_from(job["_id"], member["import_key"])
-                members.create(member, by=by, case_id=key, check_people=False)
+                saved = members.create(member, by=by, case_id=key, check_people=False)
+            if contact_ids:
+                database, now = self._context.store.database, self._context.clock()
+                link_contacts(database, saved["holder_id"], contact_ids, now, session)
 
     def _find_office(self, row: ParsedRow, job: Document) -> Document:
         """Return the row's organisation. Ask if the title names another than the selected one."""
@@ -334,6 +350,13 @@ class CommitteeImporter(RegisterImporter):
         if any(village["level"] != "village" for village in villages):
             raise domain.VillageNotBelow(field="village_ids")
         return [village["_id"] for village in villages]
+
+    def _find_contacts(self, row: ParsedRow, member: Record, job: Document) -> list[str]:
+        field = "contact_ids"
+        if len(texts := split_list(row.values[field] or "")) > domain.MAX_CONTACTS:
+            raise domain.TooManyContacts(field=field, limit=domain.MAX_CONTACTS)
+        ids = [self._find_volunteer_id(text, field, job) for text in texts]
+        return sorted(check_contacts(member, ids, self._context, field)) if ids else []
 
     def _find_stored(self, member: Document, row: ParsedRow) -> CaseView | None:
         """Look for her in the term, also after a rename or an erasure. Raises MemberMayExist."""

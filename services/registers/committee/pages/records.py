@@ -9,6 +9,7 @@ from flask import Response, request
 
 from services.registers.committee import domain
 from services.registers.committee.api import CommitteeYearArgs
+from services.registers.committee.cases.contacts import list_contacts
 from services.registers.committee.cases.records import (
     DUTIES_URL,
     MEMBERS,
@@ -117,11 +118,17 @@ class MemberPages(CasePages):
         record = yearly_record(case["_id"], selected_year(case, context), current(), context)
         term = CaseRepository(TERMS, context).get(case["term_id"], by=current())
         state, tone = office_state(case, today.isoformat())
+        names = papers.join([row["name"] for row in list_contacts(case, context).items])
         rows = (
             DetailRow(t("届次", "Term"), papers.term_title(term, context), roster_url(term)),
             DetailRow(
                 t("联系村（社区）", "Contact villages"),
                 papers.join(village_names([case], context)[case["_id"]]),
+            ),
+            DetailRow(
+                t("联系志愿者", "Contact volunteers"),
+                (names or t("添加", "Add")) if domain.can_keep_in_touch(case) else "",
+                f"{self.case_url(case)}/volunteers",
             ),
             DetailRow(t("届中变动", "Mid-term changes"), papers.describe_changes(case)),
         )

@@ -15,6 +15,7 @@ from services.registers.committee.cases.handover import hand_over
 from services.registers.committee.cases.importing import CommitteeImporter
 from services.registers.committee.cases.records import MEMBERS_URL, ROSTER_URL, TERMS, TERMS_URL
 from services.registers.committee.pages import papers
+from services.registers.committee.pages.contacts import contacts_page
 from services.registers.committee.pages.records import (
     DutyPages,
     MemberPages,
@@ -94,6 +95,11 @@ def blueprints(context: Context) -> list[Pages]:
         record = rosters.yearly_record(key, selected_year(member, context), current(), context)
         back = BackLink(f"{MEMBERS_URL}/{key}", member["title"])
         return table_response(papers.yearly_table(record, context), f"duties-{record.year}", back)
+
+    @routes.route("/committee-members/<string:key>/volunteers", methods=["GET", "POST"])
+    @allow("coordinator")
+    def edit_volunteers(key: str) -> Response:
+        return contacts_page(key, context)
 
     title = Bilingual("导入执委和代表", "Import members and delegates")
     return [

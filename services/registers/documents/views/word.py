@@ -127,10 +127,12 @@ class OfficialDocument:
             layout.alignment, layout.first_line_indent = WD_ALIGN_PARAGRAPH.CENTER, 0
             layout.left_indent, layout.space_before = max(self._width - width, 0), Pt(space)
 
-    def annex(self, label: str, title: str) -> None:
-        """Start an annex on a new page; ``label`` is like 附件1."""
+    def annex(self, label: str, title: str, *, landscape: bool = False) -> None:
+        """Start an annex on a new page; ``label`` is like 附件1. Landscape lasts to the end."""
+        if landscape:
+            self._width = _set_page_size(self._document.add_section(), landscape)
         layout = self._add(label, "Heading 1").paragraph_format
-        layout.page_break_before, layout.first_line_indent = True, 0
+        layout.page_break_before, layout.first_line_indent = not landscape, 0
         self._add(title, "Title")
 
     def picture(self, image: bytes, caption: str) -> None:
@@ -290,15 +292,11 @@ def _define_styles(document: Any) -> None:
         language.set(qn("w:eastAsia"), "zh-CN")
 
 
-def _set_up_pages(document: Any, landscape: bool) -> int:
-    """Set the margins, put "— 1 —" at each page's outer edge, and return the text width."""
+def _set_page_size(page: Any, landscape: bool) -> int:
+    """Set a section's size and margins, and return the text width."""
     from docx.enum.section import WD_ORIENT
-    from docx.enum.text import WD_ALIGN_PARAGRAPH
-    from docx.oxml import OxmlElement
-    from docx.oxml.ns import qn
-    from docx.shared import Mm, Pt
+    from docx.shared import Mm
 
-    page = document.sections[0]
     width, height, top, bottom, left, right = map(Mm, (210, 297, *_MARGINS_MM))
     if landscape:
         page.orientation = WD_ORIENT.LANDSCAPE
@@ -307,6 +305,17 @@ def _set_up_pages(document: Any, landscape: bool) -> int:
     page.top_margin, page.bottom_margin = top, bottom
     page.left_margin, page.right_margin = left, right
     page.footer_distance = bottom - Mm(10)
+    return width - left - right
+
+
+def _set_up_pages(document: Any, landscape: bool) -> int:
+    """Set the margins, put "— 1 —" at each page's outer edge, and return the text width."""
+    from docx.enum.text import WD_ALIGN_PARAGRAPH
+    from docx.oxml import OxmlElement
+    from docx.oxml.ns import qn
+    from docx.shared import Pt
+
+    page = document.sections[0]
     document.settings.odd_and_even_pages_header_footer = True
     for footer, alignment in (
         (page.footer, WD_ALIGN_PARAGRAPH.RIGHT),
@@ -320,7 +329,7 @@ def _set_up_pages(document: Any, landscape: bool) -> int:
         field.append(paragraph.add_run("1")._r)
         paragraph._p.append(field)
         paragraph.add_run(" —")
-    return width - left - right
+    return _set_page_size(page, landscape)
 
 
 def _cell_text(value: Cell) -> str:

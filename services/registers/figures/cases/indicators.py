@@ -73,7 +73,7 @@ def label_indicators(indicators: list[Indicator], context: Context) -> Options:
 
 
 @dataclass(kw_only=True)
-class _InheritedPolicy(RolePolicy):
+class InheritedPolicy(RolePolicy):
     """Coordinators also read the definitions of the organisations above theirs."""
 
     def rules(self, caller: Caller) -> AccessRules:
@@ -249,7 +249,7 @@ INDICATOR = CaseType(
         Transition("retire", "停用", "Retire", target="retired"),
         reopen_transition(sources=("retired",), role="coordinator"),
     ),
-    policy=_InheritedPolicy(),
+    policy=InheritedPolicy(),
     editable=True,
     on_save=_check_definition,
     description=(

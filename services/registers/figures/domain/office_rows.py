@@ -53,11 +53,12 @@ def expense_rows(record: Mapping[str, Any]) -> Lines:
 def place_rows(record: Mapping[str, Any]) -> Lines:
     """Build a venue's row, plus a second one if it is a model venue."""
     key, closed_on = record["_id"], record.get("left_on")
-    place = _base_row(record, "place", record["type"], record["since"])
+    kind = record.get("type_id") or record["type"]
+    place = _base_row(record, "place", kind, record["since"])
     place |= _stated(record.get("since_period"))
     rows: Lines = {key: {**place, "until": closed_on} if closed_on else place, f"{key}-model": None}
     if record["level"]:
-        model = _base_row(record, "place", f"{record['type']}_model", record["model_since"])
+        model = _base_row(record, "place", f"{kind}_model", record["model_since"])
         model |= {"_id": f"{key}-model", "level": record["level"]}
         model |= _stated(record.get("model_since_period"))
         ends = [day for day in (closed_on, record["until"]) if day]

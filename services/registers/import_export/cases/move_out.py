@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from decimal import Decimal
 from typing import cast
 
+from services.registers.committee.cases.contacts import list_contacts
 from services.registers.committee.cases.records import DUTIES, MEMBERS, TERMS
 from services.registers.committee.domain import term_label
 from services.registers.committee.views import village_names
@@ -18,12 +19,14 @@ from services.registers.documents.cases import paper_value
 from services.registers.figures.cases.indicators import INDICATOR
 from services.registers.figures.cases.reported import REPORTED
 from services.registers.figures.domain.indicators import plain_number
+from services.registers.monitoring.cases import MONITORED
 from services.registers.notices_and_returns.cases.types import NOTICES, RETURNS
 from services.registers.notices_and_returns.domain.records import Attachment, Notice, Return
 from services.registers.notices_and_returns.views import labels
 from services.registers.plans.cases.items import TASKS
 from services.registers.plans.views.document import Plan, plan_as_docx
 from services.registers.venues.cases.sheets import export_venues
+from services.registers.venues.cases.types import VENUE_TYPES
 from shared.cases import SYSTEM, CaseField, CaseRepository, CaseType, CaseView
 from shared.cases.display import Names, format_state
 from shared.exports.archive import ExportFile, ExportTable
@@ -42,6 +45,7 @@ def build_exporter(context: Context) -> Exporter:
     def files(scope: ExportScope) -> Iterator[ExportTable | ExportFile]:
         yield export_venues(scope, context)
         records = _Records(scope, context)
+        yield records.venue_types()
         for part in (records.committees, records.indicators, records.plans, records.returns):
             yield from part()
         yield from move_out_files(scope.organisation_id, current(), context)
@@ -87,6 +91,22 @@ class _Records:
         seats = {row["_id"]: f"{row['title']} · {texts['term_id'][row['_id']]}" for row in members}
         holders = {row["_id"]: seats.get(row["member_id"], "") for row in duties}
         yield self._cases("committee-duties", DUTIES, duties, {"member_id": holders})
+        headings = [
+            t("执委或代表", "Member or delegate"),
+            t("联系志愿者", "Contact volunteer"),
+            t("志愿者编号", "Volunteer number"),
+        ]
+        contacts = (
+            [seats[row["_id"]], person["name"], person["number"]]
+            for row in members
+            for person in list_contacts(row, self._context).items
+        )
+        yield _workbook("committee-contacts", headings, contacts)
+
+    def venue_types(self) -> ExportFile:
+        ids = [*self._organisations, *self._store.copies.lineage([self._path])]
+        defined = self._find(VENUE_TYPES, {"organisation_id": {"$in": ids}})
+        return self._cases("venue-types", VENUE_TYPES, defined, {})
 
     def indicators(self) -> Iterator[ExportFile]:
         """Export the definitions that the organisations may use, and their entries."""
@@ -102,6 +122,9 @@ class _Records:
 
     def plans(self) -> Iterator[ExportFile]:
         yield self._cases("plan-items", TASKS, self._valid(TASKS), {})
+        monitored = self._valid(MONITORED)
+        sources = self._indicator_names(monitored, "source")
+        yield self._cases("monitored-indicators", MONITORED, monitored, sources)
         for key, span in self._store.plans.spans_of(self._organisations):
             home = self._organisations[key]
             office = re.sub(r"\W+", "-", home["name"])[:40]

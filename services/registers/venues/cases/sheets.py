@@ -3,6 +3,7 @@
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from datetime import date
 from functools import partial
@@ -12,8 +13,11 @@ from pymongo.client_session import ClientSession
 
 from services.registers.case_forms.cases.importer import RegisterImporter
 from services.registers.context import Context
+from services.registers.venues import domain
 from services.registers.venues.cases.venues import PLACES, STANDARD, position_of
+from services.registers.venues.views import own_types
 from shared.cases import SYSTEM, CaseChange, CaseRepository
+from shared.contracts.activity_fields import is_withheld
 from shared.exports.archive import Cells, ExportTable, format_person
 from shared.exports.exporter import ExportScope
 from shared.ids import id_from
@@ -51,13 +55,7 @@ _START_HELP = (
     "从这天起计入统计；空白的从导入当天起计入现有数，不计入任何一年的新增数。",
     "Statistics count from this day. If blank, it counts from the import, but as new in no year.",
 )
-_TYPE_SYNONYMS = {
-    "women": ("村妇女之家", "社区妇女之家", "妇女之家阵地"),
-    "children": ("村儿童之家", "社区儿童之家", "留守儿童之家"),
-    "station": ("巾帼志愿服务站", "志愿者服务站", "巾帼志愿者服务站", "志愿服务站点"),
-    "school": ("村家长学校", "社区家长学校"),
-}
-_TYPES = {key: (*label, *_TYPE_SYNONYMS[key]) for key, label in _FIELDS["type"].choices.items()}
+_TYPES = {key: (row.zh, row.en, *domain.SYNONYMS[key]) for key, row in domain.PRESETS.items()}
 _LEVELS = {
     "county": (*_FIELDS["level"].choices["county"], "县级", "区级", "区级示范", "县(区)级"),
     "city": (*_FIELDS["level"].choices["city"], "市级"),
@@ -113,6 +111,7 @@ COLUMNS = (
         "阵地类别",
         same_for_all=True,
         choices=_TYPES,
+        has_own_choices=True,
         stated_in=_type_in,
         unless=("title",),
     ),
@@ -170,6 +169,7 @@ class PlaceImporter(RegisterImporter):
     def __init__(self, context: Context) -> None:
         super().__init__(context)
         self._stored: dict[str, list[Document]] = {}
+        self._types: dict[str, dict[str, domain.VenueType]] = {}
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
         for layout in layouts:
@@ -183,9 +183,15 @@ class PlaceImporter(RegisterImporter):
         _check_ranges(row.values, today)
         venue: Document = {name: field.blank for name, field in _FIELDS.items()}
         venue |= {name: value for name, value in row.values.items() if value is not None}
-        venue |= {"type": _type_of(row), "rooms": _premises(row), **_dates(row.values, today)}
+        venue |= {"rooms": _premises(row), **_dates(row.values, today)}
         venue["organisation_id"] = self._find_organisation(row, job)["_id"]
         venue.pop("organisation", None)
+        types = self._types_for(row, job)
+        venue["type"] = _type_of(row, types)
+        if types[venue["type"]].is_shelter:
+            venue |= domain.LOCATION_FIELDS
+        elif is_withheld(venue):
+            raise domain.PublicAddressMissing(field="address")
         if keeper := venue["keeper_id"]:
             venue["keeper_id"] = self._find_keeper(keeper, job)
         if venue["point"]:
@@ -203,6 +209,7 @@ class PlaceImporter(RegisterImporter):
         return failures(
             lambda: _check_ranges(row.values, self._context.today),
             lambda: self._find_organisation(row, job),
+            lambda: row.values["type"] and _type_of(row, self._types_for(row, job)),
             lambda: keeper and self._find_keeper(keeper, job),
         )
 
@@ -216,7 +223,7 @@ class PlaceImporter(RegisterImporter):
         )
         zh, en = (
             " · ".join(filter(None, (venue["title"], label, *details)))
-            for label in _TYPES[venue["type"]][:2]
+            for label in _TYPES.get(venue["type"], [venue["type"]] * 2)[:2]
         )
         return zh, en
 
@@ -232,6 +239,15 @@ class PlaceImporter(RegisterImporter):
                 check_people=False,
             )
 
+    def _types_for(self, row: ParsedRow, job: Document) -> dict[str, domain.VenueType]:
+        """Return the types of the row's organisation or, if that is unknown, of the job's."""
+        path = job["organisation_path"]
+        with suppress(Refusal):
+            path = self._find_organisation(row, job)["path"]
+        if path not in self._types:
+            self._types[path] = domain.with_presets(own_types(path, self._context))
+        return self._types[path]
+
     def _find_keeper(self, text: str, job: Document) -> str:
         try:
             return self._find_volunteer_id(text, "keeper_id", job)
@@ -240,12 +256,16 @@ class PlaceImporter(RegisterImporter):
             raise error.asking(unknown_value("keeper_id", text, empty, typed=True)) from None
 
     def _namesakes(self, venue: Document, organisation_id: str) -> list[Document]:
-        """List the venues of this type and name in an organisation and those merged into it."""
+        """List namesakes of this type or shelters, in an organisation and its predecessors."""
         if organisation_id not in self._stored:
             ids = self._context.store.copies.with_predecessors([organisation_id])
             self._stored[organisation_id] = [*_iter_venues(self._context, ids)]
         stored = self._stored[organisation_id]
-        return [v for v in stored if v["title"] == venue["title"] and v["type"] == venue["type"]]
+        return [
+            v
+            for v in stored
+            if v["title"] == venue["title"] and (v["type"] == venue["type"] or is_withheld(v))
+        ]
 
     def _is_stored(self, venue: Document, row: ParsedRow, job: Document) -> bool:
         """Look for the venue, also at an earlier address. Raises VenueMayExist.
@@ -255,14 +275,22 @@ class PlaceImporter(RegisterImporter):
         """
         address, places = name_key(venue["address"]), CaseRepository(PLACES, self._context)
         own = self._namesakes(venue, venue["organisation_id"])
-        if any(name_key(other["address"]) == address for other in own):
+        # An old list must not publish the address of a venue that has since become a shelter.
+        if any(is_withheld(other) or name_key(other["address"]) == address for other in own):
             return True
         for other in own:
             edits = places.history(other["_id"], by=SYSTEM)["items"]
             if address in (name_key(edit.previous.get("address") or "") for edit in edits):
                 return True
         above = self._namesakes(venue, job["organisation_id"])
-        similar = [*own, *(other for other in above if name_key(other["address"]) == address)]
+        similar = [
+            *own,
+            *(
+                other
+                for other in above
+                if is_withheld(other) or name_key(other["address"]) == address
+            ),
+        ]
         key = f"venue in {row.reference}"
         if similar and row.answers.get(key) != "new":
             options = [
@@ -278,15 +306,26 @@ class PlaceImporter(RegisterImporter):
         return False
 
 
-def _type_of(row: ParsedRow) -> str:
+def _type_of(row: ParsedRow, types: Mapping[str, domain.VenueType]) -> str:
     """Take the type from its column, or else from the venue's name before a caption."""
-    named = _type_in(row.values["title"])
-    if named and (not row.values["type"] or "type" in row.captioned):
-        return next(key for key, labels in _TYPES.items() if labels[0] == named)
-    key = "venues without type"
-    if (chosen := row.values["type"] or row.answers.get(key)) in _TYPES:
-        return str(chosen)
-    options = [answer(key, value, *labels[:2]) for value, labels in _TYPES.items()]
+    title, stated, key = row.values["title"], row.values["type"], "venues without type"
+    if not stated or "type" in row.captioned:
+        own = [value for value, kind in types.items() if kind.id and value in title]
+        shelters = [value for value in own if types[value].is_shelter]
+        if shelters or domain.SHELTER_NAME.search(title):
+            return next(iter(shelters), "shelter")
+        if len(own) == 1:
+            return own[0]
+        if named := _type_in(title):
+            return next(value for value, kind in types.items() if kind.zh == named)
+    chosen = normalise_code(stated or row.answers.get(key) or "").casefold()
+    for value in types:
+        if normalise_code(value).casefold() == chosen:
+            return value
+    if stated:
+        known = [(value, kind.zh, kind.en) for value, kind in types.items()]
+        raise domain.UnknownVenueType(field="type").asking(unknown_value("type", stated, known))
+    options = [answer(key, value, kind.zh, kind.en) for value, kind in types.items()]
     zh, en = "没有写类型的阵地是哪一类？", "What type are the venues that state none?"
     raise CellMissing(field="type").asking(Question(key, zh, en, options))
 

@@ -9,8 +9,9 @@ from services.registers.case_forms.cases.options import (
 from services.registers.context import Context
 from services.registers.figures.cases import replace_fact_rows
 from services.registers.figures.domain.office_rows import place_rows
-from services.registers.venues.domain import parse_coordinates
-from services.registers.venues.views import session_cells, venue_events
+from services.registers.venues import domain, store
+from services.registers.venues.cases.types import type_options
+from services.registers.venues.views import own_types, session_cells, venue_events
 from shared.cases import (
     SYSTEM,
     CaseChange,
@@ -25,6 +26,7 @@ from shared.cases import (
     Record,
     Transition,
 )
+from shared.contracts.activity_fields import WITHHELD_ADDRESS, is_withheld
 from shared.pages import t
 from shared.parsing.coordinates import MAP_DESCRIPTION, MAPS, MapMissing, to_wgs84
 
@@ -43,12 +45,13 @@ STANDARD = {
 
 def position_of(place: Record) -> tuple[float, float]:
     """Return a place's latitude and longitude in WGS 84. Raises OutsideCountry."""
-    return to_wgs84(*parse_coordinates(place["point"]), place.get("map"))
+    return to_wgs84(*domain.parse_coordinates(place["point"]), place.get("map"))
 
 
 def _on_save(change: CaseChange) -> None:
     """Publish the venue's change and update its dates and fact rows. Raises OutsideCountry."""
     record, place = change.record, None
+    _apply_type(change)
     if record["point"]:
         before = change.before
         if not record.get("map") and before.get("point") == record["point"]:
@@ -58,6 +61,39 @@ def _on_save(change: CaseChange) -> None:
     publish_change(change, PLACES, address=record["address"], place=place)
     _update_dates(change)
     replace_fact_rows(change, place_rows(record))
+
+
+def _apply_type(change: CaseChange) -> None:
+    """Check a newly chosen type, and keep a shelter's location out of the record and history."""
+    record, before, context = change.record, change.before, change.context
+    database, path = context.store.database, context.store.copies.path_of(record)
+    is_shelter = was_shelter = is_withheld(before)
+    if record["type"] != before.get("type"):
+        chosen = _find_type(change, path)
+        record["type_id"], is_shelter = chosen.id, chosen.is_shelter
+    has_address = record["address"].strip().casefold() not in domain.NO_ADDRESS
+    is_converted = bool(before) and is_shelter != was_shelter
+    if is_converted and not change.by.reaches("coordinator", path):
+        raise domain.ShelterNeedsCoordinator(field="type")
+    if not is_shelter:
+        if is_withheld(record) or (is_converted and not has_address):
+            raise domain.PublicAddressMissing(field="address")
+        return
+    if is_converted:
+        if has_address:
+            raise domain.ShelterUnconfirmed(field="address")
+        store.erase_earlier_locations(database, record["_id"], change.session)
+        change.before = {**before, **domain.LOCATION_FIELDS}  # this edit's entry quotes it
+    record |= domain.LOCATION_FIELDS
+
+
+def _find_type(change: CaseChange, path: str) -> domain.VenueType:
+    if (value := change.record["type"]) in domain.PRESETS:
+        return domain.PRESETS[value]
+    store.lock_types(change.context.store.database, change.session)
+    if chosen := domain.with_presets(own_types(path, change.context, change.session)).get(value):
+        return chosen
+    raise domain.UnknownVenueType(field="type")
 
 
 def _update_dates(change: CaseChange) -> None:
@@ -74,6 +110,8 @@ def _update_dates(change: CaseChange) -> None:
 
 
 def _detail_actions(record: Record, context: Context) -> list[PageAction]:
+    if is_withheld(record):
+        return []
     key, sign = record["_id"], t("打印门口二维码", "Print entrance sign")
     return [
         PageAction(t("查看公开页面", "View public page"), f"/places/{key}"),
@@ -93,15 +131,24 @@ PLACES = CaseType(
             zh="类型",
             en="type",
             kind="choice",
-            choices={
-                "women": ("妇女之家", "Women's home"),
-                "children": ("儿童之家", "Children's home"),
-                "station": ("志愿服务站", "Service station"),
-                "school": ("家长学校", "Parenting school"),
-            },
+            choices={key: (row.zh, row.en) for key, row in domain.PRESETS.items()},
+            has_own_choices=True,
+            options=type_options,
+            about="A preset, or the title of one of GET /api/v1/venue-types.",
         ),
         ORGANISATION_FIELD,
-        CaseField(name="address", zh="地址", en="address", minimum=1, maximum=200),
+        CaseField(
+            name="address",
+            zh="地址",
+            en="address",
+            minimum=1,
+            maximum=200,
+            hint=(
+                "庇护场所填“保密”，系统不保存其地址和坐标。",
+                "For a shelter, enter “withheld”. Its address and coordinates are not stored.",
+            ),
+            about="A shelter's is discarded. To turn a venue into a shelter, send “withheld”.",
+        ),
         CaseField(
             name="rooms",
             zh="场地",
@@ -222,7 +269,9 @@ PLACES = CaseType(
 
 
 def list_open_venues(context: Context, limit: int) -> list[CaseView]:
-    """List the open venues with all their fields, of which the public may see only some."""
+    """List the open venues except shelters. The public may see only some of their fields."""
     return CaseRepository(PLACES, context).find(
-        {"status": PLACES.initial_state}, by=SYSTEM, limit=limit
+        {"status": PLACES.initial_state, "address": {"$ne": WITHHELD_ADDRESS}},
+        by=SYSTEM,
+        limit=limit,
     )

@@ -8,7 +8,7 @@ from services.registers.plans.domain import Target
 from services.registers.work_reports.domain.sentences import Clause, Sentence, Words
 from shared.parsing.numbers import PERCENT, YUAN
 
-_NO_MARKUP = str.maketrans("{}[]", "()()")
+NO_MARKUP = str.maketrans("{}[]", "()()")
 
 
 class Answer(NamedTuple):
@@ -52,7 +52,7 @@ def wording_of(measure: Indicator | Target) -> Wording:
     suffixes = measure.suffixes if isinstance(measure, Indicator) else (measure.unit, "")
     if measure.unit == YUAN:  # the formatted amount includes it
         suffixes = ("", "")
-    return Wording(*(text.translate(_NO_MARKUP) for text in (measure.zh, measure.en, *suffixes)))
+    return Wording(*(text.translate(NO_MARKUP) for text in (measure.zh, measure.en, *suffixes)))
 
 
 def _clause(indicator: Indicator, answer: Answer) -> Clause:

@@ -13,6 +13,7 @@ ANNEXES = {
     "charts": ("统计图", "Charts"),
     "photos": ("活动照片", "Photos"),
     "sources": ("数据来源和统计表", "Sources and tables"),
+    "monitoring": ("两规监测表", "Plan monitoring"),
 }
 _NUMBERED = re.compile(
     r"[一二三四五六七八九十]+[是、]|[(（][一二三四五六七八九十\d]+[)）]|\d+(、|[.．](?!\d))"

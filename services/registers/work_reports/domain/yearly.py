@@ -4,12 +4,15 @@ Each clause has a name, Chinese and English wording, a unit and the figure (stat
 in.
 """
 
+from collections.abc import Iterable
 from dataclasses import replace
 
 from services.registers.figures.domain.figures import SCHOOLS as ALL_SCHOOLS
 from services.registers.figures.domain.figures import Figure
 from services.registers.figures.domain.service_rows import IMPORTED
 from services.registers.plans.domain.rates import RATE_FIGURES
+from services.registers.venues.domain import PRESETS, VenueType
+from services.registers.work_reports.domain.indicators import NO_MARKUP
 from services.registers.work_reports.domain.material import LEVELS, PARTICIPANTS
 from services.registers.work_reports.domain.sentences import Clause, Sentence
 
@@ -378,6 +381,29 @@ AFTER_THE_PLAN = (
     OTHERS,
 )
 """The sentences for plan items and projects go between these two groups."""
+
+
+def homes_sentence(own_types: Iterable[VenueType]) -> Sentence:
+    """Extend HOMES by the types of venue that no other sentence counts."""
+    names = {
+        key: (PRESETS[key].zh, f"{PRESETS[key].en.lower()}[s]")
+        for key in ("rights", "base", "shelter")
+    }
+    for row in own_types:
+        name = row.zh.translate(NO_MARKUP)
+        names[str(row.id)] = (name, f"× {name}")
+    clauses = (
+        Clause(
+            key,
+            f"{zh}{{}}个",
+            f"{{}} {en}",
+            "个",
+            _figure("place", timing="standing", kind=key),
+            "、",
+        )
+        for key, (zh, en) in names.items()
+    )
+    return replace(HOMES, clauses=(*HOMES.clauses, *clauses))
 
 
 def plan_item_sentence(key: str, title: str, goods: tuple[str, ...]) -> Sentence:

@@ -13,6 +13,8 @@ from services.registers.figures.domain.figures import Figure
 from services.registers.figures.domain.rows import organisation_id_of
 from services.registers.figures.domain.series import slots_of
 from services.registers.figures.views.figures import FigureScope
+from services.registers.monitoring.domain import MonitoringRow
+from services.registers.monitoring.views import monitored_in, monitoring_rows
 from services.registers.work_reports.domain.errors import NoSuchReportPhoto
 from services.registers.work_reports.domain.outline import (
     ANNEXES,
@@ -63,6 +65,17 @@ def paper_of(report: Report, language: str) -> Paper:
 
 def annexes_of(report: Report) -> list[str]:
     return [name for name in ANNEXES if name in report.record["layout"].get("annexes", ANNEXES)]
+
+
+def monitoring_of(report: Report) -> list[MonitoringRow]:
+    """Return the annexed results up to the end of the report's period, or as submitted."""
+    if sent := report.record["sent"]:
+        return [*sent.get("monitoring", ())]
+    if "monitoring" not in annexes_of(report):
+        return []
+    home, context = report.organisation, report.context
+    records = monitored_in(home, report.year, context)
+    return monitoring_rows(records, home, report.by, context, report.scope.period.last)
 
 
 def photos_of(report: Report) -> list[Photo]:

@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 from services.registers.documents.views.downloads import MIME_TYPES
 from services.registers.documents.views.tables import SOURCES, Cell, Table, format_number
 from services.registers.documents.views.word import OfficialDocument
+from services.registers.monitoring.views import monitoring_tables
 from services.registers.work_reports.domain.outline import ANNEXES
 from services.registers.work_reports.views.annex import figure_tables, imported_note, record_tables
 from services.registers.work_reports.views.document import (
@@ -20,6 +21,7 @@ from services.registers.work_reports.views.document import (
     annexes_of,
     by_month,
     by_organisation,
+    monitoring_of,
     paper_of,
     photo_of,
     photos_of,
@@ -90,6 +92,7 @@ def tables_of(report: Report, language: str) -> Iterator[Table]:
             heads += [labels[language_index], *([BEFORE[language_index]] * compared)]
         cells = [_row_cells(row, compared) for row in breakdown]
         yield Table(title[language_index], heads, cells, imported_note(report, language))
+    yield from monitoring_tables(monitoring_of(report), report.year, language, has_numbers=True)
 
 
 def _row_cells(row: dict[str, Any], compared: bool) -> list[Cell]:
@@ -163,6 +166,7 @@ def as_docx(report: Report, language: str) -> bytes:
         "charts": _charts(report, language),
         "photos": _photos(report),
         "sources": chain(figure_tables(report, language), record_tables(paper, language)),
+        "monitoring": iter(monitoring_tables(monitoring_of(report), report.year, language)),
     }
     annexes = {
         ANNEXES[name][english]: parts for name in annexes_of(report) if (parts := [*contents[name]])
@@ -171,7 +175,9 @@ def as_docx(report: Report, language: str) -> bytes:
     document.sign(paper["signature"], date.fromisoformat(paper["date"]), language)
     for number, (name, parts) in enumerate(annexes.items(), 1):
         document.annex(
-            f"{'Annex ' if english else '附件'}{number if len(annexes) > 1 else ''}", name
+            f"{'Annex ' if english else '附件'}{number if len(annexes) > 1 else ''}",
+            name,
+            landscape=name in ANNEXES["monitoring"],
         )
         for index, part in enumerate(parts, 1):
             if isinstance(part, Picture):

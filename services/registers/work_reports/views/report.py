@@ -12,6 +12,7 @@ from services.registers.figures.domain.figures import SCHEDULED_TYPES, Figure, p
 from services.registers.figures.domain.indicators import RATIO
 from services.registers.figures.views.figures import FigureScope, figure_api_url
 from services.registers.plans.store import copy_id
+from services.registers.venues.views import own_types
 from services.registers.work_reports.domain import sentences, yearly
 from services.registers.work_reports.domain.draft import Draft, DraftParagraph, Edits
 from services.registers.work_reports.domain.indicators import Answer, indicator_sentence
@@ -124,6 +125,8 @@ class Report:
         ]
         projects = [yearly.project_sentence(row["_id"], row["title"]) for row in self._projects]
         written = [*yearly.BEFORE_THE_PLAN, *planned, *projects, *yearly.AFTER_THE_PLAN]
+        venue_types = own_types(self.organisation["path"], self.context)
+        written[written.index(yearly.HOMES)] = yearly.homes_sentence(venue_types)
         readings = self.scope.readings(self.scope.indicators)
         if any(readings[clause.name].has_returns for clause in yearly.OTHERS.clauses):
             written[written.index(yearly.OTHERS)] = yearly.OTHERS_FROM_RETURNS

@@ -1,0 +1,117 @@
+"""Read a monitored value, and judge it against its target."""
+
+import re
+import unicodedata
+from collections.abc import Mapping
+from decimal import Decimal
+from typing import Any, TypedDict
+
+from services.registers.figures.domain.indicators import MAX_VALUE, ValueTooPrecise, plain_number
+from shared.fields import Words
+from shared.refusal import Conflict, Invalid
+
+DIRECTIONS: dict[str, Words] = {
+    "rise": ("越高越好", "Higher is better"),
+    "fall": ("越低越好", "Lower is better"),
+}
+MAX_MONITORED = 200
+_DECIMAL_PLACES = 4
+_NUMBER = re.compile(r"(?:[0-9]{1,13}|[1-9][0-9]{0,2}(?:,[0-9]{3}){1,4})(?:\.[0-9]{1,9})?")
+_RATE_UNIT = re.compile(r"[%％‰‱/／:：=]|分之|百分|每|均|^[岁年分]$|\bper|^years$")
+
+
+class YearResult(TypedDict):
+    year: int
+    value: float | None
+    is_met: bool | None
+
+
+class MonitoringRow(TypedDict):
+    """A monitored indicator with a result for each year. Submitted reports store these."""
+
+    id: str
+    title: str
+    area: str
+    unit: str
+    year: int
+    end_year: int
+    baseline: float | None
+    direction: str
+    target: float | None
+    department: str
+    source: str
+    results: list[YearResult]
+
+
+class NotAMonitoredValue(Invalid):
+    zh = "请填写以“{unit}”为单位的一个数，例如 12.5；没有数据的留空。"
+    en = "Enter one number in {unit}, such as 12.5. Leave it empty if there is no value."
+
+
+class NothingToReach(Invalid):
+    zh = "请填写目标值。只要求提高或降低的，请填写基期值。"
+    en = "Enter a target or, if the value only has to rise or fall, a baseline."
+
+
+class YearOutsidePlan(Invalid):
+    zh = "数值的年份须在{years}年之内且不晚于今年，每年一个。"
+    en = "Give at most one value for each year of {years}, up to this year."
+
+
+class AlreadyMonitored(Conflict):
+    zh, en = "该规划的这一领域已有“{name}”。", "This area of the plan already has “{name}”."
+
+
+class TooManyMonitored(Invalid):
+    zh = "同一时期最多监测{limit}项指标。"
+    en = "Up to {limit} indicators can be monitored in the same years."
+
+
+class SourceUnusable(Invalid):
+    zh = "请选择本组织可用且不保密的统计指标。"
+    en = "Choose one of this organisation's indicators that is not confidential."
+
+
+class SourceUnitDiffers(Invalid):
+    zh, en = "所选统计指标的单位是“{unit}”。", "The chosen indicator's unit is “{unit}”."
+
+
+class ValuesComeFromSource(Invalid):
+    zh = "数值取自统计指标时，不能另填各年数值。"
+    en = "Values that are read from an indicator cannot also be entered here."
+
+
+def read_value(text: str, unit: str, field: str) -> float | None:
+    """Read 12.5, or 12.5/10万 in that unit. Empty is no value. Raises NotAMonitoredValue."""
+    typed, suffix = (unicodedata.normalize("NFKC", part).strip() for part in (text, unit))
+    if not typed:
+        return None
+    number = typed.removesuffix(re.sub("^1/", "/", suffix)).strip()
+    if not _NUMBER.fullmatch(number) or (value := Decimal(number.replace(",", ""))) > MAX_VALUE:
+        raise NotAMonitoredValue(field=field, unit=unit)
+    check_precision(float(value), field)
+    return plain_number(value)
+
+
+def check_precision(value: float | None, field: str) -> None:
+    if value is not None and round(value, _DECIMAL_PLACES) != value:
+        raise ValueTooPrecise(field=field, places=_DECIMAL_PLACES)
+
+
+def is_rate(unit: str) -> bool:
+    """Check whether values in this unit, such as % or 岁, cannot be added."""
+    return bool(_RATE_UNIT.search(unit))
+
+
+def entered_values(record: Mapping[str, Any]) -> dict[int, float]:
+    return {row["year"]: row["value"] for row in record["yearly_values"]}
+
+
+def is_met(record: Mapping[str, Any], value: float | None) -> bool | None:
+    """Check that a value reaches the target or, without one, is better than the baseline."""
+    if value is None:
+        return None
+    sign = 1 if record["direction"] == "rise" else -1
+    if record["target"] is None:
+        return bool(sign * value > sign * record["baseline"])
+    return bool(sign * value >= sign * record["target"])

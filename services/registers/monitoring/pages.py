@@ -1,0 +1,146 @@
+"""The monitoring table, the form for one year's values, and each indicator's pages."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from flask import Response, request
+from marshmallow import Schema
+
+from services.registers.context import Context
+from services.registers.documents.pages import BackLink, table_response
+from services.registers.documents.views.tables import Table
+from services.registers.monitoring import domain, views
+from services.registers.monitoring.cases import MONITORED, enter_values
+from services.registers.monitoring.store import list_monitored
+from services.registers.plans.api.schemas import PlanArgs
+from services.registers.plans.domain.document import Span
+from services.registers.plans.pages.document import HREF, YEAR
+from services.registers.plans.views.document import plan_url
+from services.registers.replicas.views import resolve_organisation
+from shared.cases import CaseField, CaseView, DetailRow
+from shared.cases.forms import CaseForms
+from shared.cases.pages import CasePages
+from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.pages.form_data import load_query
+from shared.web import allow, current
+from shared.web.problems import language
+from shared.web.revisions import lock_for_edit
+
+
+def _table_url(organisation_id: str, span: Span) -> str:
+    return plan_url(organisation_id, span, "/monitoring")
+
+
+class _FormsWithUnit(CaseForms):
+    def load(self, form: Form, schema: Schema, fields: Sequence[CaseField]) -> dict[str, Any]:
+        """Read each number in the unit that the same form states."""
+        form.submitted = form.submitted.copy()
+        for name, text in [*form.submitted.items()]:
+            if text.strip() and name.rpartition(".")[2] in ("baseline", "target", "value"):
+                unit = form.submitted.get("unit", "")
+                form.submitted[name] = str(domain.read_value(text, unit, name))
+        return super().load(form, schema, fields)
+
+
+class MonitoredPages(CasePages):
+    context: Context
+
+    @property
+    def forms(self) -> CaseForms:
+        return _FormsWithUnit(self.case_type, self.context, current())
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        sources = self.context.store.indicators.get_many(filter(None, [case["source"]]))
+        label = t("取自统计指标", "Read from the indicator")
+        return {
+            "back": (
+                _table_url(case["organisation_id"], Span.of(case)),
+                t("两规监测", "Monitoring"),
+            ),
+            "extra_rows": [DetailRow(label, t(*row.words)) for row in sources.values()],
+        }
+
+    def after_write(self, case: CaseView) -> Response:
+        return done(_table_url(case["organisation_id"], Span.of(case)), "已保存。", "Saved.")
+
+
+def blueprints(context: Context) -> list[Pages]:
+    routes = Pages("monitoring", __name__, url_prefix=HREF)
+
+    @routes.get(f"{YEAR}/monitoring")
+    @allow("coordinator")
+    def show_table(year: int) -> Response:
+        return _table_page(year, context)
+
+    @routes.route(f"{YEAR}/monitoring/values", methods=["GET", "POST"])
+    @allow("coordinator")
+    def enter_year(year: int) -> Response:
+        return _values_page(year, context)
+
+    return [routes, MonitoredPages(MONITORED, context, "/desk/monitored-indicators").blueprint()]
+
+
+def _table_page(year: int, context: Context) -> Response:
+    """Show the plan that the query names, or else the latest that includes the year."""
+    by, args, this_year = current(), load_query(PlanArgs()), context.today.year
+    home = resolve_organisation(args["organisation_id"], by, context=context)
+    records = list_monitored(context.store.database, home["_id"])
+    spans, span = sorted({*map(Span.of, records)}), Span(year, args["end_year"]).validated()
+    back = BackLink(plan_url(home["_id"], span), t("工作计划", "Work plan"))
+    if not span.end_year:
+        span = max((other for other in spans if year in other.years), default=span)
+    own = [record for record in records if Span.of(record) == span]
+    rows = views.monitoring_rows(own, home, by, context)
+    is_excel, title = request.args.get("format") == "xlsx", t("两规监测", "Monitoring")
+    tables = views.monitoring_tables(rows, this_year, language(), has_numbers=is_excel)
+    table = tables[0] if tables else Table(title, [t("指标", "Indicator")], [])
+    return table_response(
+        table._replace(title=home["name"] + t("", ": ") + table.title),
+        f"monitoring-{span.year}",
+        back,
+        "monitoring/table.html",
+        home=home,
+        span=span,
+        spans=[(_table_url(home["_id"], other), other.label, other == span) for other in spans],
+        years=[other for other in span.years if other <= this_year],
+        rows=rows,
+        describe_target=views.describe_target,
+        describe_status=views.describe_status,
+    )
+
+
+def _values_page(year: int, context: Context) -> Response:
+    by = current()
+    home = resolve_organisation(load_query(PlanArgs())["organisation_id"], by, context=context)
+    lock_for_edit(f"{home['_id']}/monitoring")
+    records = views.monitored_in(home, year, context) if year <= context.today.year else []
+    typed = {f"value_{row['_id']}": row for row in records if not row["source"]}
+    stored = {name: domain.entered_values(row).get(year) for name, row in typed.items()}
+    form, url = EditForm(stored), _table_url(home["_id"], Span(year))
+
+    def save() -> None:
+        values = {
+            name: domain.read_value(form.submitted[name], row["unit"], name)
+            for name, row in typed.items()
+            if name in form.submitted  # one that was added meanwhile keeps its value
+        }
+        changed = {typed[name]["_id"]: new for name, new in values.items() if new != stored[name]}
+        enter_values(year, changed, by, context)
+
+    if form.sent and form.attempt(save):
+        return done(url, f"已保存{year}年数值。", f"The values of {year} are saved.")
+    years = {other for row in records for other in Span.of(row).years}
+    return show(
+        "monitoring/values.html",
+        title=t(f"填写{year}年数值", f"Values of {year}"),
+        status=form.status,
+        back=(url, t("两规监测", "Monitoring")),
+        form=form,
+        home=home,
+        year=year,
+        years=sorted(other for other in years if other <= context.today.year),
+        inputs=[
+            (name, row, domain.entered_values(row).get(year - 1)) for name, row in typed.items()
+        ],
+        read=[row["title"] for row in records if row["source"]],
+    )

@@ -1,0 +1,78 @@
+"""The types of venue that an office defines for itself and those below it."""
+
+from dataclasses import replace
+
+from services.registers.case_forms.cases.options import ORGANISATION_FIELD, reopen_transition
+from services.registers.context import Context
+from services.registers.figures.cases.indicators import InheritedPolicy, organisations_in_view
+from services.registers.venues import domain, store
+from shared.cases import CaseChange, CaseField, CaseType, Layout, Transition
+from shared.cases.fields import Options
+from shared.pages import t
+from shared.security.auth import Identity
+
+TYPES_URL = "/desk/venue-types"
+
+
+def type_options(by: Identity, context: Context) -> Options:
+    """List the types that any of the caller's organisations may use."""
+    ids = organisations_in_view(by.paths("organiser"), context)
+    types = domain.with_presets(store.types_defined_by(context.store.database, ids))
+    return [(value, t(row.zh, row.en)) for value, row in types.items()]
+
+
+def _save_type(change: CaseChange) -> None:
+    record, before, context = change.record, change.before, change.context
+    database = context.store.database
+    store.lock_types(database, change.session)
+    if record["status"] != "open":
+        return
+    if before and before["is_shelter"] != record["is_shelter"]:
+        raise domain.ShelterTypeFixed(field="is_shelter")
+    ids = organisations_in_view([context.store.copies.path_of(record)], context)
+    defined = store.types_defined_by(database, ids, change.session)
+    others = [row for row in defined if row.id != record["_id"]]
+    domain.check_type_name(record["title"], others, is_shelter=record["is_shelter"])
+    if before and before["title"] != record["title"]:
+        store.rename_type(database, record["_id"], record["title"], change.session)
+
+
+VENUE_TYPES = CaseType(
+    "venue_type",
+    ("阵地类型", "Venue types"),
+    store.TYPES,
+    noun=("阵地类型", "venue type"),
+    fields=(
+        CaseField(name="title", zh="名称", en="name", kind="text", minimum=2, maximum=30),
+        replace(ORGANISATION_FIELD, hint=("其下级也可使用。", "Those below it can use it too.")),
+        CaseField(
+            name="is_shelter",
+            zh="属于庇护场所",
+            en="shelter",
+            kind="yes",
+            required=False,
+            blank=False,
+            hint=(
+                "这类阵地不公开，系统也不保存其地址。保存后不能再改。",
+                "Such venues are not public, and no address is stored. This cannot be changed.",
+            ),
+        ),
+    ),
+    states={"open": ("使用中", "In use"), "retired": ("已停用", "Retired")},
+    layout=Layout(
+        columns=("title", "organisation_id", "is_shelter", "status"),
+        lead=("organisation_id", "is_shelter"),
+        omitted=("title",),
+    ),
+    transitions=(
+        Transition("retire", "停用", "Retire", target="retired"),
+        reopen_transition(sources=("retired",), role="coordinator"),
+    ),
+    policy=InheritedPolicy(read_role="organiser"),
+    editable=True,
+    on_save=_save_type,
+    description=(
+        f"已有{'、'.join(row.zh for row in domain.PRESETS.values())}。本地的其他类型在此添加。",
+        f"Built in: {', '.join(row.en for row in domain.PRESETS.values())}. Add your own here.",
+    ),
+)
