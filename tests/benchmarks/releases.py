@@ -8,7 +8,7 @@ from pathlib import Path
 
 from tests.benchmarks.parts import ROOT
 
-CURRENT, BASELINE = "current", "7da0ab2b"
+CURRENT, BASELINE = "current", "1c8594a1"
 
 
 @dataclass(frozen=True)

@@ -23,13 +23,15 @@ def rush(results: JsonDict) -> list[str]:
     if "S11" not in results:
         return []
     rounds: dict[str, list[JsonDict]] = {}
-    for release in (BASELINE, CURRENT):
+    names = (row["release"] for row in results["S11"]["rounds"])
+    earlier = next((name for name in names if name != CURRENT), BASELINE)  # as it was measured
+    for release in (earlier, CURRENT):
         if own := [row for row in results["S11"]["rounds"] if row["release"] == release]:
             rounds[release] = own
 
     def line(title: str, read: Callable[[JsonDict], float]) -> list[str]:
         values = {release: [read(row) for row in own] for release, own in rounds.items()}
-        baseline = middle(values.get(BASELINE, []))
+        baseline = middle(values.get(earlier, []))
         ratio = f"{figure(middle(values[CURRENT]) / baseline)} ×" if baseline else "–"
         cells = [", ".join(map(figure, own)) for own in values.values()]
         return [title, *cells, ratio]
@@ -52,7 +54,7 @@ out through nginx, {CONNECTIONS} requests at a time.
 Each figure is one round on a new installation, with imported volunteers. The releases take turns,
 on the same Python, MongoDB and RabbitMQ.
 CPU covers every process until the background work ends.""",
-        table(["", *rounds, f"Against {BASELINE}"], lines),
+        table(["", *rounds, f"Against {earlier}"], lines),
         *([f"Incomplete: {note}"] if note else []),
         _cpu_by_process(rounds),
         """Round trips are shared in batches, so most of this is spent per record: on the HTTP \

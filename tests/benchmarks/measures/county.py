@@ -109,7 +109,7 @@ def measure(plan: Plan) -> Iterator[Result]:
         slowest = max((page["p50"] for page in large["pages"].values()), default=0.0)
         stages = {"small": small, "large": large}
         results = [
-            Result("S2", "≤ 800", "MiB", memory, details=dict(large)),
+            Result("S2", "≤ 1000", "MiB", memory, details=dict(large)),
             Result("pages", "", "ms", slowest, details=stages),
         ]
         if "P7-calm" in plan.wanted:

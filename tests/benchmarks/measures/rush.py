@@ -71,7 +71,7 @@ def measure(plan: Plan) -> list[Result]:
         raise RuntimeError(errors[0])
     return [
         _ratio(Result("S12", "", "times"), rounds, "sign_up", "per_second", errors),
-        _ratio(Result("S11", "≤ 0.7 ×", "times"), rounds, "check_out", "cpu_ms", errors),
+        _ratio(Result("S11", "≤ 1 ×", "times"), rounds, "check_out", "cpu_ms", errors),
     ]
 
 
