@@ -7,6 +7,7 @@ anyone out (docs/operate/daily.md).
 
 import hashlib
 import re
+import time
 import zlib
 from contextlib import suppress
 from dataclasses import replace
@@ -131,12 +132,19 @@ def _decode_token(token: str, public_keys: str) -> tuple[Identity, int]:
 def _claims(token: str, public_keys: str) -> dict[str, Any]:
     """Return a token's claims, checking its signature only the first time."""
     verified, digest = _verified_digests(public_keys), hashlib.sha256(token.encode()).digest()
-    if digest in verified:
-        return dict(orjson.loads(base64url_decode(token.split(".")[1])))
-    claims = _verify_signature(token, _PEM.findall(public_keys))
-    if len(verified) >= _MAX_VERIFIED:
-        verified.clear()
-    verified.add(digest)
+    header, payload, signature = token.split(".")
+    if digest not in verified:
+        _verify_signature(f"{header}.{payload}", signature, public_keys)
+        if header != _HEADER:
+            jwt.get_unverified_header(token)  # refuses a malformed header and unknown extensions
+        if len(verified) >= _MAX_VERIFIED:
+            verified.clear()
+        verified.add(digest)
+    # PyJWT's decoding would cost as much again as the signature.
+    claims: dict[str, Any] = orjson.loads(base64url_decode(payload))
+    is_ours = claims["iss"] == ISSUER and not claims.get("aud") and isinstance(claims["sub"], str)
+    if not is_ours or ("nbf" in claims and int(claims["nbf"]) > time.time()):
+        raise NotSignedIn
     return claims
 
 
@@ -146,26 +154,15 @@ def _verified_digests(_public_keys: str) -> set[bytes]:
     return set()
 
 
-def _verify_signature(token: str, keys: list[str]) -> dict[str, Any]:
-    """Return the claims of a token signed by one of these keys. Raises NotSignedIn.
-
-    The header's algorithm is never consulted. PyJWT only checks the claims.
-    """
-    signed, _, signature = token.rpartition(".")
-    for key in keys:
+def _verify_signature(signed: str, signature: str, public_keys: str) -> None:
+    """Raise NotSignedIn unless one of the keys signed. The header's algorithm is ignored."""
+    raw = base64url_decode(signature)
+    if base64url_encode(raw).decode() != signature.removesuffix("=="):
+        raise NotSignedIn  # the decoder skips foreign characters and spare bits
+    for key in _PEM.findall(public_keys):
         with suppress(BadSignatureError):
-            _load_public_key(key).verify(signed.encode(), base64url_decode(signature))
-            return jwt.decode(
-                token,
-                issuer=ISSUER,
-                options={
-                    "verify_signature": False,
-                    "verify_iss": True,
-                    "verify_aud": True,
-                    "verify_nbf": True,
-                    "verify_sub": True,
-                },
-            )
+            _load_public_key(key).verify(signed.encode(), raw)
+            return
     raise NotSignedIn
 
 

@@ -7,6 +7,7 @@ from unittest.mock import patch
 
 import jwt
 import pytest
+from nacl.signing import VerifyKey
 
 from deploy.local.keys import token_pair
 from shared.security.auth import Grant, Identity
@@ -84,6 +85,10 @@ def test_other_algorithms_are_refused(token_keys: tuple[str, str]) -> None:
         CLAIMS | {"iss": "others"},
         CLAIMS | {"aud": "others"},
         {name: value for name, value in CLAIMS.items() if name != "sub"},
+        {name: value for name, value in CLAIMS.items() if name != "iss"},
+        CLAIMS | {"sub": 1},
+        CLAIMS | {"nbf": 2**39},
+        CLAIMS | {"nbf": None},
         CLAIMS | {"exp": None},
         CLAIMS | {"exp": "soon"},
         CLAIMS | {"grants": [["organiser"]]},
@@ -91,7 +96,14 @@ def test_other_algorithms_are_refused(token_keys: tuple[str, str]) -> None:
     ],
 )
 def test_foreign_claims_are_refused(token_keys: tuple[str, str], claims: dict[str, object]) -> None:
-    assert is_refused(jwt.encode(claims, token_keys[0], algorithm="EdDSA"), token_keys[1])
+    token = jwt.encode(claims, token_keys[0], algorithm="EdDSA")
+    for _ in ("with a new signature", "with a known one"):
+        assert is_refused(token, token_keys[1])
+
+
+def test_an_unknown_critical_header_is_refused(token_keys):
+    token = jwt.encode(CLAIMS, token_keys[0], "EdDSA", headers={"crit": ["new"], "new": 1})
+    assert is_refused(token, token_keys[1])
 
 
 def test_a_tampered_token_is_refused(token_keys: tuple[str, str]) -> None:
@@ -103,6 +115,7 @@ def test_a_tampered_token_is_refused(token_keys: tuple[str, str]) -> None:
         "", ".", "..", "...", "a", "好", "\ud800", "a.b.c", token[:-2], f"{token}.", f".{token}",
         f"{header}.{claims}", f"{header}.{claims}.", f"{header}..{signature}",
         f"{header}.{other[1]}.{signature}", f"{header}.{claims}.{other[2]}", f"{claims}.{token}",
+        f"{token}!!!!", f"{token}=", token[:-1] + chr(ord(token[-1]) + 1),
     ]  # fmt: skip
     assert all(is_refused(forgery, public) for forgery in forged)
 
@@ -111,9 +124,9 @@ def test_each_signature_is_verified_once_under_load(token_keys):
     private, public = token_keys
     people = [Identity(f"{number:024}", str(number), IDENTITY.grants) for number in range(300)]
     tokens = [sign(person, private, at=NOW, minutes=10) for person in people]
-    with patch.object(jwt, "decode", wraps=jwt.decode) as decode:
+    with patch.object(VerifyKey, "verify", autospec=True, side_effect=VerifyKey.verify) as check:
         assert [verify(token, public, NOW) for token in tokens * 2] == people * 2
-    assert decode.call_count == len(people)
+    assert check.call_count == len(people)
     with pytest.raises(NotSignedIn):
         verify(tokens[0], public, NOW + timedelta(minutes=10))
     assert is_refused(tokens[1], token_pair()[1])
