@@ -1,6 +1,7 @@
 """Structured logging: one JSON object per line, with the service name and request id."""
 
 import io
+import json
 import logging
 import sys
 import traceback
@@ -20,6 +21,7 @@ from shared.context import request_id
 # An exception's message can quote user input, which in these services may be confidential.
 _REDACTING_SERVICES = ("registers",)
 _MAX_MESSAGE_LENGTH = 300
+_ENCODER = json.JSONEncoder(ensure_ascii=False, default=repr)
 
 
 def _with_request(_: Any, __: str, entry: structlog.typing.EventDict) -> structlog.typing.EventDict:
@@ -62,6 +64,11 @@ def _shorten_exceptions(
     return entry
 
 
+def _render(_: Any, __: str, entry: structlog.typing.EventDict) -> str:
+    """Encode an entry. structlog's renderer would build an encoder for each."""
+    return _ENCODER.encode(entry)
+
+
 class _Stderr(io.TextIOBase):
     """Standard error that drops a line if a full disk or a closed pipe refuses it."""
 
@@ -88,7 +95,7 @@ def configure(service: str) -> None:
         processors=[
             *shared,
             structlog.processors.format_exc_info,
-            structlog.processors.JSONRenderer(ensure_ascii=False),
+            _render,
         ],
         wrapper_class=structlog.make_filtering_bound_logger(logging.INFO),
         logger_factory=structlog.WriteLoggerFactory(cast("TextIO", _Stderr())),
@@ -98,7 +105,7 @@ def configure(service: str) -> None:
     handler.setFormatter(
         structlog.stdlib.ProcessorFormatter(
             foreign_pre_chain=shared,
-            processor=structlog.processors.JSONRenderer(ensure_ascii=False),
+            processor=_render,
         )
     )
     logging.basicConfig(handlers=[handler], level=logging.WARNING, force=True)

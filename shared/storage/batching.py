@@ -37,10 +37,27 @@ class Call(Generic[Item]):
         return self.context.run(function, *arguments)
 
 
+class _Signal:
+    """An event that one thread awaits once, at a fraction of the cost of ``threading.Event``."""
+
+    def __init__(self) -> None:
+        self.is_set = False
+        self._lock = threading.Lock()
+        self._lock.acquire()
+
+    def set(self) -> None:
+        if not self.is_set:
+            self.is_set = True
+            self._lock.release()
+
+    def wait(self, seconds: float = -1) -> bool:
+        return self._lock.acquire(timeout=seconds)
+
+
 @dataclass(eq=False, slots=True)
 class _Waiter(Generic[Item, Result]):
     call: Call[Item]
-    released: threading.Event = field(default_factory=threading.Event)
+    released: _Signal = field(default_factory=_Signal)
     outcome: list[Result | Exception] = field(default_factory=list)  # empty until processed
 
 
@@ -95,7 +112,7 @@ class Batcher:
         if waiter.released.wait(RETRY_TIMEOUT_SECONDS):
             return
         with self._lock:
-            if waiter in queue.waiters and not waiter.released.is_set():
+            if waiter in queue.waiters and not waiter.released.is_set:
                 queue.waiters.remove(waiter)
                 raise Busy(seconds=2)
         waiter.released.wait()

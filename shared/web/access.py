@@ -39,15 +39,16 @@ def allow(role: str, *, secret: bool = False, provisional: bool = False) -> Call
     def decorate(view: View) -> View:
         @wraps(view)
         def guarded(*args: Any, **kwargs: Any) -> Any:
-            if (token := _bearer_token()).startswith(PREFIX):
-                return serve_with_key(token, lambda: run_view(*args, **kwargs))
-            return run_view(*args, **kwargs)
+            environ = request.environ  # once: each use of the proxy is a look-up
+            if (token := _bearer_token(environ)).startswith(PREFIX):
+                return serve_with_key(token, lambda: run_view(environ, *args, **kwargs))
+            return run_view(environ, *args, **kwargs)
 
-        def run_view(*args: Any, **kwargs: Any) -> Any:
+        def run_view(environ: Mapping[str, Any], /, *args: Any, **kwargs: Any) -> Any:
+            is_write = environ["REQUEST_METHOD"].upper() in _WRITE_METHODS
             if role != "public":
-                _authorise(role, provisional)
-            key = request.environ.get(KEY)
-            if key and request.method in _WRITE_METHODS:
+                _authorise(role, provisional, is_write)
+            if is_write and (key := environ.get(KEY)):
                 run = idempotency.run_with_command_id if secret else idempotency.run_once
                 return run(key, lambda: view(*args, **kwargs))
             return view(*args, **kwargs)
@@ -58,13 +59,13 @@ def allow(role: str, *, secret: bool = False, provisional: bool = False) -> Call
     return decorate
 
 
-def _authorise(role: str, provisional: bool) -> None:
+def _authorise(role: str, provisional: bool, is_write: bool) -> None:
     identity = current()
     if not identity.has(role):
         if identity.limited or not identity.provisional:
             identity.require_powers()
         raise RoleMissing(role=role)
-    if request.method in _WRITE_METHODS:
+    if is_write:
         if identity.provisional and not provisional:
             raise NotVouched
         _read_alone_reason()
@@ -99,17 +100,18 @@ def current_or_none() -> Identity | None:
     return cast("Identity | None", g.identity)
 
 
-def _bearer_token() -> str:
-    scheme, _, token = request.environ.get("HTTP_AUTHORIZATION", "").partition(" ")
+def _bearer_token(environ: Mapping[str, Any]) -> str:
+    scheme, _, token = environ.get("HTTP_AUTHORIZATION", "").partition(" ")
     return str(token.strip()) if scheme.lower() == "bearer" else ""
 
 
 def _identify() -> Identity | None:
     """Return the identity in the request's bearer token, if it is valid."""
-    if not (token := _bearer_token()):
+    environ = request.environ
+    if not (token := _bearer_token(environ)):
         return None
     try:
-        return authenticate_token(token, current_app.extensions["kindhours"], request.environ)
+        return authenticate_token(token, current_app.extensions["kindhours"], environ)
     except NotSignedIn:
         return None
 

@@ -1,13 +1,12 @@
 """The Flask application factory used by every service."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from flask import Flask
 from flask_smorest import Blueprint
 from werkzeug.middleware.proxy_fix import ProxyFix
-from werkzeug.routing import Rule
 
 from shared.json_types import JsonDict
 from shared.observability import logs
@@ -16,6 +15,7 @@ from shared.storage.format import Format
 from shared.storage.mongo import Db
 from shared.time.clock import Clock
 from shared.web import access, docs, health, problems, revisions
+from shared.web.application import Application
 from shared.web.format_guard import FormatGuard
 from shared.web.middleware import MAX_BODY_BYTES, RequestMiddleware
 from shared.web.openapi import DocumentedApi
@@ -37,13 +37,6 @@ class Kernel:
     revocations: RevocationCache
 
 
-class _LazyRule(Rule):
-    """A route that compiles its URL builders only for ``url_for``, which pages do not use."""
-
-    def _compile_builder(self, append_unknown: bool = True) -> Callable[..., tuple[str, str]]:
-        return lambda rule, /, **values: Rule._compile_builder(rule, append_unknown)(rule, **values)
-
-
 def create_app(
     settings: Settings,
     *,
@@ -59,8 +52,7 @@ def create_app(
     Raises RuntimeError if a route has no access policy.
     """
     logs.configure(settings.service)
-    app = Flask(settings.service, static_folder=None)
-    app.url_rule_class = _LazyRule
+    app = Application(settings.service, static_folder=None)
     app.config.update(_config(settings.service, title))
     if webhooks:
         app.config["API_SPEC_OPTIONS"]["webhooks"] = webhooks

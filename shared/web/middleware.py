@@ -2,7 +2,7 @@
 
 import re
 import time
-from collections.abc import Iterator
+from functools import cache
 from typing import Any
 
 from flask import Flask
@@ -26,6 +26,7 @@ _HEADERS = (
 _API_POLICY = ("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'")
 _HSTS = ("Strict-Transport-Security", "max-age=31536000")
 _VALID_REQUEST_ID = re.compile(r"[A-Za-z0-9_-]{8,64}")
+_histogram = cache(REQUESTS.labels)
 
 
 def is_https(app: Flask, environ: Environ) -> bool:
@@ -53,28 +54,26 @@ class RequestMiddleware:
         def start_with_headers(line: str, headers: list[tuple[str, str]], *exc_info: Any) -> Any:
             self._log_request(environ, int(line[:3]), time.perf_counter() - started)
             present = {key for key, _ in headers}
-            defaults = self._default_headers(environ)
-            headers += [
-                ("X-Request-Id", current_id),
-                *(pair for pair in defaults if pair[0] not in present),
-            ]
+            headers.append(("X-Request-Id", current_id))
+            headers += [pair for pair in self._default_headers(environ) if pair[0] not in present]
             return start_response(line, headers, *exc_info)
 
         response = self._wsgi_app(environ, start_with_headers)
         _drain_body(environ)
         return response
 
-    def _default_headers(self, environ: Environ) -> Iterator[tuple[str, str]]:
-        yield from _HEADERS
+    def _default_headers(self, environ: Environ) -> list[tuple[str, str]]:
+        headers = [*_HEADERS]
         if environ["PATH_INFO"].startswith("/api/"):  # pages set their own policy
-            yield _API_POLICY
+            headers.append(_API_POLICY)
         if is_https(self._app, environ):
-            yield _HSTS
+            headers.append(_HSTS)
+        return headers
 
     def _log_request(self, environ: Environ, status: int, seconds: float) -> None:
         method, rule = environ["REQUEST_METHOD"], environ["werkzeug.request"].url_rule
         route = rule.rule if rule else "none"
-        REQUESTS.labels(route, method, status).observe(seconds)
+        _histogram(route, method, status).observe(seconds)
         if self._logs_addresses and HELP_PATH.match(environ["PATH_INFO"]):
             return  # its time could be matched with the visitor's previous page in the request log
         milliseconds = round(seconds * 1000, 1)

@@ -20,7 +20,7 @@ class OrjsonProvider(DefaultJSONProvider):
     def response(self, *args: Any, **kwargs: Any) -> Any:
         """Return compact JSON with a trailing newline, for readability in a terminal."""
         body = f"{self.dumps(self._prepare_response_obj(args, kwargs))}\n"
-        return self._app.response_class(body, mimetype="application/json")
+        return self._app.response_class(body, content_type="application/json")
 
     def loads(self, s: str | bytes, **_: Any) -> Any:
         return orjson.loads(s)

@@ -130,7 +130,8 @@ class Codes:
         return range(self._step(now) - 1, self._step(now + _SKEW) + 1)
 
     def _mac(self, purpose: bytes, body: bytes) -> bytes:
-        return hmac.digest(self.secret, purpose + b"\x1f" + body, "sha256")
+        # Not hmac.digest, which hands the interpreter to another thread even for a few bytes.
+        return hmac.new(self.secret, purpose + b"\x1f" + body, "sha256").digest()
 
 
 def read_with_any_key(keys: Sequence[bytes], read: Callable[[bytes], T]) -> T:
