@@ -4,6 +4,8 @@ A handler is named ``service.operation``. The same name identifies its queue, it
 its log field and its metric label.
 """
 
+from collections.abc import Mapping
+
 from shared.contracts import (
     activities,
     activities_api_keys,
@@ -33,7 +35,7 @@ from shared.contracts import (
     volunteers_api_keys,
     volunteers_imports,
 )
-from shared.contracts.envelope import Contract
+from shared.contracts.envelope import Contract, ContractsByType
 
 _SIGN_UP_EVENTS: tuple[type[Contract], ...] = (
     activities_sign_ups.SignUpReceived,
@@ -349,9 +351,9 @@ REPLAY_HANDLERS = (
 # Events that are stored in the outbox history but have no consumer.
 UNSUBSCRIBED: tuple[type[Contract], ...] = ()
 
-CONTRACTS: dict[str, Contract] = {
-    kind.type: kind() for kinds in (*SUBSCRIPTIONS.values(), UNSUBSCRIBED) for kind in kinds
-}
+CONTRACTS: Mapping[str, Contract] = ContractsByType(
+    kind for kinds in (*SUBSCRIPTIONS.values(), UNSUBSCRIBED) for kind in kinds
+)
 
 SERVICES = ("volunteers", "activities", "hours", "notifications", "registers")
 

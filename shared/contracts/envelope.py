@@ -5,7 +5,7 @@ zlib to about a seventh of its size.
 """
 
 import zlib
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any, ClassVar
 
@@ -48,6 +48,25 @@ class Contract(Schema):
             return None
         errors = self.validate(data) if isinstance(data, dict) else "not an object"
         return str(errors) if errors else None
+
+
+class ContractsByType(Mapping[str, Contract]):
+    """Contracts that are built on first use. Most processes need few of them, or none."""
+
+    def __init__(self, kinds: Iterable[type[Contract]]) -> None:
+        self._kinds = {kind.type: kind for kind in kinds}
+        self._built: dict[str, Contract] = {}
+
+    def __getitem__(self, event_type: str) -> Contract:
+        if event_type not in self._built:
+            self._built[event_type] = self._kinds[event_type]()
+        return self._built[event_type]
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self._kinds)
+
+    def __len__(self) -> int:
+        return len(self._kinds)
 
 
 class Instant(fields.Field[str]):

@@ -172,6 +172,16 @@ def test_an_idle_process_does_not_load_rarely_used_libraries(kind):
     assert run_python(program) == "[]"
 
 
+@pytest.mark.parametrize("module", ["deploy.commands.run", "services.activities.wsgi"])
+def test_no_event_contract_is_built_before_it_is_used(module):
+    program = (
+        f"import gc, {module}\n"
+        "from shared.contracts.envelope import Contract\n"
+        "print(sum(Contract in type(item).__mro__ for item in gc.get_objects()))"
+    )
+    assert run_python(program) == "0"
+
+
 @pytest.mark.parametrize("entry_point", ["consumers", "archiver"])
 def test_background_code_knows_every_confidential_case_type(entry_point):
     program = (
