@@ -113,6 +113,10 @@ class Importer(ABC):
         text = " · ".join(str(value) for value in values if isinstance(value, str | int | float))
         return text[:200], text[:200]
 
+    def is_final(self, entry: Entry) -> bool:
+        """Return whether no later row can change the record, so that it can be held encoded."""
+        return False
+
     def summary(self) -> Mapping[str, Any]:
         """Return the totals and warnings of the entries built so far, to be stored in the job."""
         return {}

@@ -4,8 +4,10 @@ import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
+from typing import cast
 
 import bson
+from bson.raw_bson import RawBSONDocument
 
 from shared.imports.columns import CellMissing, Column
 from shared.imports.importer import Entry, Importer, ParsedRow
@@ -179,7 +181,7 @@ class ImportValidation:
         for duplicate in filter(self._row_by_key.__contains__, entry.keys):
             raise SameAgain(row=self._row_by_key[duplicate])
         self._row_by_key |= dict.fromkeys(entry.keys, group[0][0].place)
-        self.entries.append(entry)
+        self.entries.append(_encode(entry) if self.importer.is_final(entry) else entry)
         return entry
 
     def _record(self, group: Group, entry: Entry | None) -> None:
@@ -252,6 +254,11 @@ class ImportValidation:
         """Find the column of an error by name, or by prefix: "guardian" matches guardian_name."""
         columns = [c for c in self.importer.columns if name and c.name.startswith(name)]
         return min(columns, key=lambda column: column.name != name, default=None)
+
+
+def _encode(entry: Entry) -> Entry:
+    """Hold the record in one block. As many small objects, it would enlarge the heap for good."""
+    return entry._replace(record=cast(Document, RawBSONDocument(bson.encode(entry.record))))
 
 
 def _name_missing(column: Column) -> Text:

@@ -189,6 +189,9 @@ class VolunteerImporter(Importer):
         )
         yield from doubts.errors
 
+    def is_final(self, entry: Entry) -> bool:
+        return "listing" not in entry.record  # its teams and places are shared with other rows
+
     def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
         """Describe the person as she will be stored."""
         if not entry.record:
