@@ -75,6 +75,9 @@ def process(
             " -rabbit collect_statistics_interval 60000"
             " -aten heartbeat_interval 60000"  # to other nodes; ten a second by default
             " +MMmcs 0"  # return freed memory to the system instead of caching it
+            # One set of allocators for all schedulers, which grows in small steps.
+            " +Mut false +Musmbcs 64 +Mulmbcs 256 +Mummbcs 0 +Musbct 64 +MMscs 0"
+            " +Q 8192 +SDio 4"  # sockets, and threads for files
         ),
         "RABBITMQ_MAX_NUMBER_OF_PROCESSES": "50000",  # the table for a million takes 20 MB
     }

@@ -38,6 +38,7 @@ _SHARED = {
             "shared.context",
         ),
         *("shared.cases.pages", "shared.cases.routes", "shared.replicas.office_calendar", "segno"),
+        *("shared.office.routes", "shared.imports.base", "shared.replicas.moves"),
         *("gunicorn.app.wsgiapp", "gunicorn.workers.gthread", "gunicorn.glogging"),
     ),
     "worker": (

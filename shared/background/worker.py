@@ -26,7 +26,7 @@ from shared import settings
 from shared.background.jobs import Job, JobRunner
 from shared.garbage_collection import collect_rarely, freeze_loaded_objects
 from shared.health.monitor import QueueMonitor
-from shared.memory import release_free_memory
+from shared.memory import MemorySweeper
 from shared.messaging.batch import Handler
 from shared.messaging.batch_handler import BackgroundLoop, LoopEntrypoint, consumer_method, health
 from shared.messaging.connection import connection_to
@@ -90,14 +90,14 @@ class Heartbeat:
 
     def run(self) -> None:
         """Send heartbeats, more often at first so that readiness is reported quickly."""
-        pause = FIRST_HEARTBEAT_SECONDS
+        pause, memory = FIRST_HEARTBEAT_SECONDS, MemorySweeper()
         while True:
             try:
                 with watchdog.watch("heartbeat"):
                     self._beat()
             except Exception as error:
                 logs.logger().warning("no beat", reason=error)
-            release_free_memory()  # left over from large batches
+            memory.sweep()
             # All workers beat at the same moments, so that MongoDB wakes once for all of them.
             time.sleep(pause - time.time() % pause)
             pause = min(pause * 1.5, HEARTBEAT_SECONDS)
