@@ -1,4 +1,4 @@
-"""Check the running counts behind the overview, Today and the work report against a recount.
+"""Check the running counts behind the overview, Today, totals and the report against a recount.
 
 The series sum everyone's records, so only a check of everything compares them.
 """
@@ -17,11 +17,16 @@ from services.activities.turnout.domain import CountedShift, add_shifts
 from services.registers.custom_registers.domain.definitions import Register
 from services.registers.custom_registers.domain.rows import SumKey, sum_changes
 from services.registers.custom_registers.store.registers import REGISTERS, ROWS, SUMS
+from services.hours.statistics.domain.counts import combine, tally_changes
+from services.hours.statistics.store.counts import POSITIONS, SUBJECTS, LedgerCounts
+from services.hours.statistics.store.memberships import HEAD_COUNTS, REGISTRATIONS, count_heads
 from services.registers.figures.domain.histories import add_change, with_rows
 from services.registers.figures.store.histories import HISTORIES, presences_by_volunteer
 from shared.office.overview.series import Tally, fields_by_series
 from shared.office.overview.store import COLLECTION, locator
 from shared.storage.mongo import Db
+
+_ATTEMPTS = 3
 
 
 @check("I6")
@@ -90,6 +95,58 @@ def check_turnout(databases: Databases) -> Iterator[str]:
         add_shifts(tally, cast(Iterable[CountedShift], rows))
 
     yield from _compare("turnout", database, shifts.distinct("place"), recount)
+
+
+@check("I6")
+def check_ledger_counts(databases: Databases) -> Iterator[str]:
+    """Recount the totals' subjects from the journals, and their series from the subjects."""
+    if databases.scope.checkpoint:
+        return
+    positions = databases.hours[POSITIONS]
+    for _ in range(_ATTEMPTS):  # the worker counts the last journals a few seconds after them
+        before = list(positions.find())
+        findings = list(_compare_ledger_counts(databases.hours))
+        if not findings or before == list(positions.find()):
+            break
+    yield from findings
+
+
+def _compare_ledger_counts(database: Db) -> Iterator[str]:
+    counts, subjects = LedgerCounts(database), database[SUBJECTS]
+    places, latest = subjects.distinct("places"), counts.count_latest({})
+
+    def of_year(year: str) -> Iterable[Document]:
+        return subjects.find({"_id": {"$regex": f"^{year}"}}, ["amounts"])
+
+    for year in sorted({*counts.list_years(), *(place[:4] for place in places)}):
+        expected, wrong = counts.recount(year), []
+        for row in of_year(year):
+            actual = combine([*row["amounts"].items(), *latest.get(row["_id"], {}).items()])
+            if actual != expected.pop(row["_id"], {}):
+                wrong.append(row["_id"])
+        wrong += (key for key, amounts in expected.items() if amounts != latest.get(key))
+        yield from (f"totals {key}: the amounts are not what its journals give" for key in wrong)
+
+    def recount(tally: Tally, year: str) -> None:
+        tally.update(tally_changes(({}, row["amounts"]) for row in of_year(year)))
+
+    yield from _compare("totals", database, places, recount)
+
+
+@check("I6")
+def check_head_counts(databases: Databases) -> Iterator[str]:
+    """Recount each organisation's registered and new volunteers."""
+    if databases.scope.checkpoint:
+        return
+    heads = count_heads(databases.hours[REGISTRATIONS].find())
+    for row in databases.hours[HEAD_COUNTS].find():
+        key = row.pop("_id")
+        heads.subtract(
+            {(key, f"{name}.{year}"): n for name in row for year, n in row[name].items()}
+        )
+    for (key, field), missing in sorted(heads.items()):
+        if missing:
+            yield f"head count {key}: {field} differs from its rows by {-missing:+}"
 
 
 def _stored_day(stored: dict[str, CountedShift], shift: Shift) -> str:

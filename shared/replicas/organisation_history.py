@@ -18,6 +18,8 @@ def former_path(path: str, parent_paths: Mapping[str, str]) -> str:
 
     ``parent_paths`` maps each moved organisation to the current path of its former parent.
     """
+    if not parent_paths:
+        return path
     remaining = dict(parent_paths)
     ancestors, suffix = path.strip("/").split("/"), "/"
     while ancestors:

@@ -13,6 +13,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from operator import itemgetter
 from typing import Any, Generic, TypeVar, cast
 
+from bson import Regex
 from pymongo import ASCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
@@ -38,10 +39,11 @@ ORGANISATION_FIELDS = (
     "successor_id",
 )
 MAX_CHOICES = 500
+_TREE_BATCH = 10_000
 TEAM_FIELDS = ("name", "organisation_id", "organisation_path", "leader_ids", "status")
 INDEXES = {
     "organisations": [
-        IndexModel([("path", ASCENDING)], name="path"),
+        IndexModel(["path", "name", "_id"], name="path"),
         IndexModel([("name", ASCENDING)], name="name"),
         IndexModel([("former_parents.last_year", ASCENDING)], name="moved", sparse=True),
         IndexModel("successor_id", name="merged"),
@@ -195,7 +197,24 @@ class Replicas:
         if not (roots := list(paths)):
             return []
         rows = self.kept["organisations"].rows
-        return list(rows.find(in_subtrees("path", roots)).sort("path", ASCENDING))
+        return list(rows.find(in_subtrees("path", roots), batch_size=_TREE_BATCH).sort("path"))
+
+    @cacheable
+    def outline(self, paths: Iterable[str]) -> list[Document]:
+        """Return only the _id, path and name of ``within``, which the index holds."""
+        return self._find_outline(in_subtrees("path", paths))
+
+    def _find_outline(self, query: Document) -> list[Document]:
+        rows = self.kept["organisations"].rows.find(query, ["path", "name"], batch_size=_TREE_BATCH)
+        return list(rows.sort("path", ASCENDING))
+
+    def highest(self, paths: Sequence[str]) -> Document | None:
+        """Return the topmost organisation in these subtrees."""
+        top = min(paths, key=lambda path: (path.count("/"), path), default="")
+        own = self.organisation(top.strip("/").rpartition("/")[2])
+        if own and own["path"] == top:  # spares reading the whole subtree
+            return own
+        return min(self.within(paths), key=_depth, default=None)
 
     @cacheable
     def moves_since(self, year: int) -> list[Document]:
@@ -208,12 +227,32 @@ class Replicas:
 
         ``paths`` are current. Each result also has ``year_path``, its path then, as its sort key.
         """
+        return self._as_in_year(paths, year, self.within)
+
+    def ids_in_year(self, path: str, year: int) -> list[str]:
+        """Return only the ids of ``within_year``."""
+        return [row["_id"] for row in self._as_in_year([path], year, self.outline)]
+
+    def units_in_year(self, path: str, year: int) -> dict[str, str]:
+        """Return the names of an organisation and of its children at the end of ``year``, by id."""
+
+        def with_children(paths: Iterable[str]) -> list[Document]:
+            children = Regex(f"^{re.escape(path)}[^/]+/$")
+            return self._find_outline({"path": {"$in": [*paths, children]}})
+
+        rows = self._as_in_year([path], year, with_children)
+        top = min((row["year_path"].count("/") for row in rows), default=0)
+        return {row["_id"]: row["name"] for row in rows if row["year_path"].count("/") <= top + 1}
+
+    def _as_in_year(
+        self, paths: Sequence[str], year: int, find: Callable[[Iterable[str]], list[Document]]
+    ) -> list[Document]:
         moved = self.moves_since(year)
         parent_paths = self._parent_paths(moved, year)
         roots = tuple(former_path(path, parent_paths) if path != "/" else path for path in paths)
         candidates = (
             {**row, "year_path": former_path(row["path"], parent_paths)}
-            for row in self.within([*paths, *(row["path"] for row in moved)])
+            for row in find([*paths, *(row["path"] for row in moved)])
         )
         members = (row for row in candidates if row["year_path"].startswith(roots))
         return sorted(members, key=itemgetter("year_path"))
@@ -263,7 +302,7 @@ class Replicas:
 
     def choices(self, paths: Iterable[str]) -> list[tuple[str, str]]:
         """Return (id, indented name) options for these subtrees, limited to the top 500."""
-        organisations = self.within(paths)
+        organisations = self.outline(paths)
         if len(organisations) > MAX_CHOICES:
             organisations = sorted(
                 sorted(organisations, key=_depth)[:MAX_CHOICES], key=itemgetter("path")

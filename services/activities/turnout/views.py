@@ -62,9 +62,9 @@ class TurnoutFigures:
             organisation = copies.known_organisation(organisation_id)
             by.must_reach("organiser", organisation["path"])
             return organisation
-        if not (in_scope := copies.within(by.paths("organiser"))):
-            raise NotFound(field="organisation_id")
-        return min(in_scope, key=lambda row: (row["path"].count("/"), row["path"]))
+        if highest := copies.highest(by.paths("organiser")):
+            return highest
+        raise NotFound(field="organisation_id")
 
     def _overview(self, organisation: Document, year: int) -> Overview:
         context = self._context
@@ -72,7 +72,7 @@ class TurnoutFigures:
         root, trees = organisation["_id"], (scope.current, scope.previous)
         latest = self._adjustments([series_id(tree.year, root) for tree in trees])
         current, previous = (
-            context.store.turnout.series.of_units(tree.year, root, tree.unit_ids.values(), latest)
+            context.store.turnout.series.of_units(tree.year, root, tree.units, latest)
             for tree in trees
         )
         return scope.overview(

@@ -12,7 +12,7 @@ from services.hours.ledger.api import Line
 from services.hours.ledger.views.balance import get_balance
 from services.hours.statements.views import StatementPage, read_statement
 from services.hours.statistics import api as statistics_api
-from services.hours.statistics.domain import Period
+from services.hours.statistics.domain.periods import Period
 from services.hours.statistics.views import totals_by_month, totals_by_organisation
 from shared.web import allow, current
 from shared.web.problems import language

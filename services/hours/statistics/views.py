@@ -4,20 +4,21 @@ The public figures name no individual, because that needs consent (order 685, ar
 not recorded.
 """
 
-from collections import defaultdict
 from collections.abc import Iterable
 from datetime import datetime, timedelta
-from typing import Any
+from typing import Any, NamedTuple
 
 from services.hours.access.views import get_authorised_organisation
 from services.hours.context import Context
 from services.hours.ledger.domain.journals import imported_part
 from services.hours.ledger.views.balance import Month
-from services.hours.statistics.domain import Period
+from services.hours.statistics.domain.counts import read_counts
+from services.hours.statistics.domain.periods import Period
 from services.hours.store import Store
-from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
+from shared.office.overview.series import Series
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
+from shared.storage.mongo import Document, one_snapshot
+from shared.storage.read_cache import cached_reads
 
 READER = "organiser"
 _SUMS = ("minutes", "back_minutes", "attendances")
@@ -119,61 +120,64 @@ def _with_total(lines: Iterable[dict[str, Any]]) -> dict[str, Any]:
     return {"items": items, "total": _sums(items)}
 
 
+class YearTotals(NamedTuple):
+    """The annual statistics, each unit's name and sums, and the sums of the year before."""
+
+    statistics: dict[str, Any]
+    units: list[tuple[str, dict[str, int]]]
+    last_year: dict[str, int]
+
+
 def annual_statistics(
     organisation_id: str, year: int, by: Identity, *, context: Context
 ) -> dict[str, Any]:
     """Return the year's statistics for an organisation and its descendants.
 
-    Minutes and attendances come from the monthly totals, by the month a shift began. The breakdown
-    by kind comes from the journals and has the same sum, less ``imported_minutes``, which have no
-    kind. Raises NoSuchOrganisation, OutOfScope.
+    Hours count in the month in which their shift began. The breakdown by kind has the same sum,
+    less ``imported_minutes``, which have no kind. Raises NoSuchOrganisation, OutOfScope.
     """
-    organisation = get_authorised_organisation(organisation_id, READER, by, store=context.store)
-    period = Period(f"{year}-01", f"{year}-12")
-    totals = totals_by_month(organisation_id, period, by, store=context.store)
-    ids = [row["_id"] for row in context.store.copies.within_year([organisation["path"]], year)]
-    kinds, active, activities = _ledger_totals(ids, year, context.store)
-    members = context.store.memberships.count(ids, year, context.zone)
+    return year_totals(organisation_id, year, by, store=context.store).statistics
+
+
+@cached_reads()
+def year_totals(organisation_id: str, year: int, by: Identity, *, store: Store) -> YearTotals:
+    """Read a year from the running counts. Raises NoSuchOrganisation, OutOfScope."""
+    home = get_authorised_organisation(organisation_id, READER, by, store=store)
+    ids, former_ids = (store.copies.ids_in_year(home["path"], each) for each in (year, year - 1))
+    units = store.copies.units_in_year(home["path"], year)
+    with one_snapshot(store.database):
+        latest = store.counts.tally_latest([*{*ids, *former_ids}])
+        series = store.counts.series.of_units(year, organisation_id, units, latest)
+        earlier = store.counts.series.of_units(year - 1, organisation_id, (), latest)
+    counts, members = read_counts(series.total), store.memberships.count(ids, year)
     days = (f"{year}-01-01", f"{year}-12-31")
-    return {
+    statistics = {
         "organisation_id": organisation_id,
-        "name": organisation["name"],
+        "name": home["name"],
         "year": year,
         "registered": members.registered,
         "new": members.new,
-        "active": active,
-        "activities": activities,
-        **totals["total"],
-        "trainings": context.store.trainings.training_summary(ids, *days),
-        "honours": context.store.honours.count(ids, *days),
-        "evaluations": context.store.evaluations.score_summary(ids, *days),
-        "by_month": totals["items"],
-        "by_kind": kinds,
+        "active": counts.total["volunteers"],
+        "activities": counts.total["activities"],
+        **_sums([counts.total]),
+        "trainings": store.trainings.training_summary(ids, *days),
+        "honours": store.honours.count(ids, *days),
+        "evaluations": store.evaluations.score_summary(ids, *days),
+        "by_month": [
+            {"month": f"{year}-{month}".rstrip("-"), **_sums([row])}
+            for month, row in counts.by_month.items()
+        ],
+        "by_kind": [
+            {"kind": kind, "activities": row["activities"], **_sums([row])}
+            for kind, row in counts.by_kind.items()
+        ],
     }
+    below = [(name, _series_sums(series.units[key])) for key, name in units.items()]
+    return YearTotals(statistics, below, _series_sums(earlier.total))
 
 
-def _ledger_totals(
-    ids: list[str], year: int, store: Store
-) -> tuple[list[dict[str, Any]], int, int]:
-    """Return totals by activity kind and the numbers of attendees and activities with hours."""
-    people: set[str] = set()
-    activities: defaultdict[tuple[str, str], int] = defaultdict(int)
-    kinds: dict[str, dict[str, Any]] = {}
-    for day in store.services.shift_days(year, ids):
-        people |= day.attendees
-        if day.activity_id != VISIT_ACTIVITY_ID:
-            activities[day.kind, day.activity_id] += day.minutes
-        line = kinds.setdefault(
-            day.kind, {"kind": day.kind, "activities": 0, **dict.fromkeys(_SUMS, 0)}
-        )
-        line["minutes"] += day.minutes
-        line["back_minutes"] += day.back_minutes
-        line["attendances"] += len(day.attendees)
-    credited_kinds = [kind for (kind, _), minutes in activities.items() if minutes > 0]
-    for kind in credited_kinds:
-        kinds[kind]["activities"] += 1
-    people.update(row["volunteer_id"] for row in store.imported.active_in_years(ids, year, year))
-    return [kinds[kind] for kind in sorted(kinds)], len(people), len(credited_kinds)
+def _series_sums(series: Series) -> dict[str, int]:
+    return {name: sum(series.counts.get(name, {}).values()) for name in _SUMS}
 
 
 def public_figures(now: datetime, *, store: Store) -> dict[str, Any]:

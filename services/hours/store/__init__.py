@@ -36,6 +36,7 @@ from services.hours.rewards.store import RESERVATIONS, Offers, Reservations
 from services.hours.rule_simulations.store import RecountQueries, Trials
 from services.hours.rules.domain.values import Rules
 from services.hours.rules.store import RuleRows
+from services.hours.statistics.store.counts import LedgerCounts
 from services.hours.statistics.store.memberships import Memberships
 from services.hours.statistics.store.public import Figures
 from services.hours.statistics.store.services import ServiceQueries
@@ -139,6 +140,7 @@ class Store:
         self.evaluations = Records(database, EVALUATIONS)
         self.services = ServiceQueries(database)
         self.memberships = Memberships(database)
+        self.counts = LedgerCounts(database)
         self.people = People(database)
 
     def reply_once(self, request_id: str, reply: OutboxEntry) -> None:

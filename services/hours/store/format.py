@@ -3,6 +3,9 @@
 See docs/develop/storage.md for how to add a migration.
 """
 
+import os
+from zoneinfo import ZoneInfo
+
 from services.hours.access.store import access_log, attempts
 from services.hours.anomalies import store as anomalies_store
 from services.hours.certificate_printing import store as printing_store
@@ -23,7 +26,8 @@ from services.hours.reports import store as reports_store
 from services.hours.rewards import store as rewards_store
 from services.hours.rule_simulations import store as simulations_store
 from services.hours.rules import store as rules_store
-from services.hours.statistics.store.memberships import record_initial_memberships
+from services.hours.statistics.store import counts
+from services.hours.statistics.store.memberships import Memberships, record_initial_memberships
 from services.hours.store.inventory import INVENTORY
 from services.hours.time_credits import store as time_credits_store
 from shared.health import bus_store
@@ -31,11 +35,20 @@ from shared.imports import jobs
 from shared.replicas import api_keys, counting_rules, identity_rule, usage
 from shared.replicas.moves import catch_up_migration
 from shared.replicas.office_calendar import PUBLISHED
+from shared.settings import DEFAULT_TIMEZONE
 from shared.sole_decisions import store as sole_decisions_store
 from shared.storage import kernel
-from shared.storage.format import Format, Migration
+from shared.storage.format import Format, Migration, Progress
 from shared.storage.indexes import merge_indexes
+from shared.storage.mongo import Db
 from shared.storage.outbox import outbox_index
+
+
+def _count_totals(database: Db, progress: Progress) -> None:
+    zone = ZoneInfo(os.environ.get("TIMEZONE") or DEFAULT_TIMEZONE)
+    Memberships(database).rebuild(zone, progress)
+    counts.LedgerCounts(database).rebuild(progress)
+
 
 STEPS = (
     Migration(2, "revoked trainings withdraw their qualification", publish_revocations),
@@ -43,6 +56,7 @@ STEPS = (
     catch_up_migration(4, INVENTORY),
     Migration(5, "certificates name merged profiles", certificates.record_merged_origins),
     Migration(6, "hours go on requiring an ID", rules_store.keep_requiring_identity),
+    Migration(7, "keep running counts of hours and members", _count_totals),
 )
 FORMAT = Format(
     merge_indexes(
@@ -59,6 +73,7 @@ FORMAT = Format(
         rewards_store.INDEXES,
         recognition_store.RECORD_INDEXES,
         reports_store.INDEXES,
+        counts.INDEXES,
         {
             access_log.COLLECTION: access_log.INDEXES,
             attempts.COLLECTION: attempts.INDEXES,

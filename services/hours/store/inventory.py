@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from services.hours.extra_hours.store import reassign_approvals
+from services.hours.statistics.store.counts import LedgerCounts
 from shared.storage.inventory import Inventory, Located, Personal, derived, located
 from shared.storage.mongo import Db
 
@@ -14,6 +15,10 @@ def _delete_device_traces(database: Db, record_ids: Sequence[str]) -> None:
         "attendance_id", {"volunteer_id": {"$in": record_ids}}
     )
     database["traces"].delete_many({"_id": {"$in": attendances}})
+
+
+def _move_counts(database: Db) -> int:
+    return LedgerCounts(database).follow_moves()
 
 
 INVENTORY = Inventory(
@@ -91,6 +96,7 @@ INVENTORY = Inventory(
         derived("findings", "people"),
         derived("notices", "lines.volunteer_id"),
         derived("trial_lines"),
+        derived("counted_subjects"),
         derived("activities", "person_in_charge_id"),
         derived("teams", "leader_ids"),
         derived("api_keys", "created_by"),
@@ -102,6 +108,7 @@ INVENTORY = Inventory(
         *("rules", "traces", "trials"),
     ),
     exempt=(
+        *("counted_blocks", "head_counts", "series"),
         *("calendar", "followed", "issuers", "knocks", "looks", "seals", "signing_keys"),
         *("proofs", "proofs.chunks", "proofs.files", "proofs.pending"),
         *("clock_confirmations", "counting_rules", "identity_rule", "published_calendar"),
@@ -122,14 +129,15 @@ INVENTORY = Inventory(
             "honours",
         ),
         *located("lookup", "issuers", "offers", "purses", "reservations", "signing_keys"),
-        *located("lookup", "trainings"),
+        *located("lookup", "head_counts", "trainings"),
         *located("lookup", "api_keys"),
         *located("replicate", "people", "teams"),
-        *located("custom", "approvals"),
+        *located("custom", "approvals", "counted_subjects", "series"),
         *located("stay", "case_history", "currency_journals", "journals", "registrations"),
         *located("stay", "trial_lines", "unidentified"),
     ),
     unlocated=(
+        "counted_blocks",
         *("calendar", "followed", "knocks", "looks", "reads", "reminders", "seals", "traces"),
         *("proofs", "proofs.chunks", "proofs.files", "proofs.pending"),
         *(
@@ -140,9 +148,10 @@ INVENTORY = Inventory(
             "certificate_prints",
         ),
     ),
-    move_steps=(reassign_approvals,),
+    move_steps=(reassign_approvals, _move_counts),
     moved_out=("honours", "journals", "trainings"),
     left_behind=(
+        *("counted_blocks", "counted_subjects", "head_counts", "series"),
         *("accounts", "activities", "api_keys", "approvals", "back_entries", "calendar"),
         *("case_history", "certificate_prints", "certificates", "clock_confirmations"),
         *("corrections", "currency_journals", "custody", "evaluations", "exports", "findings"),

@@ -127,7 +127,7 @@ class OverviewFigures:
         )
 
     def _load(self, root: str, tree: YearScope) -> YearSeries:
-        return self._context.store.series.of_units(tree.year, root, tree.unit_ids.values())
+        return self._context.store.series.of_units(tree.year, root, tree.units)
 
 
 def _plan_progress(organisation: Document, by: Identity, context: Context) -> PlanProgress:

@@ -14,14 +14,9 @@ def resolve_organisation(
     Raises NoOrganisation, OutOfScope.
     """
     if organisation_id is None:
-        top = min(by.paths(role), key=lambda path: (path.count("/"), path), default="")
-        own = context.store.copies.organisation(top.strip("/").rpartition("/")[2])
-        if own and own["path"] == top:  # spares reading the whole subtree
-            return own
-        in_scope = context.store.copies.within(by.paths(role))
-        if not in_scope:
-            raise NoOrganisation
-        return min(in_scope, key=lambda row: (row["path"].count("/"), row["path"]))
+        if highest := context.store.copies.highest(by.paths(role)):
+            return highest
+        raise NoOrganisation
     organisation = context.store.copies.organisation(organisation_id)
     if organisation is None:
         raise NoOrganisation(field="organisation_id")

@@ -104,9 +104,8 @@ class YearScope:
     """An organisation's tree as it was in one year, and the part of that year to compare."""
 
     last_day: date
-    members: list[Document]
-    unit_ids: Mapping[str, str]
-    """The id of each member's unit, by the member's id."""
+    units: Mapping[str, str]
+    """The names of the organisation and its children, by id."""
 
     @property
     def year(self) -> int:
@@ -140,10 +139,10 @@ class OverviewScope:
             {
                 "organisation_id": key,
                 "name": unit_name,
-                "current": current.of_unit(key) if key in self.current.unit_ids else NO_FIGURE,
-                "previous": previous.of_unit(key) if key in self.previous.unit_ids else NO_FIGURE,
+                "current": current.of_unit(key) if key in self.current.units else NO_FIGURE,
+                "previous": previous.of_unit(key) if key in self.previous.units else NO_FIGURE,
             }
-            for key, unit_name in self._unit_names().items()
+            for key, unit_name in {**self.current.units, **self.previous.units}.items()
         ]
         return {
             "name": name,
@@ -157,15 +156,6 @@ class OverviewScope:
         key = self.organisation["_id"]
         return {"organisation_id": key, "year": self.current.year, "measures": [*measures]}
 
-    def _unit_names(self) -> dict[str, str]:
-        """Return the units of both years in tree order."""
-        return {
-            row["_id"]: row["name"]
-            for scope in (self.current, self.previous)
-            for row in scope.members
-            if scope.unit_ids[row["_id"]] == row["_id"]
-        }
-
 
 def overview_scope(
     organisation: Document, year: int, today: date, copies: Replicas
@@ -175,15 +165,7 @@ def overview_scope(
         raise YearNotBegun(field="year")
     last_day = min(today, date(year, 12, 31))
     current, previous = (
-        _year_scope(organisation, day, copies) for day in (last_day, year_before(last_day))
+        YearScope(day, copies.units_in_year(organisation["path"], day.year))
+        for day in (last_day, year_before(last_day))
     )
     return OverviewScope(organisation, today, current, previous)
-
-
-def _year_scope(organisation: Document, last_day: date, copies: Replicas) -> YearScope:
-    members, root = copies.within_year([organisation["path"]], last_day.year), organisation["_id"]
-    unit_ids = {
-        row["_id"]: row["year_path"].partition(f"/{root}/")[2].partition("/")[0] or root
-        for row in members
-    }
-    return YearScope(last_day, members, unit_ids)

@@ -42,9 +42,8 @@ class StoredSeries:
         ids = {key: series_id(year, key) for key in {root, *unit_ids}}
         rows = {row["_id"]: row for row in self._rows.find({"_id": {"$in": [*ids.values()]}})}
         for ((key, extent), name, slot), amount in (adjustments or Tally()).items():
-            if key in rows:
-                slots = rows[key].setdefault(extent, {}).setdefault(name, {})
-                slots[slot] = slots.get(slot, 0) + amount
+            slots = rows.setdefault(key, {}).setdefault(extent, {}).setdefault(name, {})
+            slots[slot] = slots.get(slot, 0) + amount
 
         def read(key: str, extent: str) -> Series:
             return Series(rows.get(ids[key], {}).get(extent, {}))

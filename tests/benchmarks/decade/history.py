@@ -101,6 +101,7 @@ class History:
         for service, database in services.databases.items():
             sync_indexes(database, import_module(f"services.{service}.store.format").FORMAT.indexes)
         self._context.store.turnout.rebuild(self._context.zone)
+        services.contexts["hours"].store.counts.rebuild()
         services.counts_turnout = True
         for week in range(WEEKS, WEEKS + WEEKS_AHEAD):
             self._write_coming_week(week)

@@ -527,7 +527,7 @@ def test_a_duplicate_is_not_counted_as_new_and_is_erased_with_the_survivor(syste
     old, new = system.register(2)
     system.serve((old, 0, 2), (new, 1, 3))
     people, hours = system.volunteers.store.people, system.contexts["hours"]
-    phone, period = people.get(old)["phone"], ([system.town], hours.today.year, hours.zone)
+    phone, period = people.get(old)["phone"], ([system.town], hours.today.year)
     before = hours.store.memberships.count(*period)
     system.merge(old, new)
     system.deliver()

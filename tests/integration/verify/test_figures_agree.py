@@ -21,7 +21,7 @@ from deploy.verify.readers import open_databases
 from services.hours import consumers as hours_consumers
 from services.hours.ledger.operations.reversal import reverse_journal
 from services.hours.settings import HoursSettings
-from services.hours.statistics.domain import Period as Months
+from services.hours.statistics.domain.periods import Period as Months
 from services.hours.statistics.views import (
     annual_statistics,
     public_figures,
@@ -49,6 +49,7 @@ from shared.messaging.outcomes import Done
 from shared.security.auth import Grant, Identity
 from shared.storage import outbox
 from tests.contexts import make_context
+from tests.database_commands import count_examined
 from tests.shared_apps import clear_database
 from tests.unit.registers import sample_events
 from tests.unit.registers.sample_events import HOUR, event
@@ -225,6 +226,8 @@ class Office:
             *checks.check_rollups(self.databases),
             *series.check_histories(self.databases),
             *series.check_service_series(self.databases),
+            *series.check_ledger_counts(self.databases),
+            *series.check_head_counts(self.databases),
         ]
 
     def compare(self):
@@ -284,6 +287,8 @@ def test_all_views_agree_after_changes_in_random_order(office, seed):
     office.random.shuffle(steps)
     for number, step in enumerate(steps, 1):
         step()
+        if number % 5 == 0:
+            office.hours.store.counts.catch_up()
         if number % 13 == 0:
             office.compare()
     office.compare()
@@ -298,6 +303,7 @@ def test_overview_agrees_with_the_work_report_and_the_hour_totals(office):
     """HILL moves in the new year, so the two years have different trees."""
     for step in (office.serve, office.wait, office.serve, office.correct, office.new_year):
         step()
+    office.hours.store.counts.catch_up()
     office.move_village(HILL)
     office.wait()
     office.serve()
@@ -383,6 +389,44 @@ def test_verify_finds_a_wrong_or_missing_running_count(office, collection, chang
     else:
         office.databases.registers[collection].delete_one({})
     assert "its rows give" in office.findings()[0].what
+
+
+def test_totals_are_the_same_before_and_after_counting_and_then_read_no_journals(office):
+    def read():
+        return annual_statistics(COUNTY, 2026, STAFF, context=office.hours)
+
+    counts, examined = office.hours.store.counts, []
+    for last_step in (office.void, office.reverse):
+        for step in (*[office.serve, office.wait] * 3, office.correct, last_step):
+            step()
+        before = read()
+        assert counts.catch_up()
+        assert not counts.catch_up()
+        assert read() == before
+        examined.append(count_examined(office.databases.hours, read).documents)
+    assert examined[0] == examined[1]
+    counts.rebuild()
+    office.hours.store.memberships.rebuild(office.hours.zone)
+    assert read() == before
+
+
+def test_two_workers_count_a_block_once(office, monkeypatch):
+    office.serve()
+    slow, quick = office.hours.store.counts, HoursStore(office.databases.hours).counts
+    count = slow._count
+    monkeypatch.setattr(slow, "_count", lambda rows: quick.catch_up() and count(rows))
+    slow.catch_up()
+    assert series.check_ledger_counts(office.databases) == []
+
+
+@pytest.mark.parametrize("name", ["series", "counted_subjects", "counted_blocks", "head_counts"])
+def test_verify_finds_a_missing_total_of_the_ledger(office, name):
+    office.serve()
+    office.deliver_backlog()
+    office.hours.store.counts.catch_up()
+    assert office.findings() == []
+    office.databases.hours[name].delete_one({})
+    assert office.findings()
 
 
 def test_imported_hours_count_in_the_periods_that_contain_their_whole_date(office):

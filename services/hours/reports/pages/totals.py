@@ -1,32 +1,25 @@
 """Hours › Totals (/office/reports): a year's statistics by month, type and organisation."""
 
 from collections.abc import Mapping
-from datetime import datetime, timedelta
 from typing import Any, NamedTuple
 
 from flask import Response
 
-from services.hours.access.views import get_authorised_organisation
 from services.hours.page_components.pages.display import format_month
 from services.hours.page_components.pages.office import OfficeContext
-from services.hours.statistics.domain import Period
 from services.hours.statistics.views import (
-    annual_statistics,
-    totals_by_month,
-    totals_by_organisation,
+    year_totals,
 )
 from services.hours.time_credits.views import organisation_wallets
 from shared.office.overview.api import OverviewArgs
 from shared.office.overview.display import Stat, measure_label
 from shared.pages import Form, Pages, show, t
 from shared.pages.form_data import load_query
-from shared.pages.words import clock, minutes
-from shared.time.cache import TtlCache
+from shared.pages.words import minutes
 from shared.time.dates import year_in_review, years_to_review
 from shared.web import allow, current
 
 Statistics = Mapping[str, Any]
-_TTL, _MIN_CACHED_JOURNALS = timedelta(minutes=5), 5_000
 
 
 class Row(NamedTuple):
@@ -62,7 +55,6 @@ class Totals(NamedTuple):
 
 def pages(context: OfficeContext) -> Pages:
     routes = Pages("office_totals", __name__)
-    cache = TtlCache(context.clock, _TTL)
 
     @routes.get("/office/reports")
     @allow("organiser")
@@ -73,7 +65,7 @@ def pages(context: OfficeContext) -> Pages:
         return show(
             "reports/reports.html",
             title=t("时长统计", "Totals"),
-            totals=key and _load_totals(key, year, cache, context),
+            totals=key and _load_totals(key, year, context),
             can_export=by.has("coordinator"),
             format_hours=_format_hours,
             units=units,
@@ -84,30 +76,17 @@ def pages(context: OfficeContext) -> Pages:
     return routes
 
 
-def _load_totals(key: str, year: int, cache: TtlCache, context: OfficeContext) -> Totals:
+def _load_totals(key: str, year: int, context: OfficeContext) -> Totals:
     by, store = current(), context.store
-
-    def count() -> tuple[Statistics, Statistics, Statistics, datetime]:
-        months = Period(f"{year}-01", f"{year}-12")
-        return (
-            annual_statistics(key, year, by, context=context),
-            totals_by_organisation(key, months, by, store=store),
-            totals_by_month(key, Period(f"{year - 1}-01", f"{year - 1}-12"), by, store=store),
-            context.clock(),
-        )
-
-    path = get_authorised_organisation(key, "organiser", by, store=store)["path"]
-    is_small = store.services.count_journals() < _MIN_CACHED_JOURNALS
-    counted = count() if is_small else cache.get_or_compute((path, year), count).value
-    statistics, units, last_year, counted_at = counted
+    statistics, units, last_year = year_totals(key, year, by, store=store)
     breakdowns = []
     if statistics["by_month"] or statistics["by_kind"]:
         numbers = [t("人次", "Attendances")]
         months = [_row(format_month(row["month"]), row) for row in statistics["by_month"]]
-        below = [_row(row["name"] or "?", row) for row in units["items"]]
+        below = [_row(name, sums) for name, sums in units]
         breakdowns = [
             Breakdown("months", t("按月", "By month"), t("月份", "Month"), numbers, months),
-            _by_kind(statistics, counted_at, numbers),
+            _by_kind(statistics, numbers),
             Breakdown(
                 "units", t("按组织", "By organisation"), t("组织", "Organisation"), numbers, below
             ),
@@ -123,9 +102,7 @@ def _load_totals(key: str, year: int, cache: TtlCache, context: OfficeContext) -
         details.append((t("本组织的时间币", "This organisation's time credits"), time_credits))
     return Totals(
         f"{statistics['name']} · {year}",
-        _stats(
-            statistics, last_year["total"], f"/office/overview?organisation_id={key}&year={year}"
-        ),
+        _stats(statistics, last_year, f"/office/overview?organisation_id={key}&year={year}"),
         [breakdown for breakdown in breakdowns if breakdown.rows],
         details,
     )
@@ -139,7 +116,7 @@ def _row(label: str, sums: Statistics) -> Row:
     return Row(label, sums["minutes"], sums["back_minutes"], [f"{sums['attendances']:,}"])
 
 
-def _by_kind(statistics: Statistics, counted_at: datetime, headings: list[str]) -> Breakdown:
+def _by_kind(statistics: Statistics, headings: list[str]) -> Breakdown:
     rows = [
         Row(
             row["kind"],
@@ -152,11 +129,9 @@ def _by_kind(statistics: Statistics, counted_at: datetime, headings: list[str]) 
         )
         for row in sorted(statistics["by_kind"], key=lambda row: -row["minutes"])
     ]
-    note = t(
-        f"本页数字更新于{clock(counted_at)}。", f"This page was counted at {clock(counted_at)}."
-    )
+    note = ""
     if "imported_minutes" in statistics:
-        note += t("不含导入的时长。", " Imported hours have no type and are left out.")
+        note = t("不含导入的时长。", "Imported hours have no type and are left out.")
     title, numbers = t("按活动类别", "By activity type"), [*headings, t("活动", "Activities")]
     return Breakdown("kinds", title, t("类别", "Type"), numbers, rows, note)
 

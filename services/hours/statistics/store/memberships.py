@@ -1,28 +1,34 @@
 """The ``registrations`` collection: where each volunteer was registered at the end of each year.
 
-_id = volunteer_id, at (time of registration), years: {"2026": {revision, organisation_id, left}},
-undated (imported without a date of registration, and so new in no year)
+_id = volunteer_id, at and year (of registration), years: {"2026": {revision, organisation_id,
+left}}, undated (imported without a date of registration, and so new in no year)
 
 ``years`` holds the last state of each year with a change. The key "0000" is the state found when an
 earlier release was upgraded, which stands in for the unrecorded years before.
+
+``head_counts`` is written with it: _id = organisation; by year, its ``growth`` and who is ``new``.
 """
 
+from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime, time, tzinfo
 from itertools import islice
 from typing import Any, NamedTuple
 
 from pymongo import UpdateOne
+from pymongo.client_session import ClientSession
 
 from shared.contracts.envelope import Event
 from shared.contracts.volunteers import VolunteerRegistered
-from shared.storage.aggregation import aggregate_in_memory
-from shared.storage.format import Progress
-from shared.storage.mongo import Db, Document
+from shared.storage.format import Progress, rewrite
+from shared.storage.mongo import Db, Document, transaction
 from shared.time.periods import last_day
 
-REGISTRATIONS = "registrations"
+REGISTRATIONS, HEAD_COUNTS = "registrations", "head_counts"
 _BATCH_SIZE = 1_000
+
+Heads = Counter[tuple[str, str]]
+"""Amounts by organisation id and field of ``head_counts``."""
 
 
 class HeadCount(NamedTuple):
@@ -31,12 +37,12 @@ class HeadCount(NamedTuple):
 
 
 class Memberships:
-    """The history of volunteers' organisations. Each method is one round trip."""
+    """The history of volunteers' organisations."""
 
     def __init__(self, database: Db) -> None:
-        self._rows = database[REGISTRATIONS]
+        self._rows, self._counts = database[REGISTRATIONS], database[HEAD_COUNTS]
 
-    def record(self, events: Iterable[Event], zone: tzinfo) -> None:
+    def record(self, events: Sequence[Event], zone: tzinfo) -> None:
         """Update the history from volunteer events, which may be repeated or out of order."""
         writes = []
         for event in events:
@@ -48,32 +54,63 @@ class Memberships:
                     change["$max"][f"years.{at.astimezone(zone).year}"] = _state(person)
                 elif stated == "":
                     change["$set"] = {"undated": True}
-                change["$min"] = {"at": at}
+                change["$min"] = {"at": at, "year": at.astimezone(zone).year}
             writes.append(UpdateOne({"_id": person["volunteer_id"]}, change, upsert=True))
-        if writes:
-            self._rows.bulk_write(writes, ordered=False)
+        query = {"_id": {"$in": [event["data"]["volunteer_id"] for event in events]}}
 
-    def count(self, organisation_ids: Sequence[str], year: int, zone: tzinfo) -> HeadCount:
+        def save(session: ClientSession) -> None:
+            before = count_heads(self._rows.find(query, session=session))
+            self._rows.bulk_write(writes, ordered=False, session=session)
+            heads = count_heads(self._rows.find(query, session=session))
+            heads.subtract(before)
+            self._add(heads, session)
+
+        if writes:
+            transaction(self._rows.database, save)
+
+    def _add(self, heads: Heads, session: ClientSession | None) -> None:
+        fields: dict[str, dict[str, int]] = {}
+        for (key, field), amount in heads.items():
+            if amount:
+                fields.setdefault(key, {})[field] = amount
+        writes = [UpdateOne({"_id": key}, {"$inc": fields[key]}, upsert=True) for key in fields]
+        if writes:
+            self._counts.bulk_write(writes, ordered=False, session=session)
+
+    def count(self, organisation_ids: Sequence[str], year: int) -> HeadCount:
         """Count the volunteers who belonged to these organisations at the end of ``year``."""
-        begin, end = (datetime(number, 1, 1, tzinfo=zone) for number in (year, year + 1))
-        until_then = {
-            "input": {"$objectToArray": "$years"},
-            "cond": {"$lte": ["$$this.k", str(year)]},
-        }
-        is_new = {"$and": [{"$gte": ["$at", begin]}, {"$not": "$undated"}]}
-        sums = {
-            "registered": {"$sum": {"$cond": ["$latest.v.left", 0, 1]}},
-            "new": {"$sum": {"$cond": [is_new, 1, 0]}},
-        }
-        pipeline: list[Document] = [
-            {"$match": {"at": {"$not": {"$gte": end}}}},
-            {"$project": {"at": 1, "undated": 1, "latest": {"$max": {"$filter": until_then}}}},
-            {"$match": {"latest.v.organisation_id": {"$in": list(organisation_ids)}}},
-            {"$match": {"latest.v.merged": None}},  # a merged duplicate is not a new volunteer
-            {"$group": {"_id": None, **sums}},
-        ]
-        row = next(iter(aggregate_in_memory(self._rows, pipeline)), None)
-        return HeadCount(row["registered"], row["new"]) if row else HeadCount(0, 0)
+        query = {"_id": {"$in": list(organisation_ids)}}
+        rows = list(self._counts.find(query, batch_size=len(organisation_ids) + 1))
+        return HeadCount(
+            sum(n for row in rows for key, n in row.get("growth", {}).items() if int(key) <= year),
+            sum(row.get("new", {}).get(str(year), 0) for row in rows),
+        )
+
+    def rebuild(self, zone: tzinfo, progress: Progress = lambda _, __: None) -> None:
+        """Count everyone afresh. Nothing else may write meanwhile."""
+
+        def add_year(row: Document) -> Document:
+            return {"$set": {"year": row["at"].astimezone(zone).year}}
+
+        rewrite(self._rows, {"at": {"$ne": None}, "year": None}, add_year, progress)
+        self._counts.delete_many({})
+        self._add(count_heads(self._rows.find()), None)
+
+
+def count_heads(registrations: Iterable[Document]) -> Heads:
+    """Return what these volunteers add to the head counts. A merged duplicate adds nothing."""
+    heads = Heads()
+    for row in registrations:
+        first, history, home = row.get("year", 0), sorted(row.get("years", {}).items()), None
+        for year, state in {max(int(key), first): state for key, state in history}.items():
+            if home:
+                heads[home, f"growth.{year}"] -= 1
+            home = None if state["left"] or state.get("merged") else state["organisation_id"]
+            if home:
+                heads[home, f"growth.{year}"] += 1
+            if year == row.get("year") and not (row.get("undated") or state.get("merged")):
+                heads[state["organisation_id"], f"new.{year}"] += 1
+    return heads
 
 
 def _state(person: Mapping[str, Any]) -> Document:

@@ -1,18 +1,14 @@
-"""Journal queries for evaluations, exports and annual statistics."""
+"""Journal queries for evaluations and exports."""
 
-from collections import Counter
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
-from typing import NamedTuple
 
 from pymongo import ASCENDING, DESCENDING
 
-from services.hours.ledger.domain.claims import BACK_ENTRY
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.times import to_epoch_minute, volume_of
-from services.hours.ledger.store.journals import COLLECTION, journal_collection
-from shared.storage.aggregation import aggregate_in_memory
-from shared.storage.mongo import Db, Document, estimate_count
+from services.hours.ledger.store.journals import journal_collection
+from shared.storage.mongo import Db, Document
 
 _A_DAY = timedelta(days=1)
 _PROJECTION = dict.fromkeys(
@@ -39,22 +35,11 @@ _PROJECTION = dict.fromkeys(
 )
 
 
-class ShiftDay(NamedTuple):
-    """One day of a shift. ``attendees`` are the volunteers with an active, non-void credit."""
-
-    kind: str
-    activity_id: str
-    minutes: int
-    back_minutes: int
-    attendees: set[str]
-
-
 class ServiceQueries:
     """Read-only queries on credited service. Each method is one round trip or a stream."""
 
     def __init__(self, database: Db) -> None:
         self._rows = journal_collection(database)
-        self._journals = database[COLLECTION]
 
     def has_attended(self, volunteer_id: str, activity: Document) -> bool:
         """Return whether the volunteer has an active credit for the activity."""
@@ -81,54 +66,6 @@ class ServiceQueries:
         query = {"volume": volume, "organisation_id": {"$in": list(organisation_ids)}}
         order = [("volume", DESCENDING), ("volunteer_id", ASCENDING), ("check_in_at", DESCENDING)]
         yield from self._rows.find(query, _PROJECTION, hint="volumes", batch_size=5_000).sort(order)
-
-    def shift_days(self, year: int, organisation_ids: Sequence[str]) -> list[ShiftDay]:
-        """Return the year's net totals for each day of each shift. Reads all of its journals."""
-        sums = {
-            "_id": {
-                name: f"${name}" for name in ("activity_kind", "activity_id", "shift_id", "day")
-            },
-            "minutes": {"$sum": _FIRST},
-            "back_minutes": {"$sum": _BACK},
-            "credited": _volunteers_in("credit"),
-            "reversed": _volunteers_in("reversal"),
-        }
-        pipeline = [_match_year(year, organisation_ids), {"$group": sums}]
-        return [
-            ShiftDay(
-                row["_id"]["activity_kind"],
-                row["_id"]["activity_id"],
-                row["minutes"],
-                row["back_minutes"],
-                set(Counter(row["credited"]) - Counter(row["reversed"])),
-            )
-            for row in aggregate_in_memory(self._journals, pipeline)
-        ]
-
-    def count_journals(self) -> int:
-        """Estimate the number of journals, without reading any."""
-        return estimate_count(self._journals)
-
-
-_FIRST = {"$first": "$lines.minutes"}
-_BACK = {"$cond": [{"$eq": ["$checked_in_by", BACK_ENTRY]}, _FIRST, 0]}
-
-
-def _volunteers_in(kind: str) -> Document:
-    """Collect the volunteer of each journal of this kind, unless its attendance is void."""
-    counts = {"$and": [{"$eq": ["$kind", kind]}, {"$not": "$void"}]}
-    return {"$push": {"$cond": [counts, "$volunteer_id", "$$REMOVE"]}}
-
-
-def _match_year(year: int, organisation_ids: Sequence[str]) -> Document:
-    """Match the journals posted to a year's accounts; check-ins are at most a month outside it."""
-    return {
-        "$match": {
-            "volume": {"$gte": (year - 1) * 100 + 12, "$lte": (year + 1) * 100 + 1},
-            "organisation_id": {"$in": list(organisation_ids)},
-            "lines.account": {"$regex": f"^issued:.*:{year}-"},
-        }
-    }
 
 
 def volumes(first: datetime, last: datetime) -> list[int]:

@@ -1,0 +1,1 @@
+"""Reporting periods, and what journals add to the running counts."""

@@ -1,0 +1,147 @@
+"""What journals add to the series (see shared/office/overview/series.py).
+
+A *subject* is one year of a volunteer, an activity or an organisation, as "2026|volunteer|<id>". It
+holds the net amounts of its journals by place and *entry*, which is "count|slot|thing". An entry
+without a thing is summed. A thing, such as an attendance, counts once in each series in which its
+net amount is positive.
+
+A slot is a month and an activity kind in hexadecimal, as "03:e78eaf". Imported hours have no kind.
+"""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any, NamedTuple
+
+from services.hours.ledger.domain.claims import BACK_ENTRY
+from services.hours.ledger.domain.imported import IMPORTED_KINDS
+from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
+from shared.office.overview.series import Locate, Series, Tally, Target, targets_of
+
+JOURNAL_FIELDS = (
+    *("kind", "lines", "void", "checked_in_by", "volunteer_id", "organisation_id"),
+    *("organisation_path", "activity_id", "activity_kind", "shift_id", "day"),
+)
+_NO_MONTH = "00"
+
+CountedJournal = Mapping[str, Any]
+"""The JOURNAL_FIELDS of an attendance's or an import's journal."""
+Amounts = dict[str, dict[str, int]]
+"""A subject's amounts other than 0, by place and entry."""
+Subjects = dict[str, Amounts]
+
+
+class YearCounts(NamedTuple):
+    """A series' counts by name. The month of hours imported with only a year is ""."""
+
+    total: Counter[str]
+    by_month: dict[str, Counter[str]]
+    by_kind: dict[str, Counter[str]]
+
+
+def read_counts(series: Series) -> YearCounts:
+    total = Counter[str]()
+    months, kinds = (defaultdict[str, Counter[str]](Counter) for _ in range(2))
+    for name, slots in series.counts.items():
+        for slot, amount in slots.items():
+            month, has_kind, kind = slot.partition(":")
+            total[name] += amount
+            months[month.replace(_NO_MONTH, "")][name] += amount
+            if has_kind:
+                kinds[bytes.fromhex(kind).decode()][name] += amount
+    return YearCounts(total, _with_journals(months), _with_journals(kinds))
+
+
+def _with_journals(groups: Mapping[str, Counter[str]]) -> dict[str, Counter[str]]:
+    return {key: groups[key] for key in sorted(groups) if groups[key]["journals"]}
+
+
+def count_journals(journals: Iterable[CountedJournal], locate: Locate) -> Subjects:
+    """Sum the journals by subject, in the year and month of the account that issued them."""
+    subjects: Subjects = {}
+    for journal in journals:
+        year, _, month = journal["lines"][1]["account"].rpartition(":")[2].partition("-")
+        if year.isdigit():  # an import may be undated
+            place = locate(year + journal["organisation_path"])
+            for subject, entry, amount in _list_entries(journal, month or _NO_MONTH):
+                if amount:
+                    _add(subjects.setdefault(f"{year}|{subject}", {}), place, entry, amount)
+    return {key: amounts for key, amounts in subjects.items() if amounts}
+
+
+def _list_entries(journal: CountedJournal, month: str) -> Iterator[tuple[str, str, int]]:
+    minutes, is_imported = journal["lines"][0]["minutes"], journal["kind"] in IMPORTED_KINDS
+    kind = "" if is_imported else ":" + journal["activity_kind"].encode().hex()
+    issuer, slot = f"organisation|{journal['organisation_id']}", month + kind
+    volunteer, served = f"volunteer|{journal['volunteer_id']}", f"volunteers|{_NO_MONTH}|self"
+    yield issuer, f"journals|{slot}|", 1
+    yield issuer, f"minutes|{slot}|", minutes
+    if is_imported:
+        yield issuer, f"imported_minutes|{slot}|", minutes
+        yield volunteer, served, (minutes > 0) - (minutes < 0)
+        return
+    if journal["checked_in_by"] == BACK_ENTRY:
+        yield issuer, f"back_minutes|{slot}|", minutes
+    if journal["activity_id"] != VISIT_ACTIVITY_ID:
+        yield f"activity|{journal['activity_id']}", f"activities|{_NO_MONTH}{kind}|self", minutes
+    if not journal["void"]:
+        sign = 1 if journal["kind"] == "credit" else -1
+        yield volunteer, served, sign
+        yield volunteer, f"attendances|{slot}|{journal['shift_id']}:{journal['day']}", sign
+
+
+def combine(parts: Iterable[tuple[str, Mapping[str, int]]]) -> Amounts:
+    """Add up entries by place."""
+    amounts: Amounts = {}
+    for place, entries in parts:
+        for entry, amount in entries.items():
+            _add(amounts, place, entry, amount)
+    return amounts
+
+
+def _add(amounts: Amounts, place: str, entry: str, amount: int) -> None:
+    entries = amounts.setdefault(place, {})
+    if total := entries.pop(entry, 0) + amount:
+        entries[entry] = total
+    elif not entries:
+        del amounts[place]
+
+
+def tally_changes(changes: Iterable[tuple[Amounts, Amounts]]) -> Tally:
+    """Return what the series gain when subjects go from their old to their new amounts."""
+    tally, local = Tally(), Counter[tuple[str, str, str]]()
+    for old, new in changes:
+        for sign, entry, places in _list_differences(old, new):
+            name, slot, thing = entry.split("|", 2)
+            if thing and len(places) > 1:
+                for target in _positive_targets(places):
+                    tally[target, name, slot] += sign
+            else:
+                for place, amount in places.items():
+                    local[place, name, slot] += sign * (amount > 0 if thing else amount)
+    for (place, name, slot), amount in local.items():
+        for target in targets_of(place):
+            tally[target, name, slot] += amount
+    return tally
+
+
+def _list_differences(old: Amounts, new: Amounts) -> Iterator[tuple[int, str, dict[str, int]]]:
+    """Yield each changed entry's amounts by place, as they were (-1) and as they are (1)."""
+    were, are = _by_entry(old), _by_entry(new)
+    for sign, own, other in ((-1, were, are), (1, are, were)):
+        yield from ((sign, key, places) for key, places in own.items() if places != other.get(key))
+
+
+def _by_entry(amounts: Amounts) -> dict[str, dict[str, int]]:
+    places: dict[str, dict[str, int]] = {}
+    for place, entries in amounts.items():
+        for entry, amount in entries.items():
+            places.setdefault(entry, {})[place] = amount
+    return places
+
+
+def _positive_targets(places: Mapping[str, int]) -> Iterable[Target]:
+    net = Counter[Target]()
+    for place, amount in places.items():
+        for target in targets_of(place):
+            net[target] += amount
+    return +net

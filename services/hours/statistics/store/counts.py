@@ -1,0 +1,184 @@
+"""Running counts of the ledger, which follow its blocks and so add no cost to crediting.
+
+counted_subjects   _id (see domain/counts.py), amounts, places (their keys), and any volunteer_id
+counted_blocks     _id = a chain; number, its last block that is in the subjects and the series
+
+A reader adds the few blocks that are not counted yet, so the figures are always the ledger's.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import cache
+from itertools import chain, islice
+
+from pymongo import DeleteOne, IndexModel, InsertOne, ReplaceOne
+from pymongo.client_session import ClientSession
+
+from services.hours.ledger.domain.blocks import Block, block_id, block_journal_ids
+from services.hours.ledger.domain.imported import IMPORTED_VOLUME
+from services.hours.ledger.store.chains import RECORD
+from services.hours.ledger_audit.store.scans import heads
+from services.hours.statistics.domain.counts import (
+    JOURNAL_FIELDS,
+    Amounts,
+    Subjects,
+    combine,
+    count_journals,
+    tally_changes,
+)
+from shared.office.overview.series import Tally
+from shared.office.overview.store import COLLECTION as SERIES
+from shared.office.overview.store import StoredSeries, find_outdated, locator
+from shared.replicas.moves import current_paths
+from shared.storage.format import Progress
+from shared.storage.mongo import Db, Document, transaction
+
+SUBJECTS, POSITIONS = "counted_subjects", "counted_blocks"
+INDEXES = {SUBJECTS: [IndexModel("places", name="places")]}
+_BATCH_SIZE = 500
+
+Changes = Mapping[str, tuple[Amounts, Amounts]]
+"""Subjects' old and new amounts."""
+
+
+class LedgerCounts:
+    """Keeps the subjects and the series equal to the journals."""
+
+    def __init__(self, database: Db) -> None:
+        self._database, self._journals = database, database[RECORD.journals]
+        self._subjects, self._positions = database[SUBJECTS], database[POSITIONS]
+        self.series = StoredSeries(database)
+
+    def catch_up(self) -> int:
+        """Count the blocks written so far, and return their number. Safe to interrupt."""
+        done = 0
+        for blocks in self._uncounted_blocks():
+            self._count_blocks(blocks)
+            done += len(blocks)
+        return done
+
+    def _uncounted_blocks(self) -> Iterator[list[Block]]:
+        """Yield runs of one chain's blocks, each with about a batch of journals."""
+        counted = {row["_id"]: row["number"] for row in self._positions.find()}
+        for name, head in heads(self._database, RECORD).items():
+            for after in range(counted.get(name, 0), head.number, _BATCH_SIZE):
+                last = min(after + _BATCH_SIZE, head.number)
+                query = {"_id": {"$gt": block_id(name, after), "$lte": block_id(name, last)}}
+                rows = self._journals.find(query, ["chain", "number", "count", "names"])
+                yield from _in_runs(list(rows.sort("_id")))
+
+    def _count_blocks(self, blocks: Sequence[Block]) -> None:
+        added, key = self._count(self._journals_in(blocks, {})), {"_id": blocks[0]["chain"]}
+
+        def save(session: ClientSession) -> None:
+            position = self._positions.find_one(key, session=session) or {"number": 0}
+            if position["number"] == blocks[0]["number"] - 1:  # else another worker was quicker
+                last = {"number": blocks[-1]["number"]}
+                self._positions.replace_one(key, last, upsert=True, session=session)
+                self._save(self._with_stored(added, session), session)
+
+        transaction(self._database, save)
+
+    def _journals_in(self, blocks: Sequence[Block], match: Document) -> Iterable[Document]:
+        ids = [key for block in blocks for key in block_journal_ids(block)]
+        query = {"_id": {"$in": ids}, **match}
+        return self._journals.find(query, JOURNAL_FIELDS, batch_size=len(ids) + 1)
+
+    def _count(self, journals: Iterable[Document]) -> Subjects:
+        locate, paths = locator(self._database), dict[str, str]()
+
+        def with_known_paths(rows: Iterator[Document]) -> Iterator[Document]:
+            while batch := list(islice(rows, _BATCH_SIZE)):
+                unknown = {row["organisation_path"] for row in batch} - paths.keys()
+                paths.update(current_paths(self._database, unknown))
+                yield from batch
+
+        place_of = cache(lambda place: locate(place[:4] + paths[place[4:]]))
+        return count_journals(with_known_paths(iter(journals)), place_of)
+
+    def _with_stored(self, added: Subjects, session: ClientSession | None = None) -> Changes:
+        stored: Subjects = {key: {} for key in added}
+        keys = iter(added)
+        while batch := list(islice(keys, _BATCH_SIZE)):
+            rows = self._subjects.find({"_id": {"$in": batch}}, ["amounts"], session=session)
+            stored |= {row["_id"]: row["amounts"] for row in rows}
+        return {
+            key: (old, combine([*old.items(), *added[key].items()])) for key, old in stored.items()
+        }
+
+    def _save(self, changes: Changes, session: ClientSession | None) -> None:
+        writes = (_build_write(key, *amounts) for key, amounts in changes.items())
+        while batch := list(islice(writes, _BATCH_SIZE)):
+            self._subjects.bulk_write(batch, ordered=False, session=session)
+        self.series.add(tally_changes(changes.values()), session)
+
+    def count_latest(self, match: Document) -> Subjects:
+        """Sum the matching journals that ``catch_up`` has yet to count."""
+        runs = (self._journals_in(blocks, match) for blocks in self._uncounted_blocks())
+        return self._count(chain.from_iterable(runs))
+
+    def tally_latest(self, organisation_ids: Sequence[str]) -> Tally:
+        """Return what these organisations' series still lack. Read both in one snapshot."""
+        latest = self.count_latest({"organisation_id": {"$in": organisation_ids}})
+        return tally_changes(self._with_stored(latest).values())
+
+    def follow_moves(self) -> int:
+        """Count subjects where each year's tree now puts them, and return how many moved."""
+        places, total = find_outdated(self._database, self._subjects.distinct("places")), 0
+
+        def relocate(old: Amounts) -> tuple[Amounts, Amounts]:
+            return old, combine((places.get(place, place), old[place]) for place in old)
+
+        def move_batch(session: ClientSession) -> int:
+            query = {"places": {"$in": [*places]}}
+            rows = self._subjects.find(query, ["amounts"], limit=_BATCH_SIZE, session=session)
+            self._save(changes := {row["_id"]: relocate(row["amounts"]) for row in rows}, session)
+            return len(changes)
+
+        while places and (moved := transaction(self._database, move_batch)):
+            total += moved
+        return total
+
+    def list_years(self) -> list[str]:
+        """List the years in which the ledger has issued hours."""
+        months = self._database[RECORD.accounts].distinct("month")
+        return sorted({month[:4] for month in months if month[:4].isdigit()})
+
+    def recount(self, year: str) -> Subjects:
+        """Sum all of a year's journals. Their check-ins are at most a month outside it."""
+        volumes = {"$gte": (int(year) - 1) * 100 + 12, "$lte": (int(year) + 1) * 100 + 1}
+        query = {
+            "$or": [{"volume": volumes}, {"volume": IMPORTED_VOLUME}],
+            "lines.account": {"$regex": f"^issued:.*:{year}"},
+        }
+        return self._count(self._journals.find(query, JOURNAL_FIELDS))
+
+    def rebuild(self, progress: Progress = lambda _, __: None) -> None:
+        """Count everything afresh. Nothing else may write meanwhile."""
+        for name in (SUBJECTS, POSITIONS, SERIES):
+            self._database[name].delete_many({})
+        for done, year in enumerate(years := self.list_years(), 1):
+            self._save({key: ({}, new) for key, new in self.recount(year).items()}, None)
+            progress(done, len(years))
+        for name, head in heads(self._database, RECORD).items():
+            self._positions.insert_one({"_id": name, "number": head.number})
+
+
+def _in_runs(blocks: Sequence[Block]) -> Iterator[list[Block]]:
+    run, size = [], 0
+    for block in blocks:
+        run.append(block)
+        size += block["count"]
+        if size >= _BATCH_SIZE or block is blocks[-1]:
+            yield run
+            run, size = [], 0
+
+
+def _build_write(
+    key: str, old: Amounts, new: Amounts
+) -> DeleteOne | InsertOne[Document] | ReplaceOne[Document]:
+    if not new:
+        return DeleteOne({"_id": key})
+    row: Document = {"_id": key, "places": sorted(new), "amounts": new}
+    if volunteer_id := key.partition("|volunteer|")[2]:
+        row["volunteer_id"] = volunteer_id
+    return ReplaceOne({"_id": key}, row) if old else InsertOne(row)
