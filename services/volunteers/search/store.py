@@ -1,11 +1,91 @@
-"""Find teams and organisations by any part of their names."""
+"""Find the first matching people, teams and organisations."""
 
 from collections.abc import Sequence
+from operator import itemgetter
+from typing import cast
+
+from pymongo.collection import Collection
 
 from services.volunteers.organisations.store.queries import within
+from services.volunteers.people.store.search import (
+    BY_NAME,
+    ROW_FIELDS,
+    SCOPED_INDEXES,
+    Search,
+    abilities_named,
+    find_page,
+    listed,
+    name_condition,
+    phone_condition,
+    survivor_ids,
+)
+from services.volunteers.records.domain.types import Volunteer
+from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 from shared.storage.names import contains_any
 from shared.storage.subtrees import in_subtrees
+
+_FIELDS = (*ROW_FIELDS, "sort_name", "merged_into", "erased_at")
+_ORDER = dict.fromkeys(BY_NAME, 1)
+_UNSCOPED_INDEXES = {"name_pieces": "all_names", "phone_reversed": "all_phones"}
+_FEW = 200  # holders of an ability, who are quicker to sort than to meet in the order of names
+
+
+def find_people(database: Db, filters: Search) -> list[Volunteer]:
+    """Return the directory's first people for a name, phone or number, without reading the rest."""
+    people, abilities = database["people"], []
+    if filters.q:
+        condition, abilities = (
+            name_condition(filters.q),
+            abilities_named(people, filters.q, filters),
+        )
+    elif filters.phone_tail:
+        condition = phone_condition(filters.phone_tail)
+    else:
+        return cast(list[Volunteer], find_page(people, filters)[: filters.limit])
+    ids = survivor_ids(people, condition, in_subtrees("organisation_path", filters.paths))
+    ids.update(key for ability in abilities for key in _holder_ids(people, ability, filters))
+    rows = _first_named(people, condition, filters)
+    if others := [*ids - {row["_id"] for row in rows}]:
+        query = {"_id": {"$in": others}, **within(filters.paths), **listed(filters)}
+        rows += people.find(query, _FIELDS, hint="_id_", limit=filters.limit).sort(_ORDER)
+    return cast(list[Volunteer], sorted(rows, key=itemgetter(*BY_NAME))[: filters.limit])
+
+
+def _first_named(
+    people: Collection[Document], condition: Document, filters: Search
+) -> list[Document]:
+    """Sort the matches in their index, and load only the first."""
+    [field], paths, limit = condition, tuple(filters.paths), filters.limit
+    query, index = in_subtrees("organisation_path", paths) | condition, SCOPED_INDEXES[field]
+    if any("/" not in path.strip("/") for path in paths):
+        query, index = condition, _UNSCOPED_INDEXES[field]
+    keys: list[Document] = [{"$match": query}, {"$project": _ORDER}, {"$sort": _ORDER}]
+    load: list[Document] = [
+        {"$lookup": {"from": people.name, "localField": "_id", "foreignField": "_id", "as": "row"}},
+        {"$replaceWith": {"$first": "$row"}},
+        {"$project": dict.fromkeys(_FIELDS, 1)},
+    ]
+    while True:
+        rows = aggregate_in_memory(people, [*keys, {"$limit": limit}, *load], hint=index)
+        present = (row for row in rows if not (row.get("merged_into") or row.get("erased_at")))
+        shown = [row for row in present if row["organisation_path"].startswith(paths)]
+        if len(rows) < limit or len(shown) >= filters.limit:
+            return shown
+        limit *= 4
+
+
+def _holder_ids(people: Collection[Document], ability: Document, filters: Search) -> list[str]:
+    """Return all holders of a rare ability, or the first of a common one."""
+    scope, rows = in_subtrees("organisation_path", filters.paths), list[Document]()
+    for part in ability.get("$or", [ability]):
+        [field], query = part, {"$and": [scope, part, ability]}
+        rows += people.find(query, ["_id"], hint=SCOPED_INDEXES[field], limit=_FEW)
+    if len(rows) >= _FEW:
+        query = {"$and": [within(filters.paths), ability, listed(filters)]}
+        first = people.find(query, ["_id"], limit=filters.limit).sort(_ORDER)
+        rows = list(first.hint([("ancestors", 1), *_ORDER.items()]))
+    return [row["_id"] for row in rows]
 
 
 def find_teams(

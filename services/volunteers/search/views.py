@@ -9,7 +9,7 @@ from services.volunteers.organisations.views import get_by_ids
 from services.volunteers.people.domain.volunteers import STATUS_LABELS
 from services.volunteers.people.store.search import Search
 from services.volunteers.records.domain.types import Volunteer
-from services.volunteers.search.store import find_organisations, find_teams
+from services.volunteers.search.store import find_organisations, find_people, find_teams
 from shared.office.search import Group, Hit, Query, hit
 from shared.pages import t
 from shared.parsing.identity_numbers import redact
@@ -36,7 +36,7 @@ def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
             ability_names=words[1:],
             limit=query.limit + 1,
         )
-        people, _ = store.people.search(filters)
+        people = find_people(store.database, filters)
     if shown := [person["_id"] for person in people[: query.limit]]:
         store.accesses.record(user.volunteer_id, shown, "list", context.clock())
     if query.includes("teams"):

@@ -3,18 +3,21 @@
 from collections import defaultdict
 from collections.abc import Iterator
 from datetime import datetime
-from itertools import pairwise
+from itertools import islice, pairwise
 from typing import cast
+
+from pymongo import UpdateOne
 
 from services.volunteers.people.domain.inheritance import OPT_OUT, get_holdings
 from services.volunteers.people.domain.volunteers import event_payload, past_payload
 from services.volunteers.people.store.former_identities import UNHASHED
 from services.volunteers.people.store.people import COLLECTION
 from services.volunteers.records.domain.types import FormerHome, Inherited, InheritedFrom, Volunteer
+from services.volunteers.records.store.spelling import name_search_fields
 from shared.contracts.envelope import Event, new_event, parse_body
 from shared.contracts.volunteers import VolunteerChanged, VolunteerRegistered
 from shared.ids import id_from
-from shared.storage.format import Progress, rewrite
+from shared.storage.format import Progress
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, HISTORY, pack_events, unpack_events
 
@@ -191,14 +194,15 @@ def _publication(person: Volunteer, purpose: str, at: datetime) -> Document:
 
 def index_pinyin_with_names(database: Db, progress: Progress) -> None:
     """Add each name's pinyin to its pieces, and drop the index that only the pinyin had."""
-
-    def add_pinyin(person: Document) -> Document:
-        return {"$addToSet": {"name_pieces": {"$each": person["pinyin"]}}}
-
-    rows = database["people"]
-    is_done: Document = {
-        "$setIsSubset": [{"$ifNull": [name, []]} for name in ("$pinyin", "$name_pieces")]
-    }
-    rewrite(rows, {"$expr": {"$not": [is_done]}}, add_pinyin, progress)
+    rows, named = database["people"], {"name": {"$type": "string"}, "pinyin.0": {"$exists": True}}
+    total, done = rows.count_documents(named), 0
+    people = rows.find(named, ["name"]).sort("_id")
+    while batch := list(islice(people, 1_000)):
+        pieces = {row["_id"]: name_search_fields(row["name"])["name_pieces"] for row in batch}
+        rows.bulk_write(
+            [UpdateOne({"_id": key}, {"$set": {"name_pieces": pieces[key]}}) for key in pieces]
+        )
+        done += len(batch)
+        progress(done, total)
     if "pinyin_1" in rows.index_information():
         rows.drop_index("pinyin_1")

@@ -14,6 +14,7 @@ from services.volunteers.people.domain.attributes import lower_bound, period_key
 from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.people.domain.search import EXPIRING_DAYS, Period
 from services.volunteers.records.domain.formats import normalise_query
+from services.volunteers.records.store.spelling import given_name_piece
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.parsing.identity_numbers import redact
 from shared.parsing.keywords import Keywords
@@ -30,6 +31,7 @@ _HAS_DUPLICATES = {"merged_ids": {"$type": "string"}}
 _HAS_EARNED = {"earned.name": {"$exists": True}}
 # An index can hold only one array, so these are scoped by path instead of by ``ancestors``.
 _SCOPE_KEYS = ("status", "organisation_path")
+BY_NAME = ("sort_name", "_id")
 INDEXES = [
     IndexModel(["ancestors", "service.minutes", "_id"], name="hours"),
     IndexModel(["ancestors", "service.last", "_id", "status", "created_at"], name="last_service"),
@@ -40,8 +42,11 @@ INDEXES = [
     IndexModel(["availability", *_SCOPE_KEYS], name="availability"),
     # A prefix is a range, so the path comes first: other subtrees' names are then never read.
     # The names are those of earlier releases' indexes, which these replace.
-    IndexModel(["organisation_path", "name_pieces"], name="name_pieces_1"),
+    IndexModel(["organisation_path", "name_pieces", *BY_NAME], name="name_pieces_1"),
     IndexModel(["organisation_path", "phone_reversed"], name="phone_tail"),
+    # For the top organisation, which would otherwise look into each one below it.
+    IndexModel(["name_pieces", *BY_NAME], name="all_names"),
+    IndexModel(["phone_reversed", *BY_NAME], name="all_phones"),
     IndexModel(["qualifications", "organisation_path"], name="qualifications_1"),
     IndexModel(["earned.name", "earned.until"]),
     IndexModel(
@@ -54,7 +59,7 @@ INDEXES = [
     IndexModel("erased_at", name="unlisted", partialFilterExpression=UNLISTED),
     MERGED_INDEX,
 ]
-_SCOPED_INDEXES = {
+SCOPED_INDEXES = {
     "name_pieces": "name_pieces_1",
     "phone_reversed": "phone_tail",
     "skills": "skills",
@@ -231,7 +236,7 @@ def _covering_hint(query: Document) -> Document:
 def _search_hint(query: Document) -> Document:
     """Name the index for a name or phone, so that the planner tries no others on the subtree."""
     fields = fields_beyond_scope(query) & {"name_pieces", "phone_reversed"}
-    return {"hint": _SCOPED_INDEXES[min(fields)]} if fields else {}
+    return {"hint": SCOPED_INDEXES[min(fields)]} if fields else {}
 
 
 def build_query(
@@ -293,11 +298,10 @@ def _scope_conditions(filters: Search, *, by_path: bool) -> Iterator[Document]:
 
 def _identity_conditions(people: Collection[Document], filters: Search) -> Iterator[Document]:
     if filters.q:
-        by_ability = _abilities_named(people, filters.q, filters)
-        yield _widen(people, _name_condition(filters.q), filters.paths, by_ability)
+        by_ability = abilities_named(people, filters.q, filters)
+        yield _widen(people, name_condition(filters.q), filters.paths, by_ability)
     if filters.phone_tail:
-        by_phone = {"phone_reversed": starts_with(filters.phone_tail[::-1])}
-        yield _widen(people, by_phone, filters.paths)
+        yield _widen(people, phone_condition(filters.phone_tail), filters.paths)
     if filters.number is not None:
         yield _widen(people, {"number": filters.number}, filters.paths)
     if filters.unverified:
@@ -317,7 +321,7 @@ def _identity_conditions(people: Collection[Document], filters: Search) -> Itera
     yield from ({key: value} for key, value in exact.items() if value is not None)
 
 
-def _abilities_named(people: Collection[Document], q: str, filters: Search) -> list[Document]:
+def abilities_named(people: Collection[Document], q: str, filters: Search) -> list[Document]:
     """Match only from the start of a word, so that the surname "lin" does not find "cycling"."""
     keywords, day, names = Keywords(q), filters.abilities_on, filters.ability_names
     if day is None or not keywords.is_specific:
@@ -341,7 +345,7 @@ def _widen(
     Each part is looked up by itself: given an ``$or``, the planner often reads the whole subtree.
     """
     scope = in_subtrees("organisation_path", paths)
-    ids = _survivor_ids(people, condition, scope)
+    ids = survivor_ids(people, condition, scope)
     if not (ids or alternatives):
         return condition
     for alternative in (condition, *alternatives):
@@ -349,12 +353,12 @@ def _widen(
             [field] = part
             query = {"$and": [scope, part, alternative]}
             ids.update(
-                row["_id"] for row in people.find(query, ["_id"], hint=_SCOPED_INDEXES[field])
+                row["_id"] for row in people.find(query, ["_id"], hint=SCOPED_INDEXES[field])
             )
     return {"_id": {"$in": sorted(ids)}}
 
 
-def _survivor_ids(people: Collection[Document], condition: Document, scope: Document) -> set[str]:
+def survivor_ids(people: Collection[Document], condition: Document, scope: Document) -> set[str]:
     """Return the profiles that match only through a duplicate that was merged into them."""
     unmatched = {**scope, **_HAS_DUPLICATES, "$nor": [condition]}
     survivors = people.find(unmatched, ["merged_ids"], hint="survivors")
@@ -364,11 +368,17 @@ def _survivor_ids(people: Collection[Document], condition: Document, scope: Docu
     return {row["merged_into"] for row in rows if row.get("merged_into")}
 
 
-def _name_condition(q: str) -> Document:
+def phone_condition(tail: str) -> Document:
+    return {"phone_reversed": starts_with(tail[::-1])}
+
+
+def name_condition(q: str) -> Document:
     """Build the name condition. Digits are dropped, so an ID number never reaches the database."""
     term = normalise_query(q)
     prefixes = filter(None, dict.fromkeys((term, normalise_name(term))))
-    return {"name_pieces": {"$in": [Regex(f"^{re.escape(prefix)}") for prefix in prefixes]}}
+    starts = [Regex(f"^{re.escape(prefix)}") for prefix in prefixes]
+    given = [given_name_piece(normalise_name(term))] if normalise_name(term).isascii() else []
+    return {"name_pieces": {"$in": [*starts, *given]}}
 
 
 def _profile_conditions(filters: Search) -> Iterator[Document]:

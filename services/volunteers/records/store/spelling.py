@@ -3,7 +3,7 @@
 import re
 from itertools import islice, product
 
-from services.volunteers.records.domain.formats import name_suffixes
+from services.volunteers.records.domain.formats import is_chinese, name_suffixes
 from services.volunteers.records.domain.types import SearchFields
 from shared.language.pinyin import character_readings
 from shared.storage.names import normalise_name
@@ -46,8 +46,20 @@ def name_search_fields(name: str) -> SearchFields:
     """Build a name's search fields: pinyin spellings, sort key and suffixes."""
     variants, suffixes = readings(name), name_suffixes(name)
     terms = list(dict.fromkeys([*suffixes, *map(normalise_name, suffixes)]))
-    pieces = [*dict.fromkeys((*terms, *variants))]
+    pieces = [*dict.fromkeys((*terms, *variants, *_given_names(name)))]
     return {"pinyin": variants, "sort_name": variants[0], "name_pieces": pieces}
+
+
+def given_name_piece(pinyin: str) -> str:
+    """Mark a given name's pinyin, which matches only whole: "li" should find 李, not every 丽娟."""
+    return f"~{pinyin}"
+
+
+def _given_names(name: str) -> list[str]:
+    """Return the readings of two or more syllables that follow a single or double surname."""
+    readings = _syllables(name) if is_chinese(name) else []
+    endings = (reading[start:] for reading in readings for start in (1, 2))
+    return [given_name_piece("".join(ending)) for ending in endings if ending[1:]]
 
 
 def _split_name(name: str) -> list[str]:

@@ -26,7 +26,17 @@ def search(service, word, role="coordinator"):
 
 
 @pytest.mark.parametrize(
-    "word", ["小芳", "王 小芳", "ＷＡＮＧ xiao", "wxf", "0004", "+86 139 0000 0004"]
+    "word",
+    [
+        "小芳",
+        "王 小芳",
+        "ＷＡＮＧ xiao",
+        "wxf",
+        "xiaofang",
+        "Xiao Fang",
+        "0004",
+        "+86 139 0000 0004",
+    ],
 )
 def test_a_coordinator_finds_a_volunteer_as_she_types_it(shared_service, word):
     assert search(shared_service, word) == {"people": ["王小芳"]}
@@ -91,7 +101,29 @@ def test_a_search_reads_nobody_of_another_county(service):
 
 
 def test_the_migration_adds_the_pinyin_to_the_pieces_of_earlier_names(make_database):
-    person, erased = {"_id": "1", **name_search_fields("单芳")}, {"_id": "2"}
+    person, erased = {"_id": "1", "name": "单芳", **name_search_fields("单芳")}, {"_id": "2"}
     before = {"people": [person | {"name_pieces": ["单芳", "芳"]}, erased]}
     [step] = [step for step in STEPS if step.work is index_pinyin_with_names]
     assert check_migration(make_database("volunteers"), step, before)["people"] == [person, erased]
+
+
+def test_a_surname_in_pinyin_does_not_find_given_names(shared_service):
+    assert search(shared_service, "xiao") == {}
+
+
+@pytest.mark.parametrize("role", ["root", "coordinator"])
+def test_more_matches_are_not_read_and_merged_ones_take_no_place(service, role):
+    people, person, examined = service.store.people.collection, service.person("volunteer"), []
+    for first in (1000, 2000):
+        people.insert_many(
+            person
+            | {"_id": key, "number": key, "identity": {"indexes": [key]}, "outbox": []}
+            | {"name": f"王{key}", "sort_name": key, "skills": ["急救"]}
+            | ({"merged_into": "1"} if key < "1008" else {})
+            for key in map(str, range(first, first + 250))
+        )
+        for word in ("王", "0004", "急救"):
+            assert search(service, word, role)["people"][:2] == ["王1008", "王1009"]
+        searches = (partial(search, service, word, role) for word in ("王", "wang", "急救"))
+        examined.append([count_examined(people.database, work).documents for work in searches])
+    assert examined[0] == examined[1]
