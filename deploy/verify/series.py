@@ -8,19 +8,21 @@ from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 from typing import cast
 
-from deploy.verify import readers
+from deploy.verify import chain, readers
 from deploy.verify.findings import check
 from deploy.verify.readers import Databases, Document
 from services.activities.programme.domain.records import Shift
 from services.activities.turnout import store as turnout_store
 from services.activities.turnout.domain import CountedShift, add_shifts
-from services.registers.custom_registers.domain.definitions import Register
-from services.registers.custom_registers.domain.rows import SumKey, sum_changes
-from services.registers.custom_registers.store.registers import REGISTERS, ROWS, SUMS
 from services.hours.statistics.domain.counts import combine, tally_changes
 from services.hours.statistics.store.counts import POSITIONS, SUBJECTS, LedgerCounts
 from services.hours.statistics.store.memberships import HEAD_COUNTS, REGISTRATIONS, count_heads
+from services.registers.custom_registers.domain.definitions import Register
+from services.registers.custom_registers.domain.rows import SumKey, sum_changes
+from services.registers.custom_registers.store.registers import REGISTERS, ROWS, SUMS
+from services.registers.figures.domain.held import HELD_FIELDS, sheet_deltas
 from services.registers.figures.domain.histories import add_change, with_rows
+from services.registers.figures.store.held import HELD_SUMS, SCHEDULED
 from services.registers.figures.store.histories import HISTORIES, presences_by_volunteer
 from shared.office.overview.series import Tally, fields_by_series
 from shared.office.overview.store import COLLECTION, locator
@@ -75,6 +77,26 @@ def check_custom_registers(databases: Databases) -> Iterator[str]:
 
 
 @check("I6")
+def check_held_sums(databases: Databases) -> Iterator[str]:
+    """Sum the sessions and courses again, one year at a time."""
+    if databases.scope.checkpoint:
+        return
+    lines, sheets = databases.registers["lines"], databases.registers[HELD_SUMS]
+    years = {day[:4] for day in lines.distinct("day", SCHEDULED)}
+    for year in sorted(years | {row["_id"][:4] for row in sheets.find({}, ["_id"])}):
+        in_year = {"$regex": f"^{year}"}
+        rows = lines.find(SCHEDULED | {"day": in_year}, HELD_FIELDS)
+        expected = {sheet.id: fields for sheet, fields in sheet_deltas((), rows).items()}
+        wrong = [
+            row["_id"]
+            for row in sheets.find({"_id": in_year}, ["slots"])
+            if Counter(_flatten({"slots": row["slots"]})) != Counter(expected.pop(row["_id"], {}))
+        ]
+        for key in (*wrong, *expected):
+            yield f"sessions {key}: the sums are not what its rows give"
+
+
+@check("I6")
 def check_turnout(databases: Databases) -> Iterator[str]:
     """Recount each shift from its sign-ups, and fill rates and no-shows from the shifts."""
     if databases.scope.checkpoint:
@@ -85,7 +107,7 @@ def check_turnout(databases: Databases) -> Iterator[str]:
     ids |= {row["activity_id"] for row in shifts.find({}, ["activity_id"])}
     for batch in turnout_store.in_batches(sorted(ids)):
         stored = turnout.get_for_activities(batch)
-        counted = turnout.count(batch, partial(_stored_day, stored))
+        counted = turnout.count(batch, turnout.recount_holders(batch), partial(_stored_day, stored))
         for key in sorted(stored.keys() | counted.keys()):
             if (actual := stored.get(key)) != (expected := counted.get(key)):
                 yield f"shift {key} is counted as {actual}, but its rows give {expected}"
@@ -105,10 +127,14 @@ def check_ledger_counts(databases: Databases) -> Iterator[str]:
     positions = databases.hours[POSITIONS]
     for _ in range(_ATTEMPTS):  # the worker counts the last journals a few seconds after them
         before = list(positions.find())
-        findings = list(_compare_ledger_counts(databases.hours))
+        try:
+            findings = list(_compare_ledger_counts(databases.hours))
+        except (LookupError, TypeError, ValueError) as error:
+            findings = [f"totals cannot be recounted: {error!r}"]
         if not findings or before == list(positions.find()):
             break
-    yield from findings
+    if findings and not chain.check_hash_chains(databases):  # which names the cause
+        yield from findings
 
 
 def _compare_ledger_counts(database: Db) -> Iterator[str]:

@@ -116,6 +116,7 @@ def list_checks(
             partial(series.check_histories, databases),
             partial(series.check_service_series, databases),
             partial(series.check_custom_registers, databases),
+            partial(series.check_held_sums, databases),
             partial(series.check_turnout, databases),
             partial(series.check_ledger_counts, databases),
             partial(series.check_head_counts, databases),

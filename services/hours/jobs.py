@@ -31,7 +31,7 @@ def jobs(context: Context) -> tuple[Job, ...]:
     return (
         Job("publish_usage", usage.PUBLISH_SECONDS, publish_usage, rest=600, on_any_clock=True),
         Job("list_credits", 5, lambda: open_new_notices(context=context), on_any_clock=True),
-        Job("count_journals", 5, context.store.counts.catch_up, rest=600, on_any_clock=True),
+        Job("count_journals", 5, context.store.counts.catch_up, rest=60, on_any_clock=True),
         Job("settle_notices", 5, lambda: finalise_notices(context=context)),
         Job("remind_of_duties", 600, lambda: remind_of_duties(context=context)),
         Job(

@@ -133,7 +133,9 @@ def page_blueprints(context: Context) -> list[Pages]:
     return [
         search_routes.pages("registers", partial(search_cases.find, context=context)),
         sole_decision_routes.pages("registers", context.store.database),
-        task_pages("registers", partial(list_tasks, context=context)),
+        task_pages(
+            "registers", partial(list_tasks, context=context), overview_pages.cards(context)
+        ),
         today_pages.pages(context),
         _status_pages(context.store),
         reports_pages.pages(context),

@@ -207,7 +207,7 @@ class RolePolicy(Policy):
 
     def rules(self, caller: Caller) -> AccessRules:
         replicas: Replicas = caller.context.store.copies
-        in_scope = caller.organisation.filter(replicas.within(caller.paths(self.read_role)))
+        in_scope = caller.organisation.filter(replicas.outline(caller.paths(self.read_role)))
         visible = self.single_case_rules(caller).content
         return AccessRules(content=[{"$and": [in_scope, condition]} for condition in visible])
 

@@ -1,5 +1,6 @@
 """The routes by which a service offers its tasks: to Today, and as JSON."""
 
+import time
 from collections.abc import Callable, Mapping
 
 from flask import Response, request
@@ -14,8 +15,11 @@ from shared.pages import Pages, fragment
 from shared.pages.gathering import contribute
 from shared.pages.rendering import empty_fragment
 from shared.security.auth import Identity
+from shared.storage.mongo import query_deadline
 from shared.web import allow, current
 from shared.web.schemas import Instant
+
+_CARD_SECONDS = 1.6  # nginx waits two seconds for the tasks, which may be urgent
 
 CardSources = Mapping[str, Callable[[Identity], str]]
 """The functions that render a service's cards, by their names in today/gathered.html."""
@@ -77,8 +81,9 @@ def task_pages(service: str, list_tasks: TaskSource, cards: CardSources | None =
     @routes.get("/tasks")
     @allow("organiser")
     def contribute_tasks() -> Response:
-        rendered = _render_cards(cards) if cards and "cards" in request.args else {}
-        return contribute(dump_share(Share([*list_tasks(current())], rendered)))
+        deadline, tasks = time.monotonic() + _CARD_SECONDS, [*list_tasks(current())]
+        rendered = _render_cards(cards, deadline) if cards and "cards" in request.args else {}
+        return contribute(dump_share(Share(tasks, rendered)))
 
     @routes.get("/office")
     @allow("organiser")
@@ -88,12 +93,13 @@ def task_pages(service: str, list_tasks: TaskSource, cards: CardSources | None =
     return routes
 
 
-def _render_cards(cards: CardSources) -> dict[str, str]:
+def _render_cards(cards: CardSources, deadline: float) -> dict[str, str]:
     rendered = {}
     for name, render in cards.items():
         try:
-            rendered[name] = render(current())
-        except Exception as error:  # a broken card must not hide the tasks
+            with query_deadline(deadline):
+                rendered[name] = render(current())
+        except Exception as error:  # a broken or slow card must not hide the tasks
             logs.logger().error("card not rendered", card=name, exc_info=error)
     return rendered
 

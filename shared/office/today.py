@@ -19,6 +19,8 @@ from shared.security.auth import Identity
 from shared.web import allow, current
 
 URL = "/office"
+WEEK_SLOT = Markup("<!-- week -->")
+"""Marks where the card "week_filled" goes in the card "figures"."""
 _SOURCES = ("registers", "activities", "hours", "volunteers")
 _ADMINISTRATORS_SOURCES = (*_SOURCES, "notifications")
 _ROOT_PATH_SLASHES = 2
@@ -132,6 +134,7 @@ def pages() -> Pages:
         return fragment(
             "today/gathered.html",
             cards=cards,
+            figures=cards.get("figures", Markup()).replace(WEEK_SLOT, cards.get("week_filled", "")),
             rows=present_tasks(listed, _url(**view), query.get("open", "")),
             chips=_build_chips(tasks, view["show"]),
             rest=_fold(matches, _FIRST_ROWS, view),

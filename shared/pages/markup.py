@@ -17,10 +17,10 @@ def attributes(**values: object) -> Markup:
     for key, value in values.items():
         name = key.replace("_", "-")
         if value is True:
-            parts.append(Markup(" {}").format(name))
+            parts.append(f" {escape(name)}")
         elif value or (value == 0 and value is not False):
-            parts.append(Markup(' {}="{}"').format(name, str(value)))
-    return Markup().join(parts)
+            parts.append(f' {escape(name)}="{escape(str(value))}"')
+    return Markup("".join(parts))  # noqa: S704 - escaped
 
 
 def unbroken_numbers(text: str) -> Markup:

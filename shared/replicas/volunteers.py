@@ -13,7 +13,6 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from operator import itemgetter
 from typing import Any, Generic, TypeVar, cast
 
-from bson import Regex
 from pymongo import ASCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
@@ -23,7 +22,7 @@ from shared.refusal import NotFound
 from shared.replicas.organisation_history import former_parent, former_path
 from shared.storage.mongo import Db, Document
 from shared.storage.read_cache import cacheable
-from shared.storage.subtrees import in_subtrees
+from shared.storage.subtrees import children_or, in_subtrees
 
 State = Mapping[str, Any]
 """The data of an event that carries a record's current state."""
@@ -237,8 +236,7 @@ class Replicas:
         """Return the names of an organisation and of its children at the end of ``year``, by id."""
 
         def with_children(paths: Iterable[str]) -> list[Document]:
-            children = Regex(f"^{re.escape(path)}[^/]+/$")
-            return self._find_outline({"path": {"$in": [*paths, children]}})
+            return self._find_outline(children_or("path", path, paths))
 
         rows = self._as_in_year([path], year, with_children)
         top = min((row["year_path"].count("/") for row in rows), default=0)

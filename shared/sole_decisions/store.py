@@ -13,7 +13,9 @@ from shared.storage.paging import CursorPage
 from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "sole_decisions"
-INDEXES: Indexes = {COLLECTION: [IndexModel("record_id", name="record")]}
+INDEXES: Indexes = {
+    COLLECTION: [IndexModel("record_id", name="record"), IndexModel("organisation_id")]
+}
 
 
 class SoleDecision(TypedDict):

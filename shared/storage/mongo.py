@@ -9,7 +9,7 @@ from contextvars import ContextVar
 from typing import Any, NamedTuple, TypeVar
 
 from bson import Timestamp
-from pymongo import MongoClient, ReadPreference, WriteConcern, network_layer
+from pymongo import MongoClient, ReadPreference, WriteConcern, network_layer, timeout
 from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
 from pymongo.database import Database
@@ -132,6 +132,13 @@ def one_snapshot(database: Db) -> Iterator[None]:
         yield
     finally:
         _pin.reset(token)
+
+
+@contextmanager
+def query_deadline(deadline: float) -> Iterator[None]:
+    """Let queries fail once the monotonic clock has passed ``deadline``."""
+    with timeout(max(deadline - time.monotonic(), 1e-6)):  # 0 would mean no limit
+        yield
 
 
 def estimate_count(collection: Collection[Document]) -> int:

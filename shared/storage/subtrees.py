@@ -21,3 +21,8 @@ def in_subtrees(field: str, paths: Iterable[str]) -> Document:
 def at_depth(field: str, depth: int) -> Document:
     """Build a filter for the paths with ``depth`` ids. The top organisation's has one."""
     return {field: {"$regex": f"^/{'[^/]+/' * depth}$"}}
+
+
+def children_or(field: str, parent: str, paths: Iterable[str]) -> Document:
+    """Match the documents directly below ``parent``, and those at exactly one of ``paths``."""
+    return {field: {"$in": [Regex(f"^{re.escape(parent)}[^/]+/$"), *paths]}}

@@ -111,6 +111,7 @@ def plant(store: Store, count: int) -> None:
     for name, rows in build_rollups(planted).items():
         _insert(store, name, rows)
     store.histories.record((), planted)
+    store.lines.held.record((), planted)
     store.database.client.admin.command("fsync")  # a later checkpoint would count as a query's CPU
 
 

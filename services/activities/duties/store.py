@@ -25,6 +25,7 @@ from shared.storage.subtrees import in_subtrees
 
 _IS_DUTY_DAY: Document = {"duty_id": {"$exists": True}}
 _LONGEST_DAY = timedelta(days=2)  # from its first shift's start to the end of a night shift
+_IS_COMING_DAY = {"status": "published", "series": {"$type": "string"}}
 INDEXES = {
     "duties": [IndexModel([("organisation_path", ASCENDING)])],
     "duty_entries": [
@@ -32,6 +33,11 @@ INDEXES = {
         IndexModel([("volunteer_id", ASCENDING)]),
     ],
     "activities": [
+        IndexModel(
+            ["starts_at", "organisation_path"],
+            name="coming_days",
+            partialFilterExpression=_IS_COMING_DAY,
+        ),
         IndexModel(
             [("duty_id", ASCENDING), ("ends_at", ASCENDING)],
             name="duty_days",
@@ -194,10 +200,10 @@ class Duties:
     ) -> list[Activity]:
         """Return the days of these subtrees' duties and series in a period, soonest first."""
         period = {"starts_at": {"$gt": since - _LONGEST_DAY, "$lt": until}}
-        query = {"status": "published", "series": {"$type": "string"}, **period}
+        query = {**_IS_COMING_DAY, **period}
         query |= in_subtrees("organisation_path", paths)
         rows = self._days.find(query, {"outbox": 0, "search": 0}, limit=limit).sort("starts_at")
-        return cast(list[Activity], list(rows))
+        return cast(list[Activity], list(rows.hint("coming_days")))
 
     def list_series(self, paths: Sequence[str], now: datetime, limit: int) -> list[Document]:
         """Return the next activity of each weekly series in these subtrees."""

@@ -13,7 +13,7 @@ _MAX_PLAN_ITEMS, _MAX_SAMPLED = 200, 200
 
 
 def list_unassigned(
-    year: int, by: Identity, *, context: Context
+    year: int, by: Identity, *, context: Context, suggest: bool = True
 ) -> tuple[list[Document], list[Document]]:
     """Return a year's unlinked activities that have started, and its plan items to choose from.
 
@@ -39,7 +39,7 @@ def list_unassigned(
     )
     suggestions = (
         _suggest_items(owner_filter, period, {item["_id"] for item in items}, context)
-        if activities
+        if activities and suggest
         else {}
     )
     return [

@@ -7,7 +7,7 @@ from typing import cast
 
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store import places
-from services.activities.programme.store.activities import COLLECTION
+from services.activities.programme.store.activities import BY_SHIFT_START, COLLECTION
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.sign_ups import LONGEST_SHIFT
 from shared.storage.mongo import Db, Document
@@ -43,14 +43,6 @@ class ShiftQuery:
         start = {"$gt": self.since - LONGEST_SHIFT, "$lt": self.until}
         return {"start": start, "end": {"$gt": self.since}}
 
-    def match_activities(self) -> Document | None:
-        """Return the filter of the shifts' activities, or None if the scope is empty."""
-        scope = [in_subtrees("organisation_path", self.paths)] if self.paths else []
-        scope += [{"person_in_charge_id": self.in_charge_id}] if self.in_charge_id else []
-        match: Document = {"shifts": {"$elemMatch": self.match_shift()}, "voided": None}
-        match |= {"status": "published"} if self.is_published else {}
-        return match | {"$or": scope} if scope else None
-
 
 class Schedule:
     """Read access to shifts across activities. Voided activities are left out."""
@@ -59,9 +51,40 @@ class Schedule:
         self._rows, self._sign_ups = database[COLLECTION], database["sign_ups"]
         self._places = database[places.COLLECTION]
 
+    def _match(self, query: ShiftQuery) -> Document | None:
+        """Return the filter of the shifts' activities, or None if the scope is empty.
+
+        It names every path, so that the index skips those of other counties.
+        """
+        match: Document = {"shifts": {"$elemMatch": query.match_shift()}, "voided": None}
+        match |= {"status": "published"} if query.is_published else {}
+        if elsewhere := self.paths_led_elsewhere(query.in_charge_id, query.paths):
+            led = {"person_in_charge_id": query.in_charge_id}
+            match["$or"] = [in_subtrees("organisation_path", query.paths), led]
+        paths = [*query.paths, *elsewhere]
+        return match | in_subtrees("organisation_path", paths) if paths else None
+
+    def paths_led_elsewhere(self, person_id: str | None, paths: Sequence[str]) -> list[str]:
+        """List the paths outside these subtrees at which the person is in charge of something."""
+        query = {"person_in_charge_id": person_id}
+        led = self._rows.distinct("organisation_path", query) if person_id else []
+        return [path for path in led if not path.startswith(tuple(paths))]
+
+    def get_with_counts(self, ids: Sequence[str]) -> tuple[list[Activity], dict[str, Document]]:
+        """Return a few activities, and their counters by id."""
+        join = {"from": places.COLLECTION, "localField": "_id", "foreignField": "activity_id"}
+        pipeline: list[Document] = [
+            {"$match": {"_id": {"$in": ids}, "voided": None}},
+            {"$project": dict.fromkeys(_FIELDS, 1)},
+            {"$lookup": join | {"as": "counters"}},
+        ]
+        rows = list(self._rows.aggregate(pipeline))
+        counters = {counter["_id"]: counter for row in rows for counter in row.pop("counters")}
+        return cast(list[Activity], rows), counters
+
     def list_shifts(self, query: ShiftQuery, limit: int) -> list[Activity]:
         """Return the earliest shifts, each as its activity with that one shift."""
-        if not (match := query.match_activities()):
+        if not (match := self._match(query)):
             return []
         pipeline: list[Document] = [
             {"$match": match},
@@ -72,7 +95,7 @@ class Schedule:
             {"$limit": limit},
             {"$set": {"shifts": ["$shifts"]}},
         ]
-        rows = self._rows.aggregate(pipeline, hint={"shifts.start": 1}, batchSize=limit + 1)
+        rows = self._rows.aggregate(pipeline, hint=BY_SHIFT_START, batchSize=limit + 1)
         return cast(list[Activity], list(rows))
 
     def list_activities(self, query: ShiftQuery, limit: int) -> list[Activity]:
@@ -80,10 +103,10 @@ class Schedule:
 
         The index gives the order, which costs MongoDB a third of what ``list_shifts`` does.
         """
-        if not (match := query.match_activities()):
+        if not (match := self._match(query)):
             return []
         rows = self._rows.find(match, _FIELDS, limit=limit, batch_size=limit)
-        activities = cast(list[Activity], list(rows.hint([("shifts.start", 1)])))
+        activities = cast(list[Activity], list(rows.hint(BY_SHIFT_START)))
         for activity in activities:
             activity["shifts"] = [
                 shift

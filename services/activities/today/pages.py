@@ -9,7 +9,10 @@ from flask import Response, render_template
 
 from services.activities.context import Context
 from services.activities.programme.operations.permissions import can_manage_activity
+from services.activities.programme.views import shifts_with_counts
+from services.activities.schedule.domain import ScheduledShift, schedule_shift
 from services.activities.schedule.views import list_short_shifts
+from services.activities.turnout.pages import render_week
 from shared.office.task_routes import CardSources
 from shared.pages import Pages, t
 from shared.pages.words import clock, when
@@ -36,6 +39,7 @@ def cards(context: Context) -> CardSources:
     return {
         "on_now": partial(_render_running, context=context),
         "short_shifts": partial(_render_short, context=context),
+        "week_filled": partial(render_week, context=context),
     }
 
 
@@ -107,8 +111,7 @@ def _list_short(by: Identity, context: Context) -> tuple[list[ShiftRow], int]:
     """Return the next short shifts up to the end of next week, and the number left out."""
     monday_after_next = context.today + timedelta(days=14 - context.today.weekday())
     until = datetime.combine(monday_after_next, time(), context.zone)
-    shifts = list_short_shifts(by, context.clock(), until, context=context)
-    listed = shifts[:_MAX_SHORT]
+    listed, total = _find_short(by, until, context)
     names = _organisation_names((shift.organisation_id for shift in listed), context)
     rows = [
         ShiftRow(
@@ -124,7 +127,29 @@ def _list_short(by: Identity, context: Context) -> tuple[list[ShiftRow], int]:
         )
         for shift in listed
     ]
-    return rows, len(shifts) - len(listed)
+    return rows, total - len(listed)
+
+
+def _find_short(
+    by: Identity, until: datetime, context: Context
+) -> tuple[list[ScheduledShift], int]:
+    """Return the first short shifts and the number of all. Only the first are loaded."""
+    store, now, paths = context.store, context.clock(), by.paths("organiser")
+    if store.schedule.paths_led_elsewhere(by.holder_id, paths):  # the counts know no leaders
+        shifts = list_short_shifts(by, now, until, context=context)
+        return shifts[:_MAX_SHORT], len(shifts)
+    if not (short := store.turnout.list_short(paths, now, until)):
+        return [], 0
+    shift_ids, activity_ids = zip(*short[:_MAX_SHORT], strict=True)
+    activities, counters = store.schedule.get_with_counts(activity_ids)
+    loaded = (
+        schedule_shift(activity, shift, now)
+        for activity in activities
+        for shift in shifts_with_counts(activity, counters)
+        if shift["shift_id"] in shift_ids and can_manage_activity(by, activity)
+    )
+    shifts = sorted((row for row in loaded if row.is_short), key=lambda row: (row.start, row.title))
+    return shifts, len(shifts) + len(short[_MAX_SHORT:])
 
 
 def _organisation_names(ids: Iterable[str], context: Context) -> dict[str, str]:

@@ -2,7 +2,7 @@
 which knows its legal deadline.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from services.activities.context import Context
@@ -13,7 +13,7 @@ from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.propagation import FlaggedActivity
 from shared.language.english import agree
 from shared.office.import_tasks import list_import_tasks
-from shared.office.tasks import Action, Task, TaskKind
+from shared.office.tasks import MAX_PER_KIND, Action, Task, TaskKind
 from shared.pages import Bilingual, now, t
 from shared.pages.words import when
 from shared.people.namesakes import Namesakes
@@ -64,10 +64,7 @@ def list_tasks(by: Identity, *, context: Context, by_activity: bool = False) -> 
     flagged = store.sign_up_sync.list_flagged_activities(paths, now(), _MAX_COUNT)
     leaderless = store.overview.list_without_person_in_charge(paths, _MAX_COUNT)
     return [
-        *APPLICATION.shorten(
-            _application_tasks(applications, by_activity),
-            is_capped=len(applications) == _MAX_COUNT,
-        ),
+        *_application_tasks(applications, by_activity),
         *INELIGIBLE.shorten(map(_ineligible_task, flagged), is_capped=len(flagged) == _MAX_COUNT),
         *LEADERLESS.shorten(
             map(_leaderless_task, leaderless), is_capped=len(leaderless) == _MAX_COUNT
@@ -89,17 +86,21 @@ def _group_by_decision(rows: Iterable[SignUp]) -> Iterable[list[SignUp]]:
     return groups.values()
 
 
-def _application_tasks(rows: Sequence[SignUp], by_activity: bool) -> Iterator[Task]:
+def _application_tasks(rows: Sequence[SignUp], by_activity: bool) -> list[Task]:
+    """Word only the tasks that are listed. ``rows`` are in the order of their deadlines."""
     namesakes = Namesakes(rows)
     lines: dict[str, list[list[SignUp]]] = {}
     for group in _group_by_decision(rows):
         key = group[0]["activity_id"] if by_activity else group[0]["_id"]
         lines.setdefault(key, []).append(group)
-    for groups in lines.values():
-        if len(groups) == 1:
-            yield _application_task(groups[0], namesakes)
-        else:
-            yield _activity_task(groups, namesakes, is_capped=len(rows) == _MAX_COUNT)
+    is_capped = len(rows) == _MAX_COUNT
+    tasks = (
+        _activity_task(groups, namesakes, is_capped=is_capped)
+        if groups[1:]
+        else _application_task(groups[0], namesakes)
+        for groups in [*lines.values()][:MAX_PER_KIND]
+    )
+    return APPLICATION.shorten(tasks, total=len(lines), is_capped=is_capped)
 
 
 def _activity_task(

@@ -1,6 +1,6 @@
 """This service's part of the overview, and its figure at the top of Today."""
 
-from flask import Response
+from flask import Response, render_template
 
 from services.activities.context import Context
 from services.activities.turnout.views import TurnoutFigures, WeekFilled
@@ -9,9 +9,10 @@ from shared.office.overview.api import OverviewArgs
 from shared.office.overview.display import Stat, format_reading
 from shared.office.overview.measures import Overview
 from shared.office.overview.workbook import download_overview
-from shared.pages import Pages, fragment, t
+from shared.pages import Pages, t
 from shared.pages.form_data import load_query
 from shared.pages.gathering import contribute
+from shared.security.auth import Identity
 from shared.web import allow, current
 
 
@@ -36,17 +37,21 @@ def pages(context: Context) -> Pages:
     @allow("organiser")
     def show_week_filled() -> Response:
         organisation_id = load_query(OverviewArgs())["organisation_id"]
-        week = figures.week(organisation_id, current())
-        stat = Stat(
-            t("本周满员率", "Places filled this week"),
-            format_reading(week.reading),
-            _describe_week(week),
-            "/office/schedule" + (f"?organisation_id={organisation_id}" if organisation_id else ""),
-            trend=week.trend,
-        )
-        return fragment("turnout/week_filled.html", stat=stat)
+        return Response(render_week(current(), context, organisation_id))
 
     return routes
+
+
+def render_week(by: Identity, context: Context, organisation_id: str | None = None) -> str:
+    week = TurnoutFigures(context).week(organisation_id, by)
+    stat = Stat(
+        t("本周满员率", "Places filled this week"),
+        format_reading(week.reading),
+        _describe_week(week),
+        f"/office/schedule?organisation_id={week.organisation_id}",
+        trend=week.trend,
+    )
+    return render_template("turnout/week_filled.html", stat=stat)
 
 
 def _describe_week(week: WeekFilled) -> str:

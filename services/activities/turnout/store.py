@@ -3,15 +3,17 @@
 from collections.abc import Iterable, Iterator
 from datetime import date, datetime, tzinfo
 from itertools import islice
-from typing import cast
+from typing import NamedTuple, cast
 
 from pymongo import IndexModel
 from pymongo.client_session import ClientSession
 
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.store import activities
+from services.activities.programme.store import activities, places
 from services.activities.sign_ups.store import sign_ups
 from services.activities.turnout.domain import (
+    ALWAYS,
+    HOLDING_STATUSES,
     CountedShift,
     DayOf,
     Holders,
@@ -25,16 +27,23 @@ from shared.replicas.moves import with_current_paths
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.format import Progress
 from shared.storage.mongo import Db, Document
+from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "shift_turnout"
 INDEXES = {
     COLLECTION: [
         IndexModel("activity_id", name="activity"),
         IndexModel("place", name="place"),
-        IndexModel(["series", "end", "start", "day", "short_from"], name="unfinished"),
+        IndexModel(["series", "end", "day"], name="unfinished"),
+        IndexModel(
+            ["start", "place", "short_from", "activity_id", "_id"],
+            name="short",
+            partialFilterExpression={"short_from": {"$gte": ALWAYS}},
+        ),
     ]
 }
 _BATCH_SIZE = 500
+_BY_STATUS = "roster_activity_id_status"
 _ACTIVITY_FIELDS = (
     "status",
     "organisation_path",
@@ -44,6 +53,11 @@ _ACTIVITY_FIELDS = (
     *(f"shifts.{name}" for name in ("shift_id", "start", "end", "cancelled")),
     *(f"shifts.roles.{name}" for name in ("role_id", "places", "minimum", "gives")),
 )
+
+
+class ShortShift(NamedTuple):
+    shift_id: str
+    activity_id: str
 
 
 def in_batches(activity_ids: Iterable[str]) -> Iterator[list[str]]:
@@ -66,21 +80,51 @@ class Turnout:
         self.series = StoredSeries(database)
 
     def count(
-        self, activity_ids: list[str], day_of: DayOf, session: ClientSession | None = None
+        self,
+        activity_ids: list[str],
+        holders: Holders,
+        day_of: DayOf,
+        session: ClientSession | None = None,
     ) -> dict[str, CountedShift]:
-        """Count these activities' shifts from their sign-ups."""
+        """Count these activities' shifts."""
         query = {"_id": {"$in": activity_ids}, "published_at": {"$ne": None}, "voided": None}
         found = self._activities.find(query, _ACTIVITY_FIELDS, session=session)
         rows = cast(list[Activity], with_current_paths(self._database, found))
-        pipeline: list[Document] = [
-            {"$match": {"activity_id": {"$in": activity_ids}}},
-            {"$group": {"_id": ["$shift_id", "$role_id", "$status"], "count": {"$sum": 1}}},
-        ]
-        groups = aggregate_in_memory(self._sign_ups, pipeline, session=session)
-        holders = Holders({tuple(group["_id"]): group["count"] for group in groups})
         locate = locator(self._database)
         shifts = (shift for row in rows for shift in count_shifts(row, holders, day_of, locate))
         return {shift["_id"]: shift for shift in shifts}
+
+    def recount_holders(
+        self, activity_ids: list[str], session: ClientSession | None = None
+    ) -> Holders:
+        """Count the holders of places from all the activities' sign-ups."""
+        return self._group_sign_ups({"activity_id": {"$in": activity_ids}}, session=session)
+
+    def _read_holders(self, activity_ids: list[str], session: ClientSession) -> Holders:
+        """Take them from the place counters, so that a rush does not read its sign-ups again.
+
+        A back-entry takes no place, so the counters are first compared with the index.
+        """
+        query = {"activity_id": {"$in": activity_ids}}
+        counters = list(self._database[places.COLLECTION].find(query, session=session))
+        holding: Document = {**query, "status": {"$in": HOLDING_STATUSES}}
+        total = self._sign_ups.count_documents(holding, session, hint=_BY_STATUS)
+        if total != sum(row["taken"] for row in counters):
+            return self.recount_holders(activity_ids, session)
+        holders = self._group_sign_ups(
+            holding | {"status": "no_show"}, session=session, hint=_BY_STATUS
+        )
+        for row in counters:
+            shift, role = row["shift_id"], row["role_id"]
+            holders[shift, role, "accepted"] = row["taken"] - holders[shift, role, "no_show"]
+        return holders
+
+    def _group_sign_ups(self, match: Document, **options: object) -> Holders:
+        group = {"_id": ["$shift_id", "$role_id", "$status"], "count": {"$sum": 1}}
+        rows = aggregate_in_memory(
+            self._sign_ups, [{"$match": match}, {"$group": group}], **options
+        )
+        return Holders({tuple(row["_id"]): row["count"] for row in rows})
 
     def get_for_activities(
         self, activity_ids: list[str], session: ClientSession | None = None
@@ -95,7 +139,8 @@ class Turnout:
         """
         self._shifts.insert_one({"_id": "lock"}, session=session)
         stored = self.get_for_activities(activity_ids, session)
-        counted = self.count(activity_ids, _local_day(zone), session)
+        holders = self._read_holders(activity_ids, session)
+        counted = self.count(activity_ids, holders, _local_day(zone), session)
         old = {key: shift for key, shift in stored.items() if shift != counted.get(key)}
         self._shifts.delete_many({"_id": {"$in": ["lock", *old]}}, session=session)
         new = [shift for key, shift in counted.items() if shift != stored.get(key)]
@@ -107,7 +152,8 @@ class Turnout:
             self._database[name].delete_many({})
         ids, done = [row["_id"] for row in self._activities.find({}, ["_id"])], 0
         for batch in in_batches(ids):
-            self._add([*self.count(batch, _local_day(zone)).values()], (), None)
+            counted = self.count(batch, self.recount_holders(batch), _local_day(zone))
+            self._add([*counted.values()], (), None)
             done += len(batch)
             progress(done, len(ids))
 
@@ -126,8 +172,8 @@ class Turnout:
 
     def list_misplaced(self) -> list[str]:
         """Return the ids of the activities that are counted where their organisation used to be."""
-        places = [*find_outdated(self._database, self._shifts.distinct("place"))]
-        return self._shifts.distinct("activity_id", {"place": {"$in": places}}) if places else []
+        former = [*find_outdated(self._database, self._shifts.distinct("place"))]
+        return self._shifts.distinct("activity_id", {"place": {"$in": former}}) if former else []
 
     def list_unfinished(self, series: list[str], today: date, now: datetime) -> list[CountedShift]:
         """Return the shifts of today and earlier days that have not ended."""
@@ -158,8 +204,10 @@ class Turnout:
             if "absent" in row["counts"]
         ]
 
-    def count_short(self, series: list[str], now: datetime, until: datetime) -> int:
-        """Count the shifts that start before ``until`` and are asking for more people."""
-        coming = {"end": {"$gt": now}, "start": {"$gt": now, "$lt": until}}
-        query = {"series": {"$in": series}, **coming, "short_from": {"$lte": now}}
-        return self._shifts.count_documents(query)
+    def list_short(self, paths: Iterable[str], now: datetime, until: datetime) -> list[ShortShift]:
+        """List the shifts that start before ``until`` and ask for more people, soonest first."""
+        years = range(now.year - 1, until.year + 2)  # whatever the time zone
+        query = {"start": {"$gt": now, "$lt": until}, "short_from": {"$gte": ALWAYS, "$lte": now}}
+        query |= in_subtrees("place", [f"{year}{path}" for path in paths for year in years])
+        rows = self._shifts.find(query, ["activity_id"], hint="short", batch_size=10 * _BATCH_SIZE)
+        return [ShortShift(row["_id"], row["activity_id"]) for row in rows.sort("start")]

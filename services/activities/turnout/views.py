@@ -34,6 +34,7 @@ _RATES = {"fill_rate": ("filled", "needed"), "no_shows": ("absent", "expected")}
 class WeekFilled(NamedTuple):
     """This week's fill rate and short shifts, and the rates of the weeks up to this one."""
 
+    organisation_id: str
     reading: Reading
     short: int
     trend: list[float | None]
@@ -53,7 +54,10 @@ class TurnoutFigures:
 
     def week(self, organisation_id: str | None, by: Identity) -> WeekFilled:
         """Count this week's shifts, including those to come. Raises NotFound, OutOfScope."""
-        return self._week(self._authorise(organisation_id, by)["_id"])
+        path = min(by.paths("organiser"), key=lambda path: (path.count("/"), path), default="/")
+        if organisation_id or path == "/":
+            path = self._authorise(organisation_id, by)["path"]
+        return self._week(path)
 
     def _authorise(self, organisation_id: str | None, by: Identity) -> Document:
         """Return the requested organisation or, for None, the caller's highest."""
@@ -95,7 +99,8 @@ class TurnoutFigures:
         add_shifts(tally, context.store.turnout.list_unmarked(series, now, closes_by))
         return tally
 
-    def _week(self, root: str) -> WeekFilled:
+    def _week(self, path: str) -> WeekFilled:
+        root = path.split("/")[-2]
         context, today, turnout = self._context, self._context.today, self._context.store.turnout
         next_monday = today + timedelta(days=7 - today.weekday())
         days = [next_monday - timedelta(days=back) for back in range(7 * _TREND_WEEKS, 0, -1)]
@@ -107,9 +112,8 @@ class TurnoutFigures:
         weeks = (days[start : start + 7] for start in range(0, len(days), 7))
         rates = [rate(total("filled", week), total("needed", week)) for week in weeks]
         until = datetime.combine(next_monday, time(), context.zone)
-        series = [series_id(year, root) for year in years]
-        short = turnout.count_short(series, context.clock(), until)
-        return WeekFilled(rates[-1], short, [reading["value"] for reading in rates])
+        short = len(turnout.list_short([path], context.clock(), until))
+        return WeekFilled(root, rates[-1], short, [reading["value"] for reading in rates])
 
 
 def _readings(name: str, year: YearSeries, last_day: date, today: date) -> YearReadings:

@@ -64,10 +64,18 @@ class DeadlineCalendar:
     days: WorkingDays
     zone: tzinfo
     today: date
+    _deadlines: dict[tuple[date, int], tuple[date, int]] = field(default_factory=dict, init=False)
 
     @classmethod
     def at(cls, now: datetime, rules: Source, days: WorkingDays, zone: tzinfo) -> Self:
         return cls(rules, days, zone, now.astimezone(zone).date())
+
+    def deadline(self, began: date, working_days: int) -> tuple[date, int]:
+        """Return the last day and the working days left. Many duties share them."""
+        if (key := (began, working_days)) not in self._deadlines:
+            due = self.days.after(*key)
+            self._deadlines[key] = due, self.days.between(self.today, due)
+        return self._deadlines[key]
 
 
 def build_duty(
@@ -80,7 +88,7 @@ def build_duty(
     """
     began = since.astimezone(calendar.zone).date()
     path = row["organisation_path"]
-    due = calendar.days.after(began, calendar.rules.rules_for(path, began).recording_days)
+    due, left = calendar.deadline(began, calendar.rules.rules_for(path, began).recording_days)
     return Duty(
         kind,
         row["_id"],
@@ -91,7 +99,7 @@ def build_duty(
         row.get("person_in_charge_id"),
         since,
         due,
-        calendar.days.between(calendar.today, due),
+        left,
         calendar.today > due,
         row,
     )

@@ -28,7 +28,7 @@ from shared.storage.subtrees import in_subtrees
 COLLECTION = "approvals"
 INDEXES = [
     IndexModel(
-        [("date", ASCENDING), ("_id", ASCENDING)],
+        ["date", "_id", "path"],
         name="waiting",
         partialFilterExpression={"waiting": True},
     ),

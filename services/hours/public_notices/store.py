@@ -34,6 +34,7 @@ LISTED: Document = {"unlisted": None}
 NOTICE_INDEXES = [
     IndexModel([("waiting", ASCENDING), ("due", ASCENDING)], name="due"),
     IndexModel([("calendar", ASCENDING)], name="calendar"),
+    IndexModel("organisation_path", name="subtree"),
     IndexModel([("lines.journal_id", ASCENDING)], name="lines"),
     IndexModel([("_id", DESCENDING), ("organisation_path", ASCENDING)], name="organisation"),
 ]
@@ -46,6 +47,7 @@ OBJECTIONS = "objections"
 OBJECTION_INDEXES = [
     *indexes_by("by", organisation="organisation_id", outbox=True),
     IndexModel([("journal_id", ASCENDING)], name="journal"),
+    IndexModel(["status", "organisation_path"], name="status"),
 ]
 _PROJECTION = dict.fromkeys(
     (

@@ -40,6 +40,7 @@ from shared.cases.refusals import NoSuchCase
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, outbox_index
+from shared.storage.read_cache import cacheable
 from shared.storage.repeats import push_command_id
 from shared.storage.rows import NEWEST_FIRST, indexes_by, titled_index
 
@@ -224,6 +225,7 @@ class Cases:
         rows = self._tasks.find({"for_children": True, "status": {"$ne": "void"}}, ["_id"])
         return [row["_id"] for row in rows]
 
+    @cacheable
     def assigned_ids(self, keys: Sequence[str]) -> dict[str, list[str]]:
         """Map each item id to its assignments at every level, and its annual parts with theirs."""
         assigned: dict[str, list[str]] = {}

@@ -3,7 +3,8 @@
 from datetime import date
 from urllib.parse import urlencode
 
-from flask import Response, request
+from flask import Response, render_template, request
+from markupsafe import Markup
 
 from services.registers.context import Context
 from services.registers.overview.views import MonthFigure, OverviewFigures, PlanProgress
@@ -14,10 +15,14 @@ from shared.office.overview.display import Stat, compare, format_headline, month
 from shared.office.overview.measures import MEASURES, Overview, YearNotBegun
 from shared.office.overview.pages import GAPS, HREF
 from shared.office.overview.workbook import download_overview
-from shared.pages import Form, Pages, fragment, show, t
+from shared.office.task_routes import CardSources
+from shared.office.today import WEEK_SLOT
+from shared.pages import Form, Pages, show, t
 from shared.pages.form_data import load_query
 from shared.pages.gathering import contribute, gather
-from shared.pages.rendering import current_site, empty_fragment
+from shared.pages.rendering import current_site, include_fragment
+from shared.security.auth import Identity
+from shared.storage.mongo import Document
 from shared.time.dates import year_in_review, years_to_review
 from shared.web import allow, current
 
@@ -64,30 +69,44 @@ def pages(context: Context) -> Pages:
     @routes.get("/registers/parts/today-figures")
     @allow("organiser")
     def show_today_figures() -> Response:
-        """Render the strip, or nothing for an office without recent hours or a plan."""
+        """Render the strip at the address that earlier releases embedded."""
         by, requested = current(), load_query(OverviewArgs())["organisation_id"]
         home = resolve_organisation(requested, by, context=context, role="organiser")
-        numbers, year = figures.today(home, by), context.today.year
-        if "plans" in current_site().hidden_areas:
-            numbers = numbers._replace(plan=PlanProgress(0, 0, 0))
-        if numbers.is_empty:
-            return empty_fragment()
-        href = f"{HREF}?organisation_id={home['_id']}&year={year}"
-        is_whole_scope = all(path.startswith(home["path"]) for path in by.paths("organiser"))
-        return fragment(
-            "overview/today_figures.html",
-            organisation=home,
-            is_whole_scope=is_whole_scope,
-            stats=[
-                _month_stat("hours", t("本月时长", "Hours this month"), numbers.hours, href),
-                _month_stat(
-                    "volunteers", t("本月参与志愿者", "Active volunteers"), numbers.volunteers, href
-                ),
-            ],
-            plan=numbers.plan.items and _plan_stat(numbers.plan, home["_id"], year),
-        )
+        week = include_fragment(f"/activities/parts/week-filled?organisation_id={home['_id']}")
+        return Response(_render_figures(home, by, week, context))
 
     return routes
+
+
+def cards(context: Context) -> CardSources:
+    def render(by: Identity) -> str:
+        home = resolve_organisation(None, by, context=context, role="organiser")
+        return _render_figures(home, by, WEEK_SLOT, context)
+
+    return {"figures": render}
+
+
+def _render_figures(home: Document, by: Identity, week: Markup, context: Context) -> str:
+    """Render the strip, or nothing for an office without recent hours or a plan."""
+    numbers, year = OverviewFigures(context).today(home, by), context.today.year
+    if "plans" in current_site().hidden_areas:
+        numbers = numbers._replace(plan=PlanProgress(0, 0, 0))
+    if numbers.is_empty:
+        return ""
+    href = f"{HREF}?organisation_id={home['_id']}&year={year}"
+    return render_template(
+        "overview/today_figures.html",
+        organisation=home,
+        is_whole_scope=all(path.startswith(home["path"]) for path in by.paths("organiser")),
+        stats=[
+            _month_stat("hours", t("本月时长", "Hours this month"), numbers.hours, href),
+            _month_stat(
+                "volunteers", t("本月参与志愿者", "Active volunteers"), numbers.volunteers, href
+            ),
+        ],
+        week=week,
+        plan=numbers.plan.items and _plan_stat(numbers.plan, home["_id"], year),
+    )
 
 
 def _describe_period(year: int, today: date) -> str:

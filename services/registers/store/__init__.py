@@ -84,7 +84,7 @@ class Store:
         self.indicators = Indicators(database)
         self.histories = Histories(database)
         self.series = StoredSeries(database)
-        self.moves = Moves(database)
+        self.moves = Moves(database, self.copies)
         self.throttles = Throttles(database)
         self.items = Items(database)
         self.releases = Releases(database)

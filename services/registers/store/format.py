@@ -8,8 +8,9 @@ from services.registers.case_forms.store import settings
 from services.registers.committee import store as committee_store
 from services.registers.custom_registers.store import registers as custom_registers
 from services.registers.families import store as families_store
-from services.registers.figures.store import histories, indicators, rows, subjects
+from services.registers.figures.store import held, histories, indicators, rows, subjects
 from services.registers.figures.store.recount import (
+    build_held_sums,
     build_series,
     count_logged_classes,
     recount_rows,
@@ -46,6 +47,7 @@ STEPS: tuple[Migration, ...] = (
     Migration(6, "count mediations", count_mediations),
     Migration(7, "confirm the members of paired teams", confirm_present_members),
     Migration(8, "keep running counts of volunteers", build_series),
+    Migration(9, "keep running sums of sessions", build_held_sums),
 )
 FORMAT = Format(
     merge_indexes(
@@ -62,6 +64,7 @@ FORMAT = Format(
         alert_deliveries.INDEXES,
         rows.INDEXES,
         histories.INDEXES,
+        held.INDEXES,
         indicators.INDEXES,
         plans_store.INDEXES,
         monitoring_store.INDEXES,

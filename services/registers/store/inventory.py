@@ -195,6 +195,7 @@ INVENTORY = Inventory(
         "months",
         "plan_drafts",  # deleted after a week, and linked to no account
         "series",
+        "held_sums",
         "throttles",
     ),
     located=(
@@ -212,6 +213,7 @@ INVENTORY = Inventory(
         *located("lookup", "sole_decisions", "forms", "layouts"),
         *located("replicate", "people", "teams"),
         *located("custom", "lines", "months", "series", "service_histories"),  # follow_moves
+        *located("custom", "held_sums"),
         *located("stay", "activities", "case_accesses", "case_history", "case_releases", "honours"),
     ),
     unlocated=(
@@ -234,6 +236,6 @@ INVENTORY = Inventory(
         *("families", "forms", "gifts", "help_requests", "honours", "incidents"),
         *("layouts", "lines", "months", "nominations", "pairings", "people", "plan_drafts"),
         *("projects", "reports", "screenings", "sole_decisions", "teams", "throttles"),
-        *("series", "service_histories", "visit_pauses", "visits"),
+        *("held_sums", "series", "service_histories", "visit_pauses", "visits"),
     ),
 )

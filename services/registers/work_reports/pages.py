@@ -28,7 +28,7 @@ from services.registers.work_reports.api import (
     submit,
 )
 from services.registers.work_reports.domain.outline import ANNEXES, Section
-from services.registers.work_reports.domain.sentences import PLACEHOLDER, Clause
+from services.registers.work_reports.domain.sentences import PLACEHOLDER, Clause, Number
 from services.registers.work_reports.operations import (
     MAX_PHOTOS,
     SectionEdit,
@@ -205,6 +205,9 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
     }
     unclear = unclear_years([report.organisation["path"]], report.by, context)
     readings = report.scope.readings(report.scope.indicators)
+    paragraphs = (row for section in sections for row in section["paragraphs"])
+    shown = {figure["name"] for row in paragraphs for figure in row["figures"]}
+    before = report.previous_of(shown) if report.has_comparison else {}
     return show(
         "work_reports/report.html",
         unknown_indicators=[
@@ -245,7 +248,8 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
                 "is_shown": bool(section["paragraphs"])
                 or section["name"] in report.record["section_titles"],
                 "paragraphs": [
-                    _sentence_view(row, report, clauses, unclear) for row in section["paragraphs"]
+                    _sentence_view(row, report, clauses, unclear, before)
+                    for row in section["paragraphs"]
                 ],
             }
             for section in sections
@@ -321,10 +325,13 @@ def _pad_money(text: str) -> str:
 
 
 def _sentence_view(
-    sentence: JsonDict, report: Report, clauses: dict[str, Clause], unclear: list[UnclearYear]
+    sentence: JsonDict,
+    report: Report,
+    clauses: dict[str, Clause],
+    unclear: list[UnclearYear],
+    before: dict[str, Number],
 ) -> JsonDict:
     """Add each figure's drill-down link, source label and previous-year value to a sentence."""
-    before = report.previous_year
     figures = {
         figure["name"]: {
             **figure,

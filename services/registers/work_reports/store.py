@@ -16,20 +16,31 @@ commands  recent command ids, for idempotency
 """
 
 from collections.abc import Collection, Iterable
-from typing import TypedDict, cast
+from typing import NamedTuple, TypedDict, cast
 
-from pymongo import ASCENDING, IndexModel
+from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
 from services.registers.figures.domain.classes import LOGGED
 from services.registers.figures.domain.figures import Period
+from services.registers.figures.store.held import SCHEDULED
 from services.registers.figures.store.rows import COLLECTION
 from shared.ids import id_from
+from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
 
 REPORTS = "reports"
-INDEXES = {REPORTS: [IndexModel([("year", ASCENDING), ("half", ASCENDING)], name="period")]}
+_BATCH_SIZE = 5_000
+_LARGEST_FIRST = [("people", DESCENDING), ("path", ASCENDING), ("day", DESCENDING)]
+INDEXES = {
+    REPORTS: [IndexModel(["year", "half", "organisation_path"], name="period")],
+    COLLECTION: [
+        IndexModel(
+            ["what", *_LARGEST_FIRST, "ends"], name="largest", partialFilterExpression=SCHEDULED
+        )
+    ],
+}
 
 
 class Reports:
@@ -97,6 +108,14 @@ class ActivityTotals(TypedDict):
     guests: int
 
 
+class Among(NamedTuple):
+    """The activities not yet ``seen`` that have one of ``links``, or none but one of ``kinds``."""
+
+    links: list[str]
+    kinds: list[str]
+    seen: list[str]
+
+
 class Items:
     """The records named in a work report. Each method is one round trip."""
 
@@ -137,24 +156,35 @@ class Items:
             "starts", ASCENDING
         )
 
-    def largest_first(self, matches: Iterable[Document]) -> list[ActivityTotals]:
-        """Total the matching rows by activity, ordered by people reached and then by sessions."""
-        is_session = {"$eq": ["$what", "session"]}
-        group = {
-            "_id": {"$first": "$ids"},
-            **{name: {"$first": f"${name}"} for name in ("ids", "kind", "path")},
-            "first": {"$min": "$day"},
-            "last": {"$max": "$day"},
-            "sessions": {"$sum": {"$cond": [is_session, 1, 0]}},
-            "guests": {"$sum": {"$cond": [is_session, "$people", 0]}},
-        }
-        order = {"guests": -1, "sessions": -1, "_id": 1}
-        pipeline: list[Document] = [
-            {"$match": {"$or": [*matches], "kind": {"$ne": LOGGED}}},
-            {"$group": group},
-            {"$sort": order},
-        ]
-        return cast(list[ActivityTotals], list(self._lines.aggregate(pipeline)))
+    def largest_rows(
+        self, held: Document, limit: int, among: Among | None = None
+    ) -> list[Document]:
+        """Return the ids and kind of the sessions and courses that reached the most people."""
+        query, index = {**held, **SCHEDULED, "kind": {"$ne": LOGGED}}, "largest"
+        if among and among.kinds:
+            query |= {"kind": {"$in": among.kinds}, "ids": {"$nin": [*among.links, *among.seen]}}
+            index = "kind"
+        elif among:
+            query, index = query | {"ids": {"$in": among.links, "$nin": among.seen}}, "held"
+        rows = self._lines.find(query, ["ids", "kind"], limit=limit, batch_size=limit, hint=index)
+        return list(rows.sort(_LARGEST_FIRST))
+
+    def largest_first(self, held: Document, ids: Collection[str]) -> list[ActivityTotals]:
+        """Total these activities' rows, ordered by people reached and then by sessions."""
+        query = {**held, **SCHEDULED, "ids": {"$in": [*ids]}, "kind": {"$ne": LOGGED}}
+        fields = ("what", "ids", "kind", "path", "day", "people")
+        totals: dict[str, ActivityTotals] = {}
+        for row in self._lines.find(query, fields, hint="held", batch_size=_BATCH_SIZE):
+            key, day = row["ids"][0], row["day"]
+            blank = row | {"_id": key, "first": day, "last": day, "sessions": 0, "guests": 0}
+            total = totals.setdefault(key, cast(ActivityTotals, blank))
+            total["first"], total["last"] = min(total["first"], day), max(total["last"], day)
+            if row["what"] == "session":
+                total["sessions"] += 1
+                total["guests"] += row.get("people", 0)
+        return sorted(
+            totals.values(), key=lambda row: (-row["guests"], -row["sessions"], row["_id"])
+        )
 
     def team_ids(self, activity_ids: Iterable[str], attendances: Document) -> dict[str, list[str]]:
         """Return the teams whose members served in each activity, most attendances first."""
@@ -167,7 +197,7 @@ class Items:
             {"$sort": {"rows": -1, "_id": 1}},
         ]
         teams: dict[str, list[str]] = {}
-        for row in self._lines.aggregate(pipeline, hint="ids"):
+        for row in aggregate_in_memory(self._lines, pipeline, hint="ids"):
             teams.setdefault(row["_id"]["activity"], []).append(row["_id"]["team"])
         return teams
 

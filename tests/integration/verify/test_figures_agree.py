@@ -227,6 +227,7 @@ class Office:
             *series.check_histories(self.databases),
             *series.check_service_series(self.databases),
             *series.check_ledger_counts(self.databases),
+            *series.check_held_sums(self.databases),
             *series.check_head_counts(self.databases),
         ]
 
@@ -376,6 +377,8 @@ def test_verify_finds_a_wrong_figure(office, collection, change, message):
         ("series", {"$inc": {"subtree.year.0101": 1}}),
         ("series", {"$unset": {"subtree.newcomers": ""}}),
         ("series", None),
+        ("held_sums", {"$set": {"slots": {}}}),
+        ("held_sums", None),
         ("service_histories", {"$set": {"days": {}}}),
         ("service_histories", {"$set": {"places": ["2026/"]}}),
         ("service_histories", None),
@@ -395,6 +398,7 @@ def test_totals_are_the_same_before_and_after_counting_and_then_read_no_journals
     def read():
         return annual_statistics(COUNTY, 2026, STAFF, context=office.hours)
 
+    office.random.choice = lambda options: options[-1]  # always the same village
     counts, examined = office.hours.store.counts, []
     for last_step in (office.void, office.reverse):
         for step in (*[office.serve, office.wait] * 3, office.correct, last_step):

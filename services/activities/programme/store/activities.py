@@ -18,17 +18,22 @@ from shared.storage.repeats import push_command_id
 from shared.storage.scans import scan
 
 _UPCOMING_STATUSES = ("draft", "published")
+BY_SHIFT_START = "shifts.start_1"
+# An index that ends with the path skips other counties without reading their documents.
 INDEXES = [
-    IndexModel([("status", ASCENDING), ("starts_at", ASCENDING), ("_id", ASCENDING)]),
+    IndexModel(
+        ["status", "starts_at", "_id", "organisation_path"], name="status_1_starts_at_1__id_1"
+    ),
     IndexModel([("organisation_path", ASCENDING), ("starts_at", ASCENDING)]),
     IndexModel([("shifts.shift_id", ASCENDING)]),
     IndexModel(  # covers the filter options, so they are read from the index alone
-        [(name, ASCENDING) for name in ("status", "ends_at", "kind", "organisation_id")]
+        ["status", "ends_at", "kind", "organisation_id", "organisation_path"],
+        name="status_1_ends_at_1_kind_1_organisation_id_1",
     ),
-    IndexModel([("shifts.start", ASCENDING)]),
+    IndexModel(["shifts.start", "organisation_path"], name=BY_SHIFT_START),
     IndexModel([("point", GEOSPHERE)]),
     IndexModel(
-        [("in_charge_gone", ASCENDING)],
+        ["in_charge_gone", "organisation_path"],
         name="without_charge",
         partialFilterExpression={"in_charge_gone": True},
     ),

@@ -49,7 +49,7 @@ def pages(context: Context) -> Pages:
     @allow("organiser")
     def show_count() -> Response:
         year = _requested_year(context)
-        activities, _ = list_unassigned(year, current(), context=context)
+        activities, _ = list_unassigned(year, current(), context=context, suggest=False)
         return fragment(
             "publishing/unassigned_part.html",
             number=len(activities),

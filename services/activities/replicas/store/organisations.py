@@ -19,7 +19,14 @@ from shared.replicas.volunteers import Replica, State
 from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
 
-INDEXES = {"cases": [IndexModel([("kind", ASCENDING), ("organisation_path", ASCENDING)])]}
+INDEXES = {
+    "cases": [
+        IndexModel([("kind", ASCENDING), ("organisation_path", ASCENDING)]),
+        IndexModel(["organisation_id", "kind", "status"], name="of_organisation"),
+        IndexModel(["year", "kind", "_id"], name="of_year"),
+    ],
+    "teams": [IndexModel("organisation_path"), IndexModel("leader_ids")],
+}
 _CASE_FIELDS = (
     "kind",
     "title",

@@ -42,8 +42,12 @@ INDEXES = [
         name="waitlist",
         partialFilterExpression={"status": "waitlisted"},
     ),
-    IndexModel("start", name="applications", partialFilterExpression={"status": "applied"}),
-    IndexModel([("end", ASCENDING)], name="flagged", partialFilterExpression=FLAGGED),
+    IndexModel(
+        ["start", "organisation_path"],
+        name="applications",
+        partialFilterExpression={"status": "applied"},
+    ),
+    IndexModel(["end", "organisation_path"], name="flagged", partialFilterExpression=FLAGGED),
     IndexModel(
         [("guardian_id", ASCENDING), ("shift_id", ASCENDING)],
         name="families",

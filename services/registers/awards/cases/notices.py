@@ -198,7 +198,7 @@ OBJECTIONS = CaseType(
 
 def awaiting_coordinator(by: Identity, context: Context) -> Record:
     """Match other people's nominations that are now with the caller's organisations."""
-    scope = {"$in": [row["_id"] for row in context.store.copies.within(by.paths("coordinator"))]}
+    scope = {"$in": [row["_id"] for row in context.store.copies.outline(by.paths("coordinator"))]}
     return {
         "status": {"$in": PENDING},
         "by": {"$ne": by.volunteer_id},

@@ -103,7 +103,7 @@ class LocalPolicy(Policy):
 
     def rules(self, caller: Caller) -> AccessRules:
         local = self.handled_organisations(caller)
-        subtree = caller.context.store.copies.within(caller.paths("coordinator"))
+        subtree = caller.context.store.copies.outline(caller.paths("coordinator"))
         below = [row["_id"] for row in subtree if row["_id"] not in local]
         return AccessRules(
             content=id_filters("organisation_id", local),

@@ -51,7 +51,8 @@ def class_rows(title: str, rows: Sequence[Line]) -> list[Line]:
     if not is_class(title, last["kind"]):
         return []
     course_id, learners_id = class_row_ids(last["ids"][0])
-    common = {"kind": LOGGED, **{name: last[name] for name in ("day", "ends", "path", "ids")}}
+    shared = ("day", "ends", "path", "ids", "other_links")
+    common = {"kind": LOGGED, **{name: last[name] for name in shared if name in last}}
     people = sum(row.get("people", 0) for row in rows)
     learners = [{"_id": learners_id, "what": "learner", **common, "people": people}]
     return [{"_id": course_id, "what": "course", **common}, *(learners if people else ())]

@@ -61,6 +61,8 @@ def activity_rows(activity: EventData, event_time: str, zone: tzinfo) -> list[Li
         return []
     ids = [activity["activity_id"], *linked_ids(activity)]
     common = {"kind": activity["kind"], "path": activity["organisation_path"], "ids": ids}
+    if others := len(ids) - 1 - len(activity.get("belongs_to", ())):
+        common["other_links"] = others  # the teams and the venue, which end ``ids``
     if not shifts:
         day = activity.get("held_in") or day_of(held_at, zone)
         session = {"_id": activity["activity_id"], "what": "session", "day": day}

@@ -1,12 +1,13 @@
 """The paths under which fact rows are stored and counted after organisations have moved."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping, Sequence
 
 from pymongo.client_session import ClientSession
 
 from services.registers.figures.domain.figures import Period
-from services.registers.figures.domain.rows import Line
+from services.registers.figures.domain.rows import Line, organisation_id_of
 from shared.replicas.moves import current_paths
+from shared.replicas.organisation_history import former_path
 from shared.replicas.volunteers import Replicas
 from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
@@ -15,12 +16,12 @@ from shared.storage.subtrees import in_subtrees
 class Moves:
     """Look-ups in the organisation tree, for fact rows."""
 
-    def __init__(self, database: Db) -> None:
-        self._database = database
+    def __init__(self, database: Db, copies: Replicas | None = None) -> None:
+        self._database, self._copies = database, copies or Replicas(database)
 
     def subtree_filter(self, path: str, period: Period) -> Document:
         """Match the fact rows of the organisations that were under ``path`` in each row's year."""
-        copies, first_year = Replicas(self._database), int(period.first[:4])
+        copies, first_year = self._copies, int(period.first[:4])
         unchanged = in_subtrees("path", [path])
         if period.last < period.first or not (moved := copies.moves_since(first_year)):
             return unchanged
@@ -38,6 +39,18 @@ class Moves:
         if all(match == spans[0][1] for _, match in spans):
             return spans[0][1]
         return {"$or": [days | match for days, match in spans]}
+
+    def list_subtrees(self, roots: Sequence[str], year: int) -> Iterator[tuple[str, str, int]]:
+        """Yield each root's id with the present subtrees to add (1) or subtract for that year."""
+        moved = [row["path"] for row in self._copies.moves_since(year)]
+        parents = self._copies.former_parent_paths(year) if moved else {}
+        for root in roots:
+            key = organisation_id_of(root)
+            for path in {root, *moved}:
+                pair = path, path.removesuffix(f"{organisation_id_of(path)}/")
+                own, parent = (f"/{key}/" in former_path(each, parents) for each in pair)
+                if own != parent:
+                    yield key, path, own - parent
 
     def with_current_paths(
         self, lines: Mapping[str, Line | None], session: ClientSession

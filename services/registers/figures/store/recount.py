@@ -3,15 +3,17 @@
 import os
 from datetime import tzinfo
 from functools import partial
-from itertools import islice
+from itertools import islice, takewhile
 from zoneinfo import ZoneInfo
 
-from pymongo import ReplaceOne
+from pymongo import ReplaceOne, UpdateOne
 from pymongo.client_session import ClientSession
 
 from services.registers.figures.domain.classes import LOGGED, class_rows
+from services.registers.figures.domain.held import HELD_FIELDS
 from services.registers.figures.domain.service_rows import is_lesson, shift_dates
 from services.registers.figures.store import subjects
+from services.registers.figures.store.held import HELD_SUMS, SCHEDULED, HeldSums
 from services.registers.figures.store.histories import (
     HISTORIES,
     Histories,
@@ -73,6 +75,26 @@ def build_series(database: Db, progress: Progress) -> None:
     rows = (row for _, own in presences_by_volunteer(lines, {}) for row in own)
     while batch := list(islice(rows, _SERIES_BATCH_SIZE)):
         histories.record((), batch)
+        done += len(batch)
+        progress(done, total)
+
+
+def build_held_sums(database: Db, progress: Progress) -> None:
+    """Sum the sessions and courses, after marking their teams and venues. A rerun starts afresh."""
+    database[HELD_SUMS].delete_many({})
+    others = {key for name in ("teams", "places") for key in database[name].distinct("_id")}
+    lines = database[COLLECTION]
+    rows, total, done = lines.find(SCHEDULED, HELD_FIELDS), lines.count_documents(SCHEDULED), 0
+    while batch := list(islice(rows, _SERIES_BATCH_SIZE)):
+        writes = []
+        for row in batch:
+            count = len([*takewhile(others.__contains__, row["ids"][:0:-1])])
+            if count > row.get("other_links", 0):
+                row["other_links"] = count
+                writes.append(UpdateOne({"_id": row["_id"]}, {"$set": {"other_links": count}}))
+        if writes:
+            lines.bulk_write(writes)
+        HeldSums(database).record((), batch)
         done += len(batch)
         progress(done, total)
 

@@ -3,9 +3,8 @@
 months  _id = what|kind|path|day; what, kind, path, day (first of the month), and the sums
         rows, people, minutes, fen
 
-A county's year has 184,000 attendance rows but only 10,000 monthly sums. Sessions, courses and
-learners are few and are queried by day, so they have no rollups. Distinct volunteers are in
-histories.py.
+A county's year has 184,000 attendance rows but only 10,000 monthly sums. Sessions and courses
+are summed in held.py, and distinct volunteers in histories.py.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -24,8 +23,10 @@ from services.registers.figures.domain.figures import (
     Period,
     PeriodToDate,
 )
+from services.registers.figures.domain.held import HELD_FIELDS
 from services.registers.figures.domain.rows import Line
 from services.registers.figures.domain.service_rows import attendance_rows
+from services.registers.figures.store.held import HeldSums
 from services.registers.figures.store.histories import (
     Histories,
     Write,
@@ -96,6 +97,7 @@ class Lines:
     def __init__(self, database: Db) -> None:
         self._collections = {name: database[name] for name in (COLLECTION, MONTHS)}
         self._moves, self._histories = Moves(database), Histories(database)
+        self.held = HeldSums(database)
 
     def get_many(self, keys: Iterable[str], session: ClientSession) -> dict[str, Line]:
         """Return the stored rows by id."""
@@ -110,7 +112,9 @@ class Lines:
     def move_batch(self, path: str, limit: int, session: ClientSession) -> int:
         """Give some rows at exactly this path their organisation's current one; return how many."""
         rows = self._collections[COLLECTION]
-        found = rows.find({"path": path}, ROLLUP_FIELDS, limit=limit, session=session)
+        found = rows.find(
+            {"path": path}, {*ROLLUP_FIELDS, *HELD_FIELDS}, limit=limit, session=session
+        )
         before = {line["_id"]: line for line in found}
         after = self._moves.with_current_paths(before, session)
         if after == before:
@@ -118,6 +122,7 @@ class Lines:
         [current] = {line["path"] for line in after.values() if line}
         rows.update_many({"_id": {"$in": [*before]}}, {"$set": {"path": current}}, session=session)
         self._update_rollup(rollup_deltas(before.values(), after.values()), session)
+        self.held.record(before.values(), after.values(), session)
         return len(before)
 
     def put(
@@ -144,6 +149,7 @@ class Lines:
         replaced = [before.get(key) for key in changed]
         self._update_rollup(rollup_deltas(replaced, changed.values()), session)
         self._histories.record(replaced, changed.values(), session)
+        self.held.record(replaced, changed.values(), session)
         return len(changed)
 
     def put_attendances(
@@ -252,6 +258,9 @@ class Lines:
     def _aggregate(self, name: str, pipeline: list[Document]) -> list[Document]:
         return aggregate_in_memory(self._collections[name], pipeline)
 
+    def linked_ids(self, match: Document) -> set[str]:
+        return set(self._collections[COLLECTION].distinct("ids", match))
+
     def has_any(self, types: Iterable[str], path: str, period: Period) -> bool:
         """Check whether a subtree has a row of these types in the period."""
         rows = {"what": {"$in": [*types]}, "day": days_within(*period)}
@@ -299,12 +308,6 @@ class Lines:
         ]
         rows = self._aggregate(COLLECTION, pipeline)
         return {(row["_id"]["id"], row["_id"]["day"]): row["n"] for row in rows}
-
-    def breakdown(self, match: Document, over: str) -> list[Document]:
-        """Count rows and sum their people by "month" or "path"."""
-        by = "$path" if over == "path" else {"$substrBytes": ["$day", 0, 7]}
-        group = {"_id": by, "rows": {"$sum": 1}, "people": {"$sum": "$people"}}
-        return self._aggregate(COLLECTION, [{"$match": match}, {"$group": group}])
 
     def page(self, match: Document, cursor: str | None, limit: int) -> paging.Page[Line]:
         """Return a page of matching rows, newest first."""

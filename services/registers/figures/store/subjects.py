@@ -71,10 +71,13 @@ class Activities:
         rows = self._rows.find(query, limit=50)
         return sorted(rows, key=lambda activity: next_shift(activity, moment)["start"])
 
-    def ids_linked_to(self, keys: Sequence[str]) -> dict[str, list[str]]:
+    def ids_linked_to(
+        self, keys: Sequence[str], among: set[str] | None = None
+    ) -> dict[str, list[str]]:
         """Map each plan item, project, venue or team id to its activities' ids."""
         activity_ids: dict[str, list[str]] = {}
-        for row in self._rows.find({"belongings": {"$in": keys}}, {"belongings": 1}):
+        query: Document = {} if among is None else {"_id": {"$in": [*among]}}
+        for row in self._rows.find(query | {"belongings": {"$in": keys}}, {"belongings": 1}):
             for key in row["belongings"]:
                 activity_ids.setdefault(key, []).append(row["_id"])
         return activity_ids

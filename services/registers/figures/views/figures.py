@@ -9,7 +9,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
-from functools import cached_property
+from functools import cached_property, lru_cache
 from typing import Any, TypeVar
 from urllib.parse import urlencode
 
@@ -29,6 +29,7 @@ from services.registers.figures.domain.figures import (
     value_from_groups,
     value_from_sums,
 )
+from services.registers.figures.domain.held import ALL
 from services.registers.figures.domain.indicators import (
     RATIO,
     VALUE,
@@ -46,6 +47,7 @@ from services.registers.figures.domain.privacy import (
 from services.registers.figures.domain.registers import rows_url
 from services.registers.figures.domain.rows import organisation_id_of
 from services.registers.figures.domain.series import count_for, slots_of
+from services.registers.figures.store.held import HeldQuery
 from services.registers.figures.store.rows import any_of, build_filter, only_readable
 from services.registers.figures.views.case_statistics import CaseStatistics
 from services.registers.figures.views.confidential_types import counted_types
@@ -62,6 +64,7 @@ from shared.office.overview.series import (
 )
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
+from shared.storage.rows import days_within
 
 Name = TypeVar("Name")
 LinkedIds = Mapping[str, list[str]]
@@ -94,6 +97,8 @@ class FigureScope:
     period: Period
     by: Identity
     context: Context
+    item_ids: frozenset[str] = frozenset()
+    """Ids that are known to be plan items, which spares looking them up."""
 
     def compute(self, figure: Figure) -> float | None:
         """Compute a figure in display units, or None if it is suppressed for this caller."""
@@ -122,10 +127,40 @@ class FigureScope:
                 batches[figure.filters["what"], figure.timing, rollup][name] = figure
         values: dict[Name, int] = {}
         for (what, timing, rollup), batch in batches.items():
-            match = self.row_filter(Figure(filters={"what": what}, timing=timing))
-            groups = self.context.store.lines.grouped_sums([*batch.values()], match, rollup)
+            groups: Sequence[Sums]
+            if what in SCHEDULED_TYPES and timing == "in":
+                groups = self.held(what)
+            else:
+                match = self.row_filter(Figure(filters={"what": what}, timing=timing))
+                groups = self.context.store.lines.grouped_sums([*batch.values()], match, rollup)
             values |= {name: value_from_groups(figure, groups) for name, figure in batch.items()}
         return values
+
+    def held(self, what: str, paths: Sequence[str] = ()) -> list[Sums]:
+        """Sum the sessions or courses that have ended, by month or else under each of ``paths``."""
+        days = build_filter(Figure(filters={"what": what}), self.period, {}, {}, None)["day"]
+        sums = self._read_held(
+            paths or [self.organisation["path"]], {ALL}, days, by_month=not paths
+        )
+        return [group for group in completed(sums) if group["_id"]["what"] == what]
+
+    def held_for(self, ids: set[str]) -> list[Sums]:
+        """Sum the sessions and courses of these plan items and projects, by their set of links."""
+        days = days_within(*self.period)
+        return self._read_held([self.organisation["path"]], ids, days) if ids else []
+
+    def _read_held(
+        self, paths: Sequence[str], links: set[str], days: Document, *, by_month: bool = False
+    ) -> list[Sums]:
+        if (key := (*paths, frozenset(links), repr(days), by_month)) not in self._held:
+            today = self.context.today.isoformat()
+            query = HeldQuery(paths, links, days, today, self._now, by_month)
+            self._held[key] = self.context.store.lines.held.read(query, self.context.store.moves)
+        return self._held[key]
+
+    @cached_property
+    def _held(self) -> dict[object, list[Sums]]:
+        return {}
 
     def goods(self, keys: Sequence[str]) -> dict[str, tuple[str, ...]]:
         """Return the names of the goods distributed for each id, largest quantity first."""
@@ -230,9 +265,12 @@ class FigureScope:
     def _sums(
         self, row_types: tuple[str, ...], keys: Iterable[str], also: Iterable[str]
     ) -> Mapping[str, Sequence[Sums]]:
-        linked_ids = expand_linked_ids(
-            Figure(filters={"what": row_types, "ids": tuple(keys)}), self.context
-        )
+        figure = Figure(filters={"what": row_types, "ids": tuple(sorted(keys))})
+        if row_types == ("learner",):
+            linked_ids = self._linked_to_learners(figure)
+        else:
+            linked_ids = self._expand(figure)
+        summed = self._running_sums(linked_ids) if row_types == SCHEDULED_TYPES else {}
         filters = {
             key: build_filter(
                 Figure(filters={"what": row_types, "ids": key}),
@@ -242,8 +280,36 @@ class FigureScope:
                 None,
             )
             for key, ids in linked_ids.items()
+            if key not in summed
         }
-        return self.context.store.lines.sums_by_key(filters, self._now, also=also)
+        return {**summed, **self.context.store.lines.sums_by_key(filters, self._now, also=also)}
+
+    def _expand(self, figure: Figure, among: set[str] | None = None) -> LinkedIds:
+        keys = sorted(self.item_ids.union(figure.filters["ids"]))  # the same query for each batch
+        return _expand_ids(figure, self.context.store.cases.assigned_ids(keys), among, self.context)
+
+    def _linked_to_learners(self, figure: Figure) -> LinkedIds:
+        """Expand the ids to the few activities that have learners, instead of to all."""
+        match = build_filter(
+            Figure(filters={"what": "learner"}), self.period, self._subtree, {}, None
+        )
+        present = self.context.store.lines.linked_ids(match)
+        expanded = self._expand(figure, present) if present else {}
+        return {key: ids for key, ids in expanded.items() if present.intersection(ids)}
+
+    def _running_sums(self, linked_ids: LinkedIds) -> dict[str, list[Sums]]:
+        """Return the sums of those ids that are plan items or projects."""
+        unknown = sorted({*linked_ids} - {SCHOOLS, *self.item_ids})
+        keys = self.context.store.lines.held.summed_links(unknown) | ({*linked_ids} & self.item_ids)
+        sums: dict[str, list[Sums]] = {key: [] for key in keys}
+        owners = defaultdict(list)
+        for key in keys:
+            for link in linked_ids[key]:
+                owners[link].append(key)
+        for group in self.held_for({*owners}):
+            for key in {key for link in group["_id"]["links"] for key in owners.get(link, ())}:
+                sums[key].append(group)
+        return sums
 
     def page(self, figure: Figure, cursor: str | None, limit: int) -> JsonDict:
         """Return the value and a page of the rows that the caller may read, newest first.
@@ -427,21 +493,28 @@ class FigureScope:
 
 
 def expand_linked_ids(figure: Figure, context: Context) -> LinkedIds:
+    keys = _as_tuple(figure.filters.get("ids", ()))
+    return (
+        _expand_ids(figure, context.store.cases.assigned_ids(keys), None, context) if keys else {}
+    )
+
+
+def _expand_ids(
+    figure: Figure, assigned: LinkedIds, among: set[str] | None, context: Context
+) -> LinkedIds:
     """Expand each of the figure's ids to its assigned plan items and their activities.
 
     Session and course rows carry their links themselves, so they need no activity ids.
+    ``among`` limits the activities.
     """
     keys, row_types = (_as_tuple(figure.filters.get(name, ())) for name in ("ids", "what"))
-    if not keys:
-        return {}
-    assigned = context.store.cases.assigned_ids(keys)
     expanded = {key: [key, *assigned.get(key, ())] for key in keys}
     if SCHOOLS in expanded:
         expanded[SCHOOLS] += context.store.items.school_ids()
     if {*row_types} <= {*SCHEDULED_TYPES}:
         return expanded
     activities = context.store.activities.ids_linked_to(
-        [key for ids in expanded.values() for key in ids]
+        [key for ids in expanded.values() for key in ids], among
     )
     return {
         key: [
@@ -461,9 +534,14 @@ def figure_api_url(figure: Figure, scope: FigureScope) -> str:
     params = {"take": figure.aggregate, **figure.filters, "when": figure.timing}
     params |= {"share": figure.denominator} if figure.denominator else {}
     period = {"first": scope.period.first, "last": max(scope.period)}
-    return "/api/v1/figures?" + urlencode(
-        {**params, **period, "organisation_id": scope.organisation["_id"]}
-    )
+    query = {**params, **period, "organisation_id": scope.organisation["_id"]}
+    return "/api/v1/figures?" + "&".join([_encode(*pair) for pair in query.items()])
+
+
+@lru_cache(maxsize=1_024)
+def _encode(name: str, value: object) -> str:
+    """Encode a parameter. A report has hundreds of URLs, which share most of theirs."""
+    return urlencode({name: value})
 
 
 def figure_page_url(url: str) -> str:

@@ -146,6 +146,17 @@ def pro_rata_goal(item: Mapping[str, Any], goal: int, today: date) -> int:
     return goal * min(max((today - first).days, 0), total_days) // total_days
 
 
+def indicator_shortfall(item: Mapping[str, Any], target: Progress, today: date) -> float:
+    """Return how far a goal in an indicator is behind. Only a known amount is due pro rata."""
+    if today > last_day(item):
+        return target.remaining
+    if not (target.has_value and target.indicator and target.indicator.kind == "amount"):
+        return 0
+    scale: int = 10 ** min(target.indicator.decimal_places, 2)
+    due = pro_rata_goal(item, round(target.wanted * scale), today)
+    return max(round((due / scale if scale > 1 else due) - target.reached, 4), 0)
+
+
 def suggested_points(item: Mapping[str, Any], progress: Iterable[Progress]) -> float | None:
     """Suggest assessment points: weight × mean completion, with each target capped at 100%.
 

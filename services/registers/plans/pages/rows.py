@@ -98,6 +98,8 @@ def target_meter(progress: Progress, year: int) -> TargetMeter:
     if (earlier := progress.last_year) is not None:
         notes.append(t(f"上年{earlier}{unit}", f"{earlier:,} in {year - 1}"))
     behind = t(f"落后序时进度{progress.behind}{unit}", f"{progress.behind} behind schedule")
+    if progress.is_percentage:
+        behind = t("到期未达标", "Not reached in time")
     return TargetMeter(progress, name, figures, notes, behind if progress.behind else "")
 
 

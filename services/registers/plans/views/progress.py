@@ -16,7 +16,7 @@ from services.registers.figures.domain.indicators import plain_number
 from services.registers.figures.views.figures import FigureScope, figure_api_url
 from services.registers.figures.views.indicators import read_indicators
 from services.registers.figures.views.timelines import activity_events
-from services.registers.plans.domain import TARGETS, Progress, pro_rata_goal
+from services.registers.plans.domain import TARGETS, Progress, indicator_shortfall, pro_rata_goal
 from services.registers.plans.domain.document import Span
 from services.registers.plans.domain.rates import RATES
 from services.registers.plans.domain.targets import indicator_targets
@@ -26,8 +26,10 @@ from services.registers.replicas.views import counting_organisation
 from shared.cases import Record, TimelineEvent
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
+from shared.storage.read_cache import cached_reads
 
 
+@cached_reads()
 def plan_of(
     organisation: Document, year: int, *, by: Identity, context: Context
 ) -> list[tuple[Document, list[Progress]]]:
@@ -125,7 +127,7 @@ def _progress(
 ) -> dict[str, list[Progress]]:
     """Return each item's progress by id, separating completed from scheduled activities."""
     items_by_id = {item["_id"]: item for item in items}
-    scope = _scope(organisation, span, by, context)
+    scope = replace(_scope(organisation, span, by, context), item_ids=frozenset(items_by_id))
     period = scope.period
     until_today = replace(scope, period=period.until(context.today.isoformat()))
     figures = {
@@ -146,7 +148,9 @@ def _progress(
         behind = max(due - done, 0)
         progress[key].append(Progress(name, item[name], done, arranged, behind, url))
     for key, target in indicator_progress(items, period, by, context):
-        progress[key].append(target)
+        item = items_by_id[key]
+        lag = indicator_shortfall(item, target, context.today) if item["status"] == "open" else 0
+        progress[key].append(target._replace(behind=lag))
     return progress
 
 

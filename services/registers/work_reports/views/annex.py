@@ -35,7 +35,8 @@ _RECORD_KINDS = {
 def imported_note(report: Report, language: str) -> str:
     """Return the note for tables and charts whose hours include imported ones, or ""."""
     if not any(
-        year["volunteers.imported"].value for year in (report.numbers, report.previous_year)
+        year["volunteers.imported"].value
+        for year in (report.numbers, report.previous_of(["volunteers.imported"]))
     ):
         return ""
     if language == "en":

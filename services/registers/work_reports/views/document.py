@@ -6,10 +6,9 @@ Rows are in calendar or tree order and are deliberately not ranked.
 """
 
 from collections import defaultdict
-from collections.abc import Callable
 from typing import TypedDict
 
-from services.registers.figures.domain.figures import Figure
+from services.registers.figures.domain.figures import Sums
 from services.registers.figures.domain.rows import organisation_id_of
 from services.registers.figures.domain.series import slots_of
 from services.registers.figures.views.figures import FigureScope
@@ -121,9 +120,11 @@ def by_month(report: Report) -> list[JsonDict]:
     """
     if (snapshot := _from_snapshot(report, "months")) is not None:
         return snapshot
-    totals = _sessions_by(report, "month", lambda _, month: month[5:].lstrip("0"))
-    totals.pop("", None)  # imported sessions that have only a year
+    totals = _blank_rows()
     for when, scope in _scopes(report).items():
+        for group in scope.held("session"):
+            if name := group["_id"]["month"][5:].lstrip("0"):  # an import may give only a year
+                _add_sessions(totals[name][when], group)
         for month in range(int(scope.period.first[5:7]), int(scope.period.last[5:7]) + 1):
             if service := _service_totals(scope.series, month_slots(month, month)):
                 totals[str(month)][when] |= service
@@ -134,26 +135,21 @@ def by_organisation(report: Report) -> list[JsonDict]:
     """Return {name, now, before} for the organisation itself and for each child's subtree."""
     if (snapshot := _from_snapshot(report, "organisations")) is not None:
         return snapshot
-    scopes = _scopes(report)
-    names = {row["_id"]: row["name"] for scope in scopes.values() for row in scope.members}
-    children = {when: _child_ids(scope) for when, scope in scopes.items()}
-    totals = _sessions_by(report, "path", lambda when, path: children[when].get(path, ""))
-    for when, scope in scopes.items():
-        year, root = int(scope.period.first[:4]), report.organisation["_id"]
-        units = report.context.store.series.of_units(year, root, children[when].values()).units
-        for key, series in units.items():
-            if service := _service_totals(series, slots_of(scope.period)):
-                totals[key][when] |= service
-    return [{"name": name, **totals[key]} for key, name in names.items() if key in totals]
-
-
-def _child_ids(scope: FigureScope) -> dict[str, str]:
-    """Map each current path to the id of the table row that it rolls up into that year."""
-    root = scope.organisation["_id"]
-    return {
-        row["path"]: row["year_path"].partition(f"/{root}/")[2].partition("/")[0] or root
-        for row in scope.members
-    }
+    store, totals, names = report.context.store, _blank_rows(), dict[str, str]()
+    root = report.organisation["_id"]
+    for when, scope in _scopes(report).items():
+        year = int(scope.period.first[:4])
+        names |= (units := store.copies.units_in_year(report.organisation["path"], year))
+        paths = [row["path"] for row in store.copies.organisations(units).values()]
+        for group in scope.held("session", paths):
+            key = group["_id"]["organisation_id"]
+            _add_sessions(totals[key][when], group)
+            if key != root:
+                _add_sessions(totals[root][when], group, -1)
+        for key, series in store.series.of_units(year, root, units).units.items():
+            totals[key][when] |= _service_totals(series, slots_of(scope.period))
+    blank = _blank_rows()[root]
+    return [{"name": name, **totals[key]} for key, name in names.items() if totals[key] != blank]
 
 
 def _scopes(report: Report) -> dict[str, FigureScope]:
@@ -171,20 +167,13 @@ def _from_snapshot(report: Report, name: str) -> list[JsonDict] | None:
     return rows
 
 
-def _sessions_by(
-    report: Report, over: str, name_of: Callable[[str, str], str]
-) -> dict[str, JsonDict]:
-    totals: dict[str, JsonDict] = defaultdict(
-        lambda: {"now": _zero_totals(), "before": _zero_totals()}
-    )
-    lines = report.context.store.lines
-    for when, scope in _scopes(report).items():
-        match = scope.row_filter(Figure(filters={"what": "session"}))
-        for row in lines.breakdown(match, over):
-            sums = totals[name_of(when, row["_id"])][when]
-            sums["sessions"] += row["rows"]
-            sums["guests"] += row["people"]
-    return totals
+def _blank_rows() -> dict[str, JsonDict]:
+    return defaultdict(lambda: {"now": _zero_totals(), "before": _zero_totals()})
+
+
+def _add_sessions(totals: JsonDict, group: Sums, sign: int = 1) -> None:
+    totals["sessions"] += sign * group["rows"]
+    totals["guests"] += sign * group["people"]
 
 
 def _zero_totals() -> JsonDict:

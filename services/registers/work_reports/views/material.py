@@ -7,13 +7,14 @@ from datetime import date, timedelta
 from functools import cached_property
 
 from services.registers.figures.domain.classes import LOGGED, is_meeting
-from services.registers.figures.domain.figures import SCHEDULED_TYPES, Figure, Period
+from services.registers.figures.domain.figures import Figure, Period
 from services.registers.figures.domain.rows import organisation_id_of
 from services.registers.figures.views.figures import FigureScope, figure_api_url
 from services.registers.plans.domain import (
     TARGETS,
     Progress,
     chapter_sort_key,
+    indicator_shortfall,
     last_day,
     pro_rata_goal,
 )
@@ -36,10 +37,11 @@ from services.registers.work_reports.domain.material import (
 )
 from services.registers.work_reports.domain.sentences import Number, Words, source_of
 from services.registers.work_reports.store import ActivityTotals
+from services.registers.work_reports.views.examples import MAX_ACTIVITIES, MAX_CATEGORIES, Examples
 from shared.ids import id_from
 from shared.storage.mongo import Document
 
-_MAX_ACTIVITIES, _MAX_CATEGORIES, _LATEST_HONOURS = 4, 6, 20_000
+_LATEST_HONOURS = 20_000
 _AWARD_UNITS = {"person": "人", "family": "户"}
 
 
@@ -88,10 +90,12 @@ class MaterialLoader:
                 if name not in self._linked_ids
             },
             planned_categories={
-                *map(_category_name, {row["kind"] for row in self._totals if self._owners(row)})
+                *map(_category_name, {group["_id"]["kind"] for group in self._examples.planned})
             },
             class_sessions=Counter(
-                key for row in self.classes for key in self._owners(row) * row["sessions"]
+                key
+                for row in self.classes
+                for key in self._examples.owners(row["ids"]) * row["sessions"]
             ),
             highlights=self._highlights(),
         )
@@ -144,12 +148,12 @@ class MaterialLoader:
 
     def _category_facts(self) -> dict[str, Fact]:
         facts = {}
-        for kind in sorted({row["kind"] for row in self._totals}):
+        for kind in sorted({group["_id"]["kind"] for group in self._examples.held}):
             if (category := _category_name(kind)) in (*self._groups, *self.quoted_ids):
-                rows = [row for row in self._totals if row["kind"] == kind]
+                rows = [row for row in self.scope.held("session") if row["_id"]["kind"] == kind]
                 for name, target, value in (
-                    ("sessions", "sessions", sum(row["sessions"] for row in rows)),
-                    ("guests", "people", sum(row["guests"] for row in rows)),
+                    ("sessions", "sessions", sum(row["rows"] for row in rows)),
+                    ("guests", "people", sum(row["people"] for row in rows)),
                 ):
                     subject = (f"{kind}类", f"{kind} category")
                     facts[f"{category}.{name}"] = self._fact(subject, name, target, kind, value)
@@ -173,21 +177,11 @@ class MaterialLoader:
     def classes(self) -> list[ActivityTotals]:
         """Return the totals of the activities that also count as courses."""
         ids = self._store.items.activity_ids(self._filter("course") | {"kind": LOGGED})
-        return [row for row in self._totals if row["_id"] in ids]
-
-    def _owners(self, row: ActivityTotals) -> list[str]:
-        """List the plan items and projects that an activity counts towards."""
-        owners = {owner for key in row["ids"] for owner in self._owners_by_link.get(key, ())}
-        return [key for _, key in sorted(owners)]
+        return self._store.items.largest_first(self._filter("session"), ids) if ids else []
 
     @cached_property
-    def _owners_by_link(self) -> dict[str, list[tuple[int, str]]]:
-        """Map each linked id to the positions and ids of its plan items and projects."""
-        owners = defaultdict(list)
-        for position, (owner, ids) in enumerate(self._linked_ids.items()):
-            for key in ids:
-                owners[key].append((position, owner))
-        return owners
+    def _examples(self) -> Examples:
+        return Examples(self.scope, self._linked_ids)
 
     @property
     def _store(self) -> Store:
@@ -205,7 +199,8 @@ class MaterialLoader:
 
     def _progress(self) -> dict[tuple[str, str], Progress]:
         """Measure each target from January, because targets are annual."""
-        scope = replace(self.scope, period=Period(f"{self.year}-01-01", self.scope.period.last))
+        period = Period(f"{self.year}-01-01", self.scope.period.last)
+        scope = self.scope if period == self.scope.period else replace(self.scope, period=period)
         items = {item["_id"]: item for item in (*self.plan, *self.former[0])}
         figures = {
             (key, name): target.figure(key)
@@ -228,7 +223,7 @@ class MaterialLoader:
     ) -> dict[str, list[Progress]]:
         """Return each item's goals in indicators, except confidential ones and unknown results."""
         period = Period(f"{self.year}-01-01", self.scope.period.last)
-        due = {item["_id"] for item in items if self._is_due(item)}
+        by_id = {item["_id"]: item for item in items}
         targets: dict[str, list[Progress]] = defaultdict(list)
         for key, row in indicator_progress(items, period, self.scope.by, self.scope.context):
             if row.indicator is None or row.indicator.confidential:
@@ -236,7 +231,8 @@ class MaterialLoader:
             if not is_measured:
                 targets[key].append(Progress(row.name, row.wanted, 0, 0, indicator=row.indicator))
             elif row.has_value:
-                behind = row.remaining if key in due else 0
+                shortfall = indicator_shortfall(by_id[key], row, self._cut_off)
+                behind = row.remaining if self._is_due(by_id[key]) else shortfall
                 targets[key].append(row._replace(behind=behind, lines=f"/api/v1/tasks/{key}"))
         return targets
 
@@ -266,7 +262,9 @@ class MaterialLoader:
 
     @cached_property
     def _totals(self) -> list[ActivityTotals]:
-        return self._store.items.largest_first(map(self._filter, SCHEDULED_TYPES))
+        """Return the totals of the activities that the text may name."""
+        ids = self._examples.candidate_ids() | ({*self.quoted_ids} - self._linked_ids.keys())
+        return self._store.items.largest_first(self._filter("session"), ids) if ids else []
 
     @cached_property
     def _linked_ids(self) -> dict[str, set[str]]:
@@ -281,12 +279,14 @@ class MaterialLoader:
         groups: dict[str, list[ActivityTotals]] = {key: [] for key in self._linked_ids}
         unplanned: dict[str, list[ActivityTotals]] = defaultdict(list)
         for row in self._totals:
-            if not (owners := self._owners(row)):
+            if not (owners := self._examples.owners(row["ids"])):
                 unplanned[row["kind"]].append(row)
-            elif vacant := [key for key in owners if len(groups[key]) < _MAX_ACTIVITIES]:
+            elif vacant := [key for key in owners if len(groups[key]) < MAX_ACTIVITIES]:
                 groups[vacant[0]].append(row)
-        for kind in sorted(unplanned, key=lambda kind: -len(unplanned[kind]))[:_MAX_CATEGORIES]:
-            groups[_category_name(kind)] = unplanned[kind][:_MAX_ACTIVITIES]
+        finished = self._examples.count_unplanned("activities")
+        kinds = sorted(unplanned, key=lambda kind: -max(finished[kind], len(unplanned[kind])))
+        for kind in kinds[:MAX_CATEGORIES]:
+            groups[_category_name(kind)] = unplanned[kind][:MAX_ACTIVITIES]
         return groups
 
     @cached_property
@@ -296,7 +296,10 @@ class MaterialLoader:
 
     def _highlights(self) -> dict[str, list[Highlight]]:
         store, activities = self._store, self._activities
-        hosts = {row["_id"]: row["name"] for row in self.scope.members}
+        host_ids = {
+            organisation_id_of(row["path"]) for rows in self._groups.values() for row in rows
+        }
+        hosts = {key: row["name"] for key, row in store.copies.organisations(host_ids).items()}
         venues = store.items.venue_names(
             {key for row in activities.values() for key in row["belongings"]}
         )

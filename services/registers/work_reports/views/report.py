@@ -3,7 +3,7 @@
 A paragraph expands the sentence of the same name with further records; edited text replaces both.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
@@ -237,6 +237,15 @@ class Report:
 
     def live_sections(self, language: str) -> list[Section]:
         """Render all sections from live data, including empty and excluded ones."""
+        if language not in self._sections:
+            self._sections[language] = self._render_sections(language)
+        return self._sections[language]
+
+    @cached_property
+    def _sections(self) -> dict[str, list[Section]]:
+        return {}
+
+    def _render_sections(self, language: str) -> list[Section]:
         draft, record = self.draft(language), self.record
         titles = draft.section_titles() | record["section_titles"]
         sections = {
@@ -338,7 +347,10 @@ class Report:
 
     @cached_property
     def previous_year(self) -> dict[str, Number]:
-        """Return the figures for the same period of the previous year.
+        return self.previous_of(self.figures)
+
+    def previous_of(self, names: Collection[str]) -> dict[str, Number]:
+        """Return the headlines and these figures for the same period of the previous year.
 
         A plan item has those of the item that it was copied from, if any. An indicator without an
         answer is left out.
@@ -347,6 +359,8 @@ class Report:
         originals = {copy_id(item["_id"]): item["_id"] for item in earlier_plan}
         item_ids, definitions = {item["_id"] for item in self._plan}, {}
         for name, (figure, unit) in self.figures.items():
+            if name not in names:
+                continue
             if (key := figure.filters.get("ids", "")) in originals:
                 filters = {**figure.filters, "ids": originals[key]}
                 definitions[name] = (replace(figure, filters=filters), unit)
@@ -367,11 +381,14 @@ class Report:
     @property
     def has_comparison(self) -> bool:
         """Check whether the previous year has any data to compare with."""
+        if any(number.value for number in self._previous_headlines.values()):
+            return True
         return any(number.value for number in self.previous_year.values())
 
     def _until_today(self, scope: FigureScope) -> FigureScope:
         """Cut the scope off at today, to exclude scheduled activities."""
-        return replace(scope, period=scope.period.until(self.context.today.isoformat()))
+        period = scope.period.until(self.context.today.isoformat())
+        return scope if period is scope.period else replace(scope, period=period)
 
     def _numbers(
         self, scope: FigureScope, definitions: Mapping[str, tuple[Figure, str]]

@@ -9,7 +9,12 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
+from services.activities.turnout.operations import count_turnout
+from shared.office import task_routes
+from shared.office.today import WEEK_SLOT
+from shared.pages.gathering import contribute
 from shared.storage.mongo import without_snapshots
+from tests.database_commands import count_examined
 from tests.integration.activities.browsers import browser_for, organiser_browser
 from tests.integration.activities.samples import COUNTY, PATHS, shift_fields, shift_id_of
 
@@ -21,6 +26,7 @@ def publish_with_applicants(service, people, **fields):
     activity = service.publish_activity(mode="organiser_chooses", shifts=shifts, **fields)
     for person in service.put_volunteers(people):
         assert service.sign_up(shift_id_of(activity), person).status_code == 201
+    count_turnout([activity["activity_id"]], context=service.context)
     return activity
 
 
@@ -70,12 +76,13 @@ def test_a_short_shift_offers_to_invite_on_the_schedule(service):
     assert card.select_one("a.btn")["href"].endswith(f"&shift={shift_id_of(activity)}#shift")
 
 
-def open_today(service):
+def open_today(service, **others):
     """Play nginx's part, with only this service running."""
     browser = organiser_browser(service)
     page = browser.get("/office").text
     [path] = re.findall(r'/activities/parts/[^"]+', page)
     body = {"page": re.search(r"&page=([^&]+)", page)[1], "activities": browser.get(path).text}
+    body |= others
     return browser.request(
         "http://kindhours.test/parts/gathered/tasks",
         body=urlencode(body).encode(),
@@ -115,7 +122,7 @@ def test_more_applications_and_shifts_cost_no_more_queries(service):
     few = count_queries()
     for _ in range(4):
         publish_with_applicants(service, 3)
-    assert count_queries() <= few <= 10
+    assert count_queries() <= few <= 10 + 3  # the tasks with their cards, and the week's figure
 
 
 def test_one_activitys_applications_are_one_row_in_which_each_is_decided(service):
@@ -155,7 +162,33 @@ def test_a_shift_has_the_same_total_everywhere(service):
     activity = service.publish_activity(shifts=[shift])
     service.sign_up(shift_id_of(activity), service.put_volunteer())
     browser, key = organiser_browser(service), activity["activity_id"]
+    count_turnout([key], context=service.context)
     card = "/activities/parts/short-shifts"
     schedule = browser.get(card).html.select_one("a.btn")["href"].partition("&")[0]
     for path in (card, schedule, "/organise", f"/organise/{key}", f"/activities/{key}"):
         assert "已报1人，需6人，限8人" in browser.get(path).text, path
+
+
+def test_a_slow_card_does_not_hold_up_the_tasks(service, monkeypatch):
+    publish_with_applicants(service, 1)
+    monkeypatch.setattr(task_routes, "_CARD_SECONDS", 0)
+    page = open_today(service)
+    assert page.select("#tasks .item")
+    assert not page.select("#short-shifts")
+
+
+def test_only_the_listed_short_shifts_are_read(service):
+    browser, path, examined = organiser_browser(service), "/activities/parts/short-shifts", []
+    for _ in range(2):
+        for _ in range(5):
+            publish_with_applicants(service, 0)
+        assert len(browser.get(path).html.select(".meter")) == 4
+        examined.append(count_examined(service.store.database, lambda: browser.get(path)).documents)
+    assert examined[0] == examined[1]
+
+
+def test_the_weeks_figure_joins_those_of_the_registers_service(service):
+    figures = {"tasks": [], "cards": {"figures": f"<p>hours</p>{WEEK_SLOT}"}}
+    page = open_today(service, registers=contribute(figures).data)
+    assert "本周满员率" in page.select_one(".today-figures").text
+    assert not open_today(service).select_one(".today-figures").text

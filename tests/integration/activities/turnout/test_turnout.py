@@ -5,6 +5,7 @@ the clock to its start.
 """
 
 from datetime import UTC, datetime
+from functools import partial
 
 import pytest
 
@@ -13,9 +14,11 @@ from deploy.verify.series import check_turnout
 from services.activities.attendance.operations.after_shift import mark_no_shows
 from services.activities.consumers import handlers
 from services.activities.store.format import STEPS
+from services.activities.turnout.operations import count_turnout
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
+from tests.database_commands import count_examined
 from tests.integration.activities.browsers import browser_for
 from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS, TOWN, shift_fields
 from tests.integration.activities.scenario import ShiftScenario
@@ -126,3 +129,21 @@ def test_the_upgrade_counts_existing_shifts(service):
     scratch = service.store.database.client[f"{service.store.database.name}_old"]
     assert check_migration(scratch, step, before) == before | added
     scratch.client.drop_database(scratch.name)
+
+
+def test_counting_a_rush_does_not_read_the_earlier_sign_ups(service):
+    activity, examined = service.publish_activity(shifts=[shift_fields(service, places=50)]), []
+    work = partial(count_turnout, [activity["activity_id"]], context=service.context)
+    work()
+    for people in (1, 8):
+        for person in service.put_volunteers(people):
+            service.sign_up(activity["shifts"][0]["shift_id"], person)
+        examined.append(count_examined(service.store.database, work).documents)
+    assert examined[0] == examined[1]
+    assert findings(service) == []
+
+
+def test_someone_who_took_no_place_is_counted(service):
+    ShiftScenario(service, 2, places=4).advance(hours=3)
+    service.store.database.places.update_many({}, {"$inc": {"taken": -1}})  # as after a back-entry
+    assert totals(service)[0] == (2, 4)

@@ -17,9 +17,12 @@ import pytest
 
 from services.hours.reports import operations as reports_operations
 from services.hours.reports.store import People
+from services.hours.store.format import STEPS
 from tests.integration.hours.access_matrix.callers import COUNTY, ELSEWHERE, TOWN
 from tests.integration.hours.office_api import FILER
 from tests.integration.hours.office_site import ORGANISERS, OfficeSite, find_form, submit
+from tests.menu_reads import count_menu_reads
+from tests.migrations import check_migration
 
 EXPORT = "/office/reports/export"
 
@@ -118,3 +121,29 @@ def test_annual_statistics_open_on_the_year_just_ended_until_march(office_site, 
     assert heading(2027, 1, 1).endswith("2026")
     assert heading(2028, 2, 29).endswith("2027")
     assert heading(2028, 3, 1).endswith("2028")
+
+
+def test_the_menu_reads_no_hours_of_another_county(office_site):
+    store, app = office_site.service.context.store, office_site.api.application
+    path = store.copies.known_organisation(ELSEWHERE)["path"]
+    browser, reads = office_site.open(grants=[("coordinator", path)]), []
+    for day in (0, 31):
+        office_site.credit_attendance(day=day, name=str(day))
+        store.counts.catch_up()
+        reads.append(count_menu_reads(app, browser, store.database))
+    assert "/office/reports" in reads[0]
+    assert reads[0] == reads[1]
+
+
+def test_the_upgrade_counts_existing_hours_and_members(office_site, make_database):
+    office_site.credit_attendance()
+    office_site.service.context.store.counts.catch_up()
+    database = office_site.service.database
+    before = {
+        name: list(database[name].find({}, {"year": 0}))
+        for name in ("journals", "accounts", "registrations")
+    }
+    [step] = (step for step in STEPS if "running counts" in step.says)
+    after = check_migration(make_database("hours"), step, before)
+    for name in ("series", "counted_subjects", "counted_blocks", "head_counts", "registrations"):
+        assert after[name] == list(database[name].find().sort("_id"))

@@ -86,7 +86,7 @@ def test_replay_gives_the_same_figures_when_organisations_arrive_last(
 ) -> None:
     """The venue's figures come from its own record, so no replay rebuilds them."""
     before = [text for text in report_sentences(api, NEW_TOWN) if "Venues" not in text][:4]
-    for name in (*stored_statistics(moved), "organisations", "activities"):
+    for name in (*stored_statistics(moved), "held_sums", "organisations", "activities"):
         moved.database[name].delete_many({})
     deliver(season())
     town = {**MOVED_VILLAGE, "organisation_id": NEW_TOWN, "path": f"/{NEW_TOWN}/"}

@@ -16,6 +16,7 @@ import pytest
 from docx import Document
 
 from deploy.example import office_work, planning
+from shared.pages.gathering import decode
 from tests.integration.registers.office_records import TASK, USER_ID, organisation_tree
 from tests.integration.registers.plans.test_plans import COORDINATOR, MARCH, talk
 from tests.unit.registers.sample_events import TOWN, VILLAGE, VILLAGE_PATH
@@ -74,7 +75,9 @@ def review_of(office, text):
     return form.submit().follow()
 
 
-def test_coordinator_pastes_reviews_and_saves_a_plan_with_targets(office, call, store):
+def test_coordinator_pastes_reviews_and_saves_a_plan_with_targets(
+    office, call, store, clock, app, visitor
+):
     form = review_of(office, TEXT).forms["review"].submit("tick_all").forms["review"]
     [asking] = [
         name[:-8]
@@ -105,6 +108,11 @@ def test_coordinator_pastes_reviews_and_saves_a_plan_with_targets(office, call, 
     call("POST", f"tasks/{courtyards['task_id']}/hand-down", {"organisation_ids": [VILLAGE]})
     [share] = call("GET", f"plans/2026?organisation_id={VILLAGE}").json["items"]
     assert share["indicator_targets"][0].items() >= {"wanted": 100, "reached": None}.items()
+    store.database["tasks"].delete_many({"_id": {"$ne": courtyards["task_id"]}})
+    for month, note in ((4, "Nothing behind schedule"), (10, "1 item behind schedule")):
+        clock.now = datetime(2026, month, 1, tzinfo=UTC)
+        later = visitor(app, USER_ID, COORDINATOR, language="en")
+        assert note in decode(later.get("/registers/parts/tasks?cards=1").text)["cards"]["figures"]
 
 
 def test_saving_without_ticks_keeps_the_whole_text_and_creates_no_item(office, call):

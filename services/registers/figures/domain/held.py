@@ -1,0 +1,110 @@
+"""Running sums of sessions and courses, which the plan and the report read instead of the rows.
+
+A row counts in its organisation and in each one above it: under ALL, and under the set of its plan
+items and projects. Each such *sheet* covers a year by month, or a month by day. The slot of a whole
+month is its first day. A row that is dated only by a month or a year has that date as its slot.
+
+An amount is named "what|kind|field", with the kind and the names of goods in hexadecimal.
+"""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+from functools import lru_cache
+from typing import NamedTuple
+
+from services.registers.figures.domain.figures import SCHEDULED_TYPES, SUM_FIELDS, Sums
+from services.registers.figures.domain.rows import Line
+from shared.json_types import JsonDict
+
+ALL = "all"
+HELD_FIELDS = ("what", "kind", "path", "day", "ids", "other_links", "goods", *SUM_FIELDS)
+"""The fields of a fact row that its sums depend on."""
+DATE_LENGTH = len("2026-01-01")
+
+Links = tuple[str, ...]
+
+
+class Sheet(NamedTuple):
+    period: str
+    organisation_id: str
+    links: Links
+
+    @property
+    def scope(self) -> str:
+        return f"{self.period}|{self.organisation_id}"
+
+    @property
+    def id(self) -> str:
+        return "|".join((self.scope, *self.links))
+
+
+class Group(NamedTuple):
+    """The rows that are summed together. Those ``ahead`` have not ended."""
+
+    organisation_id: str
+    links: Links
+    month: str
+    ahead: bool
+
+
+def links_of(row: Line) -> list[Links]:
+    ids = row["ids"][1 : len(row["ids"]) - row.get("other_links", 0)]
+    return [(ALL,), tuple(sorted({*ids}))] if ids else [(ALL,)]
+
+
+def amounts_of(row: Line) -> dict[str, int]:
+    """Return a row's amounts. An activity counts with its last row, which holds its results."""
+    amounts = {"rows": 1, "activities": int("people" in row)}
+    amounts |= {name: row.get(name, 0) for name in SUM_FIELDS}
+    amounts |= {f"goods:{name.encode().hex()}": n for name, n in row.get("goods", {}).items()}
+    prefix = f"{row['what']}|{row['kind'].encode().hex()}|"
+    return {prefix + name: amount for name, amount in amounts.items() if amount}
+
+
+def sheet_deltas(
+    before: Iterable[Line | None], after: Iterable[Line | None]
+) -> dict[Sheet, dict[str, int]]:
+    """Return the changes other than 0, by sheet and dotted field."""
+    deltas = defaultdict[Sheet, Counter[str]](Counter)
+    for sign, rows in ((-1, before), (1, after)):
+        for row in rows:
+            if row and row.get("what") in SCHEDULED_TYPES:
+                for sheet, fields in _fields_by_sheet(row, sign):
+                    deltas[sheet].update(fields)
+    return {
+        sheet: changed
+        for sheet, fields in deltas.items()
+        if (changed := {name: amount for name, amount in fields.items() if amount})
+    }
+
+
+def _fields_by_sheet(row: Line, sign: int) -> Iterator[tuple[Sheet, dict[str, int]]]:
+    day, amounts = row["day"], amounts_of(row)
+    slots = {day[:4]: f"{day[:7]}-01", day[:7]: day} if len(day) == DATE_LENGTH else {day[:4]: day}
+    for period, slot in slots.items():
+        fields = {f"slots.{slot}.{name}": sign * amount for name, amount in amounts.items()}
+        for links in links_of(row):
+            for key in {*row["path"].strip("/").split("/")}:
+                yield Sheet(period, key, links), fields
+
+
+def as_sums(group: Group, amounts: Mapping[str, int]) -> list[Sums]:
+    """Split a group's amounts by row type and kind."""
+    sums: dict[tuple[str, str], JsonDict] = {}
+    fields, zeros = group._asdict(), dict.fromkeys(("rows", "activities", *SUM_FIELDS), 0)
+    for name, amount in amounts.items():
+        if not amount:
+            continue
+        what, kind, field, goods = _parse_name(name)
+        if (what, kind) not in sums:
+            key = {"what": what, "kind": kind, **fields}
+            sums[what, kind] = {"_id": key, "goods": [], **zeros}
+        sums[what, kind][field] += [{goods: amount}] if field == "goods" else amount
+    return [*sums.values()]
+
+
+@lru_cache(maxsize=1_024)
+def _parse_name(name: str) -> tuple[str, str, str, str]:
+    what, kind, rest = name.split("|")
+    field, _, goods = rest.partition(":")
+    return what, bytes.fromhex(kind).decode(), field, bytes.fromhex(goods).decode()
