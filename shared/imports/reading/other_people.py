@@ -145,18 +145,20 @@ def _ask_whose(
         for h in between
     )
     is_others = repeated or (is_adjacent and _PERSON.fullmatch(_whole(name)) and not is_looked_up)
-    is_settled = layout.choices.confirmed.get(key := f"details after {name.name}") == _OTHER
+    confirmed, key = layout.choices.confirmed, f"details after {name.name}"
     hers, theirs, ticks = quote_column(layout, own), quote_column(layout, name), []
     for heading in details:
         field, label = fields[heading.name], f"“{heading.label}” ({heading.letter})"
         other = "guardian_phone" * ((fields.get(name.name), field) == ("guardian_name", "phone"))
-        layout.assign(heading, other if is_others or is_settled else field)
+        choice = confirmed.get(pair := f"{name.name} / {heading.name}") or confirmed.get(key)
+        is_hers = choice == field if choice else not is_others
+        layout.assign(heading, field if is_hers else other)
         layout.covered.add(heading.name)
         zh = f"{label}是{hers}本人的（否则是{theirs}的）"
         en = f"{label} is that of {hers}, rather than of {theirs}"
-        on, off = Choices({heading.name: field}), Choices({heading.name: other})
-        ticks.append(Tick(zh, en, on, off, is_on=not is_others))
-    if is_settled:
+        on, off = Choices(confirmed={pair: field}), Choices(confirmed={pair: name.label})
+        ticks += [] if choice else [Tick(zh, en, on, off, is_hers)]
+    if not ticks:
         return
     is_unclear = is_others and (repeated != details or not _PERSON.fullmatch(_whole(name)))
     if is_unclear and not layout.is_on_page:

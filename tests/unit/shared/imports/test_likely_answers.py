@@ -17,6 +17,7 @@ from shared.imports.questions import unknown_value
 from shared.imports.review.open_questions import OpenQuestions
 from shared.imports.rows import format_ranges
 from shared.imports.sheets import template
+from tests.unit.shared.imports.test_layouts import book
 from tests.unit.volunteers.earlier_hours.files import read
 from tests.unit.volunteers.earlier_hours.test_built_hours import csv
 
@@ -213,3 +214,12 @@ def test_a_status_is_asked_about_together_with_a_missing_constant():
 def test_no_phone_is_offered_before_it_is_known_whom_a_row_is_about():
     file = "a", csv(f"甲方,长号,乙方,性别|王兰,{PHONE},李梅,女")
     assert extract_table(COLUMNS, None, file, **ON_PAGE).proposals == []
+
+
+def test_whose_a_phone_is_holds_only_after_the_same_person():
+    plain = [["姓名", "电话"], ["王兰", PHONE]]
+    other = [["姓名", "推荐人", "电话"], ["周红", "李梅", "13900139000"]]
+    file = "a", book(("a", plain), ("b", other))
+    [card] = extract_table(COLUMNS, None, file, **ON_PAGE).proposals
+    saved = extract_table(COLUMNS, add_choices(None, as_ticked(card)), file, **ON_PAGE)
+    assert [row.field_map.text("phone", row.cells) for row in saved.rows] == [PHONE, ""]
