@@ -22,7 +22,7 @@ from services.volunteers.people.store.search import (
 from services.volunteers.records.domain.types import Volunteer
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
-from shared.storage.names import contains_any
+from shared.storage.names import contains_condition
 from shared.storage.subtrees import in_subtrees
 
 _FIELDS = (*ROW_FIELDS, "sort_name", "merged_into", "erased_at")
@@ -91,19 +91,25 @@ def _holder_ids(people: Collection[Document], ability: Document, filters: Search
 def find_teams(
     database: Db, words: Sequence[str], paths: Sequence[str], limit: int
 ) -> list[Document]:
-    query = {**within(paths), "status": "active", **contains_any("name", words)}
-    return list(
-        database["teams"].find(query, ["name", "organisation_id"]).sort("name").limit(limit)
-    )
+    query = {**in_subtrees("organisation_path", paths), "status": "active", **_named(words)}
+    rows = database["teams"].find(query, ["name", "organisation_id"], hint="search")
+    return list(rows.sort("name").limit(limit))
+
+
+def _named(words: Sequence[str]) -> Document:
+    """Match any of the words with one pattern, which MongoDB can test in an index."""
+    conditions = [contains_condition(word) for word in words]
+    pattern = "|".join(f"(?:{condition['$regex']})" for condition in conditions)
+    return {"name": conditions[0] | {"$regex": pattern}}
 
 
 def find_organisations(
     database: Db, words: Sequence[str], paths: Sequence[str], limit: int
 ) -> list[Document]:
     """Return active organisations by name or area code, in tree order."""
-    in_scope = in_subtrees("path", paths)
-    matching = {"$or": [contains_any("name", words), {"code": words[0].replace(" ", "")}]}
-    rows = database["organisations"].find(
-        {"status": "active", "$and": [in_scope, matching]}, ["name", "code", "parent_id"]
-    )
+    code, matching = words[0].replace(" ", ""), _named(words)
+    if any(map(str.isdigit, code)):
+        matching = {"$or": [matching, {"code": code}]}
+    query = {**in_subtrees("path", paths), "status": "active", **matching}
+    rows = database["organisations"].find(query, ["name", "code", "parent_id"], hint="search")
     return list(rows.sort("path").limit(limit))

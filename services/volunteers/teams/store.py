@@ -38,6 +38,7 @@ INDEXES = [
     IndexModel([("ancestors", ASCENDING), ("name", ASCENDING), ("_id", ASCENDING)]),
     IndexModel([("organisation_path", ASCENDING)]),
     IndexModel([("leader_ids", ASCENDING)], name="leaders"),
+    IndexModel(["organisation_path", "name"], name="search"),
     IndexModel("has_lost_leader", sparse=True),
     outbox_index(),
 ]

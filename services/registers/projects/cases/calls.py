@@ -121,7 +121,7 @@ class ApplicationPolicy(RolePolicy):
 
     def rules(self, caller: Caller) -> AccessRules:
         store = caller.context.store
-        hosts = store.copies.within(caller.paths("coordinator"))
+        hosts = store.copies.outline(caller.paths("coordinator"))
         call_ids = store.cases.call_ids(row["_id"] for row in hosts)
         return AccessRules(
             content=[*super().rules(caller).content, *id_filters("call_id", call_ids)]
@@ -180,7 +180,7 @@ def _start_project(change: CaseChange) -> None:
 def _open_calls(by: Identity, context: Context) -> list[tuple[str, str]]:
     """List the calls open today in the caller's organisations and their lineage."""
     paths, today = by.paths("organiser"), context.today.isoformat()
-    organisation_ids = {organisation["_id"] for organisation in context.store.copies.within(paths)}
+    organisation_ids = {organisation["_id"] for organisation in context.store.copies.outline(paths)}
     organisation_ids |= {*context.store.copies.lineage(paths)}
     return [
         (call["_id"], t(f"{call['title']}（{last}截止）", f"{call['title']} (closes {last})"))

@@ -41,6 +41,7 @@ _UNPUBLISHED = {"untold": True}
 _load_lock = Lock()
 INDEXES = [
     IndexModel([("path", ASCENDING)], name="path", unique=True),
+    IndexModel(["path", "name"], name="search"),
     IndexModel(
         [("parent_id", ASCENDING), ("name", ASCENDING)],
         name="name_among_sisters",

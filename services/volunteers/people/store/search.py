@@ -16,12 +16,11 @@ from services.volunteers.people.domain.search import EXPIRING_DAYS, Period
 from services.volunteers.records.domain.formats import normalise_query
 from services.volunteers.records.store.spelling import given_name_piece
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
-from shared.parsing.identity_numbers import redact
 from shared.parsing.keywords import Keywords
 from shared.replicas.merges import MERGED_INDEX
 from shared.storage import paging
 from shared.storage.mongo import Document
-from shared.storage.names import contains_any, normalise_name
+from shared.storage.names import normalise_name
 from shared.storage.subtrees import in_subtrees
 
 PROVISIONAL = {"provisional_by": {"$type": "string"}}
@@ -254,31 +253,20 @@ def build_query(
 
 
 def _skill_condition(people: Collection[Document], term: str, filters: Search) -> Document:
-    matches = _ability_conditions(
-        people, [term], lambda name: term.casefold() in name.casefold(), filters
-    )
+    matches = _ability_conditions(people, lambda name: term.casefold() in name.casefold(), filters)
     return {"$or": matches} if matches[1:] else next(iter(matches), {"skills": {"$in": []}})
 
 
 def _ability_conditions(
     people: Collection[Document],
-    terms: Sequence[str],
     is_match: Callable[[str], bool],
     filters: Search,
 ) -> list[Document]:
-    """Return a condition for the matching skills, and one for each valid qualification.
-
-    ``terms`` narrow the earned qualifications beforehand, as no index can list their names.
-    """
+    """Return a condition for the matching skills, and one for each valid qualification."""
     skills = [name for name in people.distinct("skills") if name and is_match(name)]
     conditions: list[Document] = [{"skills": {"$in": skills}}] if skills else []
     if day := filters.abilities_on:
-        holders = in_subtrees("organisation_path", filters.paths) | _HAS_EARNED
-        named = holders | contains_any("earned.name", terms)
-        rows = people.aggregate(
-            [{"$match": named}, {"$group": {"_id": "$earned.name"}}], hint="earned"
-        )
-        earned = [name for row in rows for name in row["_id"]]
+        earned = people.distinct("earned.name")
         names = {name for name in (*people.distinct("qualifications"), *earned) if name}
         conditions += [
             _qualification_condition(QualificationFilter(name, "valid", day))
@@ -328,7 +316,6 @@ def abilities_named(people: Collection[Document], q: str, filters: Search) -> li
         return []
     return _ability_conditions(
         people,
-        [redact(q), *names],
         lambda name: name in names or keywords.is_phrase_in(name),
         filters,
     )

@@ -119,6 +119,7 @@ def test_more_matches_are_not_read_and_merged_ones_take_no_place(service, role):
             person
             | {"_id": key, "number": key, "identity": {"indexes": [key]}, "outbox": []}
             | {"name": f"王{key}", "sort_name": key, "skills": ["急救"]}
+            | {"earned": [{"name": name, "until": None} for name in ("电工", "社工")]}
             | ({"merged_into": "1"} if key < "1008" else {})
             for key in map(str, range(first, first + 250))
         )
@@ -127,3 +128,10 @@ def test_more_matches_are_not_read_and_merged_ones_take_no_place(service, role):
         searches = (partial(search, service, word, role) for word in ("王", "wang", "急救"))
         examined.append([count_examined(people.database, work).documents for work in searches])
     assert examined[0] == examined[1]
+
+
+def test_a_word_that_matches_nothing_reads_no_document(service):
+    user = Identity("0" * 24, "1", (Grant("coordinator", "/"),))
+    with service.app.test_request_context():
+        work = partial(find, Query("鼹鼠"), user, context=service.context)
+        assert count_examined(service.store.database, work).documents == 0
