@@ -201,7 +201,8 @@ class Replicas:
     @cacheable
     def outline(self, paths: Iterable[str]) -> list[Document]:
         """Return only the _id, path and name of ``within``, which the index holds."""
-        return self._find_outline(in_subtrees("path", paths))
+        roots = list(paths)
+        return self._find_outline(in_subtrees("path", roots)) if roots else []
 
     def _find_outline(self, query: Document) -> list[Document]:
         rows = self.kept["organisations"].rows.find(query, ["path", "name"], batch_size=_TREE_BATCH)

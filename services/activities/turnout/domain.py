@@ -15,7 +15,7 @@ from services.activities.programme.domain.staffing import count_staffing
 from shared.office.overview.series import Locate, Tally, slot_of, targets_of
 
 HOLDING_STATUSES = ("accepted", "no_show")
-ALWAYS = datetime(1970, 1, 1, tzinfo=UTC)
+_ALWAYS = datetime(1970, 1, 1, tzinfo=UTC)
 
 Holders = Counter[tuple[str, str, str]]
 """Numbers of sign-ups by shift id, role id and status."""
@@ -66,7 +66,7 @@ def count_shifts(
             "day": day,
             "start": shift["start"],
             "end": shift["end"],
-            "short_from": (activity.get("opens_at") or ALWAYS) if is_short else None,
+            "short_from": (activity.get("opens_at") or _ALWAYS) if is_short else None,
             "counts": counts,
         }
 

@@ -12,7 +12,6 @@ from services.activities.programme.domain.records import Activity
 from services.activities.programme.store import activities, places
 from services.activities.sign_ups.store import sign_ups
 from services.activities.turnout.domain import (
-    ALWAYS,
     HOLDING_STATUSES,
     CountedShift,
     DayOf,
@@ -38,7 +37,7 @@ INDEXES = {
         IndexModel(
             ["start", "place", "short_from", "activity_id", "_id"],
             name="short",
-            partialFilterExpression={"short_from": {"$gte": ALWAYS}},
+            partialFilterExpression={"short_from": {"$type": "date"}},
         ),
     ]
 }
@@ -207,7 +206,10 @@ class Turnout:
     def list_short(self, paths: Iterable[str], now: datetime, until: datetime) -> list[ShortShift]:
         """List the shifts that start before ``until`` and ask for more people, soonest first."""
         years = range(now.year - 1, until.year + 2)  # whatever the time zone
-        query = {"start": {"$gt": now, "$lt": until}, "short_from": {"$gte": ALWAYS, "$lte": now}}
+        query: Document = {
+            "start": {"$gt": now, "$lt": until},
+            "short_from": {"$type": "date", "$lte": now},
+        }
         query |= in_subtrees("place", [f"{year}{path}" for path in paths for year in years])
         rows = self._shifts.find(query, ["activity_id"], hint="short", batch_size=10 * _BATCH_SIZE)
         return [ShortShift(row["_id"], row["activity_id"]) for row in rows.sort("start")]

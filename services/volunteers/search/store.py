@@ -33,7 +33,7 @@ _FEW = 200  # holders of an ability, who are quicker to sort than to meet in the
 
 def find_people(database: Db, filters: Search) -> list[Volunteer]:
     """Return the directory's first people for a name, phone or number, without reading the rest."""
-    people, abilities = database["people"], []
+    people, abilities = database["people"], list[Document]()
     if filters.q:
         condition, abilities = (
             name_condition(filters.q),

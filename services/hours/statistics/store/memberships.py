@@ -101,7 +101,8 @@ def count_heads(registrations: Iterable[Document]) -> Heads:
     """Return what these volunteers add to the head counts. A merged duplicate adds nothing."""
     heads = Heads()
     for row in registrations:
-        first, history, home = row.get("year", 0), sorted(row.get("years", {}).items()), None
+        first, history = row.get("year", 0), sorted(row.get("years", {}).items())
+        home: str | None = None
         for year, state in {max(int(key), first): state for key, state in history}.items():
             if home:
                 heads[home, f"growth.{year}"] -= 1

@@ -105,7 +105,7 @@ class HeldSums:
 
     def read(self, query: HeldQuery, moves: Moves) -> list[Sums]:
         """Return the sums of each ``Group``, row type and kind."""
-        terms, paths = defaultdict(list), set[str]()
+        terms, paths = defaultdict[tuple[str, str], list[tuple[str, int]]](list), set[str]()
         for year in range(int(query.days["$gte"][:4]), int(query.days["$lte"][:4]) + 1):
             for root, path, sign in moves.list_subtrees(query.paths, year):
                 terms[str(year), organisation_id_of(path)].append((root, sign))

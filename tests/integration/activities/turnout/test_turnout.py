@@ -13,11 +13,12 @@ from deploy.verify.readers import Databases
 from deploy.verify.series import check_turnout
 from services.activities.attendance.operations.after_shift import mark_no_shows
 from services.activities.consumers import handlers
-from services.activities.store.format import STEPS
+from services.activities.store.format import FORMAT, STEPS
 from services.activities.turnout.operations import count_turnout
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
+from shared.storage.indexes import sync_indexes
 from tests.database_commands import count_examined
 from tests.integration.activities.browsers import browser_for
 from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS, TOWN, shift_fields
@@ -147,3 +148,7 @@ def test_someone_who_took_no_place_is_counted(service):
     ShiftScenario(service, 2, places=4).advance(hours=3)
     service.store.database.places.update_many({}, {"$inc": {"taken": -1}})  # as after a back-entry
     assert totals(service)[0] == (2, 4)
+
+
+def test_a_restart_rebuilds_no_index(service):
+    assert sync_indexes(service.store.database, FORMAT.indexes, dry_run=True) == []
