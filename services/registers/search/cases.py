@@ -87,7 +87,7 @@ def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
 
 def _find_plans(query: Query, user: Identity, context: Context) -> list[Hit]:
     """Find plans by their text. A hit opens the first paragraph that has the word."""
-    homes = {row["_id"]: row for row in context.store.copies.within(user.paths("organiser"))}
+    homes = {row["_id"]: row for row in context.store.copies.outline(user.paths("organiser"))}
     return [
         hit(
             t(f"{span.label}年工作计划", f"Work plan {span.label}"),

@@ -109,7 +109,7 @@ class ObjectionPolicy(Policy):
 
 
 def _organisations(caller: Caller, paths: Iterable[str]) -> list[str]:
-    return [row["_id"] for row in caller.context.store.copies.within(paths)]
+    return [row["_id"] for row in caller.context.store.copies.outline(paths)]
 
 
 def _require_current_level(caller: Caller, record: Record) -> None:

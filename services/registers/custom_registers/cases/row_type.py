@@ -110,7 +110,7 @@ class _RowPolicy(RolePolicy):
     register: Register
 
     def rules(self, caller: Caller) -> AccessRules:
-        offices = caller.context.store.copies.within(caller.paths(self.read_role))
+        offices = caller.context.store.copies.outline(caller.paths(self.read_role))
         return AccessRules(content=[{"organisation_id": {"$in": [row["_id"] for row in offices]}}])
 
     def check_edit(self, caller: Caller, record: Record) -> None:

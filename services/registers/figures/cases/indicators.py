@@ -41,7 +41,7 @@ _PARTS = ("numerator", "denominator")
 def organisations_in_view(paths: list[str], context: Context) -> list[str]:
     """Return the organisations above, at and below these paths."""
     copies = context.store.copies
-    return [*{*copies.lineage(paths), *(row["_id"] for row in copies.within(paths))}]
+    return [*{*copies.lineage(paths), *(row["_id"] for row in copies.outline(paths))}]
 
 
 def enterable_indicators(by: Identity, context: Context) -> list[Indicator]:
