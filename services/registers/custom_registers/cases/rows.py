@@ -1,6 +1,5 @@
 """Read a register's rows: select and sum them, follow merges, and log who saw personal data."""
 
-from collections import defaultdict
 from collections.abc import Sequence
 from decimal import Decimal
 from typing import Any, NamedTuple
@@ -9,9 +8,14 @@ from pymongo.client_session import ClientSession
 
 from services.registers.context import Context
 from services.registers.custom_registers.cases.row_type import build_row_type, kept_profiles
-from services.registers.custom_registers.domain.definitions import Register, role_for, shown_columns
+from services.registers.custom_registers.domain.definitions import (
+    Register,
+    measures_of,
+    role_for,
+    shown_columns,
+)
 from services.registers.figures.domain.figures import Period
-from services.registers.figures.domain.registers import FIRST_YEAR, cuts_of, uncut_periods
+from services.registers.figures.domain.registers import FIRST_YEAR, cuts_of, days_of_periods
 from shared.cases import CasePage, CaseRepository, CaseView, File, Principal
 from shared.cases.context import Filter
 from shared.fields import Words
@@ -100,15 +104,13 @@ class RegisterRows(CaseRepository):
         is_stock = self.register["counting"] == "stock"
         period = Period("", period.last) if is_stock else period
         years = range(int(period.first[:4] or FIRST_YEAR), int(period.last[:4]) + 1)
-        ids, periods = (
-            self._organisation_ids(selection, by),
-            uncut_periods(years, cuts_of([period])),
+        ids, days = self._organisation_ids(selection, by), days_of_periods(years, cuts_of([period]))
+        keys = measures_of(self.register).keys()
+        sums = self.context.store.custom_registers.sums(
+            [self.register["_id"]], ids, days, keys, is_stock=is_stock, by_organisation=False
         )
-        store, totals = self.context.store.custom_registers, defaultdict[str, Decimal](Decimal)
-        for part in store.sums([self.register["_id"]], ids, periods, is_stock=is_stock):
-            for key in part.amounts if period.first <= part.day <= period.last else ():
-                totals[key] += part.amounts[key]
-        return totals
+        within = (part.amounts for part in sums if part.day == period.last)
+        return dict.fromkeys(keys, Decimal(0)) | next(within, {})
 
     def _organisation_ids(self, selection: Selection, by: Identity) -> list[str]:
         """Return the selected subtree as figures count it: in the tree of the period's year."""

@@ -6,7 +6,7 @@ custom_sums       register_id, the fields of a SumKey, and ``amounts`` by column
 custom_reads      the log of registers that name people: register_id, action, row_id
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from decimal import Decimal
 from typing import NamedTuple, cast
 
@@ -19,12 +19,12 @@ from services.registers.custom_registers.domain.errors import RegisterFull
 from services.registers.custom_registers.domain.rows import Row, sum_changes
 from shared.cases.refusals import NoSuchCase
 from shared.refusal import Changed
+from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.audit import RETENTION_SECONDS, AuditLog
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
 from shared.storage.rows import NEWEST_FIRST, indexes_by
-from shared.time.periods import last_day
 
 REGISTERS, ROWS, SUMS, READS = "custom_registers", "custom_rows", "custom_sums", "custom_reads"
 INDEXES: Indexes = {
@@ -67,6 +67,9 @@ class CustomRegisters:
         if register := self._registers.find_one({"_id": register_id}, session=session):
             return cast(Register, register)
         raise NoSuchCase
+
+    def has_any(self) -> bool:
+        return self._registers.find_one({}, ["_id"]) is not None
 
     def defined_by(
         self, organisation_ids: Sequence[str], session: ClientSession | None = None
@@ -132,19 +135,34 @@ class CustomRegisters:
         self,
         register_ids: Iterable[str],
         organisation_ids: Iterable[str],
-        periods: Iterable[str],
+        days: Mapping[str, str],
+        keys: Collection[str],
         *,
         is_stock: bool,
+        by_organisation: bool = True,
     ) -> Iterator[Sum]:
-        """Yield the sums of the added rows and, for a stock, the negated sums of the ended ones."""
-        days = {period: str(last_day(period)) for period in periods}
+        """Sum columns by the day that ``days`` gives each period. Ended rows reduce a stock."""
         query = {
             "register_id": {"$in": [*register_ids]},
             "period": {"$in": [*days]},
             "organisation_id": {"$in": [*organisation_ids]},
+            "side": {"$in": ["added", "ended"] if is_stock else ["added"]},
             f"amounts.{ROW_COUNT}": {"$ne": 0},
         }
-        for row in self._sums.find(query if is_stock else {**query, "side": "added"}, {"_id": 0}):
-            sign = 1 if row["side"] == "added" else -1
-            amounts = {key: sign * value.to_decimal() for key, value in row["amounts"].items()}
-            yield Sum(row["register_id"], row["organisation_id"], days[row["period"]], amounts)
+        day = {"$arrayElemAt": [[*days.values()], {"$indexOfArray": [[*days], "$period"]}]}
+        group = ["$register_id", "$organisation_id" if by_organisation else "", day]
+        sign = {"$cond": [{"$eq": ["$side", "added"]}, 1, -1]}
+        totals = {key: {"$sum": {"$multiply": [sign, f"$amounts.{key}"]}} for key in keys}
+        pipeline: list[Document] = [
+            {"$match": query},
+            {"$group": {"_id": group, **totals}},
+            {"$project": {key: _as_text(f"${key}") for key in keys}},  # Decimal128 is slow to read
+        ]
+        for row in aggregate_in_memory(self._sums, pipeline):
+            register_id, organisation_id, last = row.pop("_id")
+            yield Sum(register_id, organisation_id, last, {key: Decimal(row[key]) for key in row})
+
+
+def _as_text(total: str) -> Document:
+    """Leave out the sum of no values, which is an integer: an empty column is no answer."""
+    return {"$cond": [{"$eq": [{"$type": total}, "decimal"]}, {"$toString": total}, "$$REMOVE"]}

@@ -1,5 +1,6 @@
 """Read indicators from custom registers, which keep running sums by year, month and day."""
 
+from bisect import bisect_left
 from collections.abc import Collection, Iterable, Iterator
 from datetime import date, timedelta
 
@@ -17,7 +18,14 @@ def cuts_of(periods: Iterable[Period]) -> set[str]:
     return {last for _, last in distinct} | {str(day - timedelta(days=1)) for day in starts}
 
 
-def uncut_periods(years: Iterable[int], cuts: Collection[str]) -> Iterator[str]:
+def days_of_periods(years: Iterable[int], cuts: Collection[str]) -> dict[str, str]:
+    """Map the periods to read to the cuts that follow them. All between two cuts counts alike."""
+    days = sorted(cuts)
+    places = {part: bisect_left(days, str(last_day(part))) for part in _uncut_periods(years, cuts)}
+    return {part: days[place] for part, place in places.items() if place < len(days)}
+
+
+def _uncut_periods(years: Iterable[int], cuts: Collection[str]) -> Iterator[str]:
     """Cover the years with the fewest years, months and days of which none spans a cut."""
     divided = {part for cut in cuts for part in (cut[:4], cut[:7]) if str(last_day(part)) != cut}
     for year in map(str, years):

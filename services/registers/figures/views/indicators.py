@@ -42,7 +42,7 @@ from services.registers.figures.domain.privacy import RELEASED_LEVELS, could_ide
 from services.registers.figures.domain.registers import (
     FIRST_YEAR,
     cuts_of,
-    uncut_periods,
+    days_of_periods,
 )
 from services.registers.figures.domain.rows import Line, organisation_id_of
 from services.registers.figures.store.indicators import at_paths, spanning
@@ -323,8 +323,11 @@ class _Year:
         for kind in {kind for _, kind in registers}:
             ids = [key for key, of_kind in registers if of_kind == kind]
             years = range(FIRST_YEAR if kind == "stock" else self.year, self.year + 1)
-            periods = uncut_periods(years, self._cuts)
-            for part in store.custom_registers.sums(ids, paths, periods, is_stock=kind == "stock"):
+            days = days_of_periods(years, self._cuts)
+            keys = {row.column for key in ids for row in registers[key, kind]}
+            for part in store.custom_registers.sums(
+                ids, paths, days, keys, is_stock=kind == "stock"
+            ):
                 own, place = registers[part.register_id, kind], paths[part.organisation_id]
                 for row in (row for row in own if row.column in part.amounts):
                     entry = Entry(place, part.day, part.amounts[row.column], RECORDED)

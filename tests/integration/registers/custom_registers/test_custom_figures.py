@@ -27,6 +27,11 @@ def test_amounts_are_exact_and_count_in_the_period_of_their_date(county):
     assert register.figure() == 2
 
 
+def test_an_empty_column_gives_no_figure(workshops):
+    workshops.add()
+    assert (workshops.figure(), workshops.figure("c3")) == (1, None)
+
+
 def test_a_stock_counts_until_its_row_ends(workshops, county):
     row = workshops.add(c2="2019", c3=5)
     workshops.add("无日期", c3=1)
