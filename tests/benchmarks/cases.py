@@ -128,7 +128,7 @@ def run(uri, count):
     county, town, *_ = members.values()
     open_id, closed_id = work_case(cases, town, close=False), work_case(cases, county, close=True)
     copy_cases(context, open_id, closed_id, [*members], count)
-    client = wsgi.create(settings, own=own).test_client(use_cookies=False)
+    client = wsgi.create(settings, clock=context.clock, own=own).test_client(use_cookies=False)
     for level, member, case_id in (("town", town, open_id), ("county", county, closed_id)):
         send = partial(request, client, sign(member, private_key, at=context.clock(), minutes=60))
         reads = {

@@ -64,7 +64,9 @@ def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
         if query.includes(kind)
     }
     ids = {case["organisation_id"] for pairs in matches.values() for _, case in pairs}
-    names = {key: row["name"] for key, row in context.store.copies.organisations(ids).items()}
+    copies = context.store.copies
+    names = {row["_id"]: row["name"] for row in copies.outline(user.paths("organiser"))}
+    names |= {key: row["name"] for key, row in copies.organisations(ids - names.keys()).items()}
     for kind, pairs in matches.items():
         titled = [
             hit(

@@ -116,7 +116,7 @@ class RegisterRows(CaseRepository):
         """Return the selected subtree as figures count it: in the tree of the period's year."""
         copies, role = self.context.store.copies, role_for(self.register)
         if not selection.organisation_id:
-            return [row["_id"] for row in copies.within(by.paths(role))]
+            return [row["_id"] for row in copies.outline(by.paths(role))]
         path = copies.known_organisation(selection.organisation_id)["path"]
         by.must_reach(role, path)
         year = int(selection.period.last[:4]) if selection.period else self.context.today.year

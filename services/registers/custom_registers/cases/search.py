@@ -11,8 +11,6 @@ from shared.storage.names import contains_any, normalise_name
 
 
 def find_in_registers(query: Query, by: Identity, context: Context) -> list[Hit]:
-    if not context.store.custom_registers.has_any():
-        return []
     store, registers = context.store, {row["_id"]: row for row in list_registers(by, context)}
     words = [*filter(None, map(normalise_name, query.spellings()))]
     hits = [

@@ -68,9 +68,6 @@ class CustomRegisters:
             return cast(Register, register)
         raise NoSuchCase
 
-    def has_any(self) -> bool:
-        return self._registers.find_one({}, ["_id"]) is not None
-
     def defined_by(
         self, organisation_ids: Sequence[str], session: ClientSession | None = None
     ) -> list[Register]:

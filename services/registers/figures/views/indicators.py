@@ -164,7 +164,8 @@ def fit_entries(
     indicator: Indicator, entries: Sequence[Entry], year: int, by: Identity, context: Context
 ) -> list[Entry]:
     """Return entries, given at their current paths, as they count in a year after its mergers."""
-    view = _Year([indicator], [], period_of(year), year, by, context)
+    cuts = frozenset(cuts_of(Period(entry.first, entry.day) for entry in entries))
+    view = _Year([indicator], [], period_of(year), year, by, context, cuts)
     return view.fit(indicator, [row._replace(path=view.path_then(row.path)) for row in entries])
 
 
@@ -214,7 +215,7 @@ class _Year:
     by: Identity
     context: Context
     outer_cuts: frozenset[str] = frozenset()
-    """For merged units, the days that bound their successors' entries."""
+    """The days that bound entries from outside, such as those of a merged unit's successor."""
 
     def read(self, indicator: Indicator, organisation: Document) -> Reading:
         path, period = self.path_then(organisation["path"]), self._period
@@ -306,7 +307,8 @@ class _Year:
     def _cuts(self) -> frozenset[str]:
         """Return the days at which the period, or an entry, divides a register's sums."""
         keys = {indicator.key for indicator in self.indicators if indicator.register_id}
-        entries = (row for (key, _), rows in self._entries.items() if key in keys for row in rows)
+        stored = self._entries if keys and self.organisations else {}
+        entries = (row for (key, _), rows in stored.items() if key in keys for row in rows)
         spans = (Period(entry.first, entry.day) for entry in entries)
         return self.outer_cuts | cuts_of([self._period, *spans])
 
