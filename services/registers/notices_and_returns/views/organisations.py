@@ -14,6 +14,8 @@ def own_organisation_ids(by: Identity, context: Context) -> list[str]:
     ids = [organisation_id_of(path) for path in paths if path != "/"]
     if "/" in paths and (root := copies.root()):
         ids.append(root["_id"])
+    elif all(key in "".join(paths) for key in copies.lineage(paths)):
+        return ids  # nothing was merged into the lineage, which the search has cached
     return copies.with_predecessors(ids)
 
 
