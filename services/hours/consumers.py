@@ -17,7 +17,7 @@ from services.hours.crediting.operations import (
     credit_or_hold,
     volunteer_ids_in,
 )
-from services.hours.earlier_hours.operations import post_earlier_hours
+from services.hours.earlier_hours.operations import POSTING_SHARE, post_earlier_hours
 from services.hours.profile_merges.operations import follow_merges
 from services.hours.recognition.cases.awards import handle_award_events
 from services.hours.replicas.operations import (
@@ -38,6 +38,7 @@ from shared.replicas.usage import usage_handler
 from shared.replicas.volunteers import replication_handler
 from shared.storage import revocations
 from shared.storage.clock_guard import save_confirmations
+from shared.storage.pacing import Pace
 
 
 def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
@@ -48,6 +49,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
     """
     replicas = context.store.copies.kept
     credit_now = partial(credit_attendance, context=context)
+    import_pace = Pace(POSTING_SHARE)
 
     def credit(batch: Batch) -> list[Outcome]:
         return credit_or_hold(batch.events, credit_now, context=context)
@@ -64,7 +66,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         apply_voiding(batch.events, context=context)
 
     def earlier_hours(batch: Batch) -> None:
-        post_earlier_hours(batch.events, context=context)
+        post_earlier_hours(batch.events, import_pace, context=context)
         follow_merges(volunteer_ids_in(batch.events), context=context)
 
     def store_handler(operation: Callable[..., None]) -> Handler:

@@ -11,6 +11,7 @@ from typing import Any
 from shared.context import Context
 from shared.exports.archive import ExportFile, ExportTable, write_archive
 from shared.parsing.identity_numbers import redact
+from shared.precedence import giving_way
 from shared.refusal import Invalid, NotFound
 from shared.security.auth import Identity
 from shared.storage.audit import AuditLog
@@ -73,7 +74,7 @@ class Exporter:
         scope = ExportScope(
             organisation_id, organisation["path"], by.volunteer_id, identity_numbers
         )
-        with one_snapshot(database):
+        with one_snapshot(database), giving_way():
             return write_archive(self.tables(scope), language)
 
     def list_recent(self, reader: Identity) -> list[Document]:

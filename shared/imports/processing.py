@@ -24,10 +24,12 @@ from shared.imports.review import store as reviews
 from shared.memory import release_free_memory
 from shared.storage.faults import is_data_error
 from shared.storage.mongo import Busy, Db, Document, transaction
+from shared.storage.pacing import Pace
 from shared.time.clock import Clock
 
 MAX_ATTEMPTS = 5
 BATCH_SIZE = 500
+_TIME_SHARE = 0.6
 
 
 def run_next(importer: Importer, *, database: Db, clock: Clock) -> bool:
@@ -107,9 +109,11 @@ def _stage(job: Document, entries: Sequence[Entry], database: Db) -> str:
 
 def _import_staged(importer: Importer, job: Document, database: Db) -> None:
     batch_size, has_more = getattr(importer, "batch_size", BATCH_SIZE), True
+    pace = Pace(_TIME_SHARE)
     while has_more:
         try:
-            has_more = _import_batch(importer, job, database, batch_size)
+            with pace.batch(batch_size):
+                has_more = _import_batch(importer, job, database, batch_size)
         except Busy:
             if batch_size == 1:
                 raise

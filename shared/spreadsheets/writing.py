@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 
 from shared.parsing.cells import FORMULA_STARTS
 from shared.parsing.text import clean_text
+from shared.precedence import giving_way
 from shared.spreadsheets.sheets import export_mark
 
 if TYPE_CHECKING:
@@ -43,6 +44,7 @@ def _escape_for_csv(value: object) -> object:
     return f"\t{text}" if _AS_NUMBER.fullmatch(text) else text
 
 
+@giving_way()
 def write_csv(columns: Sequence[str], rows: Iterable[Sequence[object]]) -> bytes:
     """Write CSV as UTF-8 with a BOM, as Excel expects.
 
@@ -56,6 +58,7 @@ def write_csv(columns: Sequence[str], rows: Iterable[Sequence[object]]) -> bytes
     return out.getvalue().encode("utf-8-sig")
 
 
+@giving_way()
 def write_xlsx(
     columns: Sequence[str], rows: Iterable[Sequence[object]], title: str, *, is_export: bool = False
 ) -> bytes:

@@ -7,9 +7,13 @@ from typing import cast
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store import activities
 from services.activities.sign_ups.store import sign_ups
+from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db
 from shared.storage.scans import scan
 from shared.storage.subtrees import in_subtrees
+
+Attendees = Counter[tuple[str, str]]
+"""By shift id and role id."""
 
 
 def iter_activities(database: Db, path: str) -> Iterator[Activity]:
@@ -31,8 +35,11 @@ def index_imported(database: Db) -> dict[str, list[str]]:
     return ids
 
 
-def count_attendees(database: Db, activity_id: str) -> Counter[tuple[str, str]]:
-    """Count the people with a valid attendance, by shift id and role id."""
-    query = {"activity_id": activity_id, "intervals.void": False}
-    rows = database[sign_ups.COLLECTION].find(query, ["shift_id", "role_id"])
-    return Counter((row["shift_id"], row["role_id"]) for row in rows)
+def count_attendees(database: Db, activity_ids: list[str]) -> Attendees:
+    """Count the people with a valid attendance."""
+    query = {"activity_id": {"$in": activity_ids}, "intervals.void": False}
+    by_role = {"_id": ["$shift_id", "$role_id"], "count": {"$sum": 1}}
+    groups = aggregate_in_memory(
+        database[sign_ups.COLLECTION], [{"$match": query}, {"$group": by_role}]
+    )
+    return Counter({tuple(group["_id"]): group["count"] for group in groups})

@@ -8,6 +8,8 @@ from datetime import tzinfo
 from threading import Lock
 from typing import Any
 
+from shared.precedence import giving_way
+
 BLANK_LINES = 8
 """Number of blank rows for people who are not on the list."""
 
@@ -20,6 +22,7 @@ _HEADINGS = {
 }
 
 
+@giving_way()
 def sheet_pdf(sheet: Mapping[str, Any], language: str, zone: tzinfo) -> bytes:
     """Render the sign-in sheet from ``operations.print_sheet``, with one table per role."""
     from shared.pdf.document import PdfDocument  # imported lazily: the PDF library takes 45 MB

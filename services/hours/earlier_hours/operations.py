@@ -39,8 +39,11 @@ from shared.contracts.envelope import Event, new_event
 from shared.contracts.hours_imports import EarlierHoursCredited, EarlierHoursReversed
 from shared.ids import id_from, new_id
 from shared.storage.outbox import pack_events
+from shared.storage.pacing import Pace
 
 _ROWS_PER_TRANSACTION = 500  # check-outs are credited in between
+POSTING_SHARE = 0.2
+"""Of the worker's time. The directory, the statistics and the inbox need the rest to keep up."""
 
 
 class ImportPosting(NamedTuple):
@@ -51,10 +54,11 @@ class ImportPosting(NamedTuple):
     request_id: str
 
 
-def post_earlier_hours(events: Sequence[Event], *, context: Context) -> None:
+def post_earlier_hours(events: Sequence[Event], pace: Pace, *, context: Context) -> None:
     """Write the ledger entries for approved or reversed imports, atomically for each event."""
     for batch in _split(events):
-        context.store.transaction(partial(_apply_decisions, batch, context))
+        with pace.batch(sum(len(event["data"]["rows"]) for event in batch)):
+            context.store.transaction(partial(_apply_decisions, batch, context))
 
 
 def move_imported_hours(

@@ -35,6 +35,7 @@ from services.registers.work_reports.views.exports import FILE_FORMATS
 from services.registers.work_reports.views.report import LANGUAGES, Report
 from shared.imports.http import File, Routes
 from shared.json_types import JsonDict
+from shared.precedence import giving_way
 from shared.storage.read_cache import cached_reads
 from shared.web import allow, current, sends
 from shared.web.files import FileName, serve_file
@@ -340,6 +341,7 @@ def load_report(
     return Report(organisation, int(year), half, current(), context)
 
 
+@giving_way()
 @cached_reads()
 def as_file(report: Report, kind: str) -> Response:
     """Return the report as an uncacheable download in the caller's language."""

@@ -17,6 +17,8 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
 from functools import partial
+from itertools import count
+from types import SimpleNamespace
 
 import pytest
 from webtest import Upload
@@ -140,6 +142,23 @@ def test_hours_count_after_a_second_person_approves(services):
     for database in (services.imports.store.database, services.hours.database):
         stored = str([list(database[name].find()) for name in database.list_collection_names()])
         assert card(2)[:14] not in stored
+
+
+@pytest.mark.parametrize("is_large", [False, True])
+def test_only_a_large_import_rests_and_does_so_at_every_stage(services, monkeypatch, is_large):
+    rests = []
+    clock = SimpleNamespace(monotonic=partial(next, count(step=0.01)), sleep=rests.append)
+    monkeypatch.setattr("shared.storage.pacing.time", clock)
+    monkeypatch.setattr("shared.imports.processing._TIME_SHARE", 0.1)  # a rest of several ticks
+    monkeypatch.setattr("services.hours.earlier_hours.operations._ROWS_PER_TRANSACTION", 1)
+    if is_large:
+        monkeypatch.setattr("shared.storage.pacing.UNPACED_RECORDS", 0)
+    stages = (lambda: services.decide(services.upload()), services.imports.work, services.deliver)
+    for stage in stages:
+        rests.clear()
+        stage()
+        assert bool(rests) == is_large, stage
+    assert services.balances() == [7_950, 180]
 
 
 ADD_PEOPLE = 'answers = { "unknown people" = "add with consent" }'

@@ -6,6 +6,7 @@ Past shifts are marked for import as archived activities, and future ones as dra
 from collections import Counter
 from collections.abc import Iterator
 from datetime import datetime, timedelta, tzinfo
+from itertools import islice
 
 from services.activities.context import Context
 from services.activities.duties.domain.pattern import month_key
@@ -14,7 +15,7 @@ from services.activities.import_export.domain.rows import ARCHIVE
 from services.activities.import_export.operations.columns import COLUMNS
 from services.activities.import_export.operations.results import result_cells
 from services.activities.import_export.operations.settings import SettingCells
-from services.activities.import_export.store import count_attendees, iter_activities
+from services.activities.import_export.store import Attendees, count_attendees, iter_activities
 from services.activities.programme.domain.held_dates import DAY_PART_LABELS, get_held_dates
 from services.activities.programme.domain.records import Activity, Role, Shift
 from shared.contracts.volunteer_fields import WEEKDAYS
@@ -27,6 +28,7 @@ from shared.storage.mongo import Document
 from shared.web.problems import language
 
 _Names = OrganisationNames[Document]
+_ACTIVITIES_PER_QUERY = 100
 _DUTY_HEADINGS = (
     (
         *("名称", "主办单位", "地点", "周几", "时间", "每班人数", "节假日照常"),
@@ -94,10 +96,17 @@ def _format_weekdays(keys: list[str], index: int) -> str:
     return " ".join(labels[index] for key, labels in WEEKDAYS.items() if key in keys)
 
 
+def _with_attendees(path: str, context: Context) -> Iterator[tuple[Activity, Attendees]]:
+    activities = iter_activities(context.store.database, path)
+    while batch := list(islice(activities, _ACTIVITIES_PER_QUERY)):
+        attendees = count_attendees(context.store.database, [row["_id"] for row in batch])
+        yield from ((activity, attendees) for activity in batch)
+
+
 def _rows(path: str, names: _Names, context: Context) -> Iterator[Cells]:
     now, zone = context.clock(), context.settings.zone
     settings = SettingCells(context.store, names, path, context.today)
-    for activity in iter_activities(context.store.database, path):
+    for activity, attendees in _with_attendees(path, context):
         longitude, latitude = point["coordinates"] if (point := activity["point"]) else (None, None)
         common = {
             **{
@@ -111,7 +120,7 @@ def _rows(path: str, names: _Names, context: Context) -> Iterator[Cells]:
             "timezone": str(zone),
             **settings.write(activity, zone),
         }
-        for index, cells in enumerate(_held_rows(activity, now, context)):
+        for index, cells in enumerate(_held_rows(activity, attendees, now, context)):
             totals = {} if index else result_cells(activity)
             yield {**common, **cells, **totals, "external_id": activity["_id"], "past": ARCHIVE}
         for shift in activity["shifts"] if activity["status"] != "cancelled" else ():
@@ -123,7 +132,9 @@ def _rows(path: str, names: _Names, context: Context) -> Iterator[Cells]:
                 }
 
 
-def _held_rows(activity: Activity, now: datetime, context: Context) -> Iterator[Cells]:
+def _held_rows(
+    activity: Activity, attendees: Attendees, now: datetime, context: Context
+) -> Iterator[Cells]:
     """Yield a row per role of each shift that was held, or one row for an archive without times."""
     zone = context.settings.zone
     if activity["status"] == "draft":
@@ -139,7 +150,6 @@ def _held_rows(activity: Activity, now: datetime, context: Context) -> Iterator[
             "times": part and DAY_PART_LABELS[part][0],
             "volunteers": imported.total() or None,
         }
-    attendees = count_attendees(context.store.database, activity["_id"])
     until = (activity.get("cancelled_at") or now) if activity["status"] == "cancelled" else now
     for shift in activity["shifts"]:
         if "duty_id" in activity and shift["shift_id"] not in activity.get("staffed_shift_ids", ()):

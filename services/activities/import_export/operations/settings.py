@@ -6,6 +6,7 @@ Their headings start with 设置, so that they never claim a column of an office
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime, tzinfo
+from functools import cache
 from typing import Any
 
 from services.activities.import_export.domain.rows import Values, common_value
@@ -163,7 +164,7 @@ class SettingCells:
     def __init__(
         self, store: Store, names: OrganisationNames[Document], path: str, today: date
     ) -> None:
-        self._store = store
+        self._find_person = cache(store.people.get)
         self._directory = Directory(store.people.rows, [path], today)
         self._teams = _Labels(
             (team["_id"], team["name"], names.label(team["organisation_path"]))
@@ -178,7 +179,7 @@ class SettingCells:
     def write(self, activity: Activity, zone: tzinfo) -> Cells:
         stored: Mapping[str, Any] = activity
         form, teams = get_form(activity), self._teams.by_id
-        person = self._store.people.get(activity["person_in_charge_id"])
+        person = self._find_person(activity["person_in_charge_id"])
         cells = {
             **{name: stored.get(name) for name in _PLAIN},
             **{name: _format_moment(stored[name], zone) for name in _MOMENTS},

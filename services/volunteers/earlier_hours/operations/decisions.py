@@ -41,9 +41,11 @@ from shared.refusal import NotFound, Refusal
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import Waiver, decide_alone, waive
 from shared.storage.outbox import outbox_entry
+from shared.storage.pacing import Pace
 from shared.storage.repeats import is_retry
 
 PEOPLE_PER_BATCH, _ROWS_PER_BATCH = 50, 2_000
+_TIME_SHARE = 0.25
 _OUTCOMES = {
     "approve": ("已通过", "Approved"),
     "reject": ("已驳回", "Rejected"),
@@ -221,10 +223,11 @@ def import_hours(*, context: Context) -> None:
 
     In that order, validation knows which rows have been imported already.
     """
-    store = context.store
+    store, pace = context.store, Pace(_TIME_SHARE)
     while True:
         if store.earlier_hours.has_running():
-            store.transaction(partial(_publish_batch, context))
+            with pace.batch(_ROWS_PER_BATCH // 4):  # a typical batch
+                store.transaction(partial(_publish_batch, context))
         elif not run_next(HoursImporter(context), database=store.database, clock=context.clock):
             return
 
