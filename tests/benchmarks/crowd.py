@@ -78,8 +78,8 @@ def run_rush(system: Installation, tokens: Sequence[str]) -> RushFigures:
 def bring_on_site(system: Installation, tokens: Sequence[str]) -> None:
     """Prepare a new shift in which these volunteers are ready to check out."""
     system.rush.publish_shift(places=len(tokens))
-    _send(system, sign_ups(system.rush, tokens))
-    _send(system, scans(system.rush, "check-ins", tokens))
+    send_all(system, sign_ups(system.rush, tokens))
+    send_all(system, scans(system.rush, "check-ins", tokens))
     serve(system)
 
 
@@ -90,7 +90,7 @@ def serve(system: Installation) -> None:
     system.wait_until_quiet()
 
 
-def _send(system: Installation, requests: Iterable[bytes]) -> Outcome:
+def send_all(system: Installation, requests: Iterable[bytes]) -> Outcome:
     outcome = closed_loop(system.port, requests, CONNECTIONS, attempts=_ATTEMPTS)
     if outcome.good != outcome.statuses.total():
         raise RuntimeError(f"the rush got the statuses {dict(outcome.statuses)}")
@@ -101,7 +101,7 @@ def _measure_phase(
     system: Installation, requests: Iterable[bytes], finish: Callable[[], None] = lambda: None
 ) -> PhaseFigures:
     before, started = system.cpu_seconds(), time.perf_counter()
-    outcome = _send(system, requests)
+    outcome = send_all(system, requests)
     finish()
     completed = time.perf_counter() - started
     system.wait_until_quiet()

@@ -26,20 +26,9 @@ _INTRODUCTION = """# A large office
 Each of these benchmarks is run separately from [the main ones](benchmarks.md), with the command
 below its table."""
 METHODS = {
-    "office": """## Office pages
-
-A county of 10,000 volunteers in 12 towns and 300 villages has 300 shifts a week, from a year ago
-to four weeks ahead, with over 80,000 sign-ups. About 75 applications, 30 corrections and 60
-visits await its coordinator. The records are bulk copies of real ones, and the statistics have a
-row for each attendance. The ledger is left out.
-
-Each page is requested 40 times through nginx, one at a time, with its fragments but without
-styles and scripts. **Result** is the 95th percentile, and the target for Today, the overview,
-the schedule and search is 150 ms. **Ratio** compares the median with that of the About page.
-CPU covers all processes. A run counts only if every response has all its fragments.""",
     "front_page": """## The front page on a slow phone
 
-Chromium opens the front page of the county of the office pages at 390 px, nine times, each with an
+Chromium opens the front page of a county with 300 shifts a week at 390 px, nine times, each with an
 empty cache. It emulates its *Slow 4G* preset (562.5 ms a request, 1.44 Mbit/s) and a four times
 slower CPU, over plain HTTP. **Result** is the slowest time until the page is painted and its
 scripts have run; the target is 2,000 ms. The activities have the built-in drawings, not photos.""",

@@ -12,13 +12,11 @@ import click
 from playwright.sync_api import Browser, sync_playwright
 
 from deploy.local.chromium import find_chromium
-from tests.benchmarks.busy_county import build_busy_county
+from tests.benchmarks.city.builder import FULL_COUNT, Builder, run_copy
 from tests.benchmarks.features import Row, is_missed, row
-from tests.benchmarks.installation import install
 from tests.benchmarks.markdown import figure
 from tests.benchmarks.parts import ROOT
 from tests.benchmarks.publish import check_publishable, publish_option, report_feature
-from tests.benchmarks.releases import WORKING_TREE
 
 VISITS, TARGET_MS, CPU_SLOWDOWN = 9, 2000, 4
 SLOW_4G = {  # the preset of Chromium's developer tools, in milliseconds and bytes a second
@@ -87,8 +85,8 @@ def measure(browser: Browser, url: str, title: str, token: str | None, visits: i
 @publish_option
 def main(visits: int, publish: bool) -> None:
     check_publishable(publish, full_size=visits == VISITS)
-    with install(WORKING_TREE, ROOT / "var" / "logs" / "front-page-benchmark.log") as system:
-        build_busy_county(system)
+    log = ROOT / "var" / "logs" / "front-page-benchmark.log"
+    with run_copy(Builder(FULL_COUNT, log, click.echo).county(), log) as system:
         [token] = system.rush.register(1)
         system.wait_until_quiet()
         with sync_playwright() as playwright:

@@ -6,7 +6,7 @@ import subprocess
 import tempfile
 import time
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -108,12 +108,16 @@ def install(release: Release, log: Path) -> Iterator[Installation]:
 
 @contextmanager
 def run_installation(
-    release: Release, log: Path, folder: Path, clock: RehearsalClock
+    release: Release,
+    log: Path,
+    folder: Path,
+    clock: RehearsalClock,
+    more_settings: Mapping[str, str] | None = None,
 ) -> Iterator[Installation]:
     """Run the installation in a data folder. Raises RuntimeError if it does not start."""
     log.parent.mkdir(parents=True, exist_ok=True)
     with log.open("a") as errors:
-        settings = rush_settings(clock)
+        settings = {**rush_settings(clock), **(more_settings or {})}
         environment = inherited_environment() | settings | {"PYTHONPATH": str(release.root)}
         command = [release.python, "-P", _HOST, folder, json.dumps(settings)]
         with subprocess.Popen(

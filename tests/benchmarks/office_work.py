@@ -1,16 +1,15 @@
-"""The layout of the benchmarks' county, and the work that awaits its coordinator."""
+"""The work that awaits the coordinator of the benchmarks' county."""
 
 from datetime import timedelta
 
 from deploy.county.users import User
 from tests.moments import START
 
-TOWNS, VILLAGES_PER_TOWN = 12, 25
 DUE_VISITS, PLAN_ITEMS = 60, 40
 
 
-def add_office_work(coordinator: User, county_id: str) -> str:
-    """Add the year's plan and the families that are due a visit. Return one family's number."""
+def add_office_work(coordinator: User, county_id: str) -> None:
+    """Add the year's plan and the families that are due a visit."""
     for number in range(PLAN_ITEMS):
         item = {"title": f"年度工作{number}", "year": START.year, "sessions": 100}
         months = {"first_month": 1, "last_month": 12}
@@ -23,5 +22,4 @@ def add_office_work(coordinator: User, county_id: str) -> str:
             "consent": "self",
             "seen_before": (START - timedelta(days=28 + number % 10)).date().isoformat(),
         }
-        family = coordinator.post("families", body)
-    return str(family["number"])
+        coordinator.post("families", body)

@@ -5,6 +5,7 @@ from pathlib import Path
 
 from shared.json_types import JsonDict
 from tests.benchmarks import sections
+from tests.benchmarks.city.section import city
 
 TITLES = {
     "S12": "Sign-ups per second in a rush",
@@ -20,6 +21,8 @@ TITLES = {
     "P3": "Credits against the fastest batching consumer",
     "P4": "Credits against the minimal consumer",
     "decade-pages": "The ten-year county",
+    "city-pages": "The city's pages",
+    "city-load": "The city under load",
 }
 """The results on the page. Other measures only print theirs and save them in var/bench.json."""
 _SECTIONS = {
@@ -30,6 +33,7 @@ _SECTIONS = {
     "Peers": sections.peers,
     "Ten times the data": sections.growth,
     "After ten years": sections.decade,
+    "A city": city,
     "Sizing": sections.sizing,
 }
 _OBSTACLES = Path(__file__).with_name("obstacles.toml")
@@ -37,7 +41,9 @@ _COMMANDS = """`make bench` writes this page in up to 25 minutes, and every roun
 [benchmarks.json](benchmarks.json).
 `ONLY=` repeats one of `rush`, `county` (latency to overload, growth, sizing), `ephios`, `check-in`
 or `P3,P4` (credits). With `EVENTS=5000`, a quick run writes to `var/` instead.
-`ONLY=decade` adds the ten-year county, which it builds once and keeps in `var/decade`."""
+`ONLY=decade` adds the ten-year county, which it builds once and keeps in `var/decade`.
+`ONLY=city` does so for the city, in `var/city`; its parts are `city-build`, `city-pages` and
+`city-load`."""
 
 
 def obstacles() -> dict[str, str]:

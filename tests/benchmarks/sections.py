@@ -14,7 +14,7 @@ from tests.benchmarks.releases import BASELINE, CURRENT
 from tests.benchmarks.result import middle
 from tests.rush import CONNECTIONS
 
-_SIZES = {"City": 10, "Province": 100}
+_COUNTIES_IN_A_PROVINCE = 100
 _RUSH_SECONDS, _UTILISATION = 60, 0.5
 _ATTENDANCES_A_YEAR, _CACHED_SHARE = 10, 0.25
 
@@ -315,20 +315,38 @@ def sizing(results: JsonDict) -> list[str]:
             f"*{data_gib:.1f}*",
         ]
     ]
-    for name, factor in _SIZES.items():
-        needed = crowd * factor * check_out["cpu_ms"] / 1000 / _RUSH_SECONDS / _UTILISATION
-        copies = math.ceil(needed / cores)
-        memory = copies * memory_gib + _CACHED_SHARE * data_gib * factor
+    notes = []
+    if city := results.get("city-load", {}).get("details"):
+        size, rushed = city["size"], city["rush"]
         lines.append(
             [
-                f"{name}, *extrapolated*",
-                county["volunteers"] * factor,
-                f"*{crowd * factor:,} in {_RUSH_SECONDS} s*",
-                f"*{copies * cores}*",
-                f"*{math.ceil(memory)}*",
-                f"*{data_gib * factor:.0f}*",
+                "City, **measured**",
+                size["volunteers"],
+                f"{rushed['people']:,} in {figure(rushed['seconds'])} s",
+                cores,
+                f"{city['memory_mib'] / 1024:.1f}",
+                f"{size['document_bytes'] / 2**30:.1f}",
             ]
         )
+        notes.append(
+            f"""The city's memory is taken after its bulk work and that rush. Its data lacks what \
+[the copies](#a-city) leave out, so a real city has more.
+Compressed and with its indexes, it takes {size["disk_bytes"] / 2**30:.1f} GiB on disk."""
+        )
+    factor = _COUNTIES_IN_A_PROVINCE
+    needed = crowd * factor * check_out["cpu_ms"] / 1000 / _RUSH_SECONDS / _UTILISATION
+    copies = math.ceil(needed / cores)
+    memory = copies * memory_gib + _CACHED_SHARE * data_gib * factor
+    lines.append(
+        [
+            "Province, *extrapolated*",
+            county["volunteers"] * factor,
+            f"*{crowd * factor:,} in {_RUSH_SECONDS} s*",
+            f"*{copies * cores}*",
+            f"*{math.ceil(memory)}*",
+            f"*{data_gib * factor:.0f}*",
+        ]
+    )
     header = [
         "",
         "Volunteers",
@@ -339,6 +357,7 @@ def sizing(results: JsonDict) -> list[str]:
     ]
     return [
         table(header, lines),
+        *notes,
         f"""Figures in italics were not measured. They assume:
 
 - A check-out costs {figure(check_out["cpu_ms"])} ms of CPU at any size, work spreads evenly over \

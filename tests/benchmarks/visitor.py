@@ -11,7 +11,6 @@ from pymongo import MongoClient
 from shared.storage.mongo import Document
 from tests.benchmarks.installation import Installation
 
-TARGET_MS = 150
 _GAP_TEXT = "not responding"
 _STATUS_PAGE = "/office/health"
 """It holds that text, hidden, for each service."""
@@ -23,7 +22,6 @@ class Page(NamedTuple):
     title: str
     path: str
     texts: tuple[str, ...]
-    target_ms: int | None = TARGET_MS
 
 
 class Sample(NamedTuple):

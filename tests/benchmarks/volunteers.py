@@ -20,7 +20,7 @@ from tests.benchmarks.installation import Installation
 
 _COORDINATOR_PHONE = "13805750002"
 _PHONE_PREFIX = "1370"
-_HEADINGS = ("姓名", "身份证号", "手机号", "居住区域代码", "本人同意")
+HEADINGS = ("姓名", "身份证号", "手机号", "居住区域代码", "本人同意")
 _XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
 
@@ -32,7 +32,7 @@ def person(index: int) -> tuple[str, str, str]:
 
 
 def build_workbook(indexes: range) -> bytes:
-    return write_xlsx(_HEADINGS, [(*person(index), "330603", "是") for index in indexes], "名单")
+    return write_xlsx(HEADINGS, [(*person(index), "330603", "是") for index in indexes], "名单")
 
 
 def add_volunteers(system: Installation, indexes: range, town_id: str = "") -> list[str]:
@@ -40,31 +40,40 @@ def add_volunteers(system: Installation, indexes: range, town_id: str = "") -> l
 
     They join the given town, or else the organiser's.
     """
+    town_id = town_id or system.rush.town_id
+    return sign_tokens(
+        system, import_volunteers(system, build_workbook(indexes), len(indexes), town_id)
+    )
+
+
+def import_volunteers(
+    system: Installation, workbook: bytes, count: int, town_id: str
+) -> list[JsonDict]:
+    """Import a workbook of ``count`` people, and return their ids, numbers and names."""
     client, secrets = system.rush.client, json.loads((system.folder / "secrets.json").read_text())
     credentials = {"phone": _COORDINATOR_PHONE, "password": secrets["FIRST_coordinator"]}
     coordinator = client.send_ok("POST", "/api/v1/sessions", credentials)["access_token"]
     with MongoClient[JsonDict](system.mongo_uri) as mongo:
         people = mongo["kindhours_volunteers"]["people"]
         known = set(people.distinct("_id"))
-        path, file = "/api/v1/imports/volunteers", ("people.xlsx", build_workbook(indexes), _XLSX)
-        town_id = town_id or system.rush.town_id
+        path, file = "/api/v1/imports/volunteers", ("people.xlsx", workbook, _XLSX)
         job = client.upload(path, file, token=coordinator, key=new_id(), organisation_id=town_id)
 
         def is_imported() -> bool:
             progress = client.get(f"{path}/{job['id']}", coordinator)
             if progress["state"] in ("waiting", "writing"):
                 return False
-            if progress["written"] != len(indexes):
+            if progress["written"] != count:
                 raise RuntimeError(f"the import is incomplete: {progress}")
             return True
 
         wait_for(is_imported, "the import of volunteers", seconds=600)
         replicas = mongo["kindhours_activities"]["people"]
-        expected = len(known) + len(indexes)
+        expected = len(known) + count
         wait_for(lambda: replicas.estimated_document_count() >= expected, "replicas", seconds=300)
         rows = [row for row in people.find({}, ["number", "name"]) if row["_id"] not in known]
     system.wait_until_quiet()
-    return sign_tokens(system, rows)
+    return rows
 
 
 def sign_tokens(system: Installation, rows: Iterable[JsonDict]) -> list[str]:

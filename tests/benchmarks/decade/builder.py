@@ -5,6 +5,7 @@ import os
 import shutil
 import subprocess
 import sys
+import time
 from collections.abc import Callable
 from datetime import timedelta
 from pathlib import Path
@@ -14,10 +15,10 @@ from deploy.county import actions
 from deploy.county.users import Api, User
 from deploy.demo.rehearsal_clock import RehearsalClock
 from deploy.local.processes import inherited_environment
-from tests.benchmarks.decade.history import FIRST_DAY, PLACES, WEEKS, History, Size
+from tests.benchmarks.decade.history import PLACES, WEEKS, History, Size, first_day
 from tests.benchmarks.decade.services import open_services
 from tests.benchmarks.installation import Installation, run_installation
-from tests.benchmarks.office_work import TOWNS, VILLAGES_PER_TOWN, add_office_work
+from tests.benchmarks.office_work import add_office_work
 from tests.benchmarks.parts import ROOT
 from tests.benchmarks.releases import WORKING_TREE
 from tests.benchmarks.volunteers import add_volunteers
@@ -25,7 +26,7 @@ from tests.moments import START
 
 ROLES = {"administrator": "13805750001", "coordinator": "13805750002", "organiser": "13805750003"}
 _COUNTY_CODE = "330603"
-_PEOPLE_PER_TOWN = 800
+TOWNS, VILLAGES_PER_TOWN, _PEOPLE_PER_TOWN = 12, 25, 800
 
 
 class KeptCounty(NamedTuple):
@@ -58,7 +59,7 @@ def build(county: KeptCounty, size: Size, log: Path, say: Callable[[str], object
 def keep(data: Path, county: KeptCounty, log: Path) -> None:
     """Add this year's plan and the families to visit, and back the county up."""
     with run_installation(WORKING_TREE, log, data, RehearsalClock(data / "clock", START)) as system:
-        add_office_work(sign_in(system, "coordinator"), _find_county(system))
+        add_office_work(sign_in(system, "coordinator"), find_county(system))
         system.wait_until_quiet()
         shutil.copy(data / "secrets.json", county.secrets)
         run_command(data, "backup", os.fspath(county.backup))
@@ -66,9 +67,9 @@ def keep(data: Path, county: KeptCounty, log: Path) -> None:
 
 def found(data: Path, size: Size, log: Path) -> None:
     """Create the towns and villages, import the volunteers and publish one activity, by API."""
-    clock = RehearsalClock(data / "clock", FIRST_DAY - timedelta(hours=12))
+    clock = RehearsalClock(data / "clock", first_day() - timedelta(hours=12))
     with run_installation(WORKING_TREE, log, data, clock) as system:
-        administrator, county_id = sign_in(system, "administrator"), _find_county(system)
+        administrator, county_id = sign_in(system, "administrator"), find_county(system)
         count = max(1, min(TOWNS, size.volunteers // _PEOPLE_PER_TOWN))
         for number in range(count):
             name, town = f"第{number + 1}镇", system.rush.town_id
@@ -90,15 +91,15 @@ def write_history(data: Path, size: Size, say: Callable[[str], object]) -> None:
         if week % 13 == 0:
             say(f"built {week} of {WEEKS} weeks")
 
-    with open_services(data, FIRST_DAY) as services:
+    with open_services(data, first_day()) as services:
         History(services, size).write(report)
 
 
-def sign_in(system: Installation, role: str) -> User:
-    """Return the initial account with this role."""
+def sign_in(system: Installation, role: str, phone: str = "") -> User:
+    """Return the initial account with this role, or the one with its password and ``phone``."""
     secrets = json.loads((system.folder / "secrets.json").read_text())
     api = Api(system.rush.client, system.rush.clock.now)
-    return User(api, ROLES[role], secrets[f"FIRST_{role}"])
+    return User(api, phone or ROLES[role], secrets[f"FIRST_{role}"])
 
 
 def run_command(data: Path, *words: str) -> str:
@@ -121,6 +122,16 @@ def run_command(data: Path, *words: str) -> str:
     return result.stdout
 
 
-def _find_county(system: Installation) -> str:
+def time_verify(data: Path, *options: str) -> tuple[float, list[str]]:
+    """Return the seconds that ``kindhours verify`` takes, and its output if it fails."""
+    started, faults = time.monotonic(), []
+    try:
+        run_command(data, "verify", *options)
+    except RuntimeError as error:
+        faults.append(str(error))
+    return time.monotonic() - started, faults
+
+
+def find_county(system: Installation) -> str:
     found_rows = system.rush.client.get(f"/api/v1/organisations?code={_COUNTY_CODE}")["items"]
     return str(found_rows[0]["organisation_id"])

@@ -6,7 +6,7 @@ credits, the statistics, the directory's totals and the inbox.
 """
 
 import random
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
 from importlib import import_module
 from typing import Any, NamedTuple, cast
@@ -35,8 +35,7 @@ from tests.moments import START
 WEEKS, WEEKS_AHEAD = 520, 3
 _WEEK = timedelta(weeks=1)
 _MONDAY = START.astimezone(UTC) - timedelta(hours=9)
-FIRST_DAY = _MONDAY - WEEKS * _WEEK
-PLACES, _SIGNED_UP_AHEAD = 80, 20
+PLACES = 80
 _WEEKS_LEFT_OPEN = 2
 _INDEXED_AFTERWARDS = (
     ("activities", "sign_ups"),
@@ -60,14 +59,26 @@ class Size(NamedTuple):
 FULL_SIZE = Size(10_000, 15_000, 1_000_000)
 
 
+def first_day(weeks: int = WEEKS) -> datetime:
+    return _MONDAY - weeks * _WEEK
+
+
 class History:
     """Copies the county's one published activity. Volunteers serve in their own town.
 
     The towns take turns, and two in three activities are run by one of their villages. The first
-    volunteer of each town is a regular, who serves every week.
+    volunteer of each town is a regular, who serves every week. The coming shifts take their numbers
+    of sign-ups from ``signed_up_ahead`` in turn.
     """
 
-    def __init__(self, services: Services, size: Size) -> None:
+    def __init__(
+        self,
+        services: Services,
+        size: Size,
+        weeks: int = WEEKS,
+        signed_up_ahead: Sequence[int] = (20,),
+    ) -> None:
+        self._weeks, self._signed_up_ahead = weeks, signed_up_ahead
         self._services, self._size, self._random = services, size, random.Random(10)
         self._context, self._database = (
             services.contexts["activities"],
@@ -80,7 +91,7 @@ class History:
         self._organisations = {row["_id"]: row for row in self._database["organisations"].find()}
         self._members: dict[str, list[VolunteerReplica]] = {}
         imported = services.databases["volunteers"]["people"].find({"phone": {"$regex": "^.86137"}})
-        towns = {person["_id"]: person["organisation_id"] for person in imported}
+        towns = {person["_id"]: person["ancestors"][2] for person in imported}
         for key, person in sorted(self._context.store.people.get_many(towns).items()):
             self._members.setdefault(towns[key], []).append(person)
 
@@ -94,7 +105,7 @@ class History:
             rows = services.databases[service][name]
             for index in rows.index_information().keys() - {"_id_", "outbox", "ids"}:
                 rows.drop_index(index)
-        for week in range(WEEKS):
+        for week in range(self._weeks):
             self._write_past_week(week)
             on_week(week + 1)
         services.finish()
@@ -103,7 +114,7 @@ class History:
         self._context.store.turnout.rebuild(self._context.zone)
         services.contexts["hours"].store.counts.rebuild()
         services.counts_turnout = True
-        for week in range(WEEKS, WEEKS + WEEKS_AHEAD):
+        for week in range(self._weeks, self._weeks + WEEKS_AHEAD):
             self._write_coming_week(week)
         for name in (
             "activities.end_activities",
@@ -115,7 +126,7 @@ class History:
 
     def _write_past_week(self, week: int) -> None:
         services, size = self._services, self._size
-        services.now = FIRST_DAY + week * _WEEK
+        services.now = first_day(self._weeks) + week * _WEEK
         activities, rows = [], []
         for number, activity, people in self._plan(week):
             count = _share(size.attendances, number, size.activities)
@@ -147,7 +158,7 @@ class History:
             [self._event(AttendanceRecorded, data["sign_up_id"], data) for data in attended],
         )
         self._store_with_credits(rows)
-        if week < WEEKS - _WEEKS_LEFT_OPEN:
+        if week < self._weeks - _WEEKS_LEFT_OPEN:
             self._close(list(by_id.values()))
         for name in ("hours.list_credits", "hours.settle_notices"):
             while services.run_job(name):
@@ -163,24 +174,25 @@ class History:
         self._database["sign_ups"].insert_many(cast(list[Document], rows), ordered=False)
 
     def _write_coming_week(self, week: int) -> None:
-        for _, activity, people in self._plan(week):
+        for number, activity, people in self._plan(week):
+            count = self._signed_up_ahead[number % len(self._signed_up_ahead)]
             self._publish([(activity, 0)])
-            for person in people[-_SIGNED_UP_AHEAD:]:
+            for person in people[-count:]:
                 request = SignUpRequest(activity["shifts"][0]["shift_id"], person["_id"])
                 sign_up(request, context=self._context)
-            del people[-_SIGNED_UP_AHEAD:]
+            del people[-count:]
 
     def _plan(self, week: int) -> Iterator[tuple[int, Activity, list[VolunteerReplica]]]:
         """Yield the week's numbered activities, each with its town's people who are still free."""
         towns, free = list(self._members), dict[str, list[VolunteerReplica]]()
-        first, last = (self._size.activities * number // WEEKS for number in (week, week + 1))
+        first, last = (self._size.activities * number // self._weeks for number in (week, week + 1))
         for number in range(first, last):
             town = towns[number % len(towns)]
             if town not in free:
                 regular, *others = self._members[town]
                 free[town] = [*self._random.sample(others, len(others)), regular]
             hours = 24 * (number % 7) + (14, 16, 19)[number % 3]
-            start = FIRST_DAY + week * _WEEK + timedelta(hours=hours)
+            start = first_day(self._weeks) + week * _WEEK + timedelta(hours=hours)
             yield number, self._build_activity(town, start), free[town]
 
     def _build_activity(self, town: str, start: datetime) -> Activity:

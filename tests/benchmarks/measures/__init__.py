@@ -4,6 +4,7 @@ from tests.benchmarks.measures import (
     backlog,
     certificate,
     check_in,
+    city,
     counted,
     county,
     crediting,
@@ -31,6 +32,7 @@ MEASURES: Measures = {
         decade.measure,
         needs_servers=False,
     ),
+    "city": Measure(("city-build", "city-pages", "city-load"), city.measure, needs_servers=False),
     "growth": Measure(("P10", "P14", "P14-roster"), growth.measure),
     "certificate": Measure(("S6",), certificate.measure, needs_servers=False),
     "limits": Measure(("limits",), limits.measure),
@@ -41,4 +43,4 @@ MEASURES: Measures = {
     "ledger": Measure(("ledger",), ledger.measure),
 }
 DEFAULT = "rush,county,ephios,check-in,P3,P4"
-"""The measures that the page needs, except ``decade``, which takes as long as all of them."""
+"""The measures that the page needs, except ``decade`` and ``city``, which take as long again."""

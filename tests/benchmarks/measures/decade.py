@@ -20,7 +20,7 @@ from deploy.verify.readers import open_databases
 from shared.json_types import JsonDict
 from shared.time.clock import system_clock
 from tests.benchmarks.crowd import RushFigures, bring_on_site, run_rush
-from tests.benchmarks.decade.builder import KeptCounty, build, run_command
+from tests.benchmarks.decade.builder import KeptCounty, build, run_command, time_verify
 from tests.benchmarks.decade.history import FULL_SIZE, WEEKS, Size
 from tests.benchmarks.decade.pages import time_pages
 from tests.benchmarks.installation import Installation, install, run_installation
@@ -66,11 +66,11 @@ def _measure_county(plan: Plan, county: KeptCounty, data: Path, size: Size, crow
             plan.say(str(page))
         tokens = _sign_in_volunteers(system, crowd)
         day = _serve_a_day(system, tokens[: max(1, size.attendances // (7 * WEEKS))])
-        seconds["changed"], faults = _verify(data, "--changed")
+        seconds["changed"], faults = time_verify(data, "--changed")
         plan.say(f"verify --changed after {day} check-outs: {seconds['changed']:.0f} s")
         rush = run_rush(system, tokens)
         plan.say(str(rush))
-        seconds["full"], more_faults = _verify(data)
+        seconds["full"], more_faults = time_verify(data)
     return {
         "seconds": {name: round(value, 1) for name, value in seconds.items()},
         "pages": pages,
@@ -101,15 +101,6 @@ def _serve_a_day(system: Installation, tokens: list[str]) -> int:
     system.rush.clock.move_to(system.rush.clock.now() + timedelta(hours=2))
     system.wait_until_quiet()
     return len(tokens)
-
-
-def _verify(data: Path, *options: str) -> tuple[float, list[str]]:
-    started, faults = time.monotonic(), []
-    try:
-        run_command(data, "verify", *options)
-    except RuntimeError as error:
-        faults.append(str(error))
-    return time.monotonic() - started, faults
 
 
 def rush_ratios(rush: RushFigures, empty: RushFigures) -> list[float]:

@@ -1,0 +1,1 @@
+"""A city of ten counties: its builder, its pages, and one county beside another's bulk work."""
