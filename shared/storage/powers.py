@@ -11,6 +11,7 @@ from typing import Any, TypedDict
 
 from pymongo.client_session import ClientSession
 
+from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 
 
@@ -92,7 +93,8 @@ def _find_rows(
         {"$match": {"$and": conditions}},
         {"$group": {"_id": {name: f"${name}" for name in fields}}},
     ]
-    return [row["_id"] for row in database[power.collection].aggregate(pipeline, session=session)]
+    groups = aggregate_in_memory(database[power.collection], pipeline, session=session)
+    return [row["_id"] for row in groups]
 
 
 def _named_ids(power: Power, row: Document, today: date) -> Iterator[str]:

@@ -95,6 +95,7 @@ INDEXES = {
         IndexModel([("end", ASCENDING)], name="end"),
         IndexModel(["status", "end", "_id", "organisation_path"], name="to_close"),
         IndexModel([("shifts.shift_id", ASCENDING)], name="shifts"),
+        IndexModel("organisation_path", name="moves"),
     ],
 }
 

@@ -6,8 +6,12 @@
 import pytest
 
 from services.activities.jobs import jobs
+from services.activities.store.inventory import INVENTORY
 from shared.ids import new_id
+from shared.storage.powers import find_held
+from tests.database_commands import count_examined
 from tests.integration.activities.browsers import organiser_browser
+from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import ORGANISER
 from tests.pages import open_browser
 from tests.weak_sessions import WEAK_SESSIONS, session_headers
@@ -73,3 +77,13 @@ def test_kept_profile_is_in_charge_only_after_an_organiser_hands_over(service):
     assert form["person_in_charge_id"].value == "V000777"
     form.submit().follow()
     assert service.request("GET", roster, by=kept).status_code == 200
+
+
+def test_listing_every_holder_reads_no_activity(service: ActivitiesService) -> None:
+    """The worker lists them every ten seconds, and a city finishes 150,000 activities a year."""
+    service.publish_activity()
+    rows, database = service.store.activities.rows, service.store.database
+    [row] = rows.find()
+    rows.insert_many(row | {"_id": str(n), "status": "closed"} for n in range(300))
+    powers = [power for power in INVENTORY.powers if power.collection == "activities"]
+    assert count_examined(database, lambda: find_held(database, powers)).documents == 0

@@ -31,6 +31,7 @@ INDEXES = [
         name="status_1_ends_at_1_kind_1_organisation_id_1",
     ),
     IndexModel(["shifts.start", "organisation_path"], name=BY_SHIFT_START),
+    IndexModel(["status", "person_in_charge_id", "organisation_id"], name="powers"),  # covers them
     IndexModel([("point", GEOSPHERE)]),
     IndexModel(
         ["in_charge_gone", "organisation_path"],
