@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence, Set
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from functools import cache
+from importlib import import_module
 from itertools import islice
 from pathlib import Path
 
@@ -23,6 +24,7 @@ from deploy.local.processes import wait_until
 from services.activities.programme.store.search_index import scope_of
 from services.volunteers.records.domain.formats import check_digit
 from shared.ids import id_from
+from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Document
 
 _TOKEN = re.compile(rb"([0-9a-f]{12,24})")
@@ -111,12 +113,13 @@ def _rewrite(rows: Collection[Document], level: str, substitutions: list[Substit
     originals = [bytes(row.raw) for row in rows.with_options(DEFAULT_RAW_BSON_OPTIONS).find()]
     if not originals:
         raise RuntimeError(f"{rows.full_name} has nothing to copy")
-    indexes = list(rows.list_indexes())
     rows.drop()
     records = (new for raw in originals for new in _repeat(rows.name, raw, level, substitutions))
     while batch := list(map(RawBSONDocument, islice(records, _BATCH))):
         rows.insert_many(batch, ordered=False)
-    rows.database.command("createIndexes", rows.name, indexes=indexes)
+    service = rows.database.name.removeprefix("kindhours_")
+    declared = import_module(f"services.{service}.store.format").FORMAT.indexes
+    sync_indexes(rows.database, {rows.name: declared.get(rows.name, ())})
 
 
 def _repeat(name: str, raw: bytes, level: str, substitutions: list[Substitution]) -> list[bytes]:
