@@ -85,9 +85,11 @@ def _copy_data(source: Path, target: Path) -> None:
 def run_copy(
     kept: Path, log: Path, settings: Mapping[str, str] | None = None
 ) -> Iterator[Installation]:
-    """Run a temporary copy of kept data, so that every run measures the same."""
+    """Run a temporary copy of kept data, so that every run measures the same. Its logs stay."""
     with tempfile.TemporaryDirectory() as temporary:
         _copy_data(kept, data := Path(temporary))
+        (logs := log.parent.resolve() / kept.name).mkdir(parents=True, exist_ok=True)
+        (data / "logs").symlink_to(logs)
         os.sync()
         clock = RehearsalClock(data / "clock", BUILT_AT + timedelta(minutes=5))
         with run_installation(WORKING_TREE, log, data, clock, settings) as system:
