@@ -103,6 +103,8 @@ def repeat_organisation(
             for name, field in _PATHS.items()
             for key in collection(name).distinct("_id", {field: outside})
         }
+        for kind in collection("activities.activities").distinct("kind"):  # sums name it in hex
+            shared |= {token.decode() for token in _TOKEN.findall(kind.encode().hex().encode())}
         sign_ups = list(collection("activities.sign_ups").find({}, ["shift_id", "volunteer_id"]))
         every = max(offsets.values(), key=len)
         substitutions = {offset: Substitution(offset, shared, sign_ups) for offset in every}
