@@ -13,6 +13,7 @@ from services.activities.duties.operations.days import keep_duties
 from services.activities.import_export.operations.importer import import_activities
 from services.activities.kiosks.operations.codes import reencrypt_codes
 from services.activities.publishing.operations.organisation_closure import follow_closures
+from services.activities.shelters.operations import erase_shelter_locations
 from services.activities.sign_ups.operations.cover import report_cover
 from services.activities.sign_ups.operations.eligibility import recheck_everyone
 from services.activities.sign_ups.operations.emergency_contacts import delete_expired_contacts
@@ -60,6 +61,13 @@ def jobs(context: Context) -> tuple[Job, ...]:
             "follow_moves",
             30,
             follow_tree,
+            rest=600,
+            on_any_clock=True,
+        ),
+        Job(
+            "erase_shelter_locations",
+            15,
+            lambda: erase_shelter_locations(context=context),
             rest=600,
             on_any_clock=True,
         ),

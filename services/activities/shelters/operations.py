@@ -8,7 +8,7 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.programme.domain.records import ActivityChanges
 from services.activities.programme.store.writer import Announcement
-from services.activities.shelters.store import revealing_ids, revealing_sign_ups
+from services.activities.shelters.store import revealing_ids, revealing_sign_ups, shelter_ids
 from services.activities.sign_ups.store.changes import Change
 from shared.contracts.activity_fields import WITHHELD_ADDRESS, is_withheld
 from shared.replicas.volunteers import State
@@ -16,13 +16,18 @@ from shared.replicas.volunteers import State
 
 def replicate_cases(states: Sequence[State], *, context: Context) -> None:
     """Safe to interrupt and repeat. An outdated event erases nothing."""
+    context.store.copies.replicate_cases(states)
+    if any(map(is_withheld, states)):
+        erase_shelter_locations(context=context)
+
+
+def erase_shelter_locations(*, context: Context) -> None:
+    """Also a job, for a record that was being saved while its venue became a shelter."""
     store = context.store
-    store.copies.replicate_cases(states)
-    for key in {state["case_id"] for state in states if is_withheld(state)}:
-        if is_withheld(store.copies.case(key)):
-            for collection, erase in (("duties", _erase_duty), ("activities", _erase_activity)):
-                for record_id in revealing_ids(store.database, collection, key):
-                    store.transaction(partial(erase, record_id, key, context))
+    for key in shelter_ids(store.database):
+        for collection, erase in (("duties", _erase_duty), ("activities", _erase_activity)):
+            for record_id in revealing_ids(store.database, collection, key):
+                store.transaction(partial(erase, record_id, key, context))
 
 
 def _erase_duty(key: str, place_id: str, context: Context, session: ClientSession) -> None:

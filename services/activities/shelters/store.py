@@ -2,6 +2,7 @@
 
 from typing import cast
 
+from pymongo import IndexModel
 from pymongo.client_session import ClientSession
 
 from services.activities.sign_ups.domain.records import SignUp
@@ -9,10 +10,21 @@ from shared.contracts.activity_fields import WITHHELD_ADDRESS
 from shared.storage.mongo import Db
 
 _REVEALING = {"address": {"$ne": WITHHELD_ADDRESS}}
+_WITHHELD = {"address": WITHHELD_ADDRESS}
+INDEXES = {
+    "cases": [IndexModel("address", name="shelters", partialFilterExpression=_WITHHELD)],
+    "activities": [
+        IndexModel("place_id", name="at_venue", partialFilterExpression={"place_id": {"$gt": ""}})
+    ],
+}
+
+
+def shelter_ids(database: Db) -> list[str]:
+    return database["cases"].distinct("_id", _WITHHELD)
 
 
 def revealing_ids(database: Db, collection: str, place_id: str) -> list[str]:
-    """List a venue's activities or duties. This is too rare to be worth an index."""
+    """List a venue's activities or duties that have an address or a position."""
     query = {"place_id": place_id, "$or": [_REVEALING, {"point": {"$ne": None}}]}
     return database[collection].distinct("_id", query)
 

@@ -22,6 +22,7 @@ from services.activities.programme.domain.records import Activity
 from services.activities.programme.store import activities, places, search_index, series
 from services.activities.replicas.store import organisations, people
 from services.activities.rosters.store import access_log, rosters
+from services.activities.shelters import store as shelters_store
 from services.activities.sign_ups.domain.payloads import organisation_fields
 from services.activities.sign_ups.store import agreements, organiser_queries, reminders, sign_ups
 from services.activities.store.inventory import INVENTORY
@@ -113,6 +114,7 @@ FORMAT = Format(
         },
         attachments.indexes(closing_store.FILES),
         news_store.INDEXES,
+        shelters_store.INDEXES,
         turnout_store.INDEXES,
         kiosks_store.INDEXES,
         organiser_queries.INDEXES,

@@ -135,3 +135,11 @@ def test_a_venue_that_becomes_a_shelter_loses_its_location_for_good(county):
         # What was sent stays. A certificate is masked when it is read.
         assert holders(county) == {"hours.certificates", "notifications.messages"}
     assert county.db.notifications["messages"].count_documents({}) == messages
+
+
+def test_a_location_saved_during_the_change_is_erased_afterwards(county):
+    key, _ = use_venue(county, "shelter")
+    for name in ("activities", "duties"):
+        county.db.activities[name].update_many({"place_id": key}, {"$set": {"address": "Canary"}})
+    county.wait_until(county.from_now(minutes=1))
+    assert holders(county) == set()
