@@ -13,6 +13,7 @@ from shared.storage.outbox import outbox_index
 HISTORY, COUNTERS = "case_history", "case_counters"
 ACCESS_LOG, FILES = "case_accesses", "case_files"
 LOOKUPS, ACCESS_REQUESTS, ATTACHMENTS = "_lookups", "_access_requests", "_files"
+HISTORY_LENGTH = "_history"
 NEWEST_FIRST = [("at", -1), ("_id", -1)]
 EARLIEST_DUE_FIRST = [("next_due", 1), ("_id", 1)]
 WAITING_SINCE = "waiting_since"

@@ -27,14 +27,14 @@ from shared.cases.custom_fields import CUSTOM_VALUES
 from shared.cases.encryption import CaseCipher
 from shared.cases.facts import FACTS, FactTotal
 from shared.cases.fields import walk_values
-from shared.cases.indexes import LOOKUPS
+from shared.cases.indexes import HISTORY_LENGTH, LOOKUPS
 from shared.cases.views import AccessLogEntry, AccessLogPage, HistoryEntry
 from shared.storage import outbox, paging, repeats
 from shared.storage.audit import AuditLog
 from shared.storage.mongo import Document
 from shared.storage.scans import list_ids
 
-ENCRYPTED, HISTORY_LENGTH, FILES = "_encrypted", "_history", indexes.ATTACHMENTS
+ENCRYPTED, FILES = "_encrypted", indexes.ATTACHMENTS
 Order = Literal["newest", "due", "waiting"]
 ORDERS = {
     "newest": paging.by_time("at", DESCENDING, single_scan=True),

@@ -17,7 +17,7 @@ from shared.cases.custom_fields import CUSTOM_VALUES
 from shared.cases.deadlines import update_deadlines
 from shared.cases.events import check_no_free_text
 from shared.cases.fields import CaseField, FieldValue, walk_values
-from shared.cases.indexes import ACCESS_REQUESTS
+from shared.cases.indexes import ACCESS_REQUESTS, HISTORY_LENGTH
 from shared.cases.policy import Access
 from shared.cases.principals import Principal, actor_id
 from shared.cases.refusals import (
@@ -27,7 +27,7 @@ from shared.cases.refusals import (
     UnknownLinkedCase,
     UnknownPerson,
 )
-from shared.cases.storage import FILES, HISTORY_LENGTH, CaseStorage, without_encrypted_values
+from shared.cases.storage import FILES, CaseStorage, without_encrypted_values
 from shared.cases.transitions import Transition
 from shared.cases.views import Action, HistoryEntry, mask_values
 from shared.conditions import require

@@ -39,7 +39,7 @@ from services.registers.custom_registers.domain.rows import (
     ending_day,
 )
 from services.registers.figures.domain.rows import organisation_id_of
-from shared.cases.storage import HISTORY_LENGTH
+from shared.cases.indexes import HISTORY_LENGTH
 from shared.ids import new_id
 from shared.imports import jobs
 from shared.imports.base import uploader_of

@@ -15,8 +15,7 @@ from services.registers.custom_registers.store.registers import (
     SUMS,
     CustomRegisters,
 )
-from shared.cases.indexes import ATTACHMENTS, FILES, HISTORY
-from shared.cases.storage import HISTORY_LENGTH
+from shared.cases.indexes import ATTACHMENTS, FILES, HISTORY, HISTORY_LENGTH
 from shared.privacy.redaction import REDACTED
 from shared.storage.attachments import Attachments
 from shared.storage.mongo import Db, Document, transaction
