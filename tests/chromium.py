@@ -1,13 +1,13 @@
 """Launch Chromium for the browser tests."""
 
 import os
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
 import pytest
-from playwright.sync_api import Browser, sync_playwright
+from playwright.sync_api import Browser, Locator, sync_playwright
 
 from deploy.local.chromium import BrowserMissing, find_chromium
 
@@ -38,11 +38,24 @@ def launch_options() -> dict[str, Any]:
     return {"executable_path": program, "args": [*as_root, *_ARGUMENTS]}
 
 
+def _then_wait_for_load(action: Callable[..., None]) -> Callable[..., None]:
+    """Playwright returns from an action as soon as the next page begins to arrive. On a busy
+    machine, a test would then read half a page, or use it without its styles and scripts."""
+
+    def act(locator: Locator, *args: Any, **kwargs: Any) -> None:
+        action(locator, *args, **kwargs)
+        locator.page.wait_for_load_state()
+
+    return act
+
+
 @contextmanager
 def opened_chromium() -> Iterator[Browser]:
     """Yield a running browser."""
     options = launch_options()
-    with sync_playwright() as playwright:
+    with sync_playwright() as playwright, pytest.MonkeyPatch.context() as patch:
+        for name in ("click", "press"):
+            patch.setattr(Locator, name, _then_wait_for_load(getattr(Locator, name)))
         browser = playwright.chromium.launch(**options)
         yield browser
         browser.close()

@@ -44,4 +44,5 @@ def go_on_site(page: Page, title: str) -> None:
 
 def assert_layout(page: Page) -> None:
     """Assert that nothing scrolls sideways and no touch target is too small."""
-    assert page_checks.layout(page) == [], page.url
+    problems = page_checks.layout(page)
+    assert problems == [], (page.url, problems)

@@ -107,6 +107,7 @@ def is_chinese(text: str) -> bool:
 
 def layout(page: Page) -> list[str]:
     """Report sideways scrolling and touch targets that are too small."""
+    page.wait_for_load_state()
     problems: list[str] = page.evaluate(_CHECK_LAYOUT, [MIN_TARGET, MIN_MOUSE_TARGET])
     return problems
 

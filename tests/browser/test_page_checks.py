@@ -161,3 +161,19 @@ def test_a_page_is_new_if_its_data_changes_the_markup(page: Page, good: str, fau
     novelty.is_new(page, ["form.html"])
     page.set_content(_FORM.replace(good, faulty))
     assert novelty.is_new(page, ["form.html"])
+
+
+def test_a_click_returns_when_the_next_page_has_its_styles(chromium: Browser) -> None:
+    def respond(route):
+        if route.request.url.endswith(".css"):
+            page.wait_for_timeout(500)
+            route.fulfill(content_type="text/css", body="a { color: red }")
+        else:
+            html = '<link rel="stylesheet" href="/slow.css"><a href="/next">Next</a>'
+            route.fulfill(content_type="text/html", body=html)
+
+    with chromium.new_page() as page:
+        page.route("**/*", respond)
+        page.goto("http://kindhours.test/")
+        page.locator("a").click()
+        assert page.evaluate("[location.pathname, document.styleSheets.length]") == ["/next", 1]
