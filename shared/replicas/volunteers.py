@@ -10,6 +10,7 @@ and registers a handler for each replica in its consumers and in the catalogue:
 import re
 import unicodedata
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from functools import partial
 from operator import itemgetter
 from typing import Any, Generic, TypeVar, cast
 
@@ -235,13 +236,13 @@ class Replicas:
 
     def units_in_year(self, path: str, year: int) -> dict[str, str]:
         """Return the names of an organisation and of its children at the end of ``year``, by id."""
-
-        def with_children(paths: Iterable[str]) -> list[Document]:
-            return self._find_outline(children_or("path", path, paths))
-
-        rows = self._as_in_year([path], year, with_children)
+        rows = self._as_in_year([path], year, partial(self._with_children, path))
         top = min((row["year_path"].count("/") for row in rows), default=0)
         return {row["_id"]: row["name"] for row in rows if row["year_path"].count("/") <= top + 1}
+
+    @cacheable
+    def _with_children(self, parent_path: str, paths: Iterable[str]) -> list[Document]:
+        return self._find_outline(children_or("path", parent_path, paths))
 
     def _as_in_year(
         self, paths: Sequence[str], year: int, find: Callable[[Iterable[str]], list[Document]]

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import cast
+from typing import NamedTuple, cast
 
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store import places
@@ -11,6 +11,7 @@ from services.activities.programme.store.activities import BY_SHIFT_START, COLLE
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.sign_ups import LONGEST_SHIFT
 from shared.storage.mongo import Db, Document
+from shared.storage.read_cache import cacheable
 from shared.storage.subtrees import in_subtrees
 
 _BY_SHIFT = "roster_shift_id_status"
@@ -27,6 +28,14 @@ _FIELDS = (
     *(f"shifts.{name}" for name in ("shift_id", "start", "end", "cancelled")),
     *(f"shifts.roles.{name}" for name in ("role_id", "places", "minimum", "gives")),
 )
+
+
+class CountedActivities(NamedTuple):
+    """Activities, with their place counters and their organisations' names by id."""
+
+    activities: list[Activity]
+    counters: dict[str, Document]
+    organisation_names: dict[str, str]
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,29 +67,33 @@ class Schedule:
         """
         match: Document = {"shifts": {"$elemMatch": query.match_shift()}, "voided": None}
         match |= {"status": "published"} if query.is_published else {}
-        if elsewhere := self.paths_led_elsewhere(query.in_charge_id, query.paths):
+        if elsewhere := self.paths_led_elsewhere(query.in_charge_id or "", query.paths):
             led = {"person_in_charge_id": query.in_charge_id}
             match["$or"] = [in_subtrees("organisation_path", query.paths), led]
         paths = [*query.paths, *elsewhere]
         return match | in_subtrees("organisation_path", paths) if paths else None
 
-    def paths_led_elsewhere(self, person_id: str | None, paths: Sequence[str]) -> list[str]:
+    @cacheable
+    def paths_led_elsewhere(self, person_id: str, paths: Sequence[str]) -> list[str]:
         """List the paths outside these subtrees at which the person is in charge of something."""
         query = {"person_in_charge_id": person_id}
         led = self._rows.distinct("organisation_path", query) if person_id else []
         return [path for path in led if not path.startswith(tuple(paths))]
 
-    def get_with_counts(self, ids: Sequence[str]) -> tuple[list[Activity], dict[str, Document]]:
-        """Return a few activities, and their counters by id."""
+    def get_with_counts(self, ids: Sequence[str]) -> CountedActivities:
+        """Load a few activities in one round trip."""
+        host = {"from": "organisations", "localField": "organisation_id", "foreignField": "_id"}
         join = {"from": places.COLLECTION, "localField": "_id", "foreignField": "activity_id"}
         pipeline: list[Document] = [
             {"$match": {"_id": {"$in": ids}, "voided": None}},
             {"$project": dict.fromkeys(_FIELDS, 1)},
             {"$lookup": join | {"as": "counters"}},
+            {"$lookup": host | {"as": "hosts"}},
         ]
         rows = list(self._rows.aggregate(pipeline))
         counters = {counter["_id"]: counter for row in rows for counter in row.pop("counters")}
-        return cast(list[Activity], rows), counters
+        names = {office["_id"]: office["name"] for row in rows for office in row.pop("hosts")}
+        return CountedActivities(cast(list[Activity], rows), counters, names)
 
     def list_shifts(self, query: ShiftQuery, limit: int) -> list[Activity]:
         """Return the earliest shifts, each as its activity with that one shift."""

@@ -1,18 +1,20 @@
 """The cards beside Today's list: On now and Short of people."""
 
 from collections.abc import Iterable
-from datetime import datetime, time, timedelta
+from datetime import datetime, timedelta
 from functools import partial
 from typing import NamedTuple
 
 from flask import Response, render_template
 
 from services.activities.context import Context
+from services.activities.programme.domain.records import Activity
 from services.activities.programme.operations.permissions import can_manage_activity
 from services.activities.programme.views import shifts_with_counts
 from services.activities.schedule.domain import ScheduledShift, schedule_shift
 from services.activities.schedule.views import list_short_shifts
 from services.activities.turnout.pages import render_week
+from services.activities.turnout.views import end_of_next_week, list_short_soon
 from shared.office.task_routes import CardSources
 from shared.pages import Pages, t
 from shared.pages.words import clock, when
@@ -33,6 +35,14 @@ class ShiftRow(NamedTuple):
     whole: int
     tone: str
     total: str = ""
+
+
+class ShortShifts(NamedTuple):
+    """The first short shifts, their organisations' names by id, and the number left out."""
+
+    listed: list[ScheduledShift]
+    organisation_names: dict[str, str]
+    rest: int
 
 
 def cards(context: Context) -> CardSources:
@@ -72,14 +82,11 @@ def _render_short(by: Identity, context: Context) -> str:
 
 def _list_running(by: Identity, context: Context) -> tuple[list[ShiftRow], bool]:
     """Return the shifts open for check-in, the caller's own first, and whether there are more."""
-    queries, now = context.store.organiser_queries, context.clock()
+    now = context.clock()
     starts_by = now + timedelta(minutes=context.settings.check_in_opens_minutes)
     activities = {
         activity["_id"]: activity
-        for paths in (None, by.paths("organiser"))
-        for activity in queries.list_running(
-            queries.owner_filter(by.holder_id, paths), now, starts_by, _MAX_RUNNING + 1
-        )
+        for activity in _find_running(by, now, starts_by, context)
         if can_manage_activity(by, activity)
     }
     running = [
@@ -107,12 +114,26 @@ def _list_running(by: Identity, context: Context) -> tuple[list[ShiftRow], bool]
     return rows, len(running) > _MAX_RUNNING
 
 
+def _find_running(
+    by: Identity, now: datetime, starts_by: datetime, context: Context
+) -> list[Activity]:
+    """Return the caller's own running activities, then her offices', which may repeat them."""
+    queries = context.store.organiser_queries
+    find = partial(queries.list_running, now=now, starts_by=starts_by, limit=_MAX_RUNNING + 1)
+    in_offices = find(queries.owner_filter(None, by.paths("organiser")))
+    if len(in_offices) > 1 or _leads_elsewhere(by, context):
+        return find(queries.owner_filter(by.holder_id, None)) + in_offices
+    return in_offices
+
+
+def _leads_elsewhere(by: Identity, context: Context) -> bool:
+    schedule = context.store.schedule
+    return bool(schedule.paths_led_elsewhere(by.holder_id or "", by.paths("organiser")))
+
+
 def _list_short(by: Identity, context: Context) -> tuple[list[ShiftRow], int]:
     """Return the next short shifts up to the end of next week, and the number left out."""
-    monday_after_next = context.today + timedelta(days=14 - context.today.weekday())
-    until = datetime.combine(monday_after_next, time(), context.zone)
-    listed, total = _find_short(by, until, context)
-    names = _organisation_names((shift.organisation_id for shift in listed), context)
+    listed, names, rest = _find_short(by, context)
     rows = [
         ShiftRow(
             shift.title,
@@ -127,21 +148,19 @@ def _list_short(by: Identity, context: Context) -> tuple[list[ShiftRow], int]:
         )
         for shift in listed
     ]
-    return rows, total - len(listed)
+    return rows, rest
 
 
-def _find_short(
-    by: Identity, until: datetime, context: Context
-) -> tuple[list[ScheduledShift], int]:
-    """Return the first short shifts and the number of all. Only the first are loaded."""
-    store, now, paths = context.store, context.clock(), by.paths("organiser")
-    if store.schedule.paths_led_elsewhere(by.holder_id, paths):  # the counts know no leaders
-        shifts = list_short_shifts(by, now, until, context=context)
-        return shifts[:_MAX_SHORT], len(shifts)
-    if not (short := store.turnout.list_short(paths, now, until)):
-        return [], 0
-    shift_ids, activity_ids = zip(*short[:_MAX_SHORT], strict=True)
-    activities, counters = store.schedule.get_with_counts(activity_ids)
+def _find_short(by: Identity, context: Context) -> ShortShifts:
+    now = context.clock()
+    if _leads_elsewhere(by, context):  # the counts know no leaders
+        shifts = list_short_shifts(by, now, end_of_next_week(context), context=context)
+        names = _organisation_names((row.organisation_id for row in shifts[:_MAX_SHORT]), context)
+        return ShortShifts(shifts[:_MAX_SHORT], names, len(shifts[_MAX_SHORT:]))
+    if not (short := list_short_soon(context, by.paths("organiser"))):
+        return ShortShifts([], {}, 0)
+    shift_ids, activity_ids, _ = zip(*short[:_MAX_SHORT], strict=True)
+    activities, counters, names = context.store.schedule.get_with_counts(activity_ids)
     loaded = (
         schedule_shift(activity, shift, now)
         for activity in activities
@@ -149,7 +168,7 @@ def _find_short(
         if shift["shift_id"] in shift_ids and can_manage_activity(by, activity)
     )
     shifts = sorted((row for row in loaded if row.is_short), key=lambda row: (row.start, row.title))
-    return shifts, len(shifts) + len(short[_MAX_SHORT:])
+    return ShortShifts(shifts, names, len(short[_MAX_SHORT:]))
 
 
 def _organisation_names(ids: Iterable[str], context: Context) -> dict[str, str]:

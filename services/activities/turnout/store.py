@@ -57,6 +57,7 @@ _ACTIVITY_FIELDS = (
 class ShortShift(NamedTuple):
     shift_id: str
     activity_id: str
+    start: datetime
 
 
 def in_batches(activity_ids: Iterable[str]) -> Iterator[list[str]]:
@@ -211,5 +212,8 @@ class Turnout:
             "short_from": {"$type": "date", "$lte": now},
         }
         query |= in_subtrees("place", [f"{year}{path}" for path in paths for year in years])
-        rows = self._shifts.find(query, ["activity_id"], hint="short", batch_size=10 * _BATCH_SIZE)
-        return [ShortShift(row["_id"], row["activity_id"]) for row in rows.sort("start")]
+        fields = ["activity_id", "start"]
+        rows = self._shifts.find(query, fields, hint="short", batch_size=10 * _BATCH_SIZE)
+        return [
+            ShortShift(row["_id"], row["activity_id"], row["start"]) for row in rows.sort("start")
+        ]

@@ -1,10 +1,12 @@
 """Read fill rates and no-shows from the series."""
 
+from collections.abc import Iterable
 from datetime import date, datetime, time, timedelta
 from typing import NamedTuple
 
 from services.activities.context import Context
 from services.activities.turnout.domain import add_shifts
+from services.activities.turnout.store import ShortShift
 from shared.office.overview.measures import (
     Overview,
     Reading,
@@ -24,7 +26,7 @@ from shared.office.overview.series import (
 from shared.refusal import NotFound
 from shared.security.auth import Identity
 from shared.storage.mongo import Document, one_snapshot
-from shared.storage.read_cache import cached_reads
+from shared.storage.read_cache import cacheable, cached_reads
 from shared.time.dates import year_in_review
 
 _TREND_WEEKS = 8
@@ -104,7 +106,7 @@ class TurnoutFigures:
         context, today, turnout = self._context, self._context.today, self._context.store.turnout
         next_monday = today + timedelta(days=7 - today.weekday())
         days = [next_monday - timedelta(days=back) for back in range(7 * _TREND_WEEKS, 0, -1)]
-        years = {year: turnout.series.of_subtree(year, root) for year in {day.year for day in days}}
+        years = turnout.series.of_years({day.year for day in days}, root)
 
         def total(name: str, week: list[date]) -> int:
             return sum(years[day.year].on_day(name, day) for day in week)
@@ -112,8 +114,19 @@ class TurnoutFigures:
         weeks = (days[start : start + 7] for start in range(0, len(days), 7))
         rates = [rate(total("filled", week), total("needed", week)) for week in weeks]
         until = datetime.combine(next_monday, time(), context.zone)
-        short = len(turnout.list_short([path], context.clock(), until))
+        short = sum(shift.start < until for shift in list_short_soon(context, [path]))
         return WeekFilled(root, rates[-1], short, [reading["value"] for reading in rates])
+
+
+def end_of_next_week(context: Context) -> datetime:
+    today = context.today
+    return datetime.combine(today + timedelta(days=14 - today.weekday()), time(), context.zone)
+
+
+@cacheable
+def list_short_soon(context: Context, paths: Iterable[str]) -> list[ShortShift]:
+    """List the short shifts of this week and the next, which two of Today's cards need."""
+    return context.store.turnout.list_short(paths, context.clock(), end_of_next_week(context))
 
 
 def _readings(name: str, year: YearSeries, last_day: date, today: date) -> YearReadings:

@@ -79,10 +79,8 @@ class OverviewFigures:
     def today(self, organisation: Document, by: Identity) -> TodayFigures:
         """Return Today's figures for an organisation that the caller may read."""
         context, today = self._context, self._context.today
-        current, previous = (
-            context.store.series.of_subtree(year, organisation["_id"])
-            for year in (today.year, today.year - 1)
-        )
+        years = context.store.series.of_years([today.year, today.year - 1], organisation["_id"])
+        current, previous = years[today.year], years[today.year - 1]
         last_day = year_before(today)
         same_days = slots_of(Period(last_day.replace(day=1).isoformat(), last_day.isoformat()))
         months = [(previous, month) for month in range(today.month, 13)]

@@ -214,8 +214,9 @@ def _unknown_age_task(by: Identity, context: Context) -> Iterator[Task]:
 
 def _setup_tasks(by: Identity, context: Context) -> Iterator[Task]:
     """Yield what the caller's own account and the top organisation still lack."""
-    person, root = context.store.people.get(by.volunteer_id), context.store.organisations.root()
-    is_top = root["path"] in by.paths("administrator")
+    person, paths = context.store.people.get(by.volunteer_id), by.paths("administrator")
+    root = context.store.organisations.root() if paths else None
+    is_top = root is not None and root["path"] in paths
     for limit in list_reached_limits(by, is_top=is_top, context=context):
         yield _sms_limit_task(limit, context)
     if is_top:
@@ -226,7 +227,7 @@ def _setup_tasks(by: Identity, context: Context) -> Iterator[Task]:
             t("您可以查看和管理个人信息", "You manage personal data"),
             Action(t("开启两步验证", "Set up two-step verification"), "/me/second-factor"),
         )
-    if is_top and root["code"] is None and root["level"] != "unit":
+    if is_top and root and root["code"] is None and root["level"] != "unit":
         href = f"/office/organisations/{root['_id']}/rename?then=/office"
         yield _advice(
             t("本单位还没有区划代码", "Your organisation has no area code yet"),

@@ -32,8 +32,14 @@ class StoredSeries:
         self._rows = database[COLLECTION]
 
     def of_subtree(self, year: int, organisation_id: str) -> Series:
-        row = self._rows.find_one({"_id": series_id(year, organisation_id)}, ["subtree"])
-        return Series((row or {}).get("subtree", {}))
+        return self.of_years([year], organisation_id)[year]
+
+    def of_years(self, years: Iterable[int], organisation_id: str) -> dict[int, Series]:
+        """Read a subtree's series for each of these years."""
+        ids = {year: series_id(year, organisation_id) for year in years}
+        rows = self._rows.find({"_id": {"$in": [*ids.values()]}}, ["subtree"])
+        counts = {row["_id"]: row.get("subtree", {}) for row in rows}
+        return {year: Series(counts.get(key, {})) for year, key in ids.items()}
 
     def of_units(
         self, year: int, root: str, unit_ids: Iterable[str], adjustments: Tally | None = None
