@@ -12,7 +12,9 @@ from pymongo.monitoring import (
     CommandSucceededEvent,
 )
 
+from shared.storage.format import COLLECTION as FORMAT
 from shared.storage.mongo import Db, Document, without_snapshots
+from shared.storage.revocations import COLLECTION as REVOCATIONS
 
 
 class Commands(CommandListener):
@@ -48,6 +50,19 @@ class Examined(NamedTuple):
 
 def count_examined(database: Db, work: Callable[[], object]) -> Examined:
     """Return how many index keys and documents MongoDB examines while ``work`` runs."""
+    rows = _profile(database, work)
+    keys, documents = (sum(row.get(n, 0) for row in rows) for n in ("keysExamined", "docsExamined"))
+    return Examined(keys, documents)
+
+
+def count_queries(database: Db, work: Callable[[], object]) -> int:
+    """Count the commands of ``work``, without the checks that a process repeats by the clock."""
+    periodic = {f"{database.name}.{name}" for name in (FORMAT, REVOCATIONS)}
+    rows = (row for row in _profile(database, work) if "profile" not in row["command"])
+    return sum(row["ns"] not in periodic for row in rows)
+
+
+def _profile(database: Db, work: Callable[[], object]) -> list[Document]:
     profile = without_snapshots(database)["system.profile"]
     database.command("profile", 2)
     try:
@@ -56,5 +71,4 @@ def count_examined(database: Db, work: Callable[[], object]) -> Examined:
         database.command("profile", 0)
     rows = list(profile.find())
     profile.drop()
-    keys, documents = (sum(row.get(n, 0) for row in rows) for n in ("keysExamined", "docsExamined"))
-    return Examined(keys, documents)
+    return rows

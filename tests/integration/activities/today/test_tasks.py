@@ -4,6 +4,7 @@
 """
 
 import re
+from functools import partial
 from urllib.parse import urlencode
 from zoneinfo import ZoneInfo
 
@@ -13,8 +14,7 @@ from services.activities.turnout.operations import count_turnout
 from shared.office import task_routes
 from shared.office.today import WEEK_SLOT
 from shared.pages.gathering import contribute
-from shared.storage.mongo import without_snapshots
-from tests.database_commands import count_examined
+from tests.database_commands import count_examined, count_queries
 from tests.integration.activities.browsers import browser_for, organiser_browser
 from tests.integration.activities.samples import COUNTY, PATHS, shift_fields, shift_id_of
 
@@ -73,6 +73,7 @@ def test_a_short_shift_offers_to_invite_on_the_schedule(service):
     activity = publish_with_applicants(service, 0)
     card = organiser_browser(service).get("/activities/parts/short-shifts").html
     assert card.select_one(".meter").text.strip() == "已报0人，需20人"
+    assert service.store.copies.organisation(activity["organisation_id"])["name"] in card.text
     assert card.select_one("a.btn")["href"].endswith(f"&shift={shift_id_of(activity)}#shift")
 
 
@@ -106,23 +107,22 @@ def test_a_broken_card_does_not_hide_the_tasks(service):
 
 
 def test_more_applications_and_shifts_cost_no_more_queries(service):
-    def count_queries():
-        database, browser = service.store.database, organiser_browser(service)
-        browser.get(TASKS)  # loads the revoked tokens
-        database.command("profile", 2)
-        browser.get("/activities/parts/tasks?cards=1")
-        database.command("profile", 0)
-        count = without_snapshots(database)["system.profile"].count_documents(
-            {"ns": {"$not": re.compile("ending")}}
-        )
-        database.drop_collection("system.profile")
-        return count
-
+    load = partial(organiser_browser(service).get, "/activities/parts/tasks?cards=1")
     publish_with_applicants(service, 1)
-    few = count_queries()
+    few = count_queries(service.store.database, load)
     for _ in range(4):
         publish_with_applicants(service, 3)
-    assert count_queries() <= few <= 10 + 3  # the tasks with their cards, and the week's figure
+    assert count_queries(service.store.database, load) <= few <= 10
+
+
+def test_on_now_starts_with_the_callers_own_shift_even_outside_her_offices(service):
+    leader = service.put_volunteer()
+    own = {"title": "义诊", "person_in_charge_id": leader}
+    for fields in (own, {"title": "巡河"}):
+        service.publish_activity(shifts=[shift_fields(service, hours=0.1)], **fields)
+    for path, titles in ((PATHS[COUNTY], ["义诊", "巡河"]), (f"/{'e' * 24}/", ["义诊"])):
+        card = browser_for(service, leader, [("organiser", path)]).get("/activities/parts/on-now")
+        assert [title.text for title in card.html.select(".item-title")] == titles
 
 
 def test_one_activitys_applications_are_one_row_in_which_each_is_decided(service):

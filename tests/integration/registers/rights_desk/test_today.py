@@ -3,7 +3,9 @@
 In ``office``, ``head`` (Zhao) and ``deputy`` form the county's desk, and ``town`` the town's.
 """
 
-from shared.storage.mongo import without_snapshots
+from functools import partial
+
+from tests.database_commands import count_queries
 from tests.integration.registers.rights_desk.office import STORY, office, with_keys
 
 __all__ = ["office", "with_keys"]
@@ -39,19 +41,11 @@ def test_the_second_member_to_accept_a_request_learns_who_was_first(office):
     assert "Zhao" not in office.call(office.town, f"{case}/accept", {}).text
 
 
-def test_more_cases_cost_no_more_queries(office):
-    def count_queries():
-        list_tasks(office, office.head)  # loads the revoked tokens
-        office.database.command("profile", 2)
-        list_tasks(office, office.head)
-        office.database.command("profile", 0)
-        count = without_snapshots(office.database)["system.profile"].count_documents({})
-        office.database.drop_collection("system.profile")
-        return count
-
+def test_more_cases_cost_no_more_queries(office, monkeypatch):
+    monkeypatch.setattr("shared.replicas.office_calendar._CACHE_SECONDS", -1)  # by the real clock
+    load = partial(list_tasks, office, office.head)
     office.record(office.head)
-    few = count_queries()
+    few = count_queries(office.database, load)
     for _ in range(4):
         office.record(office.head)
-    assert count_queries() <= few + 1  # the revoked tokens may be reloaded
-    assert few <= 53
+    assert count_queries(office.database, load) <= few <= 52
