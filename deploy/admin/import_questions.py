@@ -60,7 +60,12 @@ def _ask(question: Mapping[str, Any], language: str) -> Choices:
     click.echo(_title(question, language))
     if ticks := question.get("ticks"):
         picked = (
-            t["on" if click.confirm(f"  {t[language]}", t["is_on"]) else "off"] for t in ticks
+            t[
+                "on"
+                if click.confirm(f"  {t[language]}", None if t["is_open"] else t["is_on"])
+                else "off"
+            ]
+            for t in ticks
         )
         return Choices.combine(Choices(**choices) for choices in picked)
     options = {str(number): option for number, option in enumerate(question["options"], 1)}

@@ -74,8 +74,8 @@ class ExtractedTable:
         zh = [f"工作表“{sheet}”"] * bool(sheet) + [f"第 {rows} 行"] * bool(rows)
         en = [f"sheet “{sheet}”"] * bool(sheet) + [f"row {rows}"] * bool(rows)
         excerpt = f" “{text}”" if text and self.quotes_cells else ""
-        note = {"zh": f"{''.join(zh)}{excerpt}：{reason[0]}"}
-        self.left_out.append(note | {"en": f"{', '.join(en)}{excerpt}: {reason[1]}"})
+        note = {"zh": f"{''.join(zh)}{excerpt}：" * bool(zh) + reason[0]}
+        self.left_out.append(note | {"en": f"{', '.join(en)}{excerpt}: " * bool(en) + reason[1]})
 
 
 def extract_table(
@@ -107,7 +107,7 @@ def extract_table(
     if len(table.rows) > max_rows:
         raise too_long(max_rows)
     if for_review and not read:  # so that everything is asked in one round
-        read = [(layout, _unclaimed_cells(layout)) for layout in wanted if _awaits_columns(layout)]
+        read = [(item, _read_waiting(item, columns)) for item in wanted if _awaits_columns(item)]
     inferred = [(t, rows) for t, rows in read if rows and not (t.is_mapped or t.is_verbatim)]
     table.proposals = list_proposals([layout for layout, _ in inferred], columns)
     table.proposals += list_facets(inferred, has_amounts=any(c.unit for c in columns))
@@ -130,13 +130,12 @@ def _awaits_columns(layout: Layout) -> bool:
     return bool(questions) and all(question.options for question in questions)
 
 
-def _unclaimed_cells(layout: Layout) -> list[Row]:
-    """Return a waiting table's rows, blank in the columns that the likeliest answers use."""
-    questions = (*layout.questions, *(layout.problem.questions if layout.problem else ()))
-    used = {name for q in questions for first in q.options[:1] for name in first.choices.headings}
+def _read_waiting(layout: Layout, columns: Sequence[Column]) -> list[Row]:
+    """Return a waiting table's cells, and set the units in which they will be read."""
+    meanings.settle_units(replace(layout, questions=[]), columns)
     rows, field_map = [], FieldMap({})
     for line in layout.data:
-        cells = {h.name: "" if h.name in used else h.text_in(line) for h in layout.headings}
+        cells = {h.name: h.text_in(line) for h in layout.headings}
         rows.append(Row(layout.label, line.number, cells, field_map, {}, ""))
     return rows
 
@@ -279,6 +278,7 @@ def _build_field_map(layout: Layout, columns: Sequence[Column], rules: FieldMap 
         sheet=layout.sheet,
         answers=choices.answers,
         findings=layout.findings,
+        caption=" ".join([*layout.open_titles, layout.sheet_name]) * layout.is_on_page,
     )
 
 
@@ -286,7 +286,8 @@ def _report_unused(table: ExtractedTable, layout: Layout, *, is_alone: bool) -> 
     if error := layout.problem:
         lines = [] if is_alone else (*layout.above, *layout.header, *layout.below)
         reason = error.text("zh"), error.text("en")
-        table.record_skipped(layout.label, reason, [line.number for line in lines])
+        if layout.label or lines or not error.questions:
+            table.record_skipped(layout.label, reason, [line.number for line in lines])
         return
     if layout.above:
         numbers = [line.number for line in layout.above]

@@ -47,6 +47,8 @@ class ParsedRow(NamedTuple):
     findings: object = None
     """The ``findings`` of the row's table."""
     share: Share = ALONE
+    caption: str = ""
+    """The titles and the sheet's name, if the import is on a page that can ask about them."""
 
     @property
     def reference(self) -> str:

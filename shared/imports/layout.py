@@ -151,6 +151,20 @@ class Layout:
     def answers(self) -> Mapping[str, str]:
         return self.choices.answers
 
+    @property
+    def open_questions(self) -> list[Question]:
+        return [*self.questions, *(self.problem.questions if self.problem else ())]
+
+    @property
+    def awaits_person(self) -> bool:
+        """Whether it is still asked whom a row is about, and so whose its details are."""
+        return any(q.key.startswith(("missing name", "person of ")) for q in self.open_questions)
+
+    @property
+    def disputed(self) -> set[str]:
+        """The headings that the likeliest answers to the open questions would settle."""
+        return {n for q in self.open_questions for o in q.options[:1] for n in o.choices.headings}
+
     def headings_of(self, *field_names: str) -> list[Heading]:
         """List the columns that have one of these fields, or with "" those that are unused."""
         return [item for item in self.headings if self.fields.get(item.name, "") in field_names]

@@ -7,11 +7,13 @@ from itertools import product
 from typing import Any, Generic, TypeVar
 
 from shared.imports.captions import SHEET_NAME, TITLE
+from shared.imports.choices import Choices, digest
 from shared.imports.columns import Column, parse_code
+from shared.imports.importer import ParsedRow
 from shared.imports.layout import Layout
+from shared.imports.place_names import level_of, place_in_title, place_of, without_level
 from shared.imports.place_names import name_key as name_key
-from shared.imports.place_names import place_in_title, place_of, without_level
-from shared.imports.questions import Question, unknown_value
+from shared.imports.questions import Question, Tick, ask_about_meanings, unknown_value
 from shared.refusal import Invalid
 
 Node = TypeVar("Node", bound=Mapping[str, Any])
@@ -47,6 +49,11 @@ class OrganisationUnclear(Invalid):
     en = "Several organisations have this name. Enter one of these: {names}."
 
 
+class TitleNamesPlace(OrganisationNotListed):
+    zh = "标题写有下级组织，请确认导入哪个组织。"
+    en = "The title names an organisation below the selected one. Confirm where the rows belong."
+
+
 def drop_report_places(layouts: Sequence[Layout], columns: Sequence[Column]) -> None:
     """Ignore a place in a report's title or a single sheet's name: it is whose report it is."""
     ignored = {TITLE} if len({layout.sheet_name for layout in layouts}) > 1 else {TITLE, SHEET_NAME}
@@ -78,6 +85,7 @@ class OrganisationNames(Generic[Node]):
         self._by_text: dict[str, list[Node]] = defaultdict(list)
         self._by_place: dict[str, list[Node]] = defaultdict(list)  # closed ones too
         self._questions: dict[tuple[str, str], Question] = {}
+        self._captions: dict[str, list[Node]] = {}
         tree = sorted(nodes, key=lambda node: node["path"])
         suffixes = {f"（{node['name']}）" for node in tree if _is_merged(node)}
         for node in tree:
@@ -126,6 +134,29 @@ class OrganisationNames(Generic[Node]):
                 *self._ask(field, text, active)
             )
         return matches[0]
+
+    def find_in_title(self, row: ParsedRow) -> Node:
+        """Place a row that names no organisation. Raises TitleNamesPlace to have that confirmed."""
+        if "organisation" in row.present or not (named := self._named_in(row.caption)):
+            return self.find(None)
+        key, error = f"place of {digest(row.caption)}", TitleNamesPlace(field="organisation")
+        labels = {node["_id"]: self.label(node["path"]) for node in named}
+        labels[self._root_id] = self.find(None)["name"]
+        if named[1:] or row.answers.get(key) in labels:
+            wording = f"“{row.caption[:40]}”导入哪个组织？", f"Import “{row.caption[:40]}” where?"
+            return self.find(row.choose(error, key, wording, labels))
+        (name, own), (on, off) = labels.values(), (Choices(answers={key: at}) for at in labels)
+        zh, en = f"标题 → 所属组织 {name}（否则为{own}）", f"Title → {name}, rather than {own}"
+        raise error.asking(ask_about_meanings([Tick(zh, en, on, off)]))
+
+    def _named_in(self, caption: str) -> list[Node]:
+        """List the lowest organisations whose places a caption mentions."""
+        if caption not in self._captions:
+            text, keys = name_key(caption), filter(level_of, self._by_place if caption else ())
+            paths = {node["path"] for key in keys if key in text for node in self._by_place[key]}
+            paths = {path for path in paths if sum(other.startswith(path) for other in paths) == 1}
+            self._captions[caption] = [node for node in self.descendants() if node["path"] in paths]
+        return self._captions[caption]
 
     def descendants(self) -> list[Node]:
         """List the organisations below the selected one, each after its parent."""

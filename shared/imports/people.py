@@ -40,11 +40,14 @@ PLACE_COLUMNS = (
     ),
     Column(
         "team",
-        "所属队伍",
-        "Team",
+        "队伍（仅区分同名，不入队）",
+        "Team (nobody joins: only for namesakes)",
         *_NAMESAKES,
         listed=False,
-        also=("队伍", "团队", "服务队", "所属团队", "所在队伍", "志愿服务队", "队伍名称"),
+        also=(
+            *("队伍", "团队", "服务队", "所属团队", "所在队伍"),
+            *("志愿服务队", "队伍名称", "所属队伍"),
+        ),
         is_hint=True,
     ),
 )

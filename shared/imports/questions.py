@@ -34,6 +34,8 @@ class Tick(NamedTuple):
     on: Choices
     off: Choices
     is_on: bool = True
+    is_open: bool = False
+    """True if a person must decide it, so that nothing is selected for her."""
 
 
 class Question(NamedTuple):
@@ -89,6 +91,11 @@ def ask_with_ticks(key: str, zh: str, en: str, ticks: Sequence[Tick]) -> Questio
         start = ("不要：", "Not: ") if tick.is_on else ("也要：", "Also: ")
         options.append(Option(start[0] + tick.zh, start[1] + tick.en, choose(tick)))
     return Question(key, zh, en, options, ticks=ticks, is_proposal=True)
+
+
+def ask_about_meanings(ticks: Sequence[Tick]) -> Question:
+    """Build a part of the one question that the file and its rows share."""
+    return ask_with_ticks("meanings", "这样读对吗？", "Is this read correctly?", ticks)
 
 
 def unknown_value(

@@ -83,7 +83,7 @@ class ImportQuestion(Schema):
     )
     ticks = fields.List(
         fields.Dict(),
-        metadata={"description": "parts to decide singly: {zh, en, is_on}, choices on and off"},
+        metadata={"description": "parts: {zh, en, is_on, is_open (ask a person)}, choices on, off"},
     )
     is_proposal = fields.Boolean(metadata={"description": "the first option is proposed"})
     count = fields.Integer(metadata={"description": "rows held up; 0 or absent for the whole file"})

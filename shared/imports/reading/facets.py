@@ -15,9 +15,10 @@ from shared.people.names import is_form_of_address, is_full_name
 from shared.refusal import Invalid
 
 _MAX_VALUES, _MAX_FILTER_VALUES, _MAX_UNREPEATED, _MAX_QUOTED = 12, 100, 5, 40
+_MAX_TERM = 4
 _CODES = frozenset("0123")
 _NUMBER = "(number)"
-_NUMERIC = re.compile(r"[¥￥]?\d[\d\s.,:：/*xX~年月日元岁分%-]+")
+_NUMERIC = re.compile(r"(?:[¥￥]|[上中下]午|[早晚]上)?\d[\d\s.,:：/*xX~年月日元岁分%-]+")
 _DETAIL = re.compile("出生|生日|年龄|入[党团]|参加工作|电话|手机|身份证|birth|phone", re.I)
 _LABELS = {"": ("未填写", "(blank)"), _NUMBER: ("填有数字或日期", "(a number or date)")}
 # These words never decide what is asked. They hold a row back where nobody is there to ask.
@@ -86,11 +87,12 @@ def list_facets(
         unticked.update(() if has_amounts or _RELATIVE.search(name) else filter(_GONE.match, new))
         if has_amounts and _ABOUT_ROW.fullmatch(name):
             unticked.update(filter(_CALLED_OFF.search, new))
-        is_filter = (unticked or SKIP in chosen.values()) and len(counts) <= _MAX_FILTER_VALUES
+        remarks = {value for value in new if _is_remark(name, value, counts)} - unticked
+        is_filter = unticked or SKIP in chosen.values() or (remarks and _is_annotated(name, counts))
         is_few = _has_few_values(counts, is_answered=bool(chosen)) and not _is_detail(name, counts)
-        if new and (is_filter or is_few):
+        if new and (is_filter or is_few) and len(counts) <= _MAX_FILTER_VALUES:
             unticked |= {value for value in counts if _choice(chosen, value) == SKIP}
-            ticks[name] = _list_ticks(name, counts, unticked, new if chosen else [])
+            ticks[name] = _list_ticks(name, counts, unticked, new if chosen else [], remarks)
             voids[name] = void
     if ticks:
         question = _ask(ticks)
@@ -106,6 +108,7 @@ def _unused_columns(tables: Sequence[tuple[Layout, Sequence[Row]]]) -> dict[str,
     columns: dict[str, list[Row]] = defaultdict(list)
     for layout, rows in tables:
         offered = {name for tick in layout.offers if tick.is_on for name in tick.on.headings}
+        offered |= layout.disputed
         for heading in (item for item in layout.headings_of("") if item.name not in offered):
             if mask_ids(heading.name) == heading.name and not is_serial_heading(heading.name):
                 columns[heading.name] += (row for row in rows if not row.share.position)
@@ -139,6 +142,19 @@ def _is_absent(name: str, value: str) -> bool:
     return bool(_ABSENT.match(value) and (is_about_row or "参" not in value))
 
 
+def _is_remark(name: str, value: str, counts: Counter[str]) -> bool:
+    """Check for words that set some rows apart, and that only a person can understand."""
+    is_rare = counts[value] == 1 or 4 * counts[value] <= counts.total()
+    if _REMARK.search(name):
+        return value not in ("", "无") and (is_rare or "" in counts)
+    is_phrase = len(value) > _MAX_TERM and value != _NUMBER
+    return is_phrase and is_rare and 2 * max(counts.values()) >= counts.total()
+
+
+def _is_annotated(name: str, counts: Counter[str]) -> bool:
+    return bool(_REMARK.search(name)) and 2 * counts[""] >= counts.total()
+
+
 def _is_detail(name: str, counts: Counter[str]) -> bool:
     """Check for names, addresses, sizes and the like, which say nothing against a row."""
     if counts.keys() <= {"", _NUMBER} and _DETAIL.search(name):
@@ -162,13 +178,18 @@ def _has_few_values(counts: Counter[str], *, is_answered: bool) -> bool:
     return (is_answered or len(counts) > 1) and len(counts) <= limit
 
 
-def _list_ticks(name: str, counts: Counter[str], void: set[str], new: Sequence[str]) -> list[Tick]:
+def _list_ticks(
+    name: str, counts: Counter[str], void: set[str], new: Sequence[str], remarks: set[str]
+) -> list[Tick]:
     ticks = []
     for value, count in counts.most_common():
         zh, en = label_value(value)
-        zh, en = (f"新出现：{zh}", f"New: {en}") if value in new else (zh, en)
+        zh, en = (
+            (f"新出现：{zh}", f"New: {en}") if value in new and value not in remarks else (zh, en)
+        )
         on, off = (Choices(counted={name: {value: choice}}) for choice in (KEEP, SKIP))
-        ticks.append(Tick(f"{zh}（{count} 行）", f"{en} ({count})", on, off, value not in void))
+        zh, en = f"{zh}（{count} 行）", f"{en} ({count})"
+        ticks.append(Tick(zh, en, on, off, value not in void, value in remarks))
     return ticks
 
 

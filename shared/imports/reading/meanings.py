@@ -173,7 +173,9 @@ def _choose_column(
     for heading in rivals:
         if heading not in remaining:
             del layout.fields[heading.name]
-    if len(remaining) > 1:
+    if len(remaining) > 1 and column.name == "phone" and layout.awaits_person:
+        layout.covered.add(column.name)
+    elif len(remaining) > 1:
         layout.ask(_ask_for_column(column, _likeliest_first(layout, column, remaining)))
 
 
@@ -248,13 +250,14 @@ def _ask_for_missing(layout: Layout, column: Column) -> Question:
         Option(f"所有行都是：{zh}", f"For every row: {en}", Choices(constants={column.name: value}))
         for value, (zh, en, *_) in {**values, **{s[0]: s for s in column.suggestions}}.items()
     ]
+    candidates = layout.headings if column.is_list else layout.headings_of("")
     options += [
         Option(
             f"{heading.letter} 列“{heading.label}”",
             f"Column {heading.letter}, “{heading.label}”",
             Choices({heading.name: column.name}),
         )
-        for heading in _likeliest_first(layout, column, layout.headings_of(""))
+        for heading in _likeliest_first(layout, column, candidates)
         if _could_hold(layout, heading, column)
     ]
     zh, en = "它在哪一列？", "Which column holds it?"
@@ -271,7 +274,7 @@ def _ask_for_missing(layout: Layout, column: Column) -> Question:
 
 def _could_hold(layout: Layout, heading: Heading, column: Column) -> bool:
     """Check that a column has a cell that could be the field. Unknown options can be replaced."""
-    if is_serial_heading(heading.name) and (column.unit or column.name == "name"):
+    if is_serial_heading(heading.name) and (column.unit or column.name == "name" or column.labels):
         return False
     for text in [*filter(has_text, layout.texts(heading))][:_SAMPLE_SIZE]:
         is_long_number = text.isdecimal() and len(text) > 5
@@ -280,7 +283,9 @@ def _could_hold(layout: Layout, heading: Heading, column: Column) -> bool:
         ):
             continue
         with suppress(Invalid):
-            if column.has_options or column.value(text, ()) is not None:
+            if (column.has_options and not column.same_for_all) or column.value(
+                text, ()
+            ) is not None:
                 return True
     return False
 

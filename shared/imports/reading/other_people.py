@@ -114,6 +114,9 @@ def ask_who(layout: Layout, field: str, rivals: Sequence[Heading]) -> Question:
         fields = {heading.name: field * (heading == chosen) for heading in rivals}
         before = (heading for heading in rivals if heading.position < chosen.position)
         details = {f"details after {heading.name}": _OTHER for heading in before}
+        group = (h for h in layout.headings if h.parts[1:] and h.parts[:-1] == chosen.parts[:-1])
+        plain = (h for h in group if h.name in layout.fields and _DETAIL.fullmatch(h.parts[-1]))
+        details |= {heading.label: layout.fields[heading.name] for heading in plain}
         label = quote_column(layout, chosen)
         options.append(Option(label, label, Choices(fields, confirmed=details)))
     listed = ", ".join(f"“{heading.label}”" for heading in rivals)
@@ -157,7 +160,7 @@ def _ask_whose(
         zh = f"{label}是{hers}本人的（否则是{theirs}的）"
         en = f"{label} is that of {hers}, rather than of {theirs}"
         on, off = Choices(confirmed={pair: field}), Choices(confirmed={pair: name.label})
-        ticks += [] if choice else [Tick(zh, en, on, off, is_hers)]
+        ticks += [] if choice else [Tick(zh, en, on, off, is_hers, is_hers and field == "phone")]
     if not ticks:
         return
     is_unclear = is_others and (repeated != details or not _PERSON.fullmatch(_whole(name)))

@@ -12,7 +12,7 @@ from shared.imports.choices import Choices, digest
 from shared.imports.columns import Column, has_text
 from shared.imports.headings import is_declared
 from shared.imports.layout import Heading, Layout
-from shared.imports.questions import Option, Question, Tick, ask_with_ticks
+from shared.imports.questions import Option, Question, Tick, ask_about_meanings
 from shared.imports.reading.meanings import read_caption, units_in_heading
 from shared.imports.reading.name_lists import split_phone
 from shared.imports.reading.other_people import ANOTHERS, is_own_detail
@@ -23,7 +23,8 @@ from shared.people.names import is_full_name
 UNUSUAL = "values of "
 """Starts the key that confirms values which do not fit. It holds for one file only."""
 _SAMPLE_SIZE, _MAX_QUOTED, _MAX_EXAMPLES = 200, 40, 3
-_CARED_FOR = re.compile("户|儿童|孩|老人|妈|受[助益]|帮扶|慰问")
+_CARED_FOR = re.compile("(?<![用账])户|儿童|孩|老人|妈|受[助益]|帮扶|慰问")
+_QUALIFIED = re.compile("[(（]|.(?<!联系|移动)(?:电话|手机|联系方式)")
 _KINDS = {
     "phone": (r"(?:\+?86)?1[3-9]\d{9}(?!\d)|0\d{9,11}$", ""),
     "identity_number": (r"\d{6}(?:19|20)\d{9}[\dxX]$", ""),
@@ -31,7 +32,7 @@ _KINDS = {
     "birth_date": (r"(?:19|20)\d\d[./年]?\d[\d./月日]{0,5}$", "生|birth"),
     "address": (r".*\d(?:号|室|幢|栋|单元)|.+[村路街巷弄].*[\d组]$", "门牌|[住址]|房|address"),
 }
-"""By field, the look of its values and what a likely heading contains."""
+"""By field, the look of its values and what its heading must contain."""
 
 
 def list_proposals(layouts: Sequence[Layout], columns: Sequence[Column]) -> list[Question]:
@@ -51,9 +52,7 @@ def list_proposals(layouts: Sequence[Layout], columns: Sequence[Column]) -> list
                 ticks[caption, column.name] = tick
     for tick in (tick for layout in layouts for tick in layout.offers):
         ticks.setdefault(("", str(tick.on)), tick)
-    inferred = ask_with_ticks(
-        "meanings", "这样读对吗？", "Is this read correctly?", [*ticks.values()]
-    )
+    inferred = ask_about_meanings([*ticks.values()])
     return [inferred] * bool(ticks) + [q._replace(is_proposal=True) for q in proposals.values()]
 
 
@@ -89,18 +88,23 @@ def _offer_unused(layout: Layout, column: Column) -> Iterator[Tick]:
     """Offer the unused columns whose values suit a field that has none. One at most is ticked."""
     if column.name not in _KINDS or any(map(layout.sample, layout.headings_of(column.name))):
         return
-    asked = (*layout.questions, *(layout.problem.questions if layout.problem else ()))
-    if any(question.key.startswith(("missing name", "person of ")) for question in asked):
-        return  # whose a detail is depends on that answer
-    (values, words), is_open = _KINDS[column.name], True
-    for heading in layout.headings_of(""):
+    (values, words), is_free = _KINDS[column.name], True
+    unused = [] if layout.awaits_person else layout.headings_of("")
+    for heading in (h for h in unused if re.search(words, h.label, re.I)):
         name, texts = heading.name, _sample(layout, heading)
         fitting = [text for text in texts if re.match(values, re.sub(r"[\s-]", "", text))]
         is_settled = layout.is_chosen(heading) or name in layout.covered or mask_ids(name) != name
         if 2 * len(fitting) > len(texts) and not (is_settled or name in layout.choices.counted):
-            is_likely = bool(re.search(words, name, re.I)) and is_own_detail(layout, heading)
-            yield _offer(layout, heading, column, fitting[0])._replace(is_on=is_open and is_likely)
-            is_open &= not is_likely
+            is_on = is_free and is_own_detail(layout, heading)
+            is_open = is_on and _may_reach_another(layout, heading, column)
+            yield _offer(layout, heading, column, fitting[0])._replace(is_on=is_on, is_open=is_open)
+            is_free &= not is_on
+
+
+def _may_reach_another(layout: Layout, heading: Heading, column: Column) -> bool:
+    """Doubt a phone whose heading says anything more, or that follows another person."""
+    is_qualified = any(map(_QUALIFIED.search, heading.parts[-1:])) and "本人" not in heading.name
+    return column.name == "phone" and (is_qualified or not is_own_detail(layout, heading))
 
 
 def _sample(layout: Layout, heading: Heading) -> list[str]:
@@ -110,7 +114,7 @@ def _sample(layout: Layout, heading: Heading) -> list[str]:
 def _check_column(layout: Layout, heading: Heading, column: Column) -> Tick | None:
     name, confirmed = heading.name, layout.choices.confirmed
     texts = _sample(layout, heading)
-    if not texts or not layout.covered.isdisjoint((name, column.name)):
+    if not texts or name in layout.disputed or not layout.covered.isdisjoint((name, column.name)):
         return None
     is_named = (
         layout.is_chosen(heading)
@@ -125,7 +129,7 @@ def _check_column(layout: Layout, heading: Heading, column: Column) -> Tick | No
     keys = [heading.label, *[UNUSUAL + name] * is_unusual]
     tick = Tick(zh, en, Choices(confirmed=dict.fromkeys(keys, column.name)), Choices({name: ""}))
     if is_named or not is_unusual:
-        return tick
+        return tick._replace(is_open=_may_reach_another(layout, heading, column))
     zh += f"？这一列的内容不像“{column.zh}”。"
     en += f"? The values of this column do not look like “{column.en}”."
     options = [Option("不使用此列", "Leave it out", tick.off), Option("是的", "Yes", tick.on)]

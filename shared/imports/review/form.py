@@ -65,10 +65,13 @@ def _read_answers(
         elif picked in options:
             yield options[picked]["choices"]
         elif f"ticks_{index}" in sent:
+            rest = sent.get(f"rest_{index}")
             ticks = [
-                (t, f"tick_{index}_{n}" in sent) for n, t in enumerate(question.get("ticks", ()))
+                (tick, value != "off")
+                for n, tick in enumerate(question.get("ticks", ()))
+                if (value := sent.get(f"tick_{index}_{n}", rest if tick["is_open"] else "off"))
             ]
-            if "confirm" in sent or any(is_on != tick["is_on"] for tick, is_on in ticks):
+            if "confirm" in sent or any(t["is_open"] or is_on != t["is_on"] for t, is_on in ticks):
                 yield from (tick["on"] if is_on else tick["off"] for tick, is_on in ticks)
         elif question.get("is_proposal") and "confirm" in sent:
             yield options["0"]["choices"]

@@ -81,6 +81,12 @@ def list_choices(
     labels: Mapping[str, list[str]],
 ) -> Iterator[ListedChoice]:
     by_name, secret = {column.name: column for column in columns}, secret_cells(table, columns)
+    twins = {
+        heading.name: f"{heading.label} ({heading.letter})"
+        for layout in table.layouts
+        for heading in layout.headings
+        if sum(other.parts[-1:] == heading.parts[-1:] for other in layout.headings) > 1
+    }
     for path, value in choices.items():
         if path[0] == "counted":
             continue
@@ -93,7 +99,9 @@ def list_choices(
         ):
             zh, en = label
         else:
-            zh, en = (_word(path, value, by_name, index) for index in (0, 1))
+            is_column = path[0] in ("headings", "units", "merged", "blanks")
+            shown = (path[0], twins.get(path[1], path[1])) if is_column else path
+            zh, en = (_word(shown, value, by_name, index) for index in (0, 1))
         text = masked_text(zh, en)
         yield {"path": list(path), "zh": text["zh"][:300], "en": text["en"][:400]}
     for name, values in choices.counted.items():

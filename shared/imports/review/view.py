@@ -94,7 +94,6 @@ class ReviewView:
         self.proposals = [at for at, item in enumerate(self.questions) if item.get("is_proposal")]
         others = {*range(len(self.questions))}.difference(self.proposals, *self.groups.values())
         self.single = sorted(others)
-        self.question_count = len(self.proposals) + len(self.groups) + len(self.single)
 
     def query(self, **changes: Any) -> str:
         return self.position._replace(**{"edit": 0, **changes}).query

@@ -134,7 +134,7 @@ def test_an_unused_phone_is_masked_and_a_group_is_one_question(browser):
     assert "0575 8800" not in page.text
     assert "13705758801" not in page.text
     card = page.html.select_one("#review").text
-    assert "请您确认（3）" in card
+    assert len(page.html.select(".question:not(.question .question)")) == 3
     assert card.index("还不在系统中") < card.index("跳过所有找不到的人")
 
 
@@ -191,3 +191,11 @@ def test_a_row_that_was_skipped_is_added_without_a_question(hours):
     table = "姓名,手机号,日期,时长\n李梅,13800000002,2019-03-05,2\n李梅,13800000002,2019-03-05,3"
     hours.run_import(table, json.dumps({"rows": {"2": "skip"}}), source="台账")
     assert not hours.run_import(table, source="台账")["questions"]
+
+
+def test_hours_once_named_after_their_heading_are_not_credited_again(hours, browser, bearer):
+    table = "记录编号,姓名,手机号,日期,活动,{}\nJ1,李梅,13800000002,2025-04-12,{},2"
+    page = upload(browser, table.format("时长", "义卖 计入"))
+    confirm(hours, page)
+    approve(hours, page.request.path.rpartition("/")[2], bearer)
+    assert "已有或重复 1 行" in stats(upload(browser, table.format("计入时长", "义卖")))

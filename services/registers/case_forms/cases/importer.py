@@ -49,7 +49,7 @@ class RegisterImporter(BaseImporter):
         """A sheet or section may be named after a hamlet, which has no organisation."""
         names, text = self._names_within(job["organisation_id"]), row.values["organisation"]
         is_other_place = "organisation" in row.captioned and not names.matches(text or "")
-        return names.find(None if is_other_place else text)
+        return names.find(text) if text and not is_other_place else names.find_in_title(row)
 
     def _find_volunteer_id(self, text: str, field: str, job: Document) -> str:
         people = self._copies.kept["people"].rows

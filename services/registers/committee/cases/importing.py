@@ -5,9 +5,10 @@ A woman who is in both lists, in one file or two, gets one record with both seat
 
 import re
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
-from typing import Any
+from typing import Any, NamedTuple
 
 from pymongo.client_session import ClientSession
 
@@ -25,6 +26,7 @@ from shared.ids import id_from
 from shared.imports.base import uploader_of
 from shared.imports.births import parse_birth
 from shared.imports.captions import without_numbering
+from shared.imports.choices import KEEP
 from shared.imports.columns import (
     CellMissing,
     CellTooLong,
@@ -40,7 +42,7 @@ from shared.imports.importer import Entry, ParsedRow, failures
 from shared.imports.layout import Heading, Layout
 from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
 from shared.imports.people import ID_NUMBER
-from shared.imports.periods import parse_last_period
+from shared.imports.periods import parse_last_period, parse_span
 from shared.imports.place_names import level_of, name_key, place_of
 from shared.imports.questions import Question, ask_to_choose, unknown_value
 from shared.imports.reading.other_people import quote_column
@@ -49,7 +51,7 @@ from shared.parsing.phones import parse_phone
 from shared.people.details import HAN
 from shared.refusal import Conflict, Invalid, Refusal
 from shared.storage.mongo import Document
-from shared.time.periods import is_day
+from shared.time.periods import first_day, is_day, last_day
 
 _FIELDS = {field.name: field for field in MEMBERS.fields}
 _NUMERAL = r"(\d{1,2}|[一二三四五六七八九十]{1,3})"
@@ -62,7 +64,19 @@ _BARE_LEVEL = re.compile(r"[本我全各]?(村|社区|乡?镇|乡|街道|[区县
 _PLACE = re.compile(
     r"\w+?(?:[(（](?:社区|居|街道|镇)[)）])?(?:妇联|(?<=[村区镇乡道县])(?=第|执委|妇女))"
 )
+_JOINED = re.compile("[增替递]补|补选")
+_DATED = re.compile(r"20\d\d[年./-][\d月日./-]*")
 _COPIED = (*domain.PERSONAL_DETAILS, "entry", "joined_on", "entry_reason")
+
+
+class _Findings(NamedTuple):
+    title: str
+    notes: dict[int, str]
+    """By row, an unused cell that may say that she joined after the election."""
+
+
+def _findings(source: ParsedRow | Layout) -> _Findings:
+    return source.findings if isinstance(source.findings, _Findings) else _Findings("", {})
 
 
 class TermMissing(Invalid):
@@ -210,7 +224,7 @@ class CommitteeImporter(RegisterImporter):
                 re.sub(r"^附[件表]\s*[\d一二三四五六七八九十-]*[:：]?", "", t)
                 for t in layout.titles
             )
-            layout.findings = " ".join([*filter(None, titles)][:2])
+            layout.findings = _Findings(" ".join([*filter(None, titles)][:2]), _find_notes(layout))
             _ask_about_unused(layout)
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
@@ -229,7 +243,9 @@ class CommitteeImporter(RegisterImporter):
         details = (member[name] or "" for name in ("title", "workplace", "birth_date"))
         member["import_key"] = id_from(term["_id"], *details, member["phone"] or "")
         stored = self._find_stored(member, row)
-        if member["post"] == "chair" and not (values["entry"] or (stored and stored["post"])):
+        if not (stored or values["entry"]) and (note := _findings(row).notes.get(row.number)):
+            member |= _settle_joining(row, note, term, today)
+        if member["post"] == "chair" and not (member["entry"] or (stored and stored["post"])):
             member |= self._settle_chair(row, term["_id"])
         key = f"{member['import_key']} {member['post']} {member['is_delegate']}"
         if stored:
@@ -277,8 +293,8 @@ class CommitteeImporter(RegisterImporter):
 
     def _find_office(self, row: ParsedRow, job: Document) -> Document:
         """Return the row's organisation. Ask if the title names another than the selected one."""
-        office = self._find_organisation(row, job)
-        if row.values["organisation"] or not (title := _PLACE.search(str(row.findings))):
+        office = self._find_organisation(row._replace(caption=""), job)
+        if row.values["organisation"] or not (title := _PLACE.search(_findings(row).title)):
             return office
         place = re.sub(r"^\d+年度?", "", title[0])
         named = self._names_within(office["_id"]).matches(place)
@@ -313,7 +329,7 @@ class CommitteeImporter(RegisterImporter):
         level = self._copies.known_organisation(term["organisation_id"])["level"]
         zh, en = f"{name}担任什么？", f"What is the post of {name}?"
         choose = partial(row.choose, RowAgainstTitle(field="post"))
-        if re.search("候选|人选", str(row.findings)):
+        if re.search("候选|人选", _findings(row).title):
             texts = (
                 "这是候选人名单。请跳过未当选的人。",
                 "Skip the candidates who were not elected.",
@@ -377,11 +393,47 @@ class CommitteeImporter(RegisterImporter):
         return next((other for other in namesakes if other["_id"] == chosen), None)
 
 
+def _find_notes(layout: Layout) -> dict[int, str]:
+    """Another dated note may say that she left, so it waits until its row is said to count."""
+    return {
+        line.number: text
+        for heading in layout.headings_of("")
+        for line in layout.data
+        if _JOINED.search(text := heading.text_in(line))
+        or (layout.choices.counted.get(heading.name, {}).get(text) == KEEP and _DATED.search(text))
+    }
+
+
+def _settle_joining(row: ParsedRow, note: str, term: Record, today: str) -> Document:
+    """Ask when she took office, unless her note is about a time outside the term so far."""
+    key, entry = f"joining in {row.reference}", "substitute" if "替补" in note else "co_opted"
+    (zh, en), start, labels = domain.ENTRIES[entry], term["starts"], {}
+    with suppress(Invalid):
+        period = parse_span(dated[0] if (dated := _DATED.search(note)) else note).first
+        if str(last_day(period)) <= start or (day := max(str(first_day(period)), start)) > today:
+            return {}
+        labels[day] = f"按 {day} {zh}登记", f"{en}, recorded from {day}"
+    if (text := row.answers.get(key)) == "elected":
+        return {}
+    error: Refusal = RowAgainstTitle(field="joined_on")
+    try:
+        if text:
+            joining = {"entry": entry, "joined_on": _parse_day(text, ())}
+            domain.check_joining(joining, term, today)
+            return joining
+    except Refusal as refusal:
+        error = refusal
+    labels["elected"] = f"换届时当选（{start}）", f"Elected with the term ({start})"
+    quoted = f"{row.values['name']} “{note[:40]}”"
+    zh, en = f"{quoted}：从哪一天起任职？", f"{quoted}: on which day did she take office?"
+    raise error.asking(ask_to_choose(key, zh, en, labels)._replace(typed=("answers", key)))
+
+
 def _ask_about_unused(layout: Layout) -> None:
     """Ask about a column that states each row's post or committee, against one for the table."""
     posts = [text for heading in layout.headings_of("post") for text in layout.texts(heading)]
     has_chairs = sum(bool(re.search("(?<!副)主席", text)) for text in posts) > 1
-    is_of_several = has_chairs or re.search("[村各]|社区", str(layout.findings))
+    is_of_several = has_chairs or re.search("[村各]|社区", _findings(layout).title)
     places = []
     for heading in layout.headings_of("") + layout.headings_of("workplace") * has_chairs:
         texts = set() if layout.is_chosen(heading) else set(layout.texts(heading)) - {""}

@@ -133,8 +133,10 @@ class FamilyImporter(RegisterImporter):
             self._refuse_duplicate_in_file(family, rows)
         key = id_from(job["_id"], rows[0].sheet, str(rows[0].number))
         places = {family["organisation_id"], job["organisation_id"]}  # 0.3 read no sheet names
+        untitled = family | {"organisation_id": job["organisation_id"]}  # and 0.4 no titles
         if (
             was_entered
+            or (not place and len(places) > 1 and self._was_entered(untitled, job["by"]))
             or any(
                 self._is_from_earlier_release(family | {"organisation_id": place}, job["by"])
                 for place in places

@@ -23,6 +23,7 @@ from services.volunteers.earlier_hours.domain import (
     enclosing_periods,
 )
 from services.volunteers.earlier_hours.operations.cells import BALANCE
+from services.volunteers.earlier_hours.operations.headings import read_heading
 from services.volunteers.earlier_hours.operations.reading.amounts import ROUNDING_MINUTES
 from services.volunteers.earlier_hours.operations.reading.plan import plan_of
 from services.volunteers.earlier_hours.store import EarlierHours, StoredRow
@@ -200,10 +201,10 @@ class History:
             return len(self._by_content.get(content, ())) > seen[content]
 
         content = _hash(amount, reference)
-        if plan_of(row).has_new_titles and not is_imported(content):
-            untitled = amount._replace(title=amount.title.removeprefix(row.values["title"] or ""))
-            if is_imported(_hash(untitled, reference)):
-                return _hash(untitled, reference)
+        for title in _former_titles(amount, row) if self._stored else ():
+            former = _hash(amount._replace(title=title), reference)
+            if is_imported(former) and not is_imported(content):
+                return former
         if self._stored and 0 < len(amount.period) < DAY and not is_imported(content):
             # Releases up to 0.3 read a date that shows only its month or year as the first day.
             first_day = _hash(amount._replace(period=f"{amount.period}-01-01"[:DAY]), reference)
@@ -327,6 +328,16 @@ class History:
         }
         row.choose(MayBeImported(field="name"), _BALANCES, (zh, en), labels)
         return max(amount.minutes - earlier, 0)
+
+
+def _former_titles(amount: Amount, row: ParsedRow) -> Iterator[str]:
+    """Release 0.3 ignored some activities, and 0.4 added the words of a sole column's heading."""
+    plan, own = plan_of(row), row.values["title"] or ""
+    rest = amount.title.removeprefix(own)
+    if plan.has_new_titles:
+        yield rest
+    for part in row.parts if len(plan.slots) == 1 else ():
+        yield f"{own} {read_heading(part.heading.parts).title} {rest}"
 
 
 def _listed_amounts(row: ParsedRow) -> list[Amount]:

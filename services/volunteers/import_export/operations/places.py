@@ -36,6 +36,8 @@ class Places:
         A town in a column of its own tells apart villages of one name.
         """
         text = full_name = row.values[field]
+        if not text and field == "organisation":
+            return self.names.find_in_title(row)
         towns = self.names.matches(row.values.get("town") or "") if text else []
         if len(towns) == 1:
             matches = self.names.matches(text)

@@ -392,3 +392,13 @@ def test_a_title_that_names_only_another_level_is_asked_about(office):
     for level, refused in {"镇": 1, "2025年村": 1, "社区": 1, "村（社区）": 1, "县": 0}.items():
         job = office.import_list(f"{level}妇联执委名单\n姓名,职务\n王芳,主席\n")
         assert job["refused"] == refused, level
+
+
+def test_a_note_dates_her_own_joining(office):
+    table = "姓名,职务,备注\n王芳,执委,2019年增补为人大代表\n李梅,执委,2026年9月增补\n"
+    [question] = office.import_list(table)["questions"]
+    assert "2026-09-01" in question["options"][0]["zh"]
+    for text, refused in (("秋天", 1), ("2020-01-01", 1), ("2026年9月8日", 0)):
+        assert office.import_list(table, {"answers": {question["key"]: text}})["refused"] == refused
+    assert (office.in_office("2026-09-07"), len(office.in_office())) == (["王芳"], 2)
+    assert office.import_list(table)["repeated"] == 2

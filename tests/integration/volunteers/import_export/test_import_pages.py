@@ -172,3 +172,17 @@ def test_page_imports_nothing_until_proposals_are_answered(service: VolunteersSe
     page.forms["review"]["undo_0"] = True
     page = page.forms["review"].submit().follow()
     assert "导入这 2 行" in page.forms["review"].submit("confirm").follow().text
+
+
+def test_title_places_rows_and_a_remark_awaits_her_decision(service: VolunteersService) -> None:
+    form = form_with(browser_as(service, "coordinator").get(IMPORT_PAGE), "file")
+    text = "东一镇东一村帮帮团通讯录\n队员,性别,同意,备注\n钱春花,女,是,\n钱秋月,女,是,随儿子住\n"
+    form["organisation_id"] = service.organisation_id("东区")
+    form["file"] = Upload("a.csv", text.encode())
+    page = form.submit().follow()
+    assert len(page.html.select(".question")) == 2
+    page = page.forms["review"].submit("confirm").follow()
+    assert "东一村" in page.html.select_one("#row-3 .result").text
+    assert "decide" not in page.forms
+    page.forms["review"]["tick_0_1"] = "off"
+    assert "导入这 1 行" in page.forms["review"].submit().follow().text

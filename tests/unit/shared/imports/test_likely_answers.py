@@ -7,6 +7,9 @@ import pytest
 
 from services.registers.committee.cases.importing import CommitteeImporter
 from services.registers.families.cases.sheets import columns, headings
+from services.volunteers.earlier_hours.operations.columns import COLUMNS as HOUR_COLUMNS
+from services.volunteers.earlier_hours.operations.reading.amounts import read_amounts
+from services.volunteers.earlier_hours.operations.reading.interpret import interpret
 from services.volunteers.registration.operations.columns import COLUMNS
 from shared.imports.choices import Choices
 from shared.imports.display import suggest_import
@@ -14,6 +17,7 @@ from shared.imports.extraction import extract_table
 from shared.imports.mapping import add_choices
 from shared.imports.parsing import RowParser
 from shared.imports.questions import unknown_value
+from shared.imports.review.listing import list_choices
 from shared.imports.review.open_questions import OpenQuestions
 from shared.imports.rows import format_ranges
 from shared.imports.sheets import template
@@ -23,6 +27,7 @@ from tests.unit.volunteers.earlier_hours.test_built_hours import csv
 
 DAY, PHONE = "2025-04-12", "13800138000"
 ON_PAGE = {"for_review": True, "on_page": True}
+HOURS = HOUR_COLUMNS, interpret
 PEOPLE = COLUMNS, None
 COMMITTEE = CommitteeImporter.columns, CommitteeImporter.interpret
 FAMILIES = columns.COLUMNS, partial(headings.interpret, today=date(2026, 1, 1))
@@ -223,3 +228,72 @@ def test_whose_a_phone_is_holds_only_after_the_same_person():
     [card] = extract_table(COLUMNS, None, file, **ON_PAGE).proposals
     saved = extract_table(COLUMNS, add_choices(None, as_ticked(card)), file, **ON_PAGE)
     assert [row.field_map.text("phone", row.cells) for row in saved.rows] == [PHONE, ""]
+
+
+def first_round(importer, table, choices=None):
+    file, mapping = ("a", csv(table)), choices and add_choices(None, choices)
+    found = extract_table(importer[0], mapping, file, interpret=importer[1], **ON_PAGE)
+    return found, [tick for card in found.proposals for tick in card.ticks]
+
+
+@pytest.mark.parametrize(
+    ("importer", "table", "count"),
+    [
+        (PEOPLE, "姓名,性别,备注|王兰,女,|李梅,女,随儿子住", 1),
+        (HOURS, "姓名,时长,其他|王兰,2,|李梅,2,由金丽华代班", 1),
+        (HOURS, "姓名,时长,说明" + "".join(f"|王兰,2,|李梅,2,早走{n}分" for n in range(20)), 20),
+        (PEOPLE, f"姓名,电话（父/母）|王兰,{PHONE}", 1),
+        (PEOPLE, f"姓名,儿子电话|王兰,{PHONE}", 1),
+        (PEOPLE, f"姓名,长号|王兰,{PHONE}", 0),
+        (HOURS, f"姓名,时长,丈夫姓名,电话|王兰,2,李强,{PHONE}", 1),
+        (FAMILIES, f"姓名,类别,丈夫姓名,电话|王兰,低保,李强,{PHONE}", 1),
+    ],
+)
+def test_remarks_and_doubtful_phones_are_left_undecided(importer, table, count):
+    assert sum(tick.is_open for tick in first_round(importer, table)[1]) == count
+
+
+def test_a_nearest_situation_is_proposed_from_the_column_that_holds_it():
+    table = "姓名,建档依据,困难情况|王兰,本人同意,独居老人"
+    _, (column, value) = first_round(FAMILIES, table)
+    for choices, types in ((value.on, ["elderly"]), (value.off, ["other"])):
+        found, ticks = first_round(FAMILIES, table, column.on | choices)
+        assert (RowParser(FAMILIES[0]).parse(found.rows[0])[0].values["types"], ticks) == (
+            types,
+            [],
+        )
+
+
+def test_a_missing_field_offers_only_columns_that_could_hold_it():
+    found, _ = first_round(FAMILIES, "序号,姓名,困难情况|1,王兰,低保|2,李梅,房屋漏雨")
+    offered = [n for q in found.problem.questions for o in q.options for n in o.choices.headings]
+    assert (offered, found.left_out) == (["困难情况"], [])
+    assert first_round(PEOPLE, "姓名,入队时间|王兰,2024.3")[1] == []
+
+
+def test_a_waiting_table_is_worded_in_its_own_unit():
+    _, ticks = first_round(HOURS, "甲方,乙方,活动,计入时长(分钟)|王兰,李梅,义卖,120")
+    assert "120 分钟（" in ticks[0].zh
+
+
+@pytest.mark.parametrize(
+    "table",
+    [
+        f"用户姓名,活动,提交时间,开始时间,计入时长(分钟)|王兰,义卖,2025-05-01 10:11,{DAY} 9:00,180",
+        f"姓名,活动,日期,星期,值班时段|王兰,义卖,{DAY},六,8:30-11:30",
+    ],
+)
+def test_a_start_or_a_weekday_is_no_source_of_hours(table):
+    [row] = save_one_card(HOURS, table).rows
+    [amount] = read_amounts(RowParser(HOURS[0]).parse(row)[0])
+    assert (amount.period, amount.minutes, amount.title) == (DAY, 180, "义卖")
+
+
+def test_whom_a_row_is_about_is_asked_once_and_settles_her_phone():
+    table = f"服务对象,,爱心妈妈,,时长|姓名,电话,姓名,电话,|李梅,13900139000,王兰,{PHONE},2"
+    found, ticks = first_round(HOURS, table)
+    [question] = found.problem.questions
+    saved, later = first_round(HOURS, table, choices := question.options[0].choices)
+    [row] = saved.rows
+    assert (ticks, later, row.field_map.text("phone", row.cells)) == ([], [], PHONE)
+    assert "爱心妈妈 / 姓名 (C)" in next(list_choices(choices, saved, HOURS[0], {}))["zh"]

@@ -1,12 +1,14 @@
 """The everyday and official names of a family's situations, in cells, headings and titles."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from services.registers.families.domain import FAMILY_TYPES
+from shared.imports.choices import Choices
 from shared.imports.columns import CellUnreadable, parse_labels
+from shared.imports.layout import Layout
 from shared.imports.organisations import name_key
-from shared.imports.questions import unknown_value
+from shared.imports.questions import Tick, unknown_value
 from shared.parsing.cells import split_list
 
 _SYNONYMS = {
@@ -25,6 +27,8 @@ _SYNONYMS = {
     "ill_child": ("大病儿童",),
     "elderly": ("独居老人", "空巢老年人", "独居老年人", "空巢独居老人", "独居空巢老人"),
 }
+_INEXACT = re.compile("(?<!空巢)独居老年?人")
+"""The synonyms that do not imply their situation, but are only nearest to it."""
 _TYPE_BY_TERM = {
     name_key(term): key
     for key, labels in FAMILY_TYPES.items()
@@ -68,6 +72,18 @@ def parse_types(text: str, _formats: Sequence[str] = ()) -> list[str]:
         questions = (unknown_value("types", item, options) for item in unknown)
         raise CellUnreadable(zh=zh, en=en).asking(*questions)
     return [key for types in items.values() for key in types if key]
+
+
+def propose_inexact(layout: Layout) -> Iterator[Tick]:
+    texts = {text for heading in layout.headings_of("types") for text in layout.texts(heading)}
+    items = {item for text in texts for item in split_list(text)}
+    for item in sorted(items.difference(layout.choices.values.get("types", ()))):
+        if (term := _INEXACT.search(item)) and None not in _types_in(item):
+            zh, en = FAMILY_TYPES[_TYPE_BY_TERM[term[0]]]
+            on, off = (
+                Choices(values={"types": {item: _INEXACT.sub(new, item)}}) for new in (zh, "其他")
+            )
+            yield Tick(f"{term[0]} → {zh}（否则记为其他）", f"{term[0]} → {en} (or Other)", on, off)
 
 
 def _types_in(item: str) -> list[str | None]:

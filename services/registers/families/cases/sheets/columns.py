@@ -81,7 +81,7 @@ def _for_relatives(column: Column) -> Column:
     parse = text_up_to(200) if column.name == "name" else column.parse
     return _unlisted(
         f"relative_{column.name}",
-        f"同行家人的{column.zh}",
+        f"{column.zh}（同行家人）",
         f"Relative in the same row: {column.en}",
         parse=lambda text, formats: None if _NOBODY.fullmatch(text) else parse(text, formats),
         choices=column.choices,

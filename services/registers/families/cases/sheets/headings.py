@@ -7,7 +7,7 @@ from datetime import date
 from itertools import pairwise
 from typing import NamedTuple
 
-from services.registers.families.cases.sheets.categories import type_named
+from services.registers.families.cases.sheets.categories import propose_inexact, type_named
 from services.registers.families.cases.sheets.columns import COLUMNS, PERSON_FIELDS
 from services.registers.families.cases.sheets.relations import (
     DESCENDANT,
@@ -18,6 +18,7 @@ from services.registers.families.cases.sheets.relations import (
     lists_names,
     split_people,
 )
+from services.registers.families.domain import FAMILY_TYPES
 from shared.imports.births import parse_birth
 from shared.imports.choices import Choices
 from shared.imports.columns import has_text, parse_yes_no
@@ -87,6 +88,7 @@ def interpret(layouts: Sequence[Layout], today: date) -> None:
             layout.data, layout.skipped, layout.sections, layout.doubtful = [], {}, {}, set()
             LineSorter(layout, COLUMNS).run()
         _assign_household_marks(layout)
+        layout.offers += propose_inexact(layout)
     if any("types" in layout.stated for layout in layouts):
         for layout in layouts:  # ask about the rows of a sheet whose name states no situation
             layout.section_fields.update(["types"] * (not layout.headings_of("types")))
@@ -110,8 +112,9 @@ def _assign_ticks(layout: Layout) -> None:
         ticks = [*map(_is_yes_or_no, filter(has_text, set(layout.texts(heading))))]
         if any(ticks) and (all(ticks) or not has_types):
             layout.assign(heading, "type_tick")
+            layout.readings[heading.name] = FAMILY_TYPES[ticked_type(heading) or "other"]
     is_stated = has_types or layout.label or "types" in layout.section_fields
-    for heading in () if is_stated else layout.headings_of(""):
+    for heading in () if is_stated else layout.headings_of("") + layout.headings_of("needs"):
         is_likely = 2 * sum(map(bool, map(type_named, layout.texts(heading)))) > len(layout.data)
         if is_likely and not layout.headings_of("types", "type_tick", "household"):
             layout.assign(heading, "types")

@@ -224,7 +224,8 @@ def _build_amounts(row: ParsedRow, when: When, plan: Plan) -> list[Amount]:
         days[plan.slots.get(part.heading.name, Slot()).when] += part.value
     if values["times"]:
         days[UNKNOWN] += values["times"]
-    if (values["start"] or values["end"]) and (plan.adds_pair or not days):
+    only_dates = "amounts" in row.present and "end" not in row.present
+    if (values["start"] or values["end"]) and not only_dates and (plan.adds_pair or not days):
         days[UNKNOWN].append((values["start"], values["end"]))
     column = next((name for name in ("times", "end") if name in row.present), "date")
     has_others = {"amounts", "service_counts", "credit", "honorary"} & {*row.present}

@@ -43,6 +43,7 @@ _KINDS = ("信用", "荣誉")
 _MONEY = re.compile(
     r"(?:[金费款补贴奖价]|满意度?|考[核评]|成绩|标准|[实应]发|报酬|奖励|误餐)(?:[(（]\w[)）])?$"
 )
+_ORDINAL = re.compile("[一二三四五六七八九十]")  # a weekday, a grade or a group
 _NO_ACTIVITY = re.compile(r"信用|荣誉|(?:实际)?(?:[用耗]时)?(?:\(?[时分]\)?)?")
 
 
@@ -134,6 +135,8 @@ class GridFinder:
             return False
         says_hours = TIME_WORD.search(heading.label) or (meaning.is_dated and not meaning.when.day)
         if not says_hours and holds(layout, heading, _is_time_of_day):
+            return False
+        if not (says_hours or meaning.is_dated) and holds(layout, heading, _ORDINAL.fullmatch):
             return False
         is_year = meaning.when.year and meaning.when == When(meaning.when.year)
         return bool(is_year and not meaning.title) or holds_amounts(layout, heading)

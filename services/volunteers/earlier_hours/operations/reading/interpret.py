@@ -5,6 +5,7 @@ from collections.abc import Sequence
 
 from services.volunteers.earlier_hours.operations.cells import BALANCE
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
+from services.volunteers.earlier_hours.operations.headings import TIME_WORD
 from services.volunteers.earlier_hours.operations.reading import balances, dating, naming, summaries
 from services.volunteers.earlier_hours.operations.reading.durations import settle_durations
 from services.volunteers.earlier_hours.operations.reading.grid import GridFinder
@@ -93,11 +94,17 @@ def _interpret_table(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
 
 def _offer_activities(layout: Layout, plan: Plan) -> None:
     """Show the names that are cut from headings, and offer those in a column or a title."""
+    if not layout.headings_of("title", "amount_titles"):
+        _offer_title(layout)
+    is_named = layout.headings_of("title") or "title" in layout.stated
     for name, slot in plan.slots.items():
-        if (title := slot.title) not in ("", name):
+        if is_named and len(plan.slots) == 1 and TIME_WORD.search(name):
+            plan.slots[name] = slot._replace(title="")  # 计入 in 计入时长 tells no columns apart
+        elif (title := slot.title) not in ("", name):
             layout.readings.setdefault(name, (f"{{}}，活动名称“{title}”", f"{{}}, named “{title}”"))
-    if layout.headings_of("title", "amount_titles"):
-        return
+
+
+def _offer_title(layout: Layout) -> None:
     if named := _NAMED.search(re.sub("(?<=[:：])\n", "", "\n".join(layout.open_titles))):
         offer_title(layout, named[1], "title", named[1])
         return

@@ -58,6 +58,9 @@ class SourceFinder:
     def __init__(self, layout: Layout, plan: Plan, meanings: Meanings) -> None:
         self._layout, self._plan, self._meanings = layout, plan, meanings
         self._used = {item: layout.fields[item.name] for item in layout.headings_of(*_FIELDS)}
+        self._starts = layout.headings_of("start")
+        if {*self._used.values()} == {"start", "amounts"} and len(self._starts) == 1:
+            del self._used[self._starts[0]]  # it only dates the row
         free = [h for h in layout.headings_of("", *_FIELDS) if not is_serial_heading(h.name)]
         self._ranges = [item for item in free if holds(layout, item, cells.is_time_range)]
         clocks = (item for item in free if not TIME_WORD.search(item.label))
@@ -178,6 +181,7 @@ class SourceFinder:
             is_total = {*used.values()} == {"total"}  # a bare 合计 may be the total of anything
             others = self._built_ways() if is_total else islice(self._span_ways(), _MAX_WAYS)
             ways += (way for way in others if not way.keys().isdisjoint(unused))
+        ways = [way for way in ways if "end" not in map(way.get, self._starts)]
         if not ways or all(map(layout.is_chosen, used)):
             return
         is_running = all(used[item] == "total" and meanings[item].is_cumulative for item in used)
