@@ -69,6 +69,7 @@ def move_in(office_page, url, chromium):
         _upload(office_page, "导入志愿者", PEOPLE)
         office_page.get_by_label("队员: 含义").select_option("name")
         office_page.select_option("#f-all_consent", "yes")
+        office_page.get_by_label("导入: 骨干（1 行）", exact=True).check()
         assert VETERAN not in office_page.content()
         assert page_checks.layout(office_page) == []
         _submit(office_page)
