@@ -297,3 +297,9 @@ def test_whom_a_row_is_about_is_asked_once_and_settles_her_phone():
     [row] = saved.rows
     assert (ticks, later, row.field_map.text("phone", row.cells)) == ([], [], PHONE)
     assert "爱心妈妈 / 姓名 (C)" in next(list_choices(choices, saved, HOURS[0], {}))["zh"]
+
+
+def test_a_kind_of_hours_stays_in_the_name_that_identifies_repeats():
+    [row] = save_one_card(HOURS, f"姓名,活动,日期,线上时长|王兰,义卖,{DAY},2").rows
+    [amount] = read_amounts(RowParser(HOURS[0]).parse(row)[0])
+    assert amount.title == "义卖 线上"

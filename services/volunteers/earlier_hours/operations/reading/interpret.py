@@ -5,7 +5,6 @@ from collections.abc import Sequence
 
 from services.volunteers.earlier_hours.operations.cells import BALANCE
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
-from services.volunteers.earlier_hours.operations.headings import TIME_WORD
 from services.volunteers.earlier_hours.operations.reading import balances, dating, naming, summaries
 from services.volunteers.earlier_hours.operations.reading.durations import settle_durations
 from services.volunteers.earlier_hours.operations.reading.grid import GridFinder
@@ -98,8 +97,8 @@ def _offer_activities(layout: Layout, plan: Plan) -> None:
         _offer_title(layout)
     is_named = layout.headings_of("title") or "title" in layout.stated
     for name, slot in plan.slots.items():
-        if is_named and len(plan.slots) == 1 and TIME_WORD.search(name):
-            plan.slots[name] = slot._replace(title="")  # 计入 in 计入时长 tells no columns apart
+        if is_named and len(plan.slots) == 1 and slot.title in ("计入", "认定", "核定", "有效"):
+            plan.slots[name] = slot._replace(title="")  # these say only that the hours count
         elif (title := slot.title) not in ("", name):
             layout.readings.setdefault(name, (f"{{}}，活动名称“{title}”", f"{{}}, named “{title}”"))
 
