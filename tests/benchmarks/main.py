@@ -26,6 +26,8 @@ from tests.benchmarks.parts import ROOT, family
 from tests.benchmarks.run import Busy, Run, own_folder, wanted
 from tests.benchmarks.screen import Screen
 
+_MINUTES = 25
+
 
 @click.command()
 @click.option("--only", default="", help="Measures or results by name, such as rush or P3,P4.")
@@ -33,10 +35,8 @@ from tests.benchmarks.screen import Screen
 @click.option("--rounds", default=3, show_default=True, type=click.IntRange(1, 9))
 @click.option(
     "--minutes",
-    default=25,
-    show_default=True,
     type=click.IntRange(5),
-    help="The time for a run without --only. With less, the rush has one round.",
+    help=f"The time limit, {_MINUTES} without --only. If it is short, the rush has one round.",
 )
 @click.option("--search", is_flag=True, help="Search for each consumer's best settings.")
 @click.option("--again", is_flag=True, help="Begin anew, not where the last run was stopped.")
@@ -53,7 +53,7 @@ def main(
     only: str,
     events: int,
     rounds: int,
-    minutes: int,
+    minutes: int | None,
     search: bool,
     again: bool,
     measure: bool,
@@ -76,7 +76,7 @@ def main(
 
 
 def _measure(
-    notes: Notebook, asked: dict[str, Any], var: Path, minutes: int, *, again: bool
+    notes: Notebook, asked: dict[str, Any], var: Path, minutes: int | None, *, again: bool
 ) -> list[str]:
     only, events, rounds, search = asked.values()
     if not any(wanted(only, name, measure.results) for name, measure in MEASURES.items()):
@@ -87,8 +87,8 @@ def _measure(
         click.echo("going on where the last run was stopped (--again begins anew)")
     notes.keep("machine", description())
     run = Run(notes, Screen(), events, rounds, var / "logs" / "bench", search=search)
-    if only == DEFAULT:
-        run.max_seconds = minutes * 60
+    if minutes or only == DEFAULT:
+        run.max_seconds = (minutes or _MINUTES) * 60
     try:
         with own_folder(var / "bench-run"):
             run.make(MEASURES, only)

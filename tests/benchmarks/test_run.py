@@ -149,9 +149,8 @@ def test_released_names_still_select_a_measure(name: str) -> None:
 
 def test_the_default_run_measures_everything_on_the_page() -> None:
     """``TITLES`` has the results that the manual's benchmark page shows."""
-    selected = [
-        wanted(f"{DEFAULT},decade", name, measure.results) for name, measure in MEASURES.items()
-    ]
+    only = f"{DEFAULT},decade,city"
+    selected = [wanted(only, name, measure.results) for name, measure in MEASURES.items()]
     assert set(TITLES) <= set().union(*selected)
 
 
