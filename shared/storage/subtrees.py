@@ -26,3 +26,9 @@ def at_depth(field: str, depth: int) -> Document:
 def children_or(field: str, parent: str, paths: Iterable[str]) -> Document:
     """Match the documents directly below ``parent``, and those at exactly one of ``paths``."""
     return {field: {"$in": [Regex(f"^{re.escape(parent)}[^/]+/$"), *paths]}}
+
+
+def in_or_above(field: str, path: str) -> Document:
+    """Match the documents in the subtree at ``path``, and those of its ancestors."""
+    ancestors = [path[: slash.end()] for slash in re.finditer("/", path[:-1])]
+    return {field: {"$in": [Regex(f"^{re.escape(path)}"), *ancestors]}}

@@ -4,8 +4,10 @@ from datetime import datetime
 from typing import cast
 
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.store.activities import COLLECTION
+from services.activities.programme.store.activities import BY_SHIFT_START, COLLECTION
+from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
+from shared.storage.subtrees import in_or_above
 
 _PUBLIC_STATUSES = ("published", "ended", "closed")
 _SUMMARY_PROJECTION = dict.fromkeys(
@@ -17,6 +19,7 @@ _SUMMARY_PROJECTION = dict.fromkeys(
         "place_id",
         "picture_id",
         "organisation_id",
+        "organisation_path",
         "mode",
         "opens_at",
         "closes_at",
@@ -40,17 +43,20 @@ class Programme:
         self._rows = database[COLLECTION]
 
     def list_starting_between(
-        self, begin: datetime, end: datetime, limit: int, *, include_ended: bool
+        self, begin: datetime, end: datetime, limit: int, *, include_ended: bool, path: str = ""
     ) -> list[Activity]:
-        """Return up to ``limit`` activities with an uncancelled shift starting in [begin, end).
+        """Return the first ``limit`` activities with an uncancelled shift starting in [begin, end).
 
-        With ``include_ended``, include ended and closed activities. The order is undefined.
+        With ``include_ended``, include ended and closed activities. With ``path``, only those of
+        that subtree and of the organisations above it.
         """
         match: Document = {
             "status": {"$in": list(_PUBLIC_STATUSES)} if include_ended else "published",
             "shifts": {"$elemMatch": {"cancelled": None, "start": {"$gte": begin, "$lt": end}}},
         }
-        return cast(list[Activity], list(self._rows.find(match, _SUMMARY_PROJECTION, limit=limit)))
+        match |= in_or_above("organisation_path", path) if path else {}
+        rows = self._rows.find(match, _SUMMARY_PROJECTION, limit=limit, batch_size=limit)
+        return cast(list[Activity], list(rows.hint(BY_SHIFT_START)))
 
     def kinds(self, now: datetime) -> list[str]:
         """Return the kinds of upcoming activities, sorted."""
@@ -64,4 +70,4 @@ class Programme:
         """Return a field's distinct values among upcoming activities, using only the index."""
         upcoming = {"status": "published", "ends_at": {"$gt": now}}
         pipeline: list[Document] = [{"$match": upcoming}, {"$group": {"_id": f"${field}"}}]
-        return [row["_id"] for row in self._rows.aggregate(pipeline)]
+        return [row["_id"] for row in aggregate_in_memory(self._rows, pipeline)]

@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
+from functools import partial
 from itertools import pairwise
 from typing import Literal, NamedTuple, TypedDict, cast, get_args
 
@@ -126,13 +127,26 @@ def list_upcoming_cards(
     cards: list[ActivityCard] = []
     for window in _LOOKAHEAD_WINDOWS:
         until = now + window
-        rows = store.programme.list_starting_between(now, until, _MAX_SCANNED, include_ended=False)
+        rows = _list_starting(viewer, now, until, store)
         counters = store.places.get_many(_counter_ids(rows, now, until))
         items = [_card_source(row, shifts_with_counts(row, counters)) for row in rows]
         cards = build_cards(items, viewer, now, (now, until))
         if sum(card["availability"] == "open" for card in cards) >= limit:
             break
     return [card for card in cards if card["availability"] not in ("booked", "closed")][:limit]
+
+
+def _list_starting(viewer: Viewer, now: datetime, until: datetime, store: Store) -> list[Activity]:
+    """Return the period's first activities; of too many, those of the viewer's county, if any."""
+    find = partial(store.programme.list_starting_between, now, until, _MAX_SCANNED)
+    rows = find(include_ended=False)
+    if len(rows) < _MAX_SCANNED or viewer.person is None:
+        return rows
+    homes = store.copies.organisations(viewer.person["organisation_path"].strip("/").split("/"))
+    county = next((row["path"] for row in homes.values() if row["level"] == "county"), "/")
+    if all(row["organisation_path"].startswith(county) for row in rows):
+        return rows
+    return find(include_ended=False, path=county) or rows
 
 
 def _card_source(activity: ActivityBase, shifts: list[ShiftView]) -> ActivityView:
