@@ -72,6 +72,10 @@ INDEXES = {
         IndexModel("part_of", name="part_of", sparse=True),
         IndexModel("for_children", name="children", partialFilterExpression={"for_children": True}),
     ],
+    PLACES: [
+        *INDEXES[PLACES],
+        IndexModel(["type", "_id"], name="schools", partialFilterExpression={"type": "school"}),
+    ],
     EXPENSES: [*INDEXES[EXPENSES], *indexes_by("project_id")],
     APPLICATIONS: [*INDEXES[APPLICATIONS], *indexes_by("call_id")],
     DESK_MEMBERS: [*INDEXES[DESK_MEMBERS], *indexes_by("volunteer_id")],
@@ -125,8 +129,9 @@ class Cases:
         rows = self._database[name].find({"_id": {"$gt": after}}, limit=limit, session=session)
         return list(rows.sort("_id", ASCENDING))
 
+    @cacheable
     def plan(
-        self, organisation_id: str, year: int, session: ClientSession | None = None
+        self, organisation_id: str, year: int, *, session: ClientSession | None = None
     ) -> list[Document]:
         """List the items of an organisation's own annual plan, in the plan's order."""
         query = {"organisation_id": organisation_id, "year": year, "end_year": None}
@@ -220,6 +225,7 @@ class Cases:
         rows = self._tasks.find({"above": key, "status": "void"}, session=session)
         return Counter(row["organisation_id"] for row in rows if row["above"][0] == key)
 
+    @cacheable
     def childrens_item_ids(self) -> list[str]:
         """Return the plan items that are marked as being for children, except cancelled ones."""
         rows = self._tasks.find({"for_children": True, "status": {"$ne": "void"}}, ["_id"])

@@ -28,6 +28,7 @@ from services.registers.figures.store.rows import COLLECTION
 from shared.ids import id_from
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
+from shared.storage.read_cache import cacheable
 from shared.storage.subtrees import in_subtrees
 
 REPORTS = "reports"
@@ -134,6 +135,7 @@ class Items:
     def activity_ids(self, match: Document) -> set[str]:
         return {row["ids"][0] for row in self._lines.find(match, ["ids"])}
 
+    @cacheable
     def school_ids(self) -> list[str]:
         """List the ids of all parents' schools."""
         return self._venues.distinct("_id", {"type": "school"})

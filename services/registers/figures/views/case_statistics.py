@@ -158,7 +158,7 @@ class CaseStatistics:
     @cached_property
     def _member_ids(self) -> set[str]:
         copies, year = self.context.store.copies, int(self.period.first[:4])
-        return {row["_id"] for row in copies.within_year([self.organisation["path"]], year)}
+        return set(copies.ids_in_year(self.organisation["path"], year))
 
     @property
     def _cases(self) -> CaseRepository:

@@ -116,7 +116,7 @@ def _assignment_ids(
         assignee: id_from("handed", key, assignee, *["again"] * cancellations[assignee])
         for assignee in organisation_ids
     }
-    for original in cases.plan(item["organisation_id"], item["year"] - 1, session):
+    for original in cases.plan(item["organisation_id"], item["year"] - 1, session=session):
         if copy_id(original["_id"]) == key:
             for row in cases.direct_assignments(original["_id"]):
                 if not cases.is_cancelled_item(copy_id(row["_id"]), session):

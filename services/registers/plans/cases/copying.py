@@ -57,11 +57,12 @@ def _copy(home: Document, year: int, by: Identity, context: Context) -> list[Cas
     def commit(session: ClientSession) -> None:
         latest = store.plans.get(home, Span(year), session)
         is_moved = store.copies.known_organisation(home["_id"])["path"] != home["path"]
-        if is_moved or latest != plan or store.cases.plan(home["_id"], year, session) != planned:
+        stored = store.cases.plan(home["_id"], year, session=session)
+        if is_moved or latest != plan or stored != planned:
             raise BatchOutdatedError
         batch.commit(session)
         if copies_text:
-            successors = _successors(items, store.cases.plan(home["_id"], year, session))
+            successors = _successors(items, store.cases.plan(home["_id"], year, session=session))
             latest["blocks"] = copied_text(earlier["blocks"], year, successors)
             store.plans.save(latest, session)
 
