@@ -94,7 +94,7 @@ class MaterialLoader:
             },
             class_sessions=Counter(
                 key
-                for row in self.classes
+                for row in self._planned_classes()
                 for key in self._examples.owners(row["ids"]) * row["sessions"]
             ),
             highlights=self._highlights(),
@@ -160,10 +160,13 @@ class MaterialLoader:
         return facts
 
     def _class_facts(self) -> dict[str, Fact]:
-        subject, learners = ("活动中的培训", "Classes"), sum(row["guests"] for row in self.classes)
+        subject, learners = ("活动中的培训", "Classes"), 0
+        if self.class_count:
+            figure = Figure("sum:people", {"what": "learner", "kind": LOGGED})
+            learners = int(self.scope.compute(figure) or 0)
         return {
             f"classes.{name}": self._fact(subject, name, name, LOGGED, value)
-            for name, value in (("courses", len(self.classes)), ("learners", learners))
+            for name, value in (("courses", self.class_count), ("learners", learners))
         }
 
     def _fact(self, subject: Words, label: str, target: str, kind: str, value: int) -> Fact:
@@ -174,9 +177,17 @@ class MaterialLoader:
         return Fact(Number(value, measure.unit), subject, LABELS[label], source_of(figure), url)
 
     @cached_property
-    def classes(self) -> list[ActivityTotals]:
-        """Return the totals of the activities that also count as courses."""
-        ids = self._store.items.activity_ids(self._filter("course") | {"kind": LOGGED})
+    def class_count(self) -> int:
+        """Count the activities that also count as courses."""
+        return sum(row["rows"] for row in self.scope.held("course") if row["_id"]["kind"] == LOGGED)
+
+    def _planned_classes(self) -> list[ActivityTotals]:
+        """Return the totals of those classes that belong to a plan item or a project."""
+        links = sorted({key for ids in self._linked_ids.values() for key in ids})
+        if not (links and self.class_count):
+            return []
+        planned = {"kind": LOGGED, "ids": {"$in": links}}
+        ids = self._store.items.activity_ids(self._filter("course") | planned)
         return self._store.items.largest_first(self._filter("session"), ids) if ids else []
 
     @cached_property

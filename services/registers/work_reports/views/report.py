@@ -447,7 +447,7 @@ class Report:
     def _has_classes(self, item_id: str | None) -> bool:
         """Check whether the learners of a plan item, or all, include some who were only counted."""
         records = self._records
-        return item_id in records.material.class_sessions if item_id else bool(records.classes)
+        return item_id in records.material.class_sessions if item_id else bool(records.class_count)
 
     def _figure_url(self, figure: Figure) -> str:
         scheduled = figure.filters["what"] in SCHEDULED_TYPES
