@@ -33,7 +33,8 @@ class PendingTasks:
             "duty_id": None,
             **in_subtrees("organisation_path", paths),
         }
-        return self._list_oldest("activities", query, "end", limit)
+        rows = self._database["activities"].find(query, limit=limit, batch_size=limit)
+        return list(rows.sort(["end", "organisation_path", "_id"]).hint("to_close"))
 
     def submissions(
         self, name: str, status: str, paths: Sequence[str], limit: int

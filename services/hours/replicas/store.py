@@ -93,7 +93,7 @@ INDEXES = {
     ],
     "activities": [
         IndexModel([("end", ASCENDING)], name="end"),
-        IndexModel(["status", "end", "_id", "organisation_path"], name="to_close"),
+        IndexModel(["status", "end", "organisation_path", "_id"], name="to_close"),
         IndexModel([("shifts.shift_id", ASCENDING)], name="shifts"),
         IndexModel("organisation_path", name="moves"),
     ],

@@ -175,3 +175,15 @@ def test_deadline_list_reads_no_closed_activity(service: HoursService) -> None:
     assert [activity["_id"] for activity in to_close] == ["a0"]
     [read] = profiled(service, "activities")
     assert read["docsExamined"] == 1
+
+
+def test_deadline_list_skips_other_counties_in_its_index(service: HoursService) -> None:
+    service.database["activities"].insert_many(
+        {"_id": f"{n}{path}", "status": status, "organisation_path": path, "end": service.clock.now}
+        for n in range(100)
+        for path, status in (("/o/", "closed"), ("/other/", "ended"))
+    )
+    service.database.command("profile", 2)
+    assert service.store.pending_tasks.activities(["/o/"], service.clock.now, 200) == []
+    [read] = profiled(service, "activities")
+    assert read["keysExamined"] < 5

@@ -18,12 +18,12 @@ from shared.storage.repeats import push_command_id
 from shared.storage.scans import scan
 
 _UPCOMING_STATUSES = ("draft", "published")
-BY_SHIFT_START = "shifts.start_1"
+_HOST_FIELDS = ("organisation_id", "team_ids", "by_closure")
+_SERIES_FIELDS = ("series", "copied_from", "drafted_under")
+BY_SHIFT_START, BY_STATUS = "shifts.start_1", "status_1_starts_at_1__id_1"
 # An index that ends with the path skips other counties without reading their documents.
 INDEXES = [
-    IndexModel(
-        ["status", "starts_at", "_id", "organisation_path"], name="status_1_starts_at_1__id_1"
-    ),
+    IndexModel(["status", "starts_at", "_id", "organisation_path"], name=BY_STATUS),
     IndexModel([("organisation_path", ASCENDING), ("starts_at", ASCENDING)]),
     IndexModel([("shifts.shift_id", ASCENDING)]),
     IndexModel(  # covers the filter options, so they are read from the index alone
@@ -149,16 +149,18 @@ class Activities(ActivityWriter):
             self.annotate(to_clear, {"$set": {"in_charge_gone": False}})
 
     def unfinished(
-        self, now: datetime, organisation_ids: Iterable[str] | None = None
+        self, now: datetime, organisation_ids: Iterable[str] | None = None, *, brief: bool = False
     ) -> list[Activity]:
-        """Return activities not yet over that are published or were cancelled by a closure."""
+        """Return activities not yet over that are published or were cancelled by a closure.
+
+        If ``brief``, each has only its organisation, teams and series.
+        """
         states = [{"status": "published"}, {"status": "cancelled", "by_closure": True}]
         query: Document = {"$or": states, "ends_at": {"$gt": now}}
         if organisation_ids is not None:
             query["organisation_id"] = {"$in": [*organisation_ids]}
-        return cast(
-            list[Activity], list(self.rows.find(query, {"outbox": 0}).sort("starts_at", ASCENDING))
-        )
+        fields = dict.fromkeys((*_HOST_FIELDS, *_SERIES_FIELDS), 1) if brief else {"outbox": 0}
+        return cast(list[Activity], list(self.rows.find(query, fields).sort("starts_at")))
 
     def ids_to_hand_over(self, merged_ids: Sequence[str], now: datetime) -> list[str]:
         """List drafts and future activities of merged organisations, or handed over from one."""

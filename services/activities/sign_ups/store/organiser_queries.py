@@ -7,6 +7,7 @@ from typing import Any, Literal, NamedTuple, cast
 from pymongo import ASCENDING, DESCENDING, IndexModel
 
 from services.activities.programme.domain.records import Activity
+from services.activities.programme.store.activities import BY_STATUS
 from services.activities.programme.store.search import text_filter
 from services.activities.sign_ups.store.count_cache import TOTALS_TTL, CountCache, is_large
 from shared.storage.mongo import Db, Document
@@ -166,10 +167,11 @@ class OrganiserQueries:
         *,
         newest: bool = False,
         skip: int = 0,
+        index: str | None = None,
     ) -> list[Activity]:
         """Return up to ``limit`` activities matching both filters, by start time."""
         order = DESCENDING if newest else ASCENDING
-        rows = self._activities.find({"$and": [owner_filter, query]}, {"outbox": 0})
+        rows = self._activities.find({"$and": [owner_filter, query]}, {"outbox": 0}, hint=index)
         return cast(
             list[Activity],
             list(rows.sort([("starts_at", order), ("_id", order)]).skip(skip).limit(limit)),
@@ -179,7 +181,9 @@ class OrganiserQueries:
         self, owner_filter: Document, now: datetime, starts_by: datetime, limit: int
     ) -> list[Activity]:
         """Find published activities with a shift that starts by ``starts_by`` and is not over."""
-        return self.list_in_stage(owner_filter, StageQuery("running", now, starts_by), limit)
+        query = StageQuery("running", now, starts_by).filter()
+        index = BY_STATUS if "organisation_path" in owner_filter else None  # trying others is slow
+        return self._find_activities(owner_filter, query, limit, newest=True, index=index)
 
     def kinds(self, paths: Sequence[str]) -> list[str]:
         """Return the activity kinds most used in these subtrees."""
