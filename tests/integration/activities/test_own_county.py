@@ -2,7 +2,14 @@
 
 from services.activities.turnout.operations import count_turnout
 from tests.integration.activities.browsers import browser_for
-from tests.integration.activities.samples import COUNTY, OTHER, PATHS, TOWN, shift_fields, shift_id_of
+from tests.integration.activities.samples import (
+    COUNTY,
+    OTHER,
+    PATHS,
+    TOWN,
+    shift_fields,
+    shift_id_of,
+)
 from tests.menu_reads import count_menu_reads
 
 

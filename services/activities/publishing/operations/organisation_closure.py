@@ -27,7 +27,7 @@ def follow_closures(organisation_ids: Iterable[str] | None = None, *, context: C
         store.transaction(partial(_hand_over, activity_id, context))
     # A merger also affects the activities of other organisations than those that changed.
     activities = store.activities.unfinished(
-        context.clock(), None if merged_ids else organisation_ids
+        context.clock(), None if merged_ids else organisation_ids, brief=True
     )
     owner_ids = {activity["organisation_id"] for activity in activities}
     organisations: dict[str, Document | None] = {**store.copies.organisations(owner_ids)}

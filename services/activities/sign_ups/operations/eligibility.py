@@ -8,6 +8,7 @@ records, so events may repeat or arrive in any order.
 from collections.abc import Collection, Iterable
 from datetime import datetime
 from functools import partial
+from itertools import islice
 
 from pymongo.client_session import ClientSession
 
@@ -27,6 +28,8 @@ from services.activities.sign_ups.store.bookings import Bookings
 from services.activities.sign_ups.store.changes import Change, Notice
 from shared.contracts.activities_sign_ups import SignUpEligibilityChanged
 
+_ACTIVITIES_AT_ONCE = 20
+
 
 def recheck_people(volunteer_ids: Collection[str], *, context: Context) -> None:
     """Recheck these people's sign-ups, and those of the children in their care."""
@@ -45,15 +48,17 @@ def recheck_activity(activity_id: str, *, context: Context) -> None:
 
 def recheck_teams(team_ids: Collection[str], *, context: Context) -> None:
     """Recheck the activities for these teams, which may have been dissolved or restored."""
-    for activity in context.store.activities.unfinished(context.clock()):
+    for activity in context.store.activities.unfinished(context.clock(), brief=True):
         if any(team_id in team_ids for team_id in activity["team_ids"]):
             recheck_activity(activity["_id"], context=context)
 
 
 def recheck_everyone(*, context: Context) -> None:
     """Catch up on what no event announces: an upgrade, or a new minimum age in the settings."""
-    for activity in context.store.activities.unfinished(context.clock()):
-        recheck_activity(activity["_id"], context=context)
+    store = context.store
+    ids = (row["_id"] for row in store.activities.unfinished(context.clock(), brief=True))
+    while batch := list(islice(ids, _ACTIVITIES_AT_ONCE)):
+        _recheck(store.sign_up_sync.list_live_for_activities(batch), context)
 
 
 def _recheck(sign_ups: Iterable[SignUp], context: Context) -> None:

@@ -72,7 +72,12 @@ class SignUpSync:
 
     def list_live(self, activity_id: str, session: ClientSession | None = None) -> Iterator[SignUp]:
         """Return the activity's accepted, waitlisted and pending sign-ups."""
-        query = {"activity_id": activity_id, "status": {"$in": list(sign_ups.LIVE)}}
+        return self.list_live_for_activities([activity_id], session)
+
+    def list_live_for_activities(
+        self, activity_ids: Sequence[str], session: ClientSession | None = None
+    ) -> Iterator[SignUp]:
+        query = {"activity_id": {"$in": activity_ids}, "status": {"$in": list(sign_ups.LIVE)}}
         return cast(Iterator[SignUp], self.rows.find(query, {"outbox": 0}, session=session))
 
     def list_live_for_people(self, volunteer_ids: Iterable[str], now: datetime) -> Iterator[SignUp]:
