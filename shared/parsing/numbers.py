@@ -48,6 +48,7 @@ _SYNONYMS = tuple(
         "本 册 份 copies",
         "所 家 间 处 座 个",
         "棵 株",
+        "平方米 平米 平方 ㎡ m² m2",
     )
 )
 _GENERAL_COUNTER, _PEOPLE_COUNTERS = "个", {*_SYNONYMS[0], "户", "households", "household"}

@@ -49,6 +49,7 @@ def _on_save(change: CaseChange) -> None:
             raise domain.YearOutsidePlan(field=f"yearly_values.{index}.year", years=span.label)
         unused.remove(row["year"])
         domain.check_precision(row["value"], f"yearly_values.{index}.value")
+        domain.check_percentage(record, row["value"], f"yearly_values.{index}.value")
     record["yearly_values"].sort(key=lambda row: row["year"])
     if record["source"]:
         _check_source(change)

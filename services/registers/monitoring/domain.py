@@ -17,6 +17,12 @@ DIRECTIONS: dict[str, Words] = {
 MAX_MONITORED = 200
 _DECIMAL_PLACES = 4
 _NUMBER = re.compile(r"(?:[0-9]{1,13}|[1-9][0-9]{0,2}(?:,[0-9]{3}){1,4})(?:\.[0-9]{1,9})?")
+_NO_VALUE = re.compile("[-–—/]*")
+_BOUNDS = {
+    "rise": re.compile(r"^(?:[≥≧⩾]|>=|不[低少]于|at least)(?=.*\d)|(?<=.)及?以上$", re.I),
+    "fall": re.compile(r"^(?:[≤≦⩽]|<=|不高于|不超过|at most)(?=.*\d)|(?<=.)及?以[下内]$", re.I),
+}
+_PLAUSIBLE_PERCENT = 150  # gross enrolment, for example, passes 100
 _RATE_UNIT = re.compile(r"[%％‰‱/／:：=]|分之|百分|每|均|^[岁年分]$|\bper|^years$")
 
 
@@ -46,6 +52,15 @@ class MonitoringRow(TypedDict):
 class NotAMonitoredValue(Invalid):
     zh = "请填写以“{unit}”为单位的一个数，例如 12.5；没有数据的留空。"
     en = "Enter one number in {unit}, such as 12.5. Leave it empty if there is no value."
+
+
+class TargetAgainstDirection(Invalid):
+    zh, en = "“{text}”与所选方向不一致。", "“{text}” does not agree with the chosen direction."
+
+
+class PercentageImplausible(Invalid):
+    zh = "“{name}”填了{value}%，请检查小数点。确属增幅的，请把单位改为“%（增幅）”。"
+    en = "Check the decimal point of {value}% for “{name}”. For growth, use the unit “% growth”."
 
 
 class NothingToReach(Invalid):
@@ -84,13 +99,30 @@ class ValuesComeFromSource(Invalid):
 def read_value(text: str, unit: str, field: str) -> float | None:
     """Read 12.5, or 12.5/10万 in that unit. Empty is no value. Raises NotAMonitoredValue."""
     typed, suffix = (unicodedata.normalize("NFKC", part).strip() for part in (text, unit))
-    if not typed:
+    if _NO_VALUE.fullmatch(typed):
         return None
     number = typed.removesuffix(re.sub("^1/", "/", suffix)).strip()
     if not _NUMBER.fullmatch(number) or (value := Decimal(number.replace(",", ""))) > MAX_VALUE:
         raise NotAMonitoredValue(field=field, unit=unit)
     check_precision(float(value), field)
     return plain_number(value)
+
+
+def without_bound(text: str, direction: str) -> str:
+    """Reduce a target such as ≤7 or 80%以上 to its amount. Raises TargetAgainstDirection."""
+    amount = unicodedata.normalize("NFKC", text).strip()
+    for meaning, bound in _BOUNDS.items():
+        amount, found = bound.subn("", amount)
+        if found and meaning != direction:
+            raise TargetAgainstDirection(field="target", text=text)
+    return amount
+
+
+def check_percentage(record: Mapping[str, Any], value: float, field: str) -> None:
+    """Refuse a percentage that is far above 100, the baseline and the target."""
+    limit = max(_PLAUSIBLE_PERCENT, *(2 * (record[name] or 0) for name in ("baseline", "target")))
+    if record["unit"] in ("%", "％") and value > limit:
+        raise PercentageImplausible(field=field, name=record["title"], value=f"{value:g}")
 
 
 def check_precision(value: float | None, field: str) -> None:

@@ -38,7 +38,10 @@ class _FormsWithUnit(CaseForms):
         for name, text in [*form.submitted.items()]:
             if text.strip() and name.rpartition(".")[2] in ("baseline", "target", "value"):
                 unit = form.submitted.get("unit", "")
-                form.submitted[name] = str(domain.read_value(text, unit, name))
+                direction = form.submitted.get("direction", "")
+                amount = domain.without_bound(text, direction) if name == "target" else text
+                value = domain.read_value(amount, unit, name)
+                form.submitted[name] = "" if value is None else str(value)
         return super().load(form, schema, fields)
 
 
@@ -124,6 +127,8 @@ def _values_page(year: int, context: Context) -> Response:
             for name, row in typed.items()
             if name in form.submitted  # one that was added meanwhile keeps its value
         }
+        for name, value in values.items():
+            domain.check_percentage(typed[name], value or 0, name)
         changed = {typed[name]["_id"]: new for name, new in values.items() if new != stored[name]}
         enter_values(year, changed, by, context)
 

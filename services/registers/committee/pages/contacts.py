@@ -44,7 +44,7 @@ def contacts_page(key: str, context: Context) -> Response:
 
 
 def _find(text: str, member: Record, context: Context) -> list[str]:
-    if not (names := split_list(text)):
+    if not (names := [name for line in text.splitlines() for name in split_list(line)]):
         raise FieldMissing(field=_FIELD)
     if len(names) > domain.MAX_CONTACTS:
         raise domain.TooManyContacts(field=_FIELD, limit=domain.MAX_CONTACTS)

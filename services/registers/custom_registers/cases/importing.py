@@ -131,8 +131,7 @@ class RowImporter(RegisterImporter):
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry | None:
         [row], register, today = rows, self.register, self._context.today
-        filled = (column for column in self._own if row.values[column["key"]])
-        if not (values := {column["key"]: self._resolve(column, row, job) for column in filled}):
+        if not (values := self._resolve_all(row, job)):
             return None
         home, people = self._find_owner(row, job), linked_people(register, [values], self._context)
         names = {key: person["name"] for key, person in people.items()}
@@ -255,6 +254,23 @@ class RowImporter(RegisterImporter):
         parse = parse_last_period if column["kind"] in DATES else text_up_to(MAX_TEXT)
         return clean_value(self.register, column, parse(text, formats), self._context.today)
 
+    def _resolve_all(self, row: ParsedRow, job: Document) -> dict[str, str]:
+        """Resolve the filled cells. The first refusal carries the questions about all of them."""
+        values, refusals, questions = dict[str, str](), list[Refusal](), list[Question]()
+        for column in (column for column in self._own if row.values[column["key"]]):
+            key = column["key"]
+            try:
+                values[key] = self._resolve(column, row, job)
+            except Refusal as refusal:
+                refusals.append(refusal)
+                blank = Option("不填", "Leave empty", Choices(values={key: {row.values[key]: ""}}))
+                extra = [] if column["required"] else [blank]
+                for question in refusal.questions:
+                    questions.append(question._replace(options=[*question.options, *extra]))
+        if refusals:
+            raise refusals[0].asking(*questions)
+        return values
+
     def _resolve(self, column: RegisterColumn, row: ParsedRow, job: Document) -> str:
         key, text = column["key"], str(row.values[column["key"]])
         if column["kind"] == "organisation":
@@ -263,8 +279,7 @@ class RowImporter(RegisterImporter):
             is_person = column["kind"] == "volunteer"
             return self._find_volunteer_id(text, key, job) if is_person else text
         except (PersonNotFound, PersonUnclear) as error:
-            blank = [] if column["required"] else [("", "不填", "Leave empty")]
-            raise error.asking(unknown_value(key, text, blank, typed=True)) from None
+            raise error.asking(unknown_value(key, text, [], typed=True)) from None
 
     def _find_owner(self, row: ParsedRow, job: Document) -> Document:
         """Without an owner's column, a column of the register that is headed like one serves."""

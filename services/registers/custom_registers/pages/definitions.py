@@ -1,9 +1,11 @@
 """The pages that define a register, change it and show who has read it."""
 
+from collections.abc import Callable
 from typing import Any
 
 from flask import Response, request
 from marshmallow import Schema
+from werkzeug.datastructures import MultiDict
 
 from services.registers.context import Context
 from services.registers.custom_registers.api.routes import REGISTER
@@ -21,17 +23,16 @@ from services.registers.custom_registers.domain.definitions import (
     MAX_COLUMNS,
     Register,
     get_column,
-    shown_columns,
 )
 from services.registers.custom_registers.domain.errors import RegisterRetired
 from services.registers.figures.domain.registers import REGISTERS_URL
 from services.registers.replicas.views import resolve_organisation
 from shared.cases import CaseRepository, Record
 from shared.cases.display import AccessRow, Names
-from shared.cases.forms import without_empty_rows
 from shared.cases.repository import PAGE_SIZE
 from shared.json_types import JsonDict
 from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.pages.form_data import form_to_json
 from shared.pages.notices import Undo
 from shared.parsing.cells import join_list
 from shared.web import allow, current
@@ -51,9 +52,7 @@ def pages(context: Context) -> Pages:
         preset = presets.get(request.args.get("preset", ""), {"columns": []})
         home = resolve_organisation(None, by, context=context)
         form = Form(_initial_values(preset) | {"organisation_id": home["_id"]})
-        if form.sent and form.attempt(
-            lambda: cases.create(_load(form, NewCustomRegister()), by=by)
-        ):
+        if form.sent and _save(form, NewCustomRegister(), lambda body: cases.create(body, by=by)):
             return done(
                 f"{REGISTERS_URL}/{form.result['_id']}", "台账已建立。", "Register created."
             )
@@ -73,9 +72,11 @@ def pages(context: Context) -> Pages:
         register, url = get_own_register(key, current(), context), f"{REGISTERS_URL}/{key}"
         if register["status"] != "open":
             raise RegisterRetired
-        values = _initial_values({**register, "columns": shown_columns(register)})
-        form, schema = EditForm(values, record=register), CustomRegisterSettings()
-        if form.sent and form.attempt(lambda: cases.edit(key, _load(form, schema), by=current())):
+        form, schema = (
+            EditForm(_initial_values(register), record=register),
+            CustomRegisterSettings(),
+        )
+        if form.sent and _save(form, schema, lambda body: cases.edit(key, body, by=current())):
             return done(url, "已修改。", "Changes saved.")
         title = t("台账设置", "Register settings")
         return _show_form(form, register, title=title, back=(url, register["title"]), url=url)
@@ -123,26 +124,52 @@ def _initial_values(register: Record) -> JsonDict:
         | {"choices": join_list(column.get("choices", []))}
         for column in register["columns"]
     ]
-    return {**register, "columns": columns}
+    # Fields are named by a stored column's key, so that two people's edits merge by column.
+    slots = {column.get("key", str(index)): column for index, column in enumerate(columns)}
+    return {**register, "columns": slots}
 
 
-def _load(form: Form, schema: Schema) -> JsonDict:
-    form.submitted = without_empty_rows(form.submitted, "columns")
-    return form.load(schema)
+def _filled_slots(form: Form) -> list[str]:
+    """List the keys of the form's stored columns and the numbers of its new ones."""
+    values = form.submitted if form.sent else form.first
+    names = (name for name in values if name.startswith("columns.") and str(values[name]).strip())
+    return [*dict.fromkeys(name.split(".")[1] for name in names)]
+
+
+def _renamed(field: str, slots: dict[str, str]) -> str:
+    """Move a column's field to another slot. Return "" if it has none."""
+    if not field.startswith("columns."):
+        return field
+    _, slot, *rest = field.split(".")
+    return ".".join(["columns", slots[slot], *rest]) if slot in slots else ""
+
+
+def _save(form: Form, schema: Schema, write: Callable[[JsonDict], Record]) -> bool:
+    """Write the filled columns as a list, and show each error at its own column."""
+    positions = {slot: str(index) for index, slot in enumerate(_filled_slots(form))}
+    items = ((_renamed(name, positions), text) for name, text in form.submitted.items(multi=True))
+    data = MultiDict([(name, text) for name, text in items if name])
+    is_saved = form.attempt(lambda: write(schema.load(form_to_json(schema, data))))
+    slots = {position: slot for slot, position in positions.items()}
+    form.errors = {_renamed(name, slots) or name: texts for name, texts in form.errors.items()}
+    return is_saved
 
 
 def _show_form(form: Form, register: Register | None, **variables: Any) -> Response:
-    hidden = [column for column in register["columns"] if column["is_hidden"]] if register else []
-    values = form.submitted if form.sent else form.first
-    filled = {name.split(".")[1] for name in values if name.startswith("columns.") and values[name]}
-    numbers = [index + 1 for index in range(MAX_COLUMNS) if str(index) in filled]
+    columns, filled = register["columns"] if register else [], _filled_slots(form)
+    hidden = [column for column in columns if column["is_hidden"]]
+    keys = [column["key"] for column in columns if form.sent or not column["is_hidden"]]
+    slots = [key for key in keys if key in filled]
+    free = range(len(slots), len(slots) + MAX_COLUMNS - len(columns))
+    slots += [str(index) for index in range(MAX_COLUMNS) if index in free or str(index) in filled]
+    numbers = [number for number, slot in enumerate(slots, 1) if slot in filled]
     return show(
         "custom_registers/definition.html",
         status=form.status,
         form=form,
         hidden=hidden,
         unfolded=max(numbers, default=_FIRST_COLUMNS),
-        room=MAX_COLUMNS - len(hidden),
+        slots=slots,
         kinds=[(key, t(*label)) for key, label in KINDS.items()],
         countings=[(key, t(*label)) for key, label in COUNTINGS.items()],
         levels=[(key, t(*label)) for key, label in LEVELS.items()],

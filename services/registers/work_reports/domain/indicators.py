@@ -28,7 +28,9 @@ class Wording(NamedTuple):
 
     @property
     def templates(self) -> Words:
-        return f"{self.zh}{{}}{self.zh_unit}", f"{self.en} {{}}{self.en_unit}"
+        before = " " * self.zh[-1:].encode().isalnum()  # Latin words must not touch the number
+        after = " " * self.zh_unit[:1].encode().isalpha()
+        return f"{self.zh}{before}{{}}{after}{self.zh_unit}", f"{self.en} {{}}{self.en_unit}"
 
 
 def indicator_sentence(

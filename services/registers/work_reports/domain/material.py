@@ -154,7 +154,7 @@ class Fact(NamedTuple):
 def clause_label(clause: Clause) -> Words:
     if (clause.zh, clause.en) == PARTICIPANTS:
         return PARTICIPANTS_LABEL
-    zh = clause.zh.replace("{}" + clause.unit, "").replace("{}", "")
+    zh = clause.zh.replace("{} ", "{}").replace("{}" + clause.unit, "").replace("{}", "").strip()
     return LABELS.get(clause.name) or (zh, agree(clause.en, 2).replace("{}", "").strip(" ×"))
 
 

@@ -28,7 +28,7 @@ def test_names_are_pasted_removed_and_restored(office):
     form["volunteer_ids"] = "赵兰\n孙无名"
     form.submit(status=422)
     assert listed(office, key) == (["李梅"], 0)
-    form["volunteer_ids"] = "赵兰、李梅"
+    form["volunteer_ids"] = "赵兰、李梅\n李梅，赵兰"
     page = form_with("remove", form.submit().follow()).submit().follow()
     assert listed(office, key) == (["赵兰"], 0)
     page.forms["undo"].submit(status=303)

@@ -85,7 +85,7 @@ def test_a_second_editor_overwrites_nothing_unseen(workshops, county):
     )
     first["columns.5.name"], second["title"] = "地址", "工坊"
     first.submit().follow()
-    form_with(second.submit(status=412), "title").submit().follow()
+    second.submit(status=303)
     saved = county.ok("County", workshops.path)
     assert (saved["title"], [row["name"] for row in saved["columns"][5:]]) == ("工坊", ["地址"])
     stale = workshops.send("PUT", workshops.path, headers={"If-Match": '"1"'}, json=SETTINGS)
@@ -151,3 +151,20 @@ def test_a_repeated_command_writes_once(workshops, county):
     first, second = (county.ok("East", f"{workshops.path}/rows", body, "k" * 24) for _ in range(2))
     assert first["custom_row_id"] == second["custom_row_id"]
     assert workshops.figure() == 1
+
+
+def test_two_peoples_settings_are_merged_by_column(workshops, county):
+    url = f"{workshops.url}/settings"
+    first, second = (form_with(county.browser("County").get(url), "title") for _ in range(2))
+    first["columns.c2.name"], first["columns.c3.is_hidden"] = "开办日期", True
+    first["columns.5.name"], second["columns.5.name"] = "地址", "品牌"
+    second["columns.c5.name"] = "名称"
+    first.submit(status=303)
+    refused = form_with(second.submit(status=412), "title").submit(status=422)
+    assert refused.html.select_one("[aria-invalid=true]")["name"] == "columns.c5.name"
+    second = form_with(refused, "title")
+    second["columns.c5.name"] = "说明"
+    second.submit(status=303)
+    columns = county.ok("County", workshops.path)["columns"]
+    shown = [column["name"] for column in columns if not column["is_hidden"]]
+    assert shown == ["名称", "开办日期", "类别", "说明", "地址", "品牌"]

@@ -106,3 +106,16 @@ def test_a_years_archive_holds_the_rows_that_count_in_it(workshops, county):
         content = entry.load()
     assert [row[1] for row in content.sections[0].rows] == ["竹编坊"]
     assert "竹编坊" in content.attachments[0].read().decode()
+
+
+def test_square_metres_are_read_in_any_spelling(county):
+    register = Workshops(county, {"name": "面积", "kind": "number", "unit": "平方米"})
+    register.finish(register.upload("名称,面积\n甲,120㎡\n乙,60平米\n丙,5m²\n"))
+    assert register.figure("c6") == 185
+
+
+def test_a_rows_unknown_names_are_asked_together_and_may_stay_empty(county):
+    columns = {"name": "结对方", "kind": "organisation"}, {"name": "带头人", "kind": "volunteer"}
+    register = Workshops(county, *columns)
+    job = register.finish(register.upload("名称,结对方,带头人\n甲,某公司,孙无名\n"))
+    assert [row["options"][-2]["en"] for row in job["questions"]] == ["Leave empty"] * 2

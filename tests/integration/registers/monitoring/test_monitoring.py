@@ -126,3 +126,20 @@ def test_the_annex_is_in_every_format_and_stays_as_submitted(village):
     assert b"<v>11.125</v>" in b"".join(map(excel.read, excel.namelist()))
     for text in (browser.get(url).text, str(village.get("reports/2025", village.county))):
         assert ("11.125" in text, "77.5" in text) == (True, False)
+
+
+def test_a_target_may_be_typed_as_it_is_printed(village):
+    key, browser = monitor(village, unit="%"), village.browser(village.county)
+    for text, status in (("≤7", 303), ("7%以下", 303), ("80%以上", 422), ("≤", 422), ("<8", 422)):
+        form = form_with("baseline", browser.get(f"/desk/monitored-indicators/{key}/change"))
+        form["target"], form["baseline"] = text, "—"
+        form.submit(status=status)
+        stored = village.database.monitored_indicators.find_one()
+        assert (stored["target"], stored["baseline"]) == (7, None)
+
+
+def test_a_percentage_that_lost_its_point_is_refused(village):
+    key = monitor(village, {2025: 103}, unit="%", direction="rise", target=80)
+    values = [{"monitored_indicator_id": key, "value": 985}]
+    path = "plans/2026/monitoring/values"
+    assert village.refusal(path, village.county, values=values) == "percentage-implausible"
