@@ -115,7 +115,7 @@ def test_merged_villages_stock_counts_until_its_successor_counts_again():
         ("户", "0", "0"),
         ("户", "3.5", None),
         ("元", "1.0051", None),
-        ("万元", "5万", "5"),
+        ("万元", "5万", None),
         ("人", "3千多", None),
         ("户", "１２ 人", None),
         ("人", "5户", None),

@@ -61,6 +61,7 @@ def clean_value(register: Register, column: RegisterColumn, text: str, today: da
     if kind == "text" and _ID_NUMBER.search(text):
         raise RegisterTakesNoIdNumbers(field=key)
     if kind in NUMBERS:
+        text += "元" if unit == "万元" and text.endswith("万") else ""
         text = f"{parse_value(Indicator(key, '', '', unit), text, key):f}"
     bars_phones = kind in NUMBERS or (kind == "text" and not register["names_people"])
     if bars_phones and _MOBILE.search(text):

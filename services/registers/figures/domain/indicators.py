@@ -205,8 +205,6 @@ def parse_value(indicator: Indicator, value: str | float | Decimal, field: str) 
 
 def _read(text: str, unit: str) -> Decimal | None:
     """Read an amount. For 万元, one that names another unit of money is converted."""
-    if unit == "万元" and text.strip().endswith("万"):
-        text = text.strip() + YUAN
     number = number_in_own_unit(text, unit)
     if number is None and unit == "万元" and text.strip().endswith(YUAN):
         yuan = number_in(text, YUAN)
