@@ -270,4 +270,4 @@ def _check_values(register: Register, change: CaseChange) -> None:
         else:
             row[key] = clean_value(register, column, value, change.today)
     if not any(row.get(column["key"]) for column in columns):
-        raise FieldMissing(field=columns[0]["key"])
+        raise errors.RegisterRowEmpty(field=columns[0]["key"])

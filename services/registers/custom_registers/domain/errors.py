@@ -22,6 +22,10 @@ class RegisterFull(Conflict):
     en = "A register holds up to {limit} rows. Start another one."
 
 
+class RegisterRowEmpty(Invalid):
+    zh, en = "请至少填写一项。", "Fill in at least one column."
+
+
 class RegisterNameTaken(Invalid):
     zh = "已有“{name}”，请换一个名称。"
     en = "“{name}” already exists. Choose another name."
