@@ -135,7 +135,7 @@ def test_retry_with_the_same_key_creates_one_draft(service: ActivitiesService) -
     key = {"Idempotency-Key": "launch"}
     responses = [service.request("POST", "/activities", body, by=by, **key) for _ in range(2)]
     assert responses[0].json["activity_id"] == responses[1].json["activity_id"]
-    service.store.database[kernel.RESPONSES].drop()  # as after a crash before responding
+    service.store.database[kernel.RESPONSES].delete_many({})  # a crash before responding
     crashed = service.request("POST", "/activities", body, by=by, **key)
     assert crashed.json["activity_id"] == responses[0].json["activity_id"]
     assert service.store.activities.rows.count_documents({}) == 1
