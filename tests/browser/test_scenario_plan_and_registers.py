@@ -184,3 +184,11 @@ def test_an_unticked_box_stays_unticked_when_a_field_is_added(
         expect(page.locator("#fields [value=purpose]")).not_to_be_checked()
         page.get_by_role("button", name=profile.translate("移除", "Remove")).click()
         expect(page.locator("main")).not_to_contain_text("联系人")
+
+
+def test_the_printed_report_keeps_its_monitoring_annex(browsers: Browsers) -> None:
+    year, village = browsers.office.known["year"], browsers.office.organiser.organisation_id
+    with browsers.open_as("coordinator") as page:
+        page.goto(f"/desk/report/{year}?organisation_id={village}")
+        page.emulate_media(media="print")
+        expect(page.locator(".wide-annex", has_text="孕产妇死亡率")).to_be_visible()
