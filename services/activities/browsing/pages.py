@@ -269,7 +269,7 @@ def calendar_pages(context: Context) -> Pages:
             title=t(f"活动日历：{name}", f"Calendar: {name}"),
             name=name,
             weeks=Calendar().monthdatescalendar(first.year, first.month),
-            days=browsing_views.shifts_by_day(first, context),
+            **browsing_views.shifts_by_day(first, context)._asdict(),
             month=first.month,
             today=today,
             previous_month=f"{first - timedelta(days=1):%Y-%m}",

@@ -241,7 +241,12 @@ def _availability(
     return "open" if any(role["free"] for role in shift["roles"]) else "full"
 
 
-def shifts_by_day(first: date, context: Context) -> dict[date, list[CalendarEntry]]:
+class CalendarMonth(NamedTuple):
+    days: dict[date, list[CalendarEntry]]
+    unlisted: list[date]  # the rest of a month that has too many activities
+
+
+def shifts_by_day(first: date, context: Context) -> CalendarMonth:
     """Return a month's shifts by local day.
 
     ``first`` is the month's first day. An overnight shift is listed on the day it starts.
@@ -249,8 +254,14 @@ def shifts_by_day(first: date, context: Context) -> dict[date, list[CalendarEntr
     begin = datetime.combine(first, time(), context.zone)
     end = datetime.combine(first_of_next_month(first), time(), context.zone)
     rows = context.store.programme.list_starting_between(
-        begin, end, _MAX_PER_MONTH, include_ended=True
+        begin, end, _MAX_PER_MONTH + 1, include_ended=True
     )
+    unlisted: list[date] = []
+    if len(rows) > _MAX_PER_MONTH:
+        starts = (shift["start"] for shift in rows[-1]["shifts"] if shift["start"] >= begin)
+        cut = min(starts).astimezone(context.zone).date()
+        unlisted = [cut + timedelta(days=count) for count in range((end.date() - cut).days)]
+        end = datetime.combine(cut, time(), context.zone)
     days: dict[date, list[CalendarEntry]] = defaultdict(list)
     for row in rows:
         for shift in row["shifts"]:
@@ -261,7 +272,8 @@ def shifts_by_day(first: date, context: Context) -> dict[date, list[CalendarEntr
                     "start": shift["start"],
                 }
                 days[shift["start"].astimezone(context.zone).date()].append(entry)
-    return {day: sorted(days[day], key=lambda item: item["start"]) for day in sorted(days)}
+    listed = {day: sorted(days[day], key=lambda item: item["start"]) for day in sorted(days)}
+    return CalendarMonth(listed, unlisted)
 
 
 def first_of_next_month(first: date) -> date:

@@ -307,3 +307,14 @@ def test_cancelled_activity_shows_the_reason_and_no_sign_up_form(
     )
     assert "活动已取消。 台风预警" in main_text(page)
     assert "/sign-up" not in page.text
+
+
+def test_a_full_calendar_links_to_the_days_that_it_cannot_list(service, monkeypatch) -> None:
+    for hours in (24, 48, 49, 72):
+        service.publish_activity(title=f"after {hours}", shifts=[shift_fields(service, hours)])
+    assert browser_for(service).get("/calendar").html.find(id="unlisted") is None
+    monkeypatch.setattr("services.activities.browsing.views._MAX_PER_MONTH", 2)
+    page = browser_for(service).get("/calendar")
+    assert ("after 24" in page.text, "after 48" in page.text) == (True, False)
+    links = [link["href"] for link in page.html.select("#unlisted a")]
+    assert links == [f"/activities?when=2026-11-{day}" for day in range(23, 31)]
