@@ -15,7 +15,7 @@ _WORKSHOPS = (  # name, village, days since it opened, women employed
 
 
 def list_workshops(example: ExampleCounty) -> None:
-    register = {"title": "巾帼共富工坊", "unit": "个", "counting": "stock", "columns": _COLUMNS}
+    register = {"title": "巾帼共富工坊", "unit": "处", "counting": "stock", "columns": _COLUMNS}
     scope = {"organisation_id": example.county_id, "levels": ["town", "village"]}
     key = example.coordinator.post("custom-registers", {**register, **scope})["custom_register_id"]
     for name, village, days_ago, employed in _WORKSHOPS:
