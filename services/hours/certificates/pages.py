@@ -264,7 +264,7 @@ def office_pages(context: OfficeContext) -> Pages:
         issuer, inherited_from = _load_signatories(organisation_id, context)
         if needs_signatories := not issuer["responsible"]:
             caller = context.store.copies.person(current().volunteer_id) or {}
-            path = context.store.copies.known_organisation(organisation_id)["path"]
+            path = (context.store.copies.organisation(organisation_id) or {}).get("path", "")
             contact = load_site(context.store.database, branch_id_of(path)).contact
             issuer |= {"handler": caller.get("name") or current().name, "contact": contact}
         forms = {
