@@ -39,6 +39,7 @@ from shared.imports.columns import (
 from shared.imports.dates import numeral_to_digits
 from shared.imports.headings import normalise_heading
 from shared.imports.importer import Entry, ParsedRow, failures
+from shared.imports.jobs import is_strict
 from shared.imports.layout import Heading, Layout
 from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
 from shared.imports.people import ID_NUMBER
@@ -73,10 +74,12 @@ class _Findings(NamedTuple):
     title: str
     notes: dict[int, str]
     """By row, an unused cell that may say that she joined after the election."""
+    dates: dict[int, str]
+    """By row, a date in a column such as 任职时间. Only a strict import asks about it."""
 
 
 def _findings(source: ParsedRow | Layout) -> _Findings:
-    return source.findings if isinstance(source.findings, _Findings) else _Findings("", {})
+    return source.findings if isinstance(source.findings, _Findings) else _Findings("", {}, {})
 
 
 class TermMissing(Invalid):
@@ -224,7 +227,8 @@ class CommitteeImporter(RegisterImporter):
                 re.sub(r"^附[件表]\s*[\d一二三四五六七八九十-]*[:：]?", "", t)
                 for t in layout.titles
             )
-            layout.findings = _Findings(" ".join([*filter(None, titles)][:2]), _find_notes(layout))
+            title = " ".join([*filter(None, titles)][:2])
+            layout.findings = _Findings(title, _find_notes(layout), _find_dates(layout))
             _ask_about_unused(layout)
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
@@ -243,7 +247,9 @@ class CommitteeImporter(RegisterImporter):
         details = (member[name] or "" for name in ("title", "workplace", "birth_date"))
         member["import_key"] = id_from(term["_id"], *details, member["phone"] or "")
         stored = self._find_stored(member, row)
-        if not (stored or values["entry"]) and (note := _findings(row).notes.get(row.number)):
+        dated = _findings(row).dates.get(row.number) if is_strict(job) else None
+        note = _findings(row).notes.get(row.number, dated)
+        if note and not (stored or values["entry"]):
             member |= _settle_joining(row, note, term, today)
         if member["post"] == "chair" and not (member["entry"] or (stored and stored["post"])):
             member |= self._settle_chair(row, term["_id"])
@@ -404,9 +410,20 @@ def _find_notes(layout: Layout) -> dict[int, str]:
     }
 
 
+def _find_dates(layout: Layout) -> dict[int, str]:
+    return {
+        line.number: f"{heading.label} {text}"
+        for heading in reversed(layout.headings_of(""))  # a start stands before an end
+        if re.search("任|当选|就职|[起开]始|[进加]入|(?i:since|elected|start)", heading.label)
+        for line in layout.data
+        if _DATED.search(text := heading.text_in(line))
+    }
+
+
 def _settle_joining(row: ParsedRow, note: str, term: Record, today: str) -> Document:
     """Ask when she took office, unless her note is about a time outside the term so far."""
-    key, entry = f"joining in {row.reference}", "substitute" if "替补" in note else "co_opted"
+    key = f"joining {id_from(term['_id'], note)}"  # once for all rows that say the same
+    entry = "substitute" if "替补" in note else "co_opted"
     (zh, en), start, labels = domain.ENTRIES[entry], term["starts"], {}
     with suppress(Invalid):
         period = parse_span(dated[0] if (dated := _DATED.search(note)) else note).first
@@ -424,7 +441,7 @@ def _settle_joining(row: ParsedRow, note: str, term: Record, today: str) -> Docu
     except Refusal as refusal:
         error = refusal
     labels["elected"] = f"换届时当选（{start}）", f"Elected with the term ({start})"
-    quoted = f"{row.values['name']} “{note[:40]}”"
+    quoted = f"“{note[:40]}”"
     zh, en = f"{quoted}：从哪一天起任职？", f"{quoted}: on which day did she take office?"
     raise error.asking(ask_to_choose(key, zh, en, labels)._replace(typed=("answers", key)))
 

@@ -53,9 +53,9 @@ from shared.cases import SYSTEM, CaseChange, CaseRepository
 from shared.ids import id_from
 from shared.imports.base import uploader_of
 from shared.imports.choices import SKIP, Choices
-from shared.imports.columns import CellTooLong
+from shared.imports.columns import CellMissing, CellTooLong
 from shared.imports.importer import Entry, ParsedRow, failures
-from shared.imports.jobs import is_from_page, record_outdated
+from shared.imports.jobs import is_from_page, is_strict, record_outdated
 from shared.imports.layout import Layout
 from shared.imports.organisations import name_key
 from shared.imports.questions import Option, Question
@@ -127,6 +127,9 @@ class FamilyImporter(RegisterImporter):
         is_closed = family.pop("record_status", "") == "closed"
         complete_people(family, today)
         _check_has_child(family, rows[0], today)
+        is_unclear = is_strict(job) and _is_head_taken_for_child(family, rows[0])
+        if is_unclear and not self._was_entered(family, job["by"]):
+            family["age_group"] = _ask_age_of_heads(rows[0])
         check_past(family["seen_before"], today, "seen_before")
         family, organisation, was_entered = self._file(family, organisation, rows[0], job)
         if not is_closed:
@@ -272,6 +275,21 @@ def _check_has_child(family: Document, row: ParsedRow, today: date) -> None:
         en = "Import the adults in this list? For helpers, change the Name column or skip them."
         labels = {"yes": ("是儿童的家长，导入", "They are the children's carers: import them")}
         row.choose(AdultAmongChildren(field="birth_date"), key, (zh, en), labels)
+
+
+def _is_head_taken_for_child(family: Document, row: ParsedRow) -> bool:
+    is_lone_head = "户主" in str(row.findings) and not family["members"]
+    return is_lone_head and not is_age_given(family) and not CHILD_TYPES.isdisjoint(family["types"])
+
+
+def _ask_age_of_heads(row: ParsedRow) -> str:
+    zh = "这些家庭属于儿童类，但只写了一个人，也没有年龄。写的是谁？"
+    en = "These families have a child's situation, but one name and no age. Whose name is it?"
+    labels = {
+        "adult": ("成年户主（导入后请补登儿童）", "An adult's: add the child after the import"),
+        "child": ("儿童本人", "The child's"),
+    }
+    return row.choose(CellMissing(field="name"), "age of lone heads", (zh, en), labels)
 
 
 def _names_and_id_numbers(family: Mapping[str, Any]) -> Iterator[str]:

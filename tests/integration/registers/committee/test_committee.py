@@ -63,8 +63,9 @@ class Office:
     def change_organisation(self, key, **values):
         self.database.organisations.update_one({"_id": key}, {"$set": values})
 
-    def import_list(self, table, choices=None):
+    def import_list(self, table, choices=None, **options):
         form = {"organisation_id": COUNTY, "file": (io.BytesIO(table.encode()), "a.csv")}
+        form |= options
         if choices:
             form["mapping"] = io.BytesIO(json.dumps(choices).encode()), "mapping.json"
         job = self.village.call("POST", "imports/committee", self.village.county, data=form).json
@@ -402,3 +403,10 @@ def test_a_note_dates_her_own_joining(office):
         assert office.import_list(table, {"answers": {question["key"]: text}})["refused"] == refused
     assert (office.in_office("2026-09-07"), len(office.in_office())) == (["王芳"], 2)
     assert office.import_list(table)["repeated"] == 2
+
+
+def test_a_later_date_of_taking_office_is_asked_once_for_all_its_rows(office):
+    table = "姓名,职务,任职时间\n王芳,执委,2026-01-15\n李梅,执委,2026-01-15\n"
+    [question] = office.import_list(table, strict="true")["questions"]
+    office.import_list(table, {"answers": {question["key"]: "2026-01-15"}}, strict="true")
+    assert (office.in_office("2026-01-14"), len(office.in_office())) == ([], 2)

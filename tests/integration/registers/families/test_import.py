@@ -269,3 +269,16 @@ def test_uploader_chooses_where_to_file_families_that_nobody_could_read(
     assert family["organisation_id"] == filed_under
     page = browser.get(f"/desk/families/{family['_id']}")
     assert ("何月娥" in page, "还没有妇联干部账号" in page) == (choice == "own", choice == "listed")
+
+
+def test_a_lone_householder_is_not_filed_as_the_child_unasked(village):
+    table = "户主姓名,困难类别,建档依据\n李秀兰,留守儿童,本人同意\n"
+
+    def run(answer):
+        choices = f'{{"answers": {{"age of lone heads": "{answer}"}}}}'.encode()
+        mapping = {"mapping": (io.BytesIO(choices), "mapping.json")} if answer else {}
+        job = finish(village, upload(village, table, strict="true", **mapping))
+        return job["accepted"], job["refused"]
+
+    assert [*map(run, ("", "adult", "adult"))] == [(0, 1), (1, 0), (0, 0)]
+    assert village.get("families/due")["items"][0]["children"] == []
