@@ -14,6 +14,7 @@ from io import BytesIO
 import pytest
 from docx import Document
 from playwright.sync_api import expect
+from pypdf import PdfReader
 
 from tests.browser import page_checks
 from tests.browser.browser_sessions import Browsers
@@ -192,3 +193,5 @@ def test_the_printed_report_keeps_its_monitoring_annex(browsers: Browsers) -> No
         page.goto(f"/desk/report/{year}?organisation_id={village}")
         page.emulate_media(media="print")
         expect(page.locator(".wide-annex", has_text="孕产妇死亡率")).to_be_visible()
+        last = PdfReader(BytesIO(page.pdf(prefer_css_page_size=True))).pages[-1]
+        assert last.mediabox.width > last.mediabox.height
