@@ -30,6 +30,6 @@ def command() -> None:
     results = public_address.examine(os.environ)  # too heavy for every minute of `watch`
     for result in results:
         click.echo(f"{BADGES[result.status][0].en:<12} {result.title}: {result.text}")
-    has_failed = "failing" in (one.status for one in results)
+    has_failed = "failing" in (item.status for item in results)
     if problems or has_failed or any(check.is_fault for check in checks):
         raise SystemExit(1)

@@ -56,7 +56,7 @@ def examine(values: Mapping[str, str]) -> list[Result]:
         return [Result("Public address", text)] if expects_proxy else []
     if values.get("ADMIN_NETWORKS"):  # which protects nobody without the true address
         faults = [
-            one._replace(status="failing") if one.title == _ADDRESS else one for one in faults
+            item._replace(status="failing") if item.title == _ADDRESS else item for item in faults
         ]
     if faults or not expects_proxy:
         return faults

@@ -64,5 +64,5 @@ def find_fault(error: BaseException) -> OutgoingFault | None:
         if isinstance(cause, ssl.SSLCertVerificationError):
             return CertificateUntrusted(getattr(cause, "verify_message", "invalid").rstrip("."))
         inner = (*cause.args, cause.__cause__ or cause.__context__)
-        errors += [one for one in inner if isinstance(one, BaseException) and one not in errors]
+        errors += [item for item in inner if isinstance(item, BaseException) and item not in errors]
     return None

@@ -32,16 +32,18 @@ def opens_connection(tree):
     nodes, origins = list(ast.walk(tree)), {}
     for node in nodes:
         if isinstance(node, ast.ImportFrom):
-            origins |= {one.asname or one.name: f"{node.module}.{one.name}" for one in node.names}
+            origins |= {
+                item.asname or item.name: f"{node.module}.{item.name}" for item in node.names
+            }
         elif isinstance(node, ast.Import):
-            for one in node.names:
-                package = one.name.partition(".")[0]
-                origins[one.asname or package] = one.name if one.asname else package
+            for alias in node.names:
+                package = alias.name.partition(".")[0]
+                origins[alias.asname or package] = alias.name if alias.asname else package
     for call in (node for node in nodes if isinstance(node, ast.Call)):
         first, *rest = ast.unparse(call.func).split(".")
         name = ".".join([origins.get(first, ""), *rest])
         argument = LIBRARIES.get(name.rpartition(".")[2])
-        if OPENERS.fullmatch(name) or argument not in (None, *(one.arg for one in call.keywords)):
+        if OPENERS.fullmatch(name) or argument not in (None, *(item.arg for item in call.keywords)):
             return True
     return False
 

@@ -80,9 +80,7 @@ def _provenance(rows: JsonDict, machine: dict[str, str]) -> list[str]:
     if failed := [TITLES[name] for name, row in rows.items() if not row["exact"]]:
         lines.append(f"**Not verified:** {'; '.join(failed)}.")
     else:
-        lines.append(
-            "`kindhours verify` passed after every load on a whole installation of this release."
-        )
+        lines.append("`kindhours verify` passed after every load on a whole installation.")
     if absent := [title for name, title in TITLES.items() if name not in rows]:
         lines.append(f"Not measured: {'; '.join(absent)}.")
     return ["\n".join(lines)]

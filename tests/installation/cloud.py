@@ -64,4 +64,4 @@ BACKUP_S3_SECRET_KEY={seaweed.SECRET_KEY}
     def backups(self):
         with self._host.network():
             objects = self._storage.list_objects(seaweed.BUCKET, recursive=True)
-            return [one.object_name for one in objects if one.object_name.endswith(".kindhours")]
+            return [item.object_name for item in objects if item.object_name.endswith(".kindhours")]

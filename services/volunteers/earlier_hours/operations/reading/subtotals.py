@@ -17,7 +17,7 @@ def assign_subtotals(
 ) -> None:
     """Make every total but one a column that is only checked."""
     served = layout.headings_of("amounts")
-    if not (parts := [one for one in served if not meanings[one].is_balance]):
+    if not (parts := [item for item in served if not meanings[item].is_balance]):
         return
     balances = [one for one in served if one not in parts]
     plan.is_cumulative = len(parts) > 1 and all(
