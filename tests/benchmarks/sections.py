@@ -287,7 +287,10 @@ def decade(results: JsonDict) -> list[str]:
         ],
         ["The full `verify`", f"{figure(seconds['full'])} s"],
     ]
+    commit = results["decade-pages"].get("commit")
+    is_older = commit and commit != results.get("machine", {}).get("commit")
     return [
+        *([f"**These figures are from an earlier commit, {commit}.**"] if is_older else []),
         f"""A county has {size["volunteers"]:,} volunteers, {size["activities"]:,} activities and \
 {size["attendances"]:,} attendances, and is restored from its backup.
 Each role requests every page in its menu, and staff five searches, {REQUESTS} times after a first \
