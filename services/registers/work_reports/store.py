@@ -132,8 +132,9 @@ class Items:
         query = {"_id": {"$in": [*ids]}}
         return [*self._tasks.find(query, {"outbox": 0})], [*self._projects.find(query, ["title"])]
 
-    def activity_ids(self, match: Document) -> set[str]:
-        return {row["ids"][0] for row in self._lines.find(match, ["ids"])}
+    def activity_ids(self, match: Document, linked_ids: list[str]) -> set[str]:
+        rows = self._lines.find(match | {"ids": {"$in": linked_ids}}, ["ids"])
+        return {row["ids"][0] for row in rows}
 
     @cacheable
     def school_ids(self) -> list[str]:

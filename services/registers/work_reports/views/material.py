@@ -186,8 +186,7 @@ class MaterialLoader:
         links = sorted({key for ids in self._linked_ids.values() for key in ids})
         if not (links and self.class_count):
             return []
-        planned = {"kind": LOGGED, "ids": {"$in": links}}
-        ids = self._store.items.activity_ids(self._filter("course") | planned)
+        ids = self._store.items.activity_ids(self._filter("course") | {"kind": LOGGED}, links)
         return self._store.items.largest_first(self._filter("session"), ids) if ids else []
 
     @cached_property
