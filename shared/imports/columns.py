@@ -166,8 +166,6 @@ class Column:
     suggestions: tuple[tuple[str, str], ...] = ()
     """Texts, in Chinese and English, to offer if a required field is missing. Chinese is stored."""
 
-    has_own_choices: bool = False
-    """Whether a text that is none of the ``choices`` is left for the importer to check."""
     is_hint: bool = False
     """Whether it only helps to answer a question, so that of several columns the first will do."""
     variants: tuple[str, ...] = ()
@@ -176,6 +174,8 @@ class Column:
     Under ``headings``, such a name becomes the answer "<field> of <heading>". Under ``fields``, it
     becomes the heading of a part.
     """
+    has_own_choices: bool = False
+    """Whether a text that is none of the ``choices`` is left for the importer to check."""
     names_person: bool = False
     """Whether each cell is checked to be one real person's name."""
     keeps_distinctions: bool = False
