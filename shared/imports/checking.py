@@ -13,7 +13,7 @@ from shared.imports.review.listing import list_choices
 from shared.imports.review.masking import mask_ids
 from shared.imports.review.model import OVERVIEW, QUESTIONS, Overview
 from shared.imports.review.recorder import ReviewRecorder
-from shared.imports.review.sheet import error_text
+from shared.imports.review.sheet import error_text, masked_text
 from shared.imports.validation import ImportValidation
 from shared.storage.mongo import Db, Document
 from shared.time.clock import Clock
@@ -27,7 +27,7 @@ def check_file(
 ) -> tuple[list[Entry], Document]:
     """Return the new entries, and the results to store in the job."""
     upload = jobs.unseal_upload(importer, job)
-    table = jobs.extract(importer, upload, jobs.is_from_page(job))
+    table = jobs.extract(importer, upload, jobs.is_from_page(job), importer.known_places(job))
     choices = read_rules(upload.mapping, importer.columns)[1]
     is_preview = job["dry_run"] and job.get("preview")
     recorder = ReviewRecorder(table, importer.columns) if is_preview else None
@@ -35,6 +35,7 @@ def check_file(
         "tables": recorder.tables if recorder else [],
         "choices": list(list_choices(choices, table, importer.columns, upload.labels)),
         "constants": {name: mask_ids(text) for name, text in choices.constants.items()},
+        "defaults": [masked_text(*words) for words in table.defaults.values()],
         "problem": error_text(table.problem) if table.problem else None,
     }
     sealed = same_file.seal_choices(importer, job["_id"], upload.file[1], upload.mapping)
@@ -56,7 +57,7 @@ def check_file(
     validation.questions.add(table.proposals)
     outcome = validation.outcome() | {"unmapped": True if table.problem else None}
     outcome["ignored"] = table.ignored  # a register may have gained a column since the upload
-    outcome["skipped_by_choice"] = skipped_by_choice
+    outcome |= {"skipped_by_choice": skipped_by_choice, "unused": [*table.unused.values()]}
     outcome["unconfirmed"] = True if table.proposals and jobs.is_strict(job) else None
     if not importer.confidential:
         outcome["edits"] = _list_edits(overview)

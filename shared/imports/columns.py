@@ -186,6 +186,12 @@ class Column:
     """Declares whole headings that ``also`` cannot list, such as every year."""
     fits: Callable[[str], bool] | None = None
     """Whether a text looks like this field. If half do not, the meaning must be confirmed."""
+    default: tuple[str, str] | None = None
+    """What is stored where no cell gives the field, in Chinese and English. The review shows it."""
+    default_with: tuple[str, ...] = ()
+    """The fields of which a row must have one for the default to apply."""
+    looks_like: Callable[[str], object] | None = None
+    """Recognises a value in an unused column, which then rivals the default or a caption."""
 
     @property
     def labels(self) -> Mapping[str, tuple[str, ...]]:

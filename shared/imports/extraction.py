@@ -12,11 +12,12 @@ from shared.imports.headings import HeadingIndex
 from shared.imports.importer import ParsedRow
 from shared.imports.layout import Interpret, Layout, Reason
 from shared.imports.mapping import FieldMap, check_header, read_rules, variant_fields
-from shared.imports.organisations import drop_report_places
+from shared.imports.organisations import KnownPlaces, drop_report_places
 from shared.imports.parsing import RowParser
 from shared.imports.questions import FileAmbiguous, Option, Question
 from shared.imports.reading import meanings
 from shared.imports.reading.cells import edit_cells, remove_merged_copies
+from shared.imports.reading.defaults import propose_home, review_defaults
 from shared.imports.reading.facets import keep_counted, list_facets
 from shared.imports.reading.filling import RowBuilder
 from shared.imports.reading.lines import ABOVE_HEADER, BY_CHOICE, HIDDEN_SHEET, LineSorter
@@ -51,8 +52,8 @@ class SheetIsGuide(SheetSkipped):
 class ExtractedTable:
     """The data rows of a file.
 
-    ``ignored`` lists unused columns. ``left_out`` explains skipped rows and sheets in Chinese and
-    English. ``layouts`` and ``problem`` are kept only for a review.
+    ``ignored`` names unused columns, and ``unused`` labels those for which nothing is proposed.
+    ``left_out`` explains skipped rows and sheets. Only a review keeps ``layouts`` and ``problem``.
     """
 
     rows: list[Row] = field(default_factory=list)
@@ -65,6 +66,8 @@ class ExtractedTable:
     problem: Invalid | None = None
     """Why nothing can be imported yet. Its ``questions`` lead out of that."""
     proposals: list[Question] = field(default_factory=list)
+    defaults: dict[str, Reason] = field(default_factory=dict)
+    unused: dict[str, str] = field(default_factory=dict)
 
     def record_skipped(
         self, sheet: str, reason: Reason, numbers: Sequence[int] = (), text: str = ""
@@ -88,6 +91,7 @@ def extract_table(
     interpret: Interpret | None = None,
     for_review: bool = False,
     on_page: bool = False,
+    places: KnownPlaces | None = None,
 ) -> ExtractedTable:
     """Read the rows of every table that has the required columns.
 
@@ -101,7 +105,7 @@ def extract_table(
         table.record_skipped(sheet.name, HIDDEN_SHEET)
     layouts = list(reader.find_layouts(sheets, table.replaced, on_page=on_page))
     wanted = [layout for layout in layouts if not layout.problem]
-    reader.settle(wanted, interpret)
+    reader.settle(wanted, interpret, places)
     read = [(layout, list(reader.rows(layout))) for layout in wanted if not layout.problem]
     table.rows = [row for _, rows in read for row in rows]
     if len(table.rows) > max_rows:
@@ -109,6 +113,8 @@ def extract_table(
     if for_review and not read:  # so that everything is asked in one round
         read = [(item, _read_waiting(item, columns)) for item in wanted if _awaits_columns(item)]
     inferred = [(t, rows) for t, rows in read if rows and not (t.is_mapped or t.is_verbatim)]
+    for layout, rows in inferred:
+        table.defaults = dict(review_defaults(layout, rows, columns, places)) | table.defaults
     table.proposals = list_proposals([layout for layout, _ in inferred], columns)
     table.proposals += list_facets(inferred, has_amounts=any(c.unit for c in columns))
     tables = Counter(layout.sheet for layout in layouts)
@@ -220,7 +226,9 @@ class _Reader:
                     meanings.propose_statements(layout, self._columns)
                 yield layout
 
-    def settle(self, layouts: Sequence[Layout], interpret: Interpret | None) -> None:
+    def settle(
+        self, layouts: Sequence[Layout], interpret: Interpret | None, places: KnownPlaces | None
+    ) -> None:
         """Give the columns their final meanings. A table that lacks one gets a ``problem``."""
         if self._rules:
             return
@@ -231,6 +239,12 @@ class _Reader:
         for layout in layouts:
             ask_about_other_people(layout, self._columns)
             meanings.settle_fields(layout, self._columns, self.index)
+            if (
+                places
+                and not layout.is_verbatim
+                and (not layout.problem or _awaits_columns(layout))
+            ):
+                propose_home(layout, places)
 
     def rows(self, layout: Layout) -> Iterator[Row]:
         columns = self._columns
@@ -278,7 +292,7 @@ def _build_field_map(layout: Layout, columns: Sequence[Column], rules: FieldMap 
         sheet=layout.sheet,
         answers=choices.answers,
         findings=layout.findings,
-        caption=" ".join([*layout.open_titles, layout.sheet_name]) * layout.is_on_page,
+        home=layout.home,
     )
 
 
@@ -306,6 +320,9 @@ def _report_unused(table: ExtractedTable, layout: Layout, *, is_alone: bool) -> 
         is_filled = heading.parts or any(layout.texts(heading))
         if is_filled and name not in table.ignored and heading.name not in filters:
             table.ignored.append(name)
+            if not any(heading.name in t.on.headings for t in layout.offers):
+                letter = f" ({heading.letter})" * (heading.parts[-1:] not in ((), (heading.name,)))
+                table.unused[name] = mask_long_numbers(heading.label) + letter
 
 
 def _find_problem(layouts: Sequence[Layout]) -> Invalid | None:

@@ -265,6 +265,7 @@ def _describe_review(review: Review, table: int, page: int, only_problems: bool)
     return {
         "tables": tables,
         "problem": overview["problem"],
+        "defaults": overview.get("defaults", []),
         "choices": [{**c, "path": [*map(mask_ids, c["path"])]} for c in overview["choices"]],
         **_list_questions(review),
         "pages": count_pages(overview["tables"][table], only_problems),

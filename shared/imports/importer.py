@@ -9,6 +9,7 @@ from pymongo.client_session import ClientSession
 
 from shared.imports.columns import Column
 from shared.imports.layout import Heading, Layout
+from shared.imports.organisations import KnownPlaces
 from shared.imports.questions import Labels, Words, ask_to_choose
 from shared.imports.rows import ALONE, Place, Share
 from shared.refusal import Refusal
@@ -47,8 +48,8 @@ class ParsedRow(NamedTuple):
     findings: object = None
     """The ``findings`` of the row's table."""
     share: Share = ALONE
-    caption: str = ""
-    """The titles and the sheet's name, if the import is on a page that can ask about them."""
+    home: str = ""
+    """The id of the organisation that the title names, once the user has accepted it."""
 
     @property
     def reference(self) -> str:
@@ -97,6 +98,10 @@ class Importer(ABC):
 
     def interpret(self, layouts: Sequence[Layout]) -> None:  # noqa: B027  optional
         """Correct the meanings of columns; see ``Layout``. Keep no state and read no records."""
+
+    def known_places(self, job: Document) -> KnownPlaces | None:
+        """Return the organisations to look for in titles and unused columns."""
+        return None
 
     def look_up(self, rows: Sequence[ParsedRow]) -> None:  # noqa: B027  optional
         """Load in advance what a batch of rows needs. Invalid cells are None."""

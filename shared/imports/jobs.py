@@ -15,7 +15,7 @@ A job's document:
     staged             id of the attempt whose staged records are being written
     request_id         the request that started the job, copied into its events
     problems           [{row, column, value, zh, en, sheet?, cell}], at most MAX_PROBLEMS
-    ignored            [str], unused columns of the file
+    ignored, unused    [str], unused columns of the file: their names, and as a page lists them
     left_out           [{zh, en}], skipped sheets, hidden rows and totals
     preview            True for a dry run that awaits confirmation
     kept_until         when the file of an unconfirmed preview is deleted
@@ -57,6 +57,7 @@ from shared.imports.choices import BadMapping
 from shared.imports.extraction import ExtractedTable, extract_table
 from shared.imports.importer import Importer
 from shared.imports.mapping import add_choices, read_rules
+from shared.imports.organisations import KnownPlaces
 from shared.imports.questions import FileAmbiguous
 from shared.imports.reading.meanings import ColumnsMissing
 from shared.imports.review import remembered, same_file
@@ -200,7 +201,9 @@ def has_nothing_new(job: Document) -> bool:
     return not any(map(job.get, _OPEN_WORK))
 
 
-def extract(importer: Importer, upload: Upload, on_page: bool) -> ExtractedTable:
+def extract(
+    importer: Importer, upload: Upload, on_page: bool, places: KnownPlaces | None = None
+) -> ExtractedTable:
     """Read an upload for a review: the caller decides what its ``problem`` means."""
     return extract_table(
         importer.columns,
@@ -211,6 +214,7 @@ def extract(importer: Importer, upload: Upload, on_page: bool) -> ExtractedTable
         interpret=importer.interpret,
         for_review=True,
         on_page=on_page,
+        places=places,
     )
 
 

@@ -99,6 +99,7 @@ class Layout:
     """True if the ``fields`` of a mapping file decide the meanings, and not the headings."""
     is_on_page: bool = False
     """True if every proposal will be answered, so that a likely guess need not be a question."""
+    home: str = ""
     findings: Any = None
     """Anything that ``interpret`` wants the table's rows to carry, as ``ParsedRow.findings``."""
     proposals: list[Question] = field(default_factory=list)

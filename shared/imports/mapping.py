@@ -64,7 +64,7 @@ class FieldMap:
     sheet: str = ""
     answers: Mapping[str, str] = field(default_factory=dict)
     findings: object = None
-    caption: str = ""
+    home: str = ""
 
     def with_values(self, values: Mapping[str, Mapping[str, str]]) -> "FieldMap":
         """Return this map with further replacements."""

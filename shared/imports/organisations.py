@@ -7,13 +7,11 @@ from itertools import product
 from typing import Any, Generic, TypeVar
 
 from shared.imports.captions import SHEET_NAME, TITLE
-from shared.imports.choices import Choices, digest
 from shared.imports.columns import Column, parse_code
-from shared.imports.importer import ParsedRow
 from shared.imports.layout import Layout
 from shared.imports.place_names import level_of, place_in_title, place_of, without_level
 from shared.imports.place_names import name_key as name_key
-from shared.imports.questions import Question, Tick, ask_about_meanings, unknown_value
+from shared.imports.questions import Question, unknown_value
 from shared.refusal import Invalid
 
 Node = TypeVar("Node", bound=Mapping[str, Any])
@@ -29,6 +27,7 @@ ORGANISATION = Column(
     parse=parse_code,
     also=("所属单位", "所属妇联", "所在村社区"),
     stated_in=place_in_title,
+    default=("所选组织", "the selected organisation"),
 )
 VILLAGE_HEADINGS = (
     *("所在村", "所属村", "所在社区", "所属社区", "所属村社区", "所在村居", "村社区", "村居"),
@@ -47,11 +46,6 @@ class OrganisationNotListed(Invalid):
 class OrganisationUnclear(Invalid):
     zh = "有多个同名组织，请改填其中之一：{names}。"
     en = "Several organisations have this name. Enter one of these: {names}."
-
-
-class TitleNamesPlace(OrganisationNotListed):
-    zh = "标题写有下级组织，请确认导入哪个组织。"
-    en = "The title names an organisation below the selected one. Confirm where the rows belong."
 
 
 def drop_report_places(layouts: Sequence[Layout], columns: Sequence[Column]) -> None:
@@ -85,7 +79,6 @@ class OrganisationNames(Generic[Node]):
         self._by_text: dict[str, list[Node]] = defaultdict(list)
         self._by_place: dict[str, list[Node]] = defaultdict(list)  # closed ones too
         self._questions: dict[tuple[str, str], Question] = {}
-        self._captions: dict[str, list[Node]] = {}
         tree = sorted(nodes, key=lambda node: node["path"])
         suffixes = {f"（{node['name']}）" for node in tree if _is_merged(node)}
         for node in tree:
@@ -135,28 +128,15 @@ class OrganisationNames(Generic[Node]):
             )
         return matches[0]
 
-    def find_in_title(self, row: ParsedRow) -> Node:
-        """Place a row that names no organisation. Raises TitleNamesPlace to have that confirmed."""
-        if "organisation" in row.present or not (named := self._named_in(row.caption)):
-            return self.find(None)
-        key, error = f"place of {digest(row.caption)}", TitleNamesPlace(field="organisation")
-        labels = {node["_id"]: self.label(node["path"]) for node in named}
-        labels[self._root_id] = self.find(None)["name"]
-        if named[1:] or row.answers.get(key) in labels:
-            wording = f"“{row.caption[:40]}”导入哪个组织？", f"Import “{row.caption[:40]}” where?"
-            return self.find(row.choose(error, key, wording, labels))
-        (name, own), (on, off) = labels.values(), (Choices(answers={key: at}) for at in labels)
-        zh, en = f"标题 → 所属组织 {name}（否则为{own}）", f"Title → {name}, rather than {own}"
-        raise error.asking(ask_about_meanings([Tick(zh, en, on, off)]))
-
-    def _named_in(self, caption: str) -> list[Node]:
+    def named_in(self, caption: str) -> list[Node]:
         """List the lowest organisations whose places a caption mentions."""
-        if caption not in self._captions:
-            text, keys = name_key(caption), filter(level_of, self._by_place if caption else ())
-            paths = {node["path"] for key in keys if key in text for node in self._by_place[key]}
-            paths = {path for path in paths if sum(other.startswith(path) for other in paths) == 1}
-            self._captions[caption] = [node for node in self.descendants() if node["path"] in paths]
-        return self._captions[caption]
+        keys = filter(level_of, filter(name_key(caption).__contains__, self._by_place))
+        paths = {node["path"] for key in keys for node in self._by_place[key]}
+        paths = {path for path in paths if sum(other.startswith(path) for other in paths) == 1}
+        return [node for node in self.descendants() if node["path"] in paths]
+
+    def is_below(self, text: str) -> bool:
+        return any(node["_id"] != self._root_id for node in self.matches(text[:100]))
 
     def descendants(self) -> list[Node]:
         """List the organisations below the selected one, each after its parent."""
@@ -209,3 +189,6 @@ class OrganisationNames(Generic[Node]):
         suffixes = ["/".join(below[start:]) for start in reversed(range(len(below)))]
         suffixes = [text for text in suffixes if text != SELECTED]  # a unit may be named so
         return [*suffixes, "/".join([SELECTED, *below]), "/".join([root, *below])]
+
+
+KnownPlaces = OrganisationNames[Any]

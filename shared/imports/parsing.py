@@ -70,7 +70,7 @@ class RowParser:
             answers=field_map.answers,
             findings=field_map.findings,
             share=row.share,
-            caption=field_map.caption,
+            home=field_map.home,
         )
         return parsed, problems
 

@@ -93,11 +93,6 @@ def ask_with_ticks(key: str, zh: str, en: str, ticks: Sequence[Tick]) -> Questio
     return Question(key, zh, en, options, ticks=ticks, is_proposal=True)
 
 
-def ask_about_meanings(ticks: Sequence[Tick]) -> Question:
-    """Build a part of the one question that the file and its rows share."""
-    return ask_with_ticks("meanings", "这样读对吗？", "Is this read correctly?", ticks)
-
-
 def unknown_value(
     field: str, text: str, options: Iterable[tuple[str, str, str]], *, typed: bool = False
 ) -> Question:

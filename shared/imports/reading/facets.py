@@ -14,7 +14,7 @@ from shared.imports.rows import Row
 from shared.people.names import is_form_of_address, is_full_name
 from shared.refusal import Invalid
 
-_MAX_VALUES, _MAX_FILTER_VALUES, _MAX_UNREPEATED, _MAX_QUOTED = 12, 100, 5, 40
+_MAX_VALUES, _MAX_FILTER_VALUES, _MAX_UNREPEATED, _MAX_QUOTED = 12, 100, 5, 200
 _MAX_TERM = 4
 _CODES = frozenset("0123")
 _NUMBER = "(number)"
@@ -72,27 +72,31 @@ def keep_counted(rows: Iterable[Row], layout: Layout) -> Iterator[Row]:
 def list_facets(
     tables: Sequence[tuple[Layout, Sequence[Row]]], *, has_amounts: bool
 ) -> Iterator[Question]:
-    """Ask about each unused column that has few values, in one question for the whole file."""
+    """Ask about each unused column that has few values or remarks, in one question."""
     ticks: dict[str, list[Tick]] = {}
     voids: dict[str, set[str]] = {}
+    undecided = {n for item, _ in tables for t in item.offers if t.is_open for n in t.on.headings}
     for name, rows in _unused_columns(tables).items():
-        chosen, counts = tables[0][0].choices.counted.get(name, {}), Counter[str]()
-        for text, count in Counter(row.cells[name] for row in rows).items():
-            counts[_value_of(text)] += count
-            if len(counts) > _MAX_FILTER_VALUES:
-                break
+        chosen, counts = tables[0][0].choices.counted.get(name, {}), _count_values(name, rows)
         new = [value for value in counts if not _choice(chosen, value)]
         void = {value for value in new if _is_void(name, value)}
         unticked = void | {value for value in new if _is_absent(name, value)}
         unticked.update(() if has_amounts or _RELATIVE.search(name) else filter(_GONE.match, new))
         if has_amounts and _ABOUT_ROW.fullmatch(name):
             unticked.update(filter(_CALLED_OFF.search, new))
-        remarks = {value for value in new if _is_remark(name, value, counts)} - unticked
-        is_filter = unticked or SKIP in chosen.values() or (remarks and _is_annotated(name, counts))
+        if f"remarks in {name}" in tables[0][0].answers:
+            new = [value for value in new if value in unticked]
+        remarks = _find_remarks(name, counts).intersection(new) - unticked
+        is_filter = unticked or remarks or SKIP in chosen.values()
         is_few = _has_few_values(counts, is_answered=bool(chosen)) and not _is_detail(name, counts)
-        if new and (is_filter or is_few) and len(counts) <= _MAX_FILTER_VALUES:
+        if new and (is_filter or (is_few and name not in undecided)):
+            new.sort(key=lambda value: value not in unticked)
+            new, rest = new[:_MAX_FILTER_VALUES], new[_MAX_FILTER_VALUES:]
+            if len(counts) > _MAX_FILTER_VALUES:
+                counts = Counter({value: counts[value] for value in new})
             unticked |= {value for value in counts if _choice(chosen, value) == SKIP}
             ticks[name] = _list_ticks(name, counts, unticked, new if chosen else [], remarks)
+            ticks[name] += [_tick_rest(name, rest)] if rest else []
             voids[name] = void
     if ticks:
         question = _ask(ticks)
@@ -102,6 +106,17 @@ def list_facets(
                 if row.cells.get(name) in void:
                     row.doubt(error, (name,))
         yield question
+
+
+def _count_values(name: str, rows: Sequence[Row]) -> Counter[str]:
+    """Count a column's values, unless they are many and cannot be remarks."""
+    texts, counts = Counter(row.cells[name] for row in rows), Counter[str]()
+    is_prose = _REMARK.search(name) or 2 * max(texts.values(), default=0) >= len(rows)
+    for text, count in texts.items():
+        counts[_value_of(text)] += count
+        if len(counts) > _MAX_FILTER_VALUES and not is_prose:
+            return Counter()
+    return counts
 
 
 def _unused_columns(tables: Sequence[tuple[Layout, Sequence[Row]]]) -> dict[str, list[Row]]:
@@ -125,7 +140,7 @@ def _value_of(text: str) -> str:
 
 
 def _choice(chosen: Mapping[str, str], value: str) -> str | None:
-    return chosen.get(value) or chosen.get(digest(value))
+    return chosen.get(value) or chosen.get(digest(value)) if chosen else None
 
 
 def _is_void(name: str, value: str) -> bool:
@@ -142,17 +157,23 @@ def _is_absent(name: str, value: str) -> bool:
     return bool(_ABSENT.match(value) and (is_about_row or "参" not in value))
 
 
-def _is_remark(name: str, value: str, counts: Counter[str]) -> bool:
-    """Check for words that set some rows apart, and that only a person can understand."""
-    is_rare = counts[value] == 1 or 4 * counts[value] <= counts.total()
+def _find_remarks(name: str, counts: Counter[str]) -> set[str]:
+    """Return the words that set some rows apart, and that only a person can understand."""
+    total, phrases = counts.total(), {v for v in counts if len(v) > _MAX_TERM} - {_NUMBER}
+    rare = {value for value, count in counts.items() if count == 1 < total or 4 * count <= total}
     if _REMARK.search(name):
-        return value not in ("", "无") and (is_rare or "" in counts)
-    is_phrase = len(value) > _MAX_TERM and value != _NUMBER
-    return is_phrase and is_rare and 2 * max(counts.values()) >= counts.total()
+        return (set(counts) if "" in counts else rare | phrases) - {"", "无"}
+    is_sparse = 2 * max(counts.values(), default=0) >= total and not _is_detail(name, counts)
+    return rare & phrases if is_sparse else set()
 
 
-def _is_annotated(name: str, counts: Counter[str]) -> bool:
-    return bool(_REMARK.search(name)) and 2 * counts[""] >= counts.total()
+def _tick_rest(name: str, values: Sequence[str]) -> Tick:
+    zh, en = (
+        f"另外 {len(values)} 种内容，请在表格中查看",
+        f"{len(values)} more: read them in the sheet",
+    )
+    off = Choices(counted={name: dict.fromkeys(values, SKIP)})
+    return Tick(zh, en, Choices(answers={f"remarks in {name}": KEEP}), off, is_open=True)
 
 
 def _is_detail(name: str, counts: Counter[str]) -> bool:
@@ -184,9 +205,8 @@ def _list_ticks(
     ticks = []
     for value, count in counts.most_common():
         zh, en = label_value(value)
-        zh, en = (
-            (f"新出现：{zh}", f"New: {en}") if value in new and value not in remarks else (zh, en)
-        )
+        if value in new and value not in remarks:
+            zh, en = f"新出现：{zh}", f"New: {en}"
         on, off = (Choices(counted={name: {value: choice}}) for choice in (KEEP, SKIP))
         zh, en = f"{zh}（{count} 行）", f"{en} ({count})"
         ticks.append(Tick(zh, en, on, off, value not in void, value in remarks))

@@ -15,7 +15,7 @@ from shared.imports.choices import BadMapping, Choices
 from shared.imports.columns import Column, has_text
 from shared.imports.headings import HeadingIndex, is_serial_heading
 from shared.imports.layout import Heading, Layout, Statement
-from shared.imports.questions import Option, Question, answer
+from shared.imports.questions import Option, Question, answer, ask_to_choose
 from shared.imports.reading.name_lists import split_phone
 from shared.imports.reading.other_people import ANOTHERS
 from shared.imports.surveys import WENJUANXING_CHANNEL, WENJUANXING_MARK, AnswersAreNumbers
@@ -231,17 +231,14 @@ def _choose_statement(layout: Layout, column: Column) -> None:
 
 
 def _ask_about_month(text: str) -> Question:
-    key = f"meaning of {text}"
-    return Question(
-        key,
-        f"标题下的“{text}”是表中记录所属的时间，还是制表时间？",
-        f"Is “{text}” under the title the period of the rows, or when the list was made?",
-        [
-            answer(key, _PERIOD, "记录所属的时间", "The rows are from then"),
-            answer(key, _MADE, "制表时间，不采用", "The list was made then: do not use it"),
-        ],
-        group=("都是记录所属的时间", "All are the periods of their rows"),
-    )
+    zh = f"标题下的“{text}”是表中记录所属的时间，还是制表时间？"
+    en = f"Is “{text}” under the title the period of the rows, or when the list was made?"
+    labels = {
+        _PERIOD: ("记录所属的时间", "The rows are from then"),
+        _MADE: ("制表时间，不采用", "The list was made then: do not use it"),
+    }
+    group = "都是记录所属的时间", "All are the periods of their rows"
+    return ask_to_choose(f"meaning of {text}", zh, en, labels)._replace(group=group)
 
 
 def _ask_for_missing(layout: Layout, column: Column) -> Question:

@@ -12,7 +12,7 @@ from shared.imports.choices import Choices, digest
 from shared.imports.columns import Column, has_text
 from shared.imports.headings import is_declared
 from shared.imports.layout import Heading, Layout
-from shared.imports.questions import Option, Question, Tick, ask_about_meanings
+from shared.imports.questions import Option, Question, Tick, ask_with_ticks
 from shared.imports.reading.meanings import read_caption, units_in_heading
 from shared.imports.reading.name_lists import split_phone
 from shared.imports.reading.other_people import ANOTHERS, is_own_detail
@@ -52,7 +52,9 @@ def list_proposals(layouts: Sequence[Layout], columns: Sequence[Column]) -> list
                 ticks[caption, column.name] = tick
     for tick in (tick for layout in layouts for tick in layout.offers):
         ticks.setdefault(("", str(tick.on)), tick)
-    inferred = ask_about_meanings([*ticks.values()])
+    inferred = ask_with_ticks(
+        "meanings", "这样读对吗？", "Is this read correctly?", [*ticks.values()]
+    )
     return [inferred] * bool(ticks) + [q._replace(is_proposal=True) for q in proposals.values()]
 
 
@@ -68,7 +70,9 @@ def propose_name(layouts: Sequence[Layout], columns: Sequence[Column]) -> None:
         match [heading for heading in layout.headings_of("") if _lists_names(layout, heading)]:
             case [heading] if not layout.is_chosen(heading):
                 layout.assign(heading, column.name)
-                layout.offers.append(_offer(layout, heading, column, _sample(layout, heading)[0]))
+                layout.offers.append(
+                    offer_column(layout, heading, column, _sample(layout, heading)[0])
+                )
 
 
 def _lists_names(layout: Layout, heading: Heading) -> bool:
@@ -78,7 +82,7 @@ def _lists_names(layout: Layout, heading: Heading) -> bool:
     return 2 * len(names) > len(texts) and not is_doubtful
 
 
-def _offer(layout: Layout, heading: Heading, column: Column, text: str) -> Tick:
+def offer_column(layout: Layout, heading: Heading, column: Column, text: str) -> Tick:
     layout.covered.add(heading.name)
     on, off = Choices({heading.name: column.name}), Choices({heading.name: ""})
     return Tick(*_word_cell(layout, heading, column, text), on, off)
@@ -97,7 +101,9 @@ def _offer_unused(layout: Layout, column: Column) -> Iterator[Tick]:
         if 2 * len(fitting) > len(texts) and not (is_settled or name in layout.choices.counted):
             is_on = is_free and is_own_detail(layout, heading)
             is_open = is_on and _may_reach_another(layout, heading, column)
-            yield _offer(layout, heading, column, fitting[0])._replace(is_on=is_on, is_open=is_open)
+            yield offer_column(layout, heading, column, fitting[0])._replace(
+                is_on=is_on, is_open=is_open
+            )
             is_free &= not is_on
 
 

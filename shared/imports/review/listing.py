@@ -27,7 +27,7 @@ _WORDS = {
     SECTION: ("作为小标题", "a section title"),
     HEADER: ("作为表头", "a header"),
 }
-_BLANK = ("（空）", "(empty)")
+_BLANK, _QUOTED = ("（空）", "(empty)"), ("answers", "values")
 
 
 def label_key(path: Sequence[str], value: str) -> str:
@@ -87,17 +87,16 @@ def list_choices(
         for heading in layout.headings
         if sum(other.parts[-1:] == heading.parts[-1:] for other in layout.headings) > 1
     }
-    for path, value in choices.items():
-        if path[0] == "counted":
-            continue
+    seen: set[str] = set()  # an answer that confirms several things is quoted once
+    for path, value in (item for item in choices.items() if item[0][0] != "counted"):
+        label = labels.get(label_key(path, value))
         if path[0] == "cells":
             texts = [table.replaced.get(path[1], ""), value]
             old, new = map(mask_secret, texts) if path[1] in secret else texts
             zh, en = (f"{path[1]}: {old or blank} → {new or blank}" for blank in _BLANK)
-        elif path[0] in ("answers", "values", "confirmed") and (
-            label := labels.get(label_key(path, value))
-        ):
+        elif label and (path[0] in _QUOTED or (path[0] == "confirmed" and label[0] not in seen)):
             zh, en = label
+            seen.add(zh)
         else:
             is_column = path[0] in ("headings", "units", "merged", "blanks")
             shown = (path[0], twins.get(path[1], path[1])) if is_column else path

@@ -93,6 +93,7 @@ class Overview(TypedDict):
     tables: list[SheetTable]
     choices: list[ListedChoice]
     constants: dict[str, str]
+    defaults: NotRequired[list[Text]]
     problem: Text | None
 
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from typing import NotRequired, TypedDict, cast
 
 from shared.imports.choices import SKIP, Choices
-from shared.imports.questions import Option, Question, ask_about_meanings
+from shared.imports.questions import Option, Question
 from shared.imports.review.masking import mask_ids
 from shared.imports.rows import Place, Row, format_ranges
 from shared.storage.mongo import Document
@@ -77,9 +77,7 @@ class OpenQuestions:
             if question.key.startswith("value of ") and mask_ids(question.key) != question.key:
                 continue  # an ID number in the wrong column, which the options would quote
             asked = self._asked.setdefault(question.key, _Asked(question))
-            is_asked, ticks = True, asked.question.ticks
-            if question.key == "meanings" and question.ticks[0] not in ticks:
-                asked.question = ask_about_meanings([*ticks, *question.ticks])
+            is_asked = True
             if row and asked.last != row.place:
                 asked.count, asked.last = asked.count + 1, row.place
                 if question.key.startswith("value of "):

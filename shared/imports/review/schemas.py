@@ -90,6 +90,7 @@ class ImportReview(Schema):
     questions = fields.List(fields.Nested(ImportQuestion()))
     proposals = fields.List(fields.Nested(ImportQuestion()))
     choices = fields.List(fields.Dict(), metadata=_about("{path, zh, en}"))
+    defaults = fields.List(fields.Dict(), metadata=_about("{zh, en}: stored without a cell"))
     pages = fields.Integer(metadata=_about(f"of {PAGE_SIZE} rows"))
     rows = fields.List(fields.Nested(ImportReviewRow()))
 

@@ -9,7 +9,7 @@ from webtest import Upload
 from services.volunteers.earlier_hours.operations.decisions import import_hours
 from shared.spreadsheets import write_csv
 from tests.contexts import make_context
-from tests.integration.imports.lists import HEADER, TOWN, counts, person_row
+from tests.integration.imports.lists import HEADER, TOWN, VILLAGE, counts, person_row
 from tests.integration.volunteers.browsing import form_posting_to, form_with
 from tests.pages import open_browser
 from tests.unit.volunteers.earlier_hours.files import workbook
@@ -185,6 +185,29 @@ def test_the_same_file_with_other_hours_is_credited_once(hours, bearer, is_appro
         for option in question["options"]
     ]
     assert results == [("done", 0, 1, 0), ("done", 1, 0, 0)]
+
+
+@pytest.mark.parametrize("reference", ["", "J1"])
+def test_a_file_saved_with_other_hours_is_asked_about(hours, browser, reference):
+    table = f"记录编号,姓名,手机号,日期,时长\n{reference},李梅,13800000002,2019-03-05,"
+    hours.run_import(f"{table}2", source="台账")
+    assert "是同一批时长吗" in upload(browser, f"{table}3").text
+
+
+def test_a_record_that_gains_the_activity_in_its_title_counts_once(hours, browser, bearer):
+    table = "“护河”台账\n记录编号,姓名,手机号,日期,时长\nJ1,李梅,13800000002,2019-03-05,2"
+    approve(hours, hours.run_import(table, source="台账")["id"], bearer)
+    page = upload(browser, table).forms["review"].submit("confirm").follow()
+    assert ("护河 2 小时" in page.text, stats(page)[1]) == (True, "已有或重复 1 行")
+
+
+def test_new_people_join_the_village_in_the_title_once_that_is_confirmed(hours, browser):
+    table = "和平村台账\n姓名,日期,时长\n周红,2019-03-05,2"
+    assert "第 3 行 周红" in upload(browser, table).html.select_one("#defaults").parent.text
+    [proposal] = hours.run_import(table, source="台账")["proposals"]
+    answers = proposal["ticks"][0]["on"]["answers"] | {"unknown people": "add with consent"}
+    hours.run_import(table, json.dumps({"answers": answers}), source="台账")
+    assert hours.store.database["people"].find_one({"name": "周红"})["organisation_id"] == VILLAGE
 
 
 def test_a_row_that_was_skipped_is_added_without_a_question(hours):

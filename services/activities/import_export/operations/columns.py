@@ -18,6 +18,7 @@ from shared.imports.columns import (
     text_up_to,
 )
 from shared.imports.dates import MIDNIGHT, fits_format
+from shared.imports.organisations import ORGANISATION
 from shared.imports.periods import DAY_PARTS, lacks_year, parse_span
 from shared.imports.units import PEOPLE, looks_like_duration
 from shared.imports.years import YEAR, Yearless
@@ -105,7 +106,8 @@ COLUMNS = (
     Column("organisation", "组织单位", "Organisation",
            "名称、区划代码或编号，须在所选组织之内；空白为所选组织。",
            "Name, area code or ID within the selected organisation, which is the default.",
-           parse=parse_code, also=("主办单位", "所属组织", "所属单位")),
+           parse=parse_code, also=("主办单位", "所属组织", "所属单位"),
+           default=ORGANISATION.default),
     Column("contact", "联系电话", "Contact", "公开的咨询电话。", "A public phone number.",
            parse=text_up_to(50), also=("咨询电话", "电话", "联系方式")),
     Column("date", "日期", "Date", "场次开始的日期；已结束的活动可以只写到月或年。",
@@ -127,20 +129,23 @@ COLUMNS = (
     Column("ends", "结束时间", "End", "代替“日期”和“起止时间”。", "Replaces Date and Times.",
            parse=parse_time_cell, listed=False, also=("End time",)),
     Column("role", "岗位", "Role", "空白为“志愿者”。", "Leave blank for general volunteers.",
-           parse=text_up_to(50), example="引导员", also=("志愿岗位", "岗位名称")),
+           parse=text_up_to(50), example="引导员", also=("志愿岗位", "岗位名称"),
+           default=("志愿者", "general volunteers"), default_with=("places",)),
     Column("places", "人数", "Places", "该岗位需要的人数。", "Number of people needed.",
            parse=parse_count, example="12", unit=PEOPLE,
-           also=("招募人数", "需要人数", "需求人数", "计划人数", "名额")),
+           also=("招募人数", "需要人数", "需求人数", "计划人数", "名额"),
+           default=("与志愿者人数相同", "the number of volunteers"), default_with=("volunteers",)),
     Column("gives", "所得", "Gives", "服务计入服务时长；培训和不计的没有时长。空白为服务。",
            "Only “service” (the default) earns hours; “training” and “nothing” do not.",
            example="服务", keeps_none=True, also=("岗位性质", "性质"),
+           default=("计入服务时长", "service hours"), default_with=("places",),
            choices={
                "service": ("服务", "service", "服务时长", "志愿服务", "志愿"),
                "training": ("培训", "training", "学习", "课程"),
                "nothing": ("不计", "nothing", "不计时长"),
            }),
     Column("map", "坐标来源", "Coordinate source", "空白为 GPS。", "Default: GPS.", listed=False,
-           also=("坐标系",),
+           also=("坐标系",), default=("GPS", "GPS"), default_with=("latitude",),
            choices={
                "gcj02": ("高德", "Amap", "高德地图", "腾讯", "腾讯地图", "Tencent", "GCJ-02"),
                "bd09": ("百度", "Baidu", "百度地图", "BD-09"),

@@ -35,8 +35,8 @@ from shared.imports.base import run_pending
 from shared.imports.columns import OWN_SOURCE
 from shared.imports.importer import Entry, Importer, ParsedRow
 from shared.imports.layout import Layout
-from shared.imports.organisations import OrganisationNames
-from shared.imports.questions import Question, answer
+from shared.imports.organisations import KnownPlaces, OrganisationNames
+from shared.imports.questions import ask_to_choose
 from shared.imports.years import forget_unneeded_years, get_year, read_with_year
 from shared.parsing.coordinates import to_wgs84
 from shared.refusal import Invalid
@@ -44,14 +44,14 @@ from shared.storage.mongo import Document
 
 _PAST = "past activities"
 _SKIP = "skip"
-_ASK_ABOUT_PAST = Question(
+_ASK_ABOUT_PAST = ask_to_choose(
     _PAST,
     "表中有已经结束的活动。如何处理？",
     "Some of these activities are over. What should happen to them?",
-    [
-        answer(_PAST, ARCHIVE, "作为历史档案导入", "Import them into the archive"),
-        answer(_PAST, _SKIP, "不导入这些活动", "Leave them out"),
-    ],
+    {
+        ARCHIVE: ("作为历史档案导入", "Import them into the archive"),
+        _SKIP: ("不导入这些活动", "Leave them out"),
+    },
 )
 
 
@@ -98,6 +98,10 @@ class ImportActivities(Importer):
             return place, get_year(row), number
         return self._first_lists.setdefault((number, row.values["title"]), place), None, number
 
+    def known_places(self, job: Document) -> KnownPlaces:
+        self._scope = self._scope or _Scope(job, self._context)
+        return self._scope.names
+
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry | None:
         """Build one activity from its rows. Raises parsing and validation errors."""
         scope = self._scope = self._scope or _Scope(job, self._context)
@@ -113,7 +117,7 @@ class ImportActivities(Importer):
         system = given.pop("map", None)
         if point := given.get("point"):
             point["latitude"], point["longitude"] = to_wgs84(**point, system=system)
-        organisation = scope.names.find(values[0]["organisation"])
+        organisation = scope.names.find(values[0]["organisation"] or rows[0].home)
         given |= scope.settings.read(values, zone) | {"organisation_id": organisation["_id"]}
         if given["status"] == "closed":
             given |= read_results(values, is_exported=is_exported)

@@ -104,7 +104,7 @@ def _column(name: str, parse: Parse | None = None, *words: str, **options: Any) 
 
 
 SETTING_COLUMNS = (
-    _column("person_in_charge_id", text_up_to(300)),
+    _column("person_in_charge_id", text_up_to(300), default=("上传者", "the uploader")),
     _column("bodily_risk", parse_yes_no),
     *(_column(name, text_up_to(FIELDS_BY_NAME[name].maximum)) for name in ("insurance", "bring")),
     _column("mode", choices=FIELDS_BY_NAME["mode"].choices),

@@ -6,7 +6,7 @@ from services.registers.context import Context
 from shared.cases.refusals import EncryptionNotConfigured
 from shared.imports.base import BaseImporter
 from shared.imports.importer import ParsedRow
-from shared.imports.organisations import OrganisationNames
+from shared.imports.organisations import KnownPlaces, OrganisationNames
 from shared.imports.people import find_named
 from shared.people.directory import Directory
 from shared.security import keyring
@@ -30,6 +30,9 @@ class RegisterImporter(BaseImporter):
     def unseal(self, data: bytes, job_id: str) -> bytes:
         return keyring.decrypt(self._encryption_key(), data, job_id) if self.key_name else data
 
+    def known_places(self, job: Document) -> KnownPlaces:
+        return self._names_within(job["organisation_id"])
+
     def known(self, keys: Sequence[str]) -> set[str]:
         return self._already_imported.intersection(keys)
 
@@ -49,7 +52,7 @@ class RegisterImporter(BaseImporter):
         """A sheet or section may be named after a hamlet, which has no organisation."""
         names, text = self._names_within(job["organisation_id"]), row.values["organisation"]
         is_other_place = "organisation" in row.captioned and not names.matches(text or "")
-        return names.find(text) if text and not is_other_place else names.find_in_title(row)
+        return names.find(text if text and not is_other_place else row.home)
 
     def _find_volunteer_id(self, text: str, field: str, job: Document) -> str:
         people = self._copies.kept["people"].rows

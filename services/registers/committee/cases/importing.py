@@ -25,7 +25,7 @@ from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.ids import id_from
 from shared.imports.base import uploader_of
 from shared.imports.births import parse_birth
-from shared.imports.captions import without_numbering
+from shared.imports.captions import TITLE, without_numbering
 from shared.imports.choices import KEEP
 from shared.imports.columns import (
     CellMissing,
@@ -66,7 +66,9 @@ _PLACE = re.compile(
     r"\w+?(?:[(（](?:社区|居|街道|镇)[)）])?(?:妇联|(?<=[村区镇乡道县])(?=第|执委|妇女))"
 )
 _JOINED = re.compile("[增替递]补|补选")
+_SINCE = "任|当选|就职|[起开]始|[进加]入|(?i:since|elected|start)"
 _DATED = re.compile(r"20\d\d[年./-][\d月日./-]*")
+_WITH_TERM = "从本届开始之日起任职", "in office from the start of the term"
 _COPIED = (*domain.PERSONAL_DETAILS, "entry", "joined_on", "entry_reason")
 
 
@@ -156,6 +158,7 @@ COLUMNS = (
         example="执委",
         same_for_all=True,
         stated_in=_seat_in,
+        looks_like=domain.is_post,
     ),
     _column("is_delegate", "是否代表", "是否妇女代表", "是否为代表", parse=parse_yes_no),
     _column("workplace", "工作单位", "单位", "单位及职务", "工作单位和职务", "现工作单位及职务"),
@@ -174,7 +177,7 @@ COLUMNS = (
     ),
     _column("volunteer_id", "志愿者编号", "Volunteer number", parse=parse_code),
     _column("entry", "产生方式", choices=domain.ENTRIES | {"": ("当选", "Elected", "选举")}),
-    _column("joined_on", "增补日期", "增补时间", "替补日期", parse=_parse_day),
+    _column("joined_on", "增补日期", "增补时间", "替补日期", parse=_parse_day, default=_WITH_TERM),
     _column("entry_reason", "增补原因"),
     replace(ORGANISATION, also=("所属妇联", "任职妇联", "妇联名称")),
     Column(
@@ -185,6 +188,8 @@ COLUMNS = (
         "Defaults to the current term.",
         parse=_parse_ordinal,
         stated_in=_term_in,
+        default=("本届", "the current term"),
+        looks_like=re.compile(rf"第?{_NUMERAL}届").fullmatch,
     ),
     Column(
         "contact_ids",
@@ -230,6 +235,7 @@ class CommitteeImporter(RegisterImporter):
             title = " ".join([*filter(None, titles)][:2])
             layout.findings = _Findings(title, _find_notes(layout), _find_dates(layout))
             _ask_about_unused(layout)
+            layout.covered.add(TITLE)  # see _find_office
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
         """Check everything that saving would refuse, and return the form's values."""
@@ -299,7 +305,7 @@ class CommitteeImporter(RegisterImporter):
 
     def _find_office(self, row: ParsedRow, job: Document) -> Document:
         """Return the row's organisation. Ask if the title names another than the selected one."""
-        office = self._find_organisation(row._replace(caption=""), job)
+        office = self._find_organisation(row, job)
         if row.values["organisation"] or not (title := _PLACE.search(_findings(row).title)):
             return office
         place = re.sub(r"^\d+年度?", "", title[0])
@@ -414,9 +420,10 @@ def _find_dates(layout: Layout) -> dict[int, str]:
     return {
         line.number: f"{heading.label} {text}"
         for heading in reversed(layout.headings_of(""))  # a start stands before an end
-        if re.search("任|当选|就职|[起开]始|[进加]入|(?i:since|elected|start)", heading.label)
+        if not re.search("生|党|团|工作|毕业|(?i:birth)", heading.label)
         for line in layout.data
         if _DATED.search(text := heading.text_in(line))
+        if _DATED.fullmatch(text) or re.search(_SINCE, heading.label)
     }
 
 

@@ -51,7 +51,7 @@ from shared.imports.layout import Heading, Layout
 from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
 from shared.imports.periods import parse_last_period
 from shared.imports.processing import run_next
-from shared.imports.questions import Option, Question, answer, unknown_value
+from shared.imports.questions import Option, Question, answer, ask_to_choose, unknown_value
 from shared.imports.surveys import option_text
 from shared.imports.units import split_unit
 from shared.parsing.numbers import number_in_own_unit
@@ -68,18 +68,15 @@ _OWNER = replace(
 _ENDED = Column("until", *ENDED_ON, "", "", parse=parse_last_period, listed=False)
 _TOWN = re.compile("(?:所[在属])?[乡镇街][乡镇街道、/（）()]*|town", re.I)
 _BRACKET = re.compile(r"\((?:单位:?)?([^()]+)\)\W*$")
-_SAME_NAME = Question(
+_SAME_NAME = ask_to_choose(
     "rows with a known name",
     "有的行与台账中已有的记录同名、同组织，但内容不同。如何处理？",
     "Some rows have the name and organisation of an existing row, but other values. What are they?",
-    [
-        answer("rows with a known name", *option)
-        for option in (
-            ("update", "是同一条，用表格中填写的内容更新", "The same rows: update them"),
-            ("skip", "是同一条，跳过", "The same rows: skip them"),
-            ("add", "是另一条，新增", "Other rows: add them"),
-        )
-    ],
+    {
+        "update": ("是同一条，用表格中填写的内容更新", "The same rows: update them"),
+        "skip": ("是同一条，跳过", "The same rows: skip them"),
+        "add": ("是另一条，新增", "Other rows: add them"),
+    },
 )
 
 
@@ -114,6 +111,9 @@ class RowImporter(RegisterImporter):
                 similar = [item for item in layout.headings_of("") if _resembles(item, column)]
                 if len(similar) == 1 and not layout.headings_of(column["key"]):
                     layout.assign(similar[0], column["key"])
+                is_owner = column["kind"] == "organisation" and column["name"] in _OWNER.also
+                if is_owner and layout.headings_of(column["key"]):
+                    layout.covered.add(_OWNER.name)
                 if column["unit"]:
                     for heading in layout.headings_of(column["key"]):
                         _check_unit(layout, heading, column["unit"])

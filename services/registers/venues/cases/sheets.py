@@ -113,6 +113,7 @@ COLUMNS = (
         choices=_TYPES,
         has_own_choices=True,
         stated_in=_type_in,
+        default=("按名称判断", "as its name shows"),
         unless=("title",),
     ),
     replace(ORGANISATION, also=(*ORGANISATION.also, *VILLAGE_HEADINGS)),
@@ -125,6 +126,8 @@ COLUMNS = (
         parse=parse_last_period,
         same_for_all=True,
         example="2016-03-08",
+        default=("从导入当天起计入现有数", "counted from the day of the import"),
+        looks_like=re.compile(r"(?:19|20)\d\d(?:[-/.年][-/.\d月日]*|\d{4})?").fullmatch,
         also=(
             "建成时间",
             "成立时间",
@@ -144,7 +147,13 @@ COLUMNS = (
     _column("radius", "签到范围", "签到半径", parse=_parse_radius),
     _column("level", choices=_LEVELS),
     Column(
-        "model_since", "示范认定日期", "Model venue since", *_START_HELP, parse=parse_last_period
+        "model_since",
+        "示范认定日期",
+        "Model venue since",
+        *_START_HELP,
+        parse=parse_last_period,
+        default=("导入当天", "the day of the import"),
+        default_with=("level",),
     ),
     _column("until", parse=parse_last_period),
     *(_column(name, parse=parse_yes_no) for name in STANDARD),

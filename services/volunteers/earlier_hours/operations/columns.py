@@ -149,7 +149,11 @@ COLUMNS = (
     ),
     Column("source", "来源", "Source", "", "", parse=text_up_to(MAX_SOURCE_LENGTH), listed=False),
     Column("reference", "记录编号", "Record ID", "", "", listed=False),
-    *PLACE_COLUMNS,
+    replace(
+        PLACE_COLUMNS[0],
+        default=("新增的人归入所选组织", "new people join the selected organisation"),
+    ),
+    *PLACE_COLUMNS[1:],
     replace(
         _unlisted("month", "月份", "Month", cells.parse_month, "月", "年月", "服务月份", "月度"),
         stated_in=cells.stated_months,

@@ -30,6 +30,7 @@ from services.volunteers.earlier_hours.store import EarlierHours, StoredRow
 from shared.ids import id_from
 from shared.imports.columns import normalise_code
 from shared.imports.importer import ParsedRow
+from shared.imports.jobs import is_strict
 from shared.parsing.identity_numbers import redact
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
@@ -58,7 +59,7 @@ class EarlierImports:
     """The other imports, as compared with the file of one job."""
 
     def __init__(self, repository: EarlierHours, job: Document) -> None:
-        self._repository, self._job = repository, job
+        self._repository, self._job, self.is_strict = repository, job, is_strict(job)
         self._names: dict[str, tuple[str, str]] = {}
         self._contained: dict[str, bool] = {}
 
@@ -101,12 +102,12 @@ class EarlierImports:
             DIFFERENT: ("是另外的时长，一并导入", "Other hours: import them too"),
         }
         zh = (
-            f"这些行与此前从“{name}”（{source}）导入的时长相符。是同一批时长吗？"
+            f"这些行与此前从“{name}”（{source}）导入的时长相符，或只有小时数不同。是同一批时长吗？"
             "如要以本表为准，请先驳回或冲销那次导入。"
         )
         en = (
-            f"These rows match hours imported from “{name}” ({source}). Are they the same? "
-            "To replace those with this file's, reject or reverse that import first."
+            f"These rows match hours imported from “{name}” ({source}), perhaps in another size. "
+            "Are they the same? To replace those, reject or reverse that import first."
         )
         group = "都是已导入的时长", "All of these were imported before"
         return row.choose(MayBeImported(field="name"), key, (zh, en), labels, group) == SAME
@@ -175,6 +176,7 @@ class History:
             seen[content] += 1
             if position := self._free_position(amount, content, seen[content], row):
                 new.append((amount, content, position, seen[content]))
+        new = [item for item in new if not self._is_resized(item[0], row)]
         if new and self._stored and not reference:
             # Approval leaves out what a pending import brings first.
             pending = [item for item in new if f"{item[1]}.{item[2]}" in self._pending_keys]
@@ -263,6 +265,17 @@ class History:
             if period.startswith(amount.period) or amount.period.startswith(period)
         )
 
+    def _is_resized(self, amount: Amount, row: ParsedRow) -> bool:
+        """Check for the same service with other hours, which the file no longer lists."""
+        imports, reference = self._imports, row.values["reference"]
+        return imports.is_strict and any(
+            imports.is_confirmed_same(item, row)
+            for item in self._by_period.get(amount.period, ())
+            if item.minutes != amount.minutes and not amount.is_balance
+            if item.content == _hash(former := amount._replace(minutes=item.minutes), reference)
+            if former not in _listed_amounts(row)
+        )
+
     def _claim(self, stored: StoredRow, row: ParsedRow, repeated: int) -> bool:
         """Ask whether a stored amount is this row's, unless earlier rows account for it."""
         is_free = repeated + self._matched[stored.content] < stored.position
@@ -334,7 +347,7 @@ def _former_titles(amount: Amount, row: ParsedRow) -> Iterator[str]:
     """Release 0.3 ignored some activities, and 0.4 added the words of a sole column's heading."""
     plan, own = plan_of(row), row.values["title"] or ""
     rest = amount.title.removeprefix(own)
-    if plan.has_new_titles:
+    if plan.has_new_titles or (row.values["reference"] and "title" in row.captioned):
         yield rest
     for part in row.parts if len(plan.slots) == 1 else ():
         yield f"{own} {read_heading(part.heading.parts).title} {rest}"

@@ -33,6 +33,7 @@ from shared.conditions import lifetime_conditions, require
 from shared.imports.importer import Entry, Importer, ParsedRow, failures
 from shared.imports.jobs import record_outdated, submitters
 from shared.imports.layout import Layout
+from shared.imports.organisations import KnownPlaces
 from shared.parsing.identity_numbers import redact
 from shared.refusal import Invalid, Refusal
 from shared.storage.mongo import Document
@@ -76,6 +77,9 @@ class HoursImporter(Importer):
     def look_up(self, rows: Sequence[ParsedRow]) -> None:
         """Note the next batch of rows, whose volunteers are then found in one query."""
         self._batch = rows  # loaded with its first entry, which brings the job's scope
+
+    def known_places(self, job: Document) -> KnownPlaces:
+        return self._store.import_lookups.organisation_names(job["organisation_id"])
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry | None:
         """Build the amounts of a row that are not imported yet, or None to skip the row."""

@@ -147,7 +147,7 @@ class PersonFinder:
         return next(iter(self._find({NamedPerson(fitting[0]["number"], None, None, None)})), None)
 
     def _add_if_asked(self, row: ParsedRow, *, is_unknown: bool) -> MatchedPerson | None:
-        key = NamedPerson.from_values(row.values), row.values["organisation"]
+        key = NamedPerson.from_values(row.values), row.values["organisation"] or row.home
         if row.answers.get(UNKNOWN_PEOPLE) == ADD and key not in self._added:
             self._added[key] = self._add(row, is_unknown=is_unknown)
         return self._added.get(key)

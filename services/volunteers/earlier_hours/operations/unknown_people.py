@@ -86,7 +86,7 @@ class UnknownPeople:
         region = self._context.settings.phone_region
         return ListedPerson(
             values["name"],
-            self._places.find(values["organisation"], "organisation"),
+            self._places.find(values["organisation"] or row.home),
             parse_phones(values["phone"], region) if values["phone"] else [],
             str((document and document.birth_date()) or ""),
             (document and document.sex()) or "",

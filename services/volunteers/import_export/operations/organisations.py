@@ -26,7 +26,7 @@ from shared.imports.columns import Column, normalise_code, parse_code, text_up_t
 from shared.imports.importer import Entry, ParsedRow
 from shared.imports.jobs import record_outdated
 from shared.imports.layout import Layout
-from shared.imports.organisations import ORGANISATION
+from shared.imports.organisations import ORGANISATION, KnownPlaces
 from shared.imports.place_names import level_of, place_in_title, place_of
 from shared.refusal import Conflict, Forbidden, Invalid, Refusal
 from shared.security.keyring import KeyRing
@@ -49,6 +49,7 @@ COLUMNS = (
         "名称或区划代码能看出层级的，可不填。",
         "Optional if the name or area code shows it.",
         also=("级别",),
+        default=("按名称或区划代码判断", "as its name or area code shows"),
         same_for_all=True,
         choices={
             "county": ("区县", "County", "县", "区"),
@@ -139,6 +140,9 @@ class OrganisationImporter(BaseImporter):
         """Collect the rows, since a parent may follow its children. Each row stands alone."""
         if row.values["name"]:
             self._unplanned.append(row)
+
+    def known_places(self, job: Document) -> KnownPlaces:
+        return self._store.import_lookups.organisation_names(job["organisation_id"])
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
         """Return a row's organisation. The first call plans them all."""

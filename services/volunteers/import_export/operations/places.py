@@ -36,9 +36,9 @@ class Places:
         A town in a column of its own tells apart villages of one name.
         """
         text = full_name = row.values[field]
-        if not text and field == "organisation":
-            return self.names.find_in_title(row)
-        towns = self.names.matches(row.values.get("town") or "") if text else []
+        if not text:
+            return self.names.find(row.home, field)
+        towns = self.names.matches(row.values.get("town") or "")
         if len(towns) == 1:
             matches = self.names.matches(text)
             inside = [node for node in matches if node["path"].startswith(towns[0]["path"])]

@@ -28,7 +28,7 @@ from services.volunteers.teams import domain as teams_domain
 from shared.imports.base import BaseImporter
 from shared.imports.columns import CellUnreadable, Column, text_up_to
 from shared.imports.importer import Entry, ParsedRow
-from shared.imports.organisations import ORGANISATION, SELECTED, VILLAGE_HEADINGS
+from shared.imports.organisations import ORGANISATION, SELECTED, VILLAGE_HEADINGS, KnownPlaces
 from shared.refusal import Invalid, Refusal
 from shared.security.keyring import KeyRing
 from shared.storage.mongo import Document
@@ -146,6 +146,9 @@ class TeamImporter(BaseImporter):
     def group_of(self, row: ParsedRow) -> None:
         """Note the file's people for the question about new ones. Each row stands alone."""
         self._members.texts += (*(row.values["leaders"] or ()), *(row.values["members"] or ()))
+
+    def known_places(self, job: Document) -> KnownPlaces:
+        return self._store.import_lookups.organisation_names(job["organisation_id"])
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
         """Resolve a row's people and check the limits, counting the earlier rows."""

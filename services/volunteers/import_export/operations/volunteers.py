@@ -59,6 +59,7 @@ from shared.ids import new_id
 from shared.imports.columns import OWN_SOURCE
 from shared.imports.importer import Entry, Importer, ParsedRow, failures
 from shared.imports.jobs import submitters
+from shared.imports.organisations import KnownPlaces
 from shared.imports.questions import unknown_value
 from shared.parsing.phones import PhoneUnreadable, mask_phone
 from shared.people.details import PersonDetails
@@ -152,6 +153,9 @@ class VolunteerImporter(Importer):
                 phones.update(parse_phones(text, self._context.settings.phone_region)[:1])
         self._phones |= self._store.import_lookups.phone_counts(phones)
         self._batch = rows
+
+    def known_places(self, job: Document) -> KnownPlaces:
+        return self._store.import_lookups.organisation_names(job["organisation_id"])
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
         """Build a volunteer, or an addition to one. Raises registration errors and questions."""

@@ -4,6 +4,7 @@ Order 67 is the Ministry of Civil Affairs regulation on volunteer service record
 alternative headings that are accepted for a column.
 """
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 
@@ -101,7 +102,9 @@ COLUMNS = (
            "区划代码：区县6位、镇街9位或村（社区）12位；空白为所属组织的区域。",
            "Area code (GB/T 2260): 6 digits for a district, 9 for a town, 12 for a "
            "village. Defaults to the organisation's area.", parse=parse_code,
-           example="310101", also=("居住地代码", "居住地区划代码", "区划代码", "行政区划代码")),
+           example="310101", also=("居住地代码", "居住地区划代码", "区划代码", "行政区划代码"),
+           default=("所属组织的区域", "the organisation's area"), default_with=("identity_number",),
+           looks_like=re.compile(r"[1-6][1-7][0-4]\d{3}(?:\d{3}){0,2}").fullmatch),
     Column("phone", "手机号", "Phone", "没有手机可不填。境外号码以+和国家代码开头。",
            "Leave blank if there is none. Start foreign numbers with + and the country code.",
            parse=parse_code,
@@ -114,7 +117,7 @@ COLUMNS = (
            parse=parse_yes_no, choices={}, example="否"),
     Column("language", "语言", "Language", "空白为中文。", "Defaults to Chinese.",
            choices={"zh": ("中文", "Chinese", "简体中文"), "en": ("英文", "English")},
-           example="中文"),
+           example="中文", default=("中文", "Chinese")),
     Column("skills", "技能", "Skills", "用顿号或逗号隔开。", "Comma-separated.", parse=parse_list,
            example="急救、手语", also=("特长", "专业特长", "技能特长")),
     Column("service_kinds", "服务类别", "Kinds of service", "用顿号或逗号隔开。",
@@ -138,7 +141,8 @@ COLUMNS = (
                  "服务队名称", "队伍名称")),
     Column("team_role", "队内职务", "Role in team", "填“队长”的，成为新建服务队的队长。",
            "“Leader” makes this person the leader of a team that the list creates.",
-           also=("职务",), listed=False),
+           also=("职务",), listed=False, default=("队员", "member"), default_with=("team",),
+           looks_like="队长".__eq__),
     Column("registered_on", "注册日期", "Registered on", "不填的，不计入任何一年的新注册人数。",
            "Without it, the volunteer counts as new in no year.", parse=parse_last_period,
            example="2019-03-08", also=("注册时间", "注册年份", "注册年月")),
@@ -146,6 +150,8 @@ COLUMNS = (
            also=("监护人",)),
     Column("guardian_relation", "监护人关系", "Guardian's relation", "与志愿者的关系。",
            "Relationship to the volunteer.", also=("与监护人关系", "与监护人的关系"),
+           default=("其他", "other"), default_with=("guardian_name", "guardian_phone"),
+           looks_like=re.compile(r"[^\W\d]{1,3}|[A-Za-z]+").fullmatch,
            choices={"father": ("父亲", "father", "父"), "mother": ("母亲", "mother", "母"),
                     "grandparent": ("祖父母", "grandparent", "祖父", "祖母", "外祖父", "外祖母"),
                     "sibling": ("兄姐", "sibling", "兄", "姐"), "other": ("其他", "other")}),

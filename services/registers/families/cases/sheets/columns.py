@@ -6,7 +6,12 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 
 from services.registers.families.cases.fields import BY_NAME
-from services.registers.families.cases.sheets.categories import parse_types, type_in_title
+from services.registers.families.cases.sheets.categories import (
+    parse_types,
+    type_in_title,
+    type_named,
+)
+from services.registers.families.cases.sheets.relations import is_head_word
 from services.registers.families.domain import ADULT_AGE, FAMILY_TYPES, parse_identity_number
 from shared.imports.births import BirthCell, parse_age, parse_birth
 from shared.imports.columns import (
@@ -30,6 +35,7 @@ _NAME: dict[str, Any] = {
     "keeps_distinctions": True,
 }
 _INTERVAL = count_between(BY_NAME["every_days"].minimum, BY_NAME["every_days"].maximum, "天")
+_HOME = "同户其他行的组织，或所选组织", "that of the household, or the selected organisation"
 _MAX_AGE = 120
 _NOMINAL_EXCESS = 2
 """The most years by which a 虚岁 exceeds the age."""
@@ -103,6 +109,7 @@ FAMILY_COLUMNS = (
         choices={},
         is_list=True,
         stated_in=type_in_title,
+        looks_like=type_named,
         suggestions=tuple(FAMILY_TYPES.values()),
         same_for_all=True,
         unless=("household", "type_tick"),
@@ -111,7 +118,7 @@ FAMILY_COLUMNS = (
         en_help="One or more of: " + "; ".join(en for _, en in FAMILY_TYPES.values()),
     ),
     _column_for_field("consent", same_for_all=True, unless=("household",), example="本人同意"),
-    replace(ORGANISATION, also=(*ORGANISATION.also, *VILLAGE_HEADINGS)),
+    replace(ORGANISATION, also=(*ORGANISATION.also, *VILLAGE_HEADINGS), default=_HOME),
     _column_for_field(
         *("identity_number", "身份证号码", "身份证", "证件号码", "公民身份号码"),
         parse=lambda text, _: parse_identity_number(parse_code(text), "identity_number"),
@@ -128,7 +135,18 @@ FAMILY_COLUMNS = (
         parse=parse_code,
         also=("户号", "家庭编号", "户序号", "家庭序号"),
     ),
-    _column_for_field("relation", "家庭关系", "关系", "与户主的关系", "称谓"),
+    _column_for_field(
+        "relation",
+        "家庭关系",
+        "关系",
+        "与户主的关系",
+        "称谓",
+        default=(
+            "不填；看不出同户的，每行各为一户",
+            "none; a row that nothing joins is one family",
+        ),
+        looks_like=is_head_word,
+    ),
     _column_for_field("sex"),
     _column_for_field("birth_date", "出生年月", "出生年月日", "生日", parse=_parse_birth),
     _column_for_field("ethnicity"),

@@ -25,7 +25,7 @@ from shared.imports.columns import has_text, parse_yes_no
 from shared.imports.dates import numeral_to_digits
 from shared.imports.headings import is_serial_heading, normalise_heading
 from shared.imports.layout import Heading, Layout
-from shared.imports.questions import Option, Question
+from shared.imports.questions import Option, Question, ask_to_choose
 from shared.imports.reading.lines import LineSorter
 from shared.imports.reading.other_people import ask_who, quote_column
 from shared.refusal import Invalid
@@ -44,7 +44,7 @@ _OWNERS = {
 }
 _DETAILS = {
     "name": "姓名|名字|name",
-    "identity_number": "(?:公民|居民)?身份证?(?:号码?)?|证件号码?|idnumber",
+    "identity_number": "(?:公民|居民)?身份(?:证|证?号码?)|证件号码?|idnumber",
     "relation": "(?:与.{1,4}?的?|家庭)?关系|称谓|relation(?:ship)?",
     "sex": "性别|gender|sex",
     "birth_date": "出生(?:日期|年月日?|年份?|时间)|生日|dateofbirth",
@@ -149,12 +149,10 @@ def _assign_serial(layout: Layout, heading: Heading) -> None:
         layout.assign(heading, "household")
     elif repeats and not has_marks and all(b <= a + 1 for (_, a), (_, b) in pairwise(numbered)):
         name = heading.name
-        options = [
-            Option("是，同号为一户", "Yes, one household", Choices({name: "household"})),
-            Option("不是，每行一户", "No, each row is a family", Choices({name: ""})),
-        ]
+        labels = {"household": ("是，同号为一户", "Yes, one household")}
+        labels[""] = "不是，每行一户", "No, each row is a family"
         zh, en = f"“{name}”相同的行是同一户吗？", f"Are rows with the same “{name}” one household?"
-        layout.ask(Question(f"households by {name}", zh, en, options))
+        layout.ask(ask_to_choose(f"households by {name}", zh, en, labels, ("headings", name)))
 
 
 def _owner_in(text: str) -> tuple[str, str]:

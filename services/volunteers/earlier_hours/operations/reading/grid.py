@@ -35,7 +35,7 @@ from services.volunteers.earlier_hours.operations.reading.table import (
 from shared.imports.choices import Choices
 from shared.imports.headings import is_serial_heading
 from shared.imports.layout import Heading, Layout
-from shared.imports.questions import Option, Question
+from shared.imports.questions import Option, Question, ask_to_choose
 from shared.imports.units import split_unit
 
 _KINDS = ("信用", "荣誉")
@@ -96,15 +96,11 @@ class GridFinder:
         layout, name = self._layout, label([balance])
         if layout.is_chosen(balance) or not re.search("历[年史]", name):
             return True
-        options = [
-            Option("不含，另外导入", "No: import them as well", choose([balance], "amounts")),
-            Option("已含，只用于核对", "Yes: only check against it", choose([balance], "running")),
-        ]
-        zh, en = (
-            f"“{name}”是否已含本表其他列的时长？",
-            f"Does “{name}” include the table's other hours?",
-        )
-        layout.ask(Question(f"hours in {name}", zh, en, options))
+        labels = {"amounts": ("不含，另外导入", "No: import them as well")}
+        labels["running"] = "已含，只用于核对", "Yes: only check against it"
+        zh = f"“{name}”是否已含本表其他列的时长？"
+        en = f"Does “{name}” include the table's other hours?"
+        layout.ask(ask_to_choose(f"hours in {name}", zh, en, labels, ("headings", balance.name)))
         return False
 
     def _read(self, heading: Heading) -> Meaning:
@@ -128,7 +124,9 @@ class GridFinder:
             return False
         if meaning.is_other or is_serial_heading(heading.name) or NOT_SERVED.search(heading.name):
             return False
-        if any(map(OTHER_MEASURE.search, heading.parts[-1:])):
+        texts = filled(layout, heading) if heading.name[-1] == "号" and not meaning.is_dated else []
+        is_identifier = len({*filter(str.isdecimal, texts)}) == len(texts) > 1
+        if is_identifier or any(map(OTHER_MEASURE.search, heading.parts[-1:])):
             return False
         built = layout.headings_of("end", "times", "service_counts", "service_length")
         if any(map(layout.is_chosen, built)) and not meaning.is_balance:
@@ -223,7 +221,9 @@ class GridFinder:
         dated = periods if self._says_hours or not self._says_other else []
         sure = [h for h in columns if is_said or h in dated or self.meanings[h].is_time]
         doubtful = [item for item in columns if item not in sure and filled(layout, item)]
-        if (sure or has_spans) and set(doubtful) <= set(money):
+        clocks = sum(holds(layout, item, _is_time_of_day) for item in layout.headings)
+        is_timed = layout.is_on_page and clocks > 1 and not (sure or has_spans)
+        if is_timed or ((sure or has_spans) and set(doubtful) <= set(money)):
             layout.offers += (tick_column(layout, h, "amounts", is_on=False) for h in doubtful)
         elif doubtful:
             self._ask_if_hours(doubtful, (), is_likely=self._says_hours and not (sure or has_spans))

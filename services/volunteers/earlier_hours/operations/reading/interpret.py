@@ -39,6 +39,9 @@ _NAMED = re.compile(
     r"([^:：；;\n]{2,100}?)\s*(?:$|[；;]|[\s，]\S+[:：])",
     re.M,
 )
+_IN_TITLE = re.compile(
+    r"[“「\"](.{2,30}?)[”」\"]|(?:.*(?:妇联|[\d年月日]))?(\w{2,30}?)活动(?:签到|考勤)"
+)
 _TIME_RANGE = re.compile(r"\d[:：]\d\d ?[-–—~～至] ?\d\d?[:：]\d")
 
 
@@ -104,12 +107,16 @@ def _offer_activities(layout: Layout, plan: Plan) -> None:
 
 
 def _offer_title(layout: Layout) -> None:
-    if named := _NAMED.search(re.sub("(?<=[:：])\n", "", "\n".join(layout.open_titles))):
+    titles = re.sub("(?<=[:：])\n", "", "\n".join(layout.open_titles))
+    if named := _NAMED.search(titles):
         offer_title(layout, named[1], "title", named[1])
         return
     likely = (item for item in unchosen(layout) if _ACTIVITY.search(item.label))
     for item in [item for item in likely if holds(layout, item, _WORDS.search)][:1]:
         layout.offers.append(tick_column(layout, item, "title"))
+        return
+    if not layout.headings_of("amounts") and (named := _IN_TITLE.search(titles[:200])):
+        offer_title(layout, named[1] or named[2], "title", named[1] or named[2])
 
 
 def has_durations(layout: Layout) -> bool:
