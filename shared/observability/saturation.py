@@ -7,7 +7,8 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import NamedTuple
 
-_WINDOW_SECONDS = 1.0
+# A database checkpoint or the broker's change of log takes the spare time for about a second.
+_WINDOW_SECONDS = 3.0
 # Larger batches lower the load, so saturation ends at a lower share than it begins.
 _BEGINS, _ENDS = 0.93, 0.8
 
@@ -37,7 +38,7 @@ def read_processors() -> Reading:
 
 
 class Saturation:
-    """A gauge of the last second's load, for a caller that asks several times a second."""
+    """A gauge of the last few seconds' load, for a caller that asks several times a second."""
 
     def __init__(self, read: Callable[[], Reading] = read_processors) -> None:
         self._read = read
@@ -45,7 +46,7 @@ class Saturation:
         self._is_saturated = False
 
     def check(self) -> bool:
-        """Return whether the processors are saturated. The first second of calls returns False."""
+        """Return whether the processors are saturated. The first seconds of calls return False."""
         now, readings = self._read(), self._readings
         readings.append(now)
         while len(readings) > 1 and now.at - readings[1].at >= _WINDOW_SECONDS:
