@@ -26,7 +26,7 @@ from shared.background.jobs import Job
 from shared.contracts.activities_powers import ActivitiesPowersChanged
 from shared.contracts.activities_usage import ActivitiesUsageChanged
 from shared.replicas import powers, usage
-from shared.replicas.moves import follow_moves
+from shared.replicas.moves import MoveSweep, follow_moves
 
 
 def jobs(context: Context) -> tuple[Job, ...]:
@@ -60,7 +60,7 @@ def jobs(context: Context) -> tuple[Job, ...]:
         Job(
             "follow_moves",
             30,
-            follow_tree,
+            MoveSweep(context.store.database, follow_tree),
             rest=600,
             on_any_clock=True,
         ),

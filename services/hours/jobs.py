@@ -18,7 +18,7 @@ from services.hours.time_credits.operations import expire_minutes
 from shared.background.jobs import Job
 from shared.contracts.hours_usage import HoursUsageChanged
 from shared.replicas import usage
-from shared.replicas.moves import follow_moves
+from shared.replicas.moves import MoveSweep, follow_moves
 
 
 def jobs(context: Context) -> tuple[Job, ...]:
@@ -55,7 +55,9 @@ def jobs(context: Context) -> tuple[Job, ...]:
         Job(
             "follow_moves",
             30,
-            lambda: follow_moves(context.store.database, INVENTORY),
+            MoveSweep(
+                context.store.database, lambda: follow_moves(context.store.database, INVENTORY)
+            ),
             rest=600,
             on_any_clock=True,
         ),

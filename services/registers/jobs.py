@@ -18,6 +18,7 @@ from shared.cases.deadline_job import DeadlineJob
 from shared.contracts.registers_powers import RegistersPowersChanged
 from shared.contracts.registers_usage import RegistersUsageChanged
 from shared.replicas import powers, usage
+from shared.replicas.moves import MoveSweep
 
 
 def jobs(context: Context) -> tuple[Job, ...]:
@@ -61,7 +62,7 @@ def jobs(context: Context) -> tuple[Job, ...]:
         Job(
             "follow_moves",
             30,
-            lambda: follow_moves(context=context),
+            MoveSweep(context.store.database, lambda: follow_moves(context=context)),
             rest=60,
             on_any_clock=True,
         ),
