@@ -42,11 +42,22 @@ class StoredSeries:
         return {year: Series(counts.get(key, {})) for year, key in ids.items()}
 
     def of_units(
-        self, year: int, root: str, unit_ids: Iterable[str], adjustments: Tally | None = None
+        self,
+        year: int,
+        root: str,
+        unit_ids: Iterable[str],
+        adjustments: Tally | None = None,
+        *,
+        names: Collection[str] = (),
     ) -> YearSeries:
-        """Read an organisation and its units, adding ``adjustments``. As a unit, it is alone."""
+        """Read an organisation and its units, adding ``adjustments``. As a unit, it is alone.
+
+        With ``names``, only those counts are read.
+        """
         ids = {key: series_id(year, key) for key in {root, *unit_ids}}
-        rows = {row["_id"]: row for row in self._rows.find({"_id": {"$in": [*ids.values()]}})}
+        fields = [f"{extent}.{name}" for extent in ("own", "subtree") for name in names]
+        stored = self._rows.find({"_id": {"$in": [*ids.values()]}}, fields or None)
+        rows = {row["_id"]: row for row in stored}
         for ((key, extent), name, slot), amount in (adjustments or Tally()).items():
             slots = rows.setdefault(key, {}).setdefault(extent, {}).setdefault(name, {})
             slots[slot] = slots.get(slot, 0) + amount

@@ -41,6 +41,7 @@ from services.registers.figures.store.rollups import (
 from shared.storage import paging
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
+from shared.storage.read_cache import cacheable
 from shared.storage.rows import days_within
 
 COLLECTION = "lines"
@@ -257,6 +258,20 @@ class Lines:
 
     def _aggregate(self, name: str, pipeline: list[Document]) -> list[Document]:
         return aggregate_in_memory(self._collections[name], pipeline)
+
+    @cacheable
+    def first_days(self) -> dict[str, str]:
+        """Return the earliest day of each row type, from one index entry each."""
+        pipeline: list[Document] = [
+            {"$match": {"what": {"$gt": ""}}},
+            {"$sort": {"what": 1, "day": 1}},
+            {"$group": {"_id": "$what", "day": {"$first": "$day"}}},
+        ]
+        return {row["_id"]: row["day"] or "" for row in self._aggregate(COLLECTION, pipeline)}
+
+    def types_until(self, last_day: str) -> set[str]:
+        """Return the row types that anyone had recorded by that day. The others need no query."""
+        return {what for what, first in self.first_days().items() if first <= last_day}
 
     def linked_ids(self, match: Document) -> set[str]:
         return set(self._collections[COLLECTION].distinct("ids", match))

@@ -130,11 +130,17 @@ class FigureScope:
             groups: Sequence[Sums]
             if what in SCHEDULED_TYPES and timing == "in":
                 groups = self.held(what)
+            elif what not in self._recorded_types:
+                groups = ()
             else:
                 match = self.row_filter(Figure(filters={"what": what}, timing=timing))
                 groups = self.context.store.lines.grouped_sums([*batch.values()], match, rollup)
             values |= {name: value_from_groups(figure, groups) for name, figure in batch.items()}
         return values
+
+    @cached_property
+    def _recorded_types(self) -> set[str]:
+        return self.context.store.lines.types_until(self.period.last)
 
     def held(self, what: str, paths: Sequence[str] = ()) -> list[Sums]:
         """Sum the sessions or courses that have ended, by month or else under each of ``paths``."""

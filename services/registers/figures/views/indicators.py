@@ -424,7 +424,13 @@ class _Year:
                         records[indicator.key, path].append((entry, who))
         return records
 
+    @cached_property
+    def _recorded_types(self) -> set[str]:
+        return self.context.store.lines.types_until(period_of(self.year).last)
+
     def _sums(self, figure: Figure, match: Document) -> Iterator[_Record]:
+        if figure.filters["what"] not in self._recorded_types:
+            return
         for row in self.context.store.indicators.record_sums(figure, match):
             day = _day_within(row["day"], self._period)
             value = Decimal(1 if "who" in row else row["value"])

@@ -33,6 +33,7 @@ COLUMNS = {
     "presences": ("志愿服务人次", "Attendances"),
     "hours": ("服务小时", "Hours"),
 }
+_SERVICE_COUNTS = ("people", "minutes")
 
 
 class Photo(TypedDict):
@@ -146,7 +147,8 @@ def by_organisation(report: Report) -> list[JsonDict]:
             _add_sessions(totals[key][when], group)
             if key != root:
                 _add_sessions(totals[root][when], group, -1)
-        for key, series in store.series.of_units(year, root, units).units.items():
+        counts = store.series.of_units(year, root, units, names=_SERVICE_COUNTS)
+        for key, series in counts.units.items():
             totals[key][when] |= _service_totals(series, slots_of(scope.period))
     blank = _blank_rows()[root]
     return [{"name": name, **totals[key]} for key, name in names.items() if totals[key] != blank]
@@ -182,5 +184,5 @@ def _zero_totals() -> JsonDict:
 
 def _service_totals(series: Series, slots: Slots) -> JsonDict:
     """Return the attendances and hours, or nothing if nobody served."""
-    people, minutes = (series.total(name, slots) for name in ("people", "minutes"))
+    people, minutes = (series.total(name, slots) for name in _SERVICE_COUNTS)
     return {"presences": people, "hours": round(minutes / 60, 1)} if people or minutes else {}

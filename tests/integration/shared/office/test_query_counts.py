@@ -27,7 +27,7 @@ LIMITS = {
         "registers": 16,
     },
     "/office/overview": {"page": 4, "registers": 6, "activities": 8},
-    "/desk/report/2026": {"page": 141},
+    "/desk/report/2026": {"page": 109},
 }
 _PART = re.compile(r'virtual="/parts/ask/\w+(/(\w+)/[^"]+)"')
 
