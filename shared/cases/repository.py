@@ -232,6 +232,7 @@ class CaseRepository:
         order: Order = "newest",
         cursor: str | None = None,
         limit: int = PAGE_SIZE,
+        only_readable: bool = False,
     ) -> CasePage:
         """List cases newest first, or those with a running deadline by ``next_due``.
 
@@ -243,7 +244,7 @@ class CaseRepository:
         if organisation_id:
             filters.append(self._organisation_filter(authoriser, organisation_id))
         minimum, after = self._access_for(where, authoriser), ORDERS[order].position(cursor)
-        if organisation_id in authoriser.concealed_organisations:
+        if only_readable or organisation_id in authoriser.concealed_organisations:
             minimum = Access.READ_ONLY
         matches = authoriser.select(filters, limit + 1, minimum=minimum, order=order, after=after)
         return self._page_of(authoriser, matches, order, limit)

@@ -121,7 +121,10 @@ def _find_by_number(number: CaseNumber, user: Identity, context: Context) -> Ite
             cases = CaseRepository(case_type, context)
             if not cases.exists(where, by=SYSTEM):
                 continue
-            for case in cases.find(where, by=user, limit=LONG_LIMIT):
+            page = cases.page(
+                by=user, where=where, limit=LONG_LIMIT, only_readable=case_type.confidential
+            )
+            for case in page["items"]:
                 if case.has_content or not case_type.confidential:
                     href, label = f"{link.url}/{case['_id']}", t(*case_type.label())
                     state = format_state(case_type, case, context)

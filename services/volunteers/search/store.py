@@ -107,9 +107,16 @@ def find_organisations(
     database: Db, words: Sequence[str], paths: Sequence[str], limit: int
 ) -> list[Document]:
     """Return active organisations by name or area code, in tree order."""
-    code, matching = words[0].replace(" ", ""), _named(words)
-    if any(map(str.isdigit, code)):
-        matching = {"$or": [matching, {"code": code}]}
-    query = {**in_subtrees("path", paths), "status": "active", **matching}
-    rows = database["organisations"].find(query, ["name", "code", "parent_id"], hint="search")
-    return list(rows.sort("path").limit(limit))
+    scope, code = {**in_subtrees("path", paths), "status": "active"}, words[0].replace(" ", "")
+    fields = {"$project": dict.fromkeys(("name", "code", "parent_id", "path"), 1)}
+    stages: list[Document] = [
+        {"$match": scope | _named(words)},
+        {"$sort": {"path": 1}},
+        {"$limit": limit},
+    ]
+    if any(map(str.isdigit, code)):  # one filter for both would read every organisation
+        coded = {"$match": scope | {"code": {"$eq": code, "$type": "string"}}}
+        stages.append({"$unionWith": {"coll": "organisations", "pipeline": [coded]}})
+    matches = database["organisations"].aggregate([*stages, fields], hint="search")
+    rows = {row["path"]: row for row in matches}
+    return [rows[path] for path in sorted(rows)[:limit]]
