@@ -33,7 +33,9 @@ class PendingTasks:
             "duty_id": None,
             **in_subtrees("organisation_path", paths),
         }
-        rows = self._database["activities"].find(query, limit=limit, batch_size=limit)
+        rows = self._database["activities"].find(
+            query, {"shifts": 0}, limit=limit, batch_size=limit
+        )
         return list(rows.sort(["end", "organisation_path", "_id"]).hint("to_close"))
 
     def submissions(

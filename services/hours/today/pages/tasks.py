@@ -7,6 +7,7 @@ from typing import NamedTuple
 from services.hours.anomalies.pages import ANOMALY_LABELS
 from services.hours.anomalies.store import FindingFilter
 from services.hours.context import Context
+from services.hours.deadlines.domain import CLOSE, Duty
 from services.hours.deadlines.views import MAX_PER_KIND, calendar_warning, load_duties
 from services.hours.organisation_transfers.cases import TRANSFERS
 from services.hours.recognition.cases.stars import STARS
@@ -38,11 +39,17 @@ class Queues(NamedTuple):
     warning: str | None
 
 
+@cached_reads()
 def list_tasks(by: Identity, *, context: Context) -> list[Task]:
     """List the caller's tasks for Today. A colleague's appears once it is overdue."""
-    tasks, warning = load_queues(by, context)
+    duties, calendar = load_duties(by.paths("organiser"), context, now())
+    warning = calendar_warning(duties, calendar, language())
+    # A county can have hundreds of activities to close, so only those that are listed are worded.
+    closings = [duty for duty in duties if duty.kind == CLOSE]
+    others = [duty for duty in duties if duty.kind != CLOSE]
+    tasks = _build_tasks([*closings[: shared_tasks.MAX_PER_KIND], *others], by, context)
     own = [task for task in tasks if task.actions or is_overdue(task)]
-    listed = shorten_queues(own, tasks, shared_tasks.MAX_PER_KIND)
+    listed = shorten_queues(own, tasks, shared_tasks.MAX_PER_KIND, closings=len(closings))
     if is_root_administrator(by):
         listed += _server_tasks(context)
     if warning and is_root_administrator(by):  # nobody else can enter the schedule
@@ -105,13 +112,18 @@ def _identity_rule_task(organisation_id: str) -> Task:
 @cached_reads()
 def load_queues(by: Identity, context: Context) -> Queues:
     duties, calendar = load_duties(by.paths("organiser"), context, now())
+    warning = calendar_warning(duties, calendar, language())
+    return Queues(_build_tasks(duties, by, context), warning)
+
+
+def _build_tasks(duties: list[Duty], by: Identity, context: Context) -> list[Task]:
     tasks = [*build_duty_tasks(duties, by, context)]
     if by.has("coordinator"):
         tasks += _anomaly_tasks(by, context)
         tasks += _case_tasks(kinds.STAR, STARS, _star_title, by, context)
         tasks += _case_tasks(kinds.TRANSFER, TRANSFERS, _transfer_title, by, context)
         tasks += _rule_tasks(by, context)
-    return Queues(tasks, calendar_warning(duties, calendar, language()))
+    return tasks
 
 
 def list_frozen_wallets(by: Identity, context: Context) -> Iterable[Task]:
@@ -121,17 +133,20 @@ def list_frozen_wallets(by: Identity, context: Context) -> Iterable[Task]:
     return _case_tasks(kinds.FREEZE, FREEZES, _freeze_title, by, context)
 
 
-def shorten_queues(chosen: list[Task], loaded: list[Task], limit: int) -> list[Task]:
-    """Limit each queue's share of ``chosen``, which is a selection of the ``loaded`` tasks."""
-    return [
-        line
-        for kind in kinds.QUEUES
-        for line in kind.shorten(
-            (task for task in chosen if task.kind == kind.name),
-            limit,
-            is_capped=sum(task.kind == kind.name for task in loaded) >= MAX_PER_KIND,
-        )
-    ]
+def shorten_queues(
+    chosen: list[Task], loaded: list[Task], limit: int, *, closings: int | None = None
+) -> list[Task]:
+    """Limit each queue's share of ``chosen``, which is a selection of the ``loaded`` tasks.
+
+    ``closings`` is the number of activities to close, if only the first of them were loaded.
+    """
+    lines = []
+    for kind in kinds.QUEUES:
+        total = closings if kind is kinds.CLOSING else None
+        is_capped = (total or sum(task.kind == kind.name for task in loaded)) >= MAX_PER_KIND
+        own = (task for task in chosen if task.kind == kind.name)
+        lines += kind.shorten(own, limit, total=total, is_capped=is_capped)
+    return lines
 
 
 def _anomaly_tasks(by: Identity, context: Context) -> Iterator[Task]:

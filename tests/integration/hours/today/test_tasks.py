@@ -59,6 +59,18 @@ def test_an_organiser_gets_only_her_own_tasks_and_no_names_of_others(office_site
     page.mustcontain(no=["/office/approvals", "/office/objections/"])
 
 
+def test_the_first_activities_to_close_are_listed_and_the_rest_counted(office_site) -> None:
+    rows = office_site.service.context.store.database["activities"]
+    [activity] = rows.find()
+    for numbers, rest in ((range(1, 13), (3, False)), (range(13, 250), (190, True))):
+        rows.insert_many(
+            activity | {"_id": f"{n:024}", "end": at("12:00", -7 * n)} for n in numbers
+        )
+        *listed, last = (row for row in list_tasks(office_site) if row["kind"] == "close_activity")
+        assert {int(task["subject_id"]) for task in listed} == {*numbers[-10:]}
+        assert (last["more"], last["is_capped"]) == rest
+
+
 def test_chips_filter_the_review_list_and_lead_to_the_queues_history(office_site) -> None:
     fill_four_queues(office_site)
     page = office_site.open().get("/office/hours")
