@@ -17,6 +17,7 @@ from services.hours.ledger.domain.merges import origin_of
 from shared.contracts.envelope import Event
 from shared.contracts.hours_people import IdentityRuleChanged
 from shared.replicas.identity_rule import RULE_ID, IdentityRule, RuleState
+from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document, transaction
 from shared.storage.outbox import FIELD, outbox_entry
 
@@ -59,7 +60,7 @@ class Unidentified:
             "organisation_id": "$event.data.organisation_id",
             "organisation_path": "$event.data.organisation_path",
         }
-        return [row["_id"] for row in self._rows.aggregate([{"$group": {"_id": key}}])]
+        return [row["_id"] for row in aggregate_in_memory(self._rows, [{"$group": {"_id": key}}])]
 
     def minutes(self, volunteer_id: str) -> int:
         """Return a volunteer's total held minutes."""

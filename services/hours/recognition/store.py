@@ -30,6 +30,7 @@ from pymongo.client_session import ClientSession
 
 from services.hours.replicas.store import TRAININGS
 from shared.contracts.hours_rewards import TrainingRevoked
+from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.format import Progress, rewrite
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import outbox_entry
@@ -117,7 +118,7 @@ class Records:
         }
 
     def _group(self, query: Document, by: Document) -> list[Document]:
-        return list(self._rows.aggregate([{"$match": query}, {"$group": by}]))
+        return aggregate_in_memory(self._rows, [{"$match": query}, {"$group": by}])
 
 
 def publish_revocations(database: Db, progress: Progress) -> None:

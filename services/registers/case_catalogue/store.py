@@ -37,6 +37,7 @@ from services.registers.projects.store import MAX_LISTED
 from shared.cases import case_indexes
 from shared.cases.indexes import deadline_index
 from shared.cases.refusals import NoSuchCase
+from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, outbox_index
@@ -187,7 +188,7 @@ class Cases:
         """Total a project's expenses in a date range, in yuan by budget line."""
         query = {"project_id": project_id, "status": "open", "day": {"$gte": first, "$lte": last}}
         group = {"_id": "$budget_line", "yuan": {"$sum": "$yuan"}}
-        rows = self._database[EXPENSES].aggregate([{"$match": query}, {"$group": group}])
+        rows = aggregate_in_memory(self._database[EXPENSES], [{"$match": query}, {"$group": group}])
         return {row["_id"]: round(row["yuan"], 2) for row in rows if row["_id"]}
 
     def spending_by_project(self, periods: dict[str, tuple[str, str]]) -> dict[str, float]:
@@ -200,7 +201,7 @@ class Cases:
         ]
         query = {"project_id": {"$in": [*periods]}, "status": "open", "$or": within}
         group = {"_id": "$project_id", "yuan": {"$sum": "$yuan"}}
-        rows = self._database[EXPENSES].aggregate([{"$match": query}, {"$group": group}])
+        rows = aggregate_in_memory(self._database[EXPENSES], [{"$match": query}, {"$group": group}])
         return {row["_id"]: round(row["yuan"], 2) for row in rows}
 
     def direct_assignments(self, key: str) -> list[Document]:

@@ -19,6 +19,7 @@ from services.volunteers.earlier_hours.domain import (
 )
 from services.volunteers.people.store import people
 from services.volunteers.people.store.service_records import CREDITS
+from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
 from shared.storage.repeats import push_command_id
@@ -121,7 +122,7 @@ class EarlierHours:
         """Return the days on which these volunteers have checked-in or back-entered hours."""
         query = {"volunteer_id": {"$in": volunteer_ids}, "imported": False, "minutes": {"$gt": 0}}
         group = {"_id": "$volunteer_id", "days": {"$addToSet": "$day"}}
-        rows = self._credits.aggregate([{"$match": query}, {"$group": group}])
+        rows = aggregate_in_memory(self._credits, [{"$match": query}, {"$group": group}])
         return {row["_id"]: row["days"] for row in rows}
 
     def known_ledger_entries(self, journal_ids: Sequence[str]) -> dict[str, str]:

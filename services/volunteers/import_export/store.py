@@ -14,6 +14,7 @@ from services.volunteers.records.domain.types import Organisation, Team, Volunte
 from services.volunteers.teams import store as teams_store
 from shared.imports.organisations import OrganisationNames
 from shared.people.directory import Directory
+from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 from shared.storage.scans import scan
 from shared.storage.subtrees import in_subtrees
@@ -80,7 +81,7 @@ class ImportLookups:
         """Count the accounts per phone number, excluding volunteers who have left."""
         query = {"phone": {"$in": list(phones)}, "status": {"$ne": "left"}}
         count = {"_id": "$phone", "count": {"$sum": 1}}
-        rows = self._people.aggregate([{"$match": query}, {"$group": count}])
+        rows = aggregate_in_memory(self._people, [{"$match": query}, {"$group": count}])
         return {row["_id"]: row["count"] for row in rows}
 
     def numbers_taken(self, numbers: Sequence[str]) -> set[str]:

@@ -13,6 +13,7 @@ from services.activities.sign_ups.store.changes import (
 from services.activities.sign_ups.store.count_cache import LIVE_COUNTS_TTL, CountCache
 from services.activities.sign_ups.store.writer import SignUpWriter
 from shared.context import command_key
+from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 from shared.time.clock import Clock, system_clock
 
@@ -67,7 +68,7 @@ class OnSite:
                 }
             },
         ]
-        totals = next(iter(self._rows.aggregate(pipeline, hint=_SHIFT_INDEX)), {})
+        totals = next(iter(aggregate_in_memory(self._rows, pipeline, hint=_SHIFT_INDEX)), {})
         return {name: int(totals.get(name, 0)) for name in ("expected", "there", "left")}
 
     def count_arrivals(self, shift_id: str) -> dict[str, int]:
@@ -81,7 +82,7 @@ class OnSite:
             {"$group": {"_id": "$role_id", "expected": {"$sum": 1}, "came": {"$sum": came}}},
         ]
         counts = {"expected": 0, "came": 0}
-        for role in self._rows.aggregate(pipeline, hint=_SHIFT_INDEX):
+        for role in aggregate_in_memory(self._rows, pipeline, hint=_SHIFT_INDEX):
             for name in ("expected", "came"):
                 counts[name] += role[name]
                 counts[f"{name} {role['_id']}"] = role[name]

@@ -15,6 +15,7 @@ from services.activities.sign_ups.store.count_cache import LIVE_COUNTS_TTL, Coun
 from services.activities.sign_ups.store.roster_query import RosterQuery, finished_condition
 from services.activities.sign_ups.store.sign_ups import LONGEST_SHIFT
 from shared.storage import paging
+from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 from shared.time.clock import Clock, system_clock
 
@@ -104,7 +105,9 @@ class Rosters:
             {"$group": {**person, **totals}},
             {"$sort": {"name_key": ASCENDING, "_id": ASCENDING}},
         ]
-        rows = [*self._rows.aggregate(pipeline, hint=query.index("start"), maxTimeMS=_TIMEOUT_MS)]
+        rows = aggregate_in_memory(
+            self._rows, pipeline, hint=query.index("start"), maxTimeMS=_TIMEOUT_MS
+        )
         inactive = {"_id": {"$in": [row["_id"] for row in rows]}, "status": {"$ne": "active"}}
         gone = set(self._rows.database["people"].distinct("_id", inactive))
         people = [cast(RosterPerson, row) for row in rows if row["_id"] not in gone]
@@ -138,7 +141,9 @@ class Rosters:
             {"$limit": MAX_COUNTED + 1},
             {"$group": {"_id": "$status", "rows": {"$sum": 1}}},
         ]
-        groups = self._rows.aggregate(pipeline, hint=query.index("status"), maxTimeMS=_TIMEOUT_MS)
+        groups = aggregate_in_memory(
+            self._rows, pipeline, hint=query.index("status"), maxTimeMS=_TIMEOUT_MS
+        )
         return {row["_id"]: row["rows"] for row in groups}
 
     def list_for_rota(self, shift_ids: list[str], statuses: tuple[str, ...]) -> Iterator[SignUp]:

@@ -10,6 +10,7 @@ from services.activities.programme.domain.records import Activity
 from services.activities.programme.store.activities import BY_STATUS
 from services.activities.programme.store.search import text_filter
 from services.activities.sign_ups.store.count_cache import TOTALS_TTL, CountCache, is_large
+from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
 from shared.time.clock import Clock, system_clock
@@ -215,7 +216,9 @@ class OrganiserQueries:
             {"$match": match},
             {"$group": {"_id": "$activity_id", "rows": {"$sum": 1}}},
         ]
-        return {row["_id"]: row["rows"] for row in self._rows.aggregate(pipeline, hint=hint)}
+        return {
+            row["_id"]: row["rows"] for row in aggregate_in_memory(self._rows, pipeline, hint=hint)
+        }
 
     def attendance_totals(self, activity_id: str, now: datetime) -> dict[str, int]:
         """Return an activity's attendance totals.
@@ -245,7 +248,9 @@ class OrganiserQueries:
             {"$match": {"activity_id": activity_id, "status": {"$in": list(EXPECTED_STATUSES)}}},
             {"$group": group},
         ]
-        totals = next(iter(self._rows.aggregate(pipeline)), None) or dict.fromkeys(group, 0)
+        totals = next(iter(aggregate_in_memory(self._rows, pipeline)), None) or dict.fromkeys(
+            group, 0
+        )
         return {name: int(totals[name]) for name in ("held", *conditions, *_MINUTES)}
 
     def count_shifts(self, volunteer_id: str, now: datetime) -> ShiftTotals:
@@ -256,4 +261,6 @@ class OrganiserQueries:
             {"$match": {"volunteer_id": volunteer_id, "$expr": {"$or": [attended, is_expected]}}},
             {"$group": {"_id": {"$cond": [attended, "attended", otherwise]}, "rows": {"$sum": 1}}},
         ]
-        return ShiftTotals(**{row["_id"]: row["rows"] for row in self._rows.aggregate(pipeline)})
+        return ShiftTotals(
+            **{row["_id"]: row["rows"] for row in aggregate_in_memory(self._rows, pipeline)}
+        )

@@ -18,6 +18,7 @@ from services.activities.sign_ups.store.changes import (
     Change,
 )
 from services.activities.sign_ups.store.writer import SignUpWriter
+from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
 
@@ -106,7 +107,7 @@ class SignUpSync:
         pipeline += [{"$sort": {"start": 1}}, {"$limit": limit}]
         return [
             FlaggedActivity(group["_id"], group["title"], group["start"], len(group["people"]))
-            for group in self.rows.aggregate(pipeline, hint="flagged")
+            for group in aggregate_in_memory(self.rows, pipeline, hint="flagged")
         ]
 
     def counts(self, activity: Activity, session: ClientSession) -> dict[str, dict[str, int]]:

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from pymongo import ASCENDING
 
 from services.hours.recognition.store import HONOURS, valid_query
+from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 
 
@@ -46,4 +47,4 @@ class Figures:
             {"$sort": {"people": -1, "_id": 1}},
             {"$limit": limit},
         ]
-        return list(self._honours.aggregate(pipeline))
+        return aggregate_in_memory(self._honours, pipeline)

@@ -23,6 +23,7 @@ from services.notifications.channels.store.deliveries import (
 )
 from services.notifications.messages.domain.builders import Message
 from shared.replicas.volunteers import Replica
+from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 from shared.storage.writes import insert_new
 
@@ -107,5 +108,5 @@ def has_failing_template(database: Db, now: datetime) -> bool:
     ]
     return any(
         not rows.find_one({"state": "sent", "kind": last["_id"], "settled_at": {"$gt": last["at"]}})
-        for last in rows.aggregate(stages)
+        for last in aggregate_in_memory(rows, stages)
     )

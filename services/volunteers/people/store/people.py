@@ -42,6 +42,7 @@ from shared.parsing.phones import national_digits
 from shared.people.directory import Directory
 from shared.refusal import NotFound
 from shared.storage import paging
+from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry, outbox_entry, outbox_index
 from shared.storage.repeats import push_command_id
@@ -192,7 +193,7 @@ class People:
         ]
         return {
             row["_id"]: MemberTotals(row["count"], row["minutes"])
-            for row in self._documents.aggregate(stages)
+            for row in aggregate_in_memory(self._documents, stages)
         }
 
     def qualification_names(self) -> list[str]:
