@@ -45,8 +45,7 @@ installation, while a volunteer checks in or out every 2.5 seconds. The time run
 upload until balances, messages, the directory and the statistics are complete. Memory is the peak
 growth of the services' processes (PSS, sampled each second), without MongoDB and RabbitMQ. A run
 counts only if `verify` then finds no faults. Both files are also previewed, which counts towards
-the memory but not the time; a review page's time is the slower of its first and last page.
-**The table predates the pacing of bulk work, with which the first result is 265 s.**""",
+the memory but not the time; a review page's time is the slower of its first and last page.""",
     "duties": """## A month of duty
 
 A duty has two shifts of three people on 25 days, and 60 people with their own weekdays, limits and

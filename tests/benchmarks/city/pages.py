@@ -1,13 +1,17 @@
 """Time the office pages of a village, a county and the city, and of the county alone."""
 
 from collections.abc import Callable, Iterator, Mapping
+from datetime import timedelta
 from typing import TypedDict
 from urllib.parse import quote
 
 import click
 from pymongo import MongoClient
 
+from shared.health import store
+from shared.health.checks import WATCH, Check
 from shared.storage.mongo import Document
+from shared.time.clock import system_clock
 from tests.benchmarks.city.town import BUILT_AT, VILLAGE_COORDINATOR_PHONE
 from tests.benchmarks.decade.builder import sign_in
 from tests.benchmarks.installation import Installation
@@ -16,6 +20,7 @@ from tests.benchmarks.visitor import Page, Sample, Visitor
 
 ALONE, COUNTY = "County alone", "County"
 SCOPES = (ALONE, COUNTY, "Village", "City")
+WATCHED_TODAY = "Today, with `watch`"
 REQUESTS, PAGE_SECONDS = 20, 4
 _TURNS = 4
 _SEARCHES = {
@@ -84,8 +89,18 @@ def time_pages(
             scope: Visitor(system, mongo, user.token())
             for scope, (system, mongo, user) in zip(SCOPES, users, strict=True)
         }
-        for page in _list_pages(small):
+        today, *others = _list_pages(small)
+        yield today.title, _time_page(today, visitors, requests, say)
+        for mongo in (small, large):
+            _record_watch(mongo)
+        for page in (*others, today._replace(title=WATCHED_TODAY)):  # the banner is cached a while
             yield page.title, _time_page(page, visitors, requests, say)
+
+
+def _record_watch(mongo: MongoClient[Document]) -> None:
+    """Store a round of ``kindhours watch``. The command itself would back up and verify."""
+    check = Check(WATCH, store.WATCH_TITLE, "ok", store.WATCH_TITLE)
+    store.record(mongo[f"kindhours_{store.SERVICE}"], check, system_clock(), timedelta(hours=1))
 
 
 def _time_page(

@@ -47,7 +47,10 @@ def _pages(pages: dict[str, Timings]) -> list[str]:
         f"""Each page is requested through nginx once and then {REQUESTS} times, or for up to \
 {PAGE_SECONDS} seconds, without styles and scripts.
 **County alone** is a second installation with only that county. The four users take turns, and the
-ratio compares medians. The county's Today is the first page that each installation serves.""",
+ratio compares medians. The county's Today is the first page that each installation serves.
+Without `kindhours watch`, which real installations run, Today also asks each service for its state.
+The last row is timed with a stored round of it. The report skips the kinds of record that nobody
+has, so an office that also has awards, visits and gifts waits longer.""",
     ]
 
 
