@@ -5,6 +5,7 @@ from itertools import chain
 
 from shared.ids import new_id
 from shared.imports import jobs
+from shared.imports.choices import SKIP, Choices
 from shared.imports.importer import Entry, Importer
 from shared.imports.mapping import read_rules
 from shared.imports.reading.lines import BY_CHOICE
@@ -36,6 +37,7 @@ def check_file(
         "choices": list(list_choices(choices, table, importer.columns, upload.labels)),
         "constants": {name: mask_ids(text) for name, text in choices.constants.items()},
         "defaults": [masked_text(*words) for words in table.defaults.values()],
+        "unused": [*table.unused.values()],
         "problem": error_text(table.problem) if table.problem else None,
     }
     sealed = same_file.seal_choices(importer, job["_id"], upload.file[1], upload.mapping)
@@ -57,10 +59,10 @@ def check_file(
     validation.questions.add(table.proposals)
     outcome = validation.outcome() | {"unmapped": True if table.problem else None}
     outcome["ignored"] = table.ignored  # a register may have gained a column since the upload
-    outcome |= {"skipped_by_choice": skipped_by_choice, "unused": [*table.unused.values()]}
+    outcome["skipped_by_choice"] = skipped_by_choice
     outcome["unconfirmed"] = True if table.proposals and jobs.is_strict(job) else None
     if not importer.confidential:
-        outcome["edits"] = _list_edits(overview)
+        outcome["edits"] = _list_edits(overview, choices)
     questions = validation.questions.to_json()
     if job.get("preview") and not recorder:  # once confirmed, it can no longer be answered
         questions = [item for item in questions if item["is_proposal"] and not item["count"]]
@@ -83,14 +85,20 @@ def is_refused(job: Document, outcome: Document) -> bool:
     return bool(outcome["unmapped"] or outcome["unconfirmed"] or has_errors)
 
 
-def _list_edits(overview: Overview) -> list[Document]:
+def _list_edits(overview: Overview, made: Choices) -> list[Document]:
     """List the choices for an approver, edited cells first.
 
     The list is stored in clear, so answers, which describe candidates, are only counted.
+    The values by which rows were left out may be remarks about people, and are not quoted.
     """
     choices = [choice for choice in overview["choices"] if choice["path"][0] not in _ANSWERS]
     listed = sorted(choices, key=lambda choice: choice["path"][0] != "cells")
-    edits: list[Document] = [{"zh": item["zh"], "en": item["en"]} for item in listed[:_MAX_EDITS]]
+    edits: list[Document] = []
+    for item in listed[:_MAX_EDITS]:
+        (part, name, *_), zh, en = item["path"], item["zh"], item["en"]
+        if part == "counted" and SKIP in made.counted[name].values():
+            zh, en = f"“{name}”：部分行不导入", f"“{name}”: some rows left out"
+        edits.append({**masked_text(zh, en)})
     if more := len(listed) - len(edits):
         edits.append({"zh": f"另有 {more} 项", "en": f"{more} more"})
     if count := len(overview["choices"]) - len(choices):

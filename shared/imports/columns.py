@@ -192,6 +192,8 @@ class Column:
     """The fields of which a row must have one for the default to apply."""
     looks_like: Callable[[str], object] | None = None
     """Recognises a value in an unused column, which then rivals the default or a caption."""
+    further: "Column | None" = None
+    """The field of a second column that adds to this one's list, rather than replacing it."""
 
     @property
     def labels(self) -> Mapping[str, tuple[str, ...]]:

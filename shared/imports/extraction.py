@@ -4,13 +4,14 @@ import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from heapq import nsmallest
 from itertools import groupby
 
 from shared.imports.choices import SKIP, Choices
 from shared.imports.columns import OWN_SOURCE, Column, has_text
-from shared.imports.headings import HeadingIndex
+from shared.imports.headings import HeadingIndex, is_serial_heading
 from shared.imports.importer import ParsedRow
-from shared.imports.layout import Interpret, Layout, Reason
+from shared.imports.layout import Heading, Interpret, Layout, Reason
 from shared.imports.mapping import FieldMap, check_header, read_rules, variant_fields
 from shared.imports.organisations import KnownPlaces, drop_report_places
 from shared.imports.parsing import RowParser
@@ -25,6 +26,7 @@ from shared.imports.reading.name_lists import split_rows
 from shared.imports.reading.other_people import ask_about_other_people
 from shared.imports.reading.proposals import list_proposals, propose_name
 from shared.imports.reading.tables import find_tables
+from shared.imports.review.masking import mask_numbers
 from shared.imports.rows import Row, format_ranges, mask_long_numbers
 from shared.imports.sheets import GUIDE
 from shared.imports.units import size_of
@@ -36,7 +38,7 @@ from shared.spreadsheets.sheets import MAX_ROWS, too_long
 from shared.storage.mongo import Document
 
 _NOT_DATA = re.compile("说明|封面|目录|guide|instructions|read ?me", re.I)
-_SAMPLE_LINES = 40
+_SAMPLE_LINES, _MAX_EXAMPLES, _MAX_QUOTED = 40, 3, 40
 _LINES_PER_ROW = 1.4  # allowance for the titles and subtotals of several sheets
 
 
@@ -52,7 +54,7 @@ class SheetIsGuide(SheetSkipped):
 class ExtractedTable:
     """The data rows of a file.
 
-    ``ignored`` names unused columns, and ``unused`` labels those for which nothing is proposed.
+    ``ignored`` names unused columns, and ``unused`` quotes those for which nothing is proposed.
     ``left_out`` explains skipped rows and sheets. Only a review keeps ``layouts`` and ``problem``.
     """
 
@@ -292,7 +294,6 @@ def _build_field_map(layout: Layout, columns: Sequence[Column], rules: FieldMap 
         sheet=layout.sheet,
         answers=choices.answers,
         findings=layout.findings,
-        home=layout.home,
     )
 
 
@@ -315,14 +316,26 @@ def _report_unused(table: ExtractedTable, layout: Layout, *, is_alone: bool) -> 
         if text or lines[0].hidden:
             table.record_skipped(layout.label, reason, [line.number for line in lines], text)
     filters = table.rows[0].field_map.where if table.rows else {}
+    offered = {name for tick in layout.offers for name in tick.on.headings} | filters.keys()
     for heading in layout.headings_of(""):
         name = mask_long_numbers(heading.name)
         is_filled = heading.parts or any(layout.texts(heading))
         if is_filled and name not in table.ignored and heading.name not in filters:
             table.ignored.append(name)
-            if not any(heading.name in t.on.headings for t in layout.offers):
-                letter = f" ({heading.letter})" * (heading.parts[-1:] not in ((), (heading.name,)))
-                table.unused[name] = mask_long_numbers(heading.label) + letter
+        is_shown = name in table.unused or heading.name in offered or is_serial_heading(name)
+        if not is_shown and (values := _quote_rarest(layout, heading)):
+            letter = f" ({heading.letter})" * (heading.parts[-1:] not in ((), (heading.name,)))
+            table.unused[name] = f"{mask_long_numbers(heading.label)}{letter}: {values}"
+
+
+def _quote_rarest(layout: Layout, heading: Heading) -> str:
+    """Quote the values that most set their rows apart, each with its cell."""
+    counts, quoted = Counter(texts := layout.texts(heading)), []
+    rarest = nsmallest(_MAX_EXAMPLES + 1, filter(has_text, counts), counts.__getitem__)
+    for text in rarest[:_MAX_EXAMPLES]:
+        address = layout.address(layout.data[texts.index(text)].number, heading.position)
+        quoted.append(f"{mask_numbers(text)[:_MAX_QUOTED]} ({address})")
+    return " · ".join(quoted) + " …" * (len(rarest) > _MAX_EXAMPLES)
 
 
 def _find_problem(layouts: Sequence[Layout]) -> Invalid | None:

@@ -266,6 +266,7 @@ def _describe_review(review: Review, table: int, page: int, only_problems: bool)
         "tables": tables,
         "problem": overview["problem"],
         "defaults": overview.get("defaults", []),
+        "unused": overview.get("unused", []),
         "choices": [{**c, "path": [*map(mask_ids, c["path"])]} for c in overview["choices"]],
         **_list_questions(review),
         "pages": count_pages(overview["tables"][table], only_problems),

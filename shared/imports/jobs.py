@@ -15,7 +15,7 @@ A job's document:
     staged             id of the attempt whose staged records are being written
     request_id         the request that started the job, copied into its events
     problems           [{row, column, value, zh, en, sheet?, cell}], at most MAX_PROBLEMS
-    ignored, unused    [str], unused columns of the file: their names, and as a page lists them
+    ignored            [str], unused columns of the file
     left_out           [{zh, en}], skipped sheets, hidden rows and totals
     preview            True for a dry run that awaits confirmation
     kept_until         when the file of an unconfirmed preview is deleted

@@ -99,7 +99,9 @@ class Layout:
     """True if the ``fields`` of a mapping file decide the meanings, and not the headings."""
     is_on_page: bool = False
     """True if every proposal will be answered, so that a likely guess need not be a question."""
+    title_place: str = ""
     home: str = ""
+    """The id of the organisation that the title names: as proposed, and once it is accepted."""
     findings: Any = None
     """Anything that ``interpret`` wants the table's rows to carry, as ``ParsedRow.findings``."""
     proposals: list[Question] = field(default_factory=list)

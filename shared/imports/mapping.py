@@ -64,7 +64,6 @@ class FieldMap:
     sheet: str = ""
     answers: Mapping[str, str] = field(default_factory=dict)
     findings: object = None
-    home: str = ""
 
     def with_values(self, values: Mapping[str, Mapping[str, str]]) -> "FieldMap":
         """Return this map with further replacements."""

@@ -9,8 +9,8 @@ from typing import Any, Generic, TypeVar
 from shared.imports.captions import SHEET_NAME, TITLE
 from shared.imports.columns import Column, parse_code
 from shared.imports.layout import Layout
-from shared.imports.place_names import level_of, place_in_title, place_of, without_level
 from shared.imports.place_names import name_key as name_key
+from shared.imports.place_names import place_in_title, place_of, possible_places, without_level
 from shared.imports.questions import Question, unknown_value
 from shared.refusal import Invalid
 
@@ -79,6 +79,7 @@ class OrganisationNames(Generic[Node]):
         self._by_text: dict[str, list[Node]] = defaultdict(list)
         self._by_place: dict[str, list[Node]] = defaultdict(list)  # closed ones too
         self._questions: dict[tuple[str, str], Question] = {}
+        self._named: dict[tuple[frozenset[str], str], list[Node]] = {}
         tree = sorted(nodes, key=lambda node: node["path"])
         suffixes = {f"（{node['name']}）" for node in tree if _is_merged(node)}
         for node in tree:
@@ -99,6 +100,7 @@ class OrganisationNames(Generic[Node]):
                 self._by_text[key].append(node)
             self._add_place(node, node["name"])
             self._questions.clear()
+            self._named.clear()
 
     def matches(self, text: str) -> list[Node]:
         """List the organisations that a text may mean. A closed one makes a name uncertain."""
@@ -128,12 +130,24 @@ class OrganisationNames(Generic[Node]):
             )
         return matches[0]
 
-    def named_in(self, caption: str) -> list[Node]:
-        """List the lowest organisations whose places a caption mentions."""
-        keys = filter(level_of, filter(name_key(caption).__contains__, self._by_place))
-        paths = {node["path"] for key in keys for node in self._by_place[key]}
-        paths = {path for path in paths if sum(other.startswith(path) for other in paths) == 1}
-        return [node for node in self.descendants() if node["path"] in paths]
+    def named_in(self, text: str, outside: str = "") -> list[Node]:
+        """List the lowest organisations whose places a text mentions.
+
+        A name that may mean the path ``outside``, or anything above or below it, does not count.
+        """
+        keys = frozenset(filter(self._by_place.__contains__, possible_places(text)))
+        if (keys, outside) not in self._named:
+            nodes: dict[str, Node] = {}
+            for key in keys - {long[at:] for long in keys for at in range(1, len(long))}:
+                own = {node["path"]: node for node in self._by_place[key]}
+                if not (
+                    outside and any(p.startswith(outside) or outside.startswith(p) for p in own)
+                ):
+                    nodes |= own
+            above = {self._root_id, *(key for path in nodes for key in path.split("/")[:-2])}
+            lowest = (nodes[path] for path in sorted(nodes) if nodes[path]["_id"] not in above)
+            self._named[keys, outside] = [node for node in lowest if node["_id"] in self._by_id]
+        return self._named[keys, outside]
 
     def is_below(self, text: str) -> bool:
         return any(node["_id"] != self._root_id for node in self.matches(text[:100]))

@@ -9,7 +9,7 @@ from shared.imports.importer import ParsedRow, Part
 from shared.imports.layout import Heading
 from shared.imports.mapping import FieldMap
 from shared.imports.questions import Question, answer
-from shared.imports.rows import CellProblem, Row
+from shared.imports.rows import HOME, CellProblem, Row
 from shared.refusal import Conflict, Invalid, Refusal
 
 _MASKED = re.compile(r"(?:\+?\d[\d -]*[*×x#•●]{2,}|\*{3,})[\dx* -]*", re.I)
@@ -70,7 +70,7 @@ class RowParser:
             answers=field_map.answers,
             findings=field_map.findings,
             share=row.share,
-            home=field_map.home,
+            home=row.stated.get(HOME, ""),
         )
         return parsed, problems
 

@@ -1,6 +1,7 @@
 """The everyday names of places: 青禾村, 青禾 and 青禾村委会 all mean the place of 青禾村妇联."""
 
 import re
+from collections.abc import Iterator
 
 from shared.imports.columns import normalise_code
 
@@ -15,6 +16,7 @@ _ENDINGS = {
     "county": "县|(?<![社小片园校厂景])区",
 }
 _ENDING = re.compile(f"(?<=..)(?:{'|'.join(_ENDINGS.values())}|市)$")
+_LEVEL_WORD = re.compile("|".join(_ENDINGS.values()))
 _SECTION_NUMBER = re.compile(
     r"^(?:\([一二三四五六七八九十\d]+\)|[一二三四五六七八九十\d]+[、.)])\s*"
 )
@@ -46,6 +48,13 @@ def level_of(name: str) -> str | None:
     return next(
         (level for level, end in _ENDINGS.items() if re.search(f".(?:{end})$", place)), None
     )
+
+
+def possible_places(text: str) -> Iterator[str]:
+    """Yield the key of each part of a text that ends like a place."""
+    for match in _LEVEL_WORD.finditer(key := name_key(text)):
+        for start in range(max(match.end() - _MAX_PLACE_LENGTH, 0), match.start()):
+            yield key[start : match.end()]
 
 
 def place_in_title(title: str) -> str | None:

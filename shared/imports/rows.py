@@ -14,6 +14,9 @@ _NARROW_TABLE_COLUMNS = 3
 _LONG_NUMBER = re.compile(r"\d[\dxX \-]{10,}(?=[\dxX]{2})")
 _NO_ORIGINS: Mapping[str, int] = MappingProxyType({})
 
+HOME = "(home)"
+"""The key in a row's ``stated`` of what becomes ``ParsedRow.home``."""
+
 
 class CellProblem(NamedTuple):
     """An error, with the headings of the cells that cause it."""

@@ -3,6 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
+from functools import cache
 from itertools import islice, pairwise, product
 
 from shared.imports.captions import SECTION_TITLE, TITLE
@@ -14,25 +15,26 @@ from shared.imports.organisations import KnownPlaces
 from shared.imports.questions import Tick, Words, ask_to_choose
 from shared.imports.reading.meanings import read_caption
 from shared.imports.reading.proposals import offer_column
-from shared.imports.review.masking import mask_ids
-from shared.imports.rows import Row
+from shared.imports.review.masking import mask_ids, mask_numbers
+from shared.imports.rows import HOME, Row
 
 _PLACES = ("organisation", "parent_id")
 _SIGNED = re.compile(r"(?:[人字名]|日期|时间)[:：]\s*[\w./-]+")
-_MAX_VALUES, _MAX_NOTES = 500, 50
+_MAX_VALUES, _MAX_NOTES, _MAX_MENTIONED = 500, 50, 40
 
 
 def propose_home(layout: Layout, places: KnownPlaces) -> None:
     """Propose the organisation that a title names, and set ``home`` once it is accepted."""
     caption = " ".join([*layout.open_titles, layout.sheet_name])
     stated = (item.text for name in _PLACES for item in layout.stated.get(name, ()))
-    is_placed = any(map(layout.sample, layout.headings_of(*_PLACES))) or TITLE in layout.covered
+    is_placed = any(map(layout.sample, layout.headings_of(*_PLACES)))
+    is_placed |= not {TITLE, *_PLACES}.isdisjoint((*layout.covered, *layout.choices.constants))
     if is_placed or any(map(places.matches, stated)) or not (named := places.named_in(caption)):
         return
     root = places.find(None)
     labels = {root["_id"]: root["name"]} | {n["_id"]: places.label(n["path"]) for n in named}
     if layout.answers.get(key := f"place of {digest(caption)}") in labels:
-        layout.home = layout.answers[key]
+        layout.home = "" if layout.answers[key] == root["_id"] else layout.answers[key]
     elif named[1:]:
         zh, en = f"“{caption[:40]}”导入哪个组织？", f"Import “{caption[:40]}” where?"
         (layout.ask if layout.is_on_page else layout.propose)(ask_to_choose(key, zh, en, labels))
@@ -40,6 +42,7 @@ def propose_home(layout: Layout, places: KnownPlaces) -> None:
         (own, name), (off, on) = labels.values(), (Choices(answers={key: at}) for at in labels)
         zh, en = f"标题 → 所属组织 {name}（否则为{own}）", f"Title → {name}, rather than {own}"
         layout.offers.append(Tick(zh, en, on, off, layout.is_on_page))
+    layout.title_place = layout.home if named[1:] else named[0]["_id"]
 
 
 def review_defaults(
@@ -47,6 +50,8 @@ def review_defaults(
 ) -> Iterator[tuple[str, Words]]:
     """Yield by field each default with a row that gets it, and add its rivals to ``offers``."""
     layout.offers += (*_offer_texts(layout, rows, columns), *_offer_corrections(layout, columns))
+    if places and any(column.name == "organisation" for column in columns):
+        layout.offers += _settle_other_places(layout, rows, places)
     subjects = layout.headings_of("name") or layout.headings_of("title")
     for column in (c for c in columns if c.default or c.looks_like):
         name, needed = column.name, layout.headings_of(*column.default_with)
@@ -71,6 +76,37 @@ def review_defaults(
             yield name, (zh, f"No “{column.en}” (as in row {row.place}{who[:20]}) → {default[1]}")
 
 
+def _settle_other_places(
+    layout: Layout, rows: Sequence[Row], places: KnownPlaces
+) -> Iterator[Tick]:
+    """Ask about the rows that name another place than their caption, and move them if told to."""
+    headings, find = layout.headings_of("address") + layout.headings_of(""), cache(places.matches)
+    groups: dict[tuple[str, str], tuple[str, list[Row]]] = {}
+    for row in rows:
+        caption = row.stated.get("organisation", "")
+        homes = find(caption or layout.title_place)
+        for heading in headings if len(homes) == 1 else ():
+            others = places.named_in(text := row.cells[heading.name], homes[0]["path"])
+            # An unused column of bare names is offered as a whole.
+            if others and (heading.name in layout.fields or not places.is_below(text)):
+                target = "" if caption or others[1:] else others[0]["_id"]
+                quoted = f"{heading.label} {mask_numbers(text)[:_MAX_MENTIONED]}"
+                groups.setdefault((homes[0]["name"], target), (quoted, []))[1].append(row)
+                break
+    for (home, target), (quoted, own) in groups.items():
+        if not target:
+            yield from _offer_rows(layout, f"{home} ≠ {quoted}", own)
+        elif (key := f"place of {digest(layout.key, target)}") not in layout.answers:
+            name = places.find(target)["name"]
+            zh = f"{quoted}（{len(own)} 行）→ 所属组织 {name}；否则与其他行相同"
+            en = f"{quoted} (rows: {len(own)}) → {name}; otherwise as the other rows"
+            on, off = (Choices(answers={key: value}) for value in (target, SKIP))
+            yield Tick(zh, en, on, off, is_on=False, is_open=True)
+        elif layout.answers[key] == target:
+            for row in own:
+                row.stated = {**row.stated, HOME: target}
+
+
 def _list_rivals(layout: Layout, column: Column, places: KnownPlaces | None) -> Iterator[Tick]:
     """Offer the cell above a blank one, or else each unused column with a value of the field."""
     for heading in filter(layout.sample, layout.headings_of(column.name)):
@@ -82,7 +118,7 @@ def _list_rivals(layout: Layout, column: Column, places: KnownPlaces | None) -> 
         return
     labels = {label for labels in column.choices.values() for label in labels}
     suits = places.is_below if places else column.looks_like or labels.__contains__
-    for heading in _list_free(layout):
+    for heading in list_free(layout):
         for text in _find_value(layout.texts(heading), suits):
             yield offer_column(layout, heading, column, text)
 
@@ -91,7 +127,7 @@ def _find_value(texts: Sequence[str], suits: Callable[[str], object]) -> Iterato
     return islice(filter(suits, islice(filter(None, dict.fromkeys(texts)), _MAX_VALUES)), 1)
 
 
-def _list_free(layout: Layout) -> list[Heading]:
+def list_free(layout: Layout) -> list[Heading]:
     """List the unused columns that no choice, proposal or likely answer is about."""
     taken = {*layout.choices.headings, *layout.covered, *layout.disputed}
     taken |= {n for q in layout.proposals for option in q.options for n in option.choices.headings}
@@ -99,18 +135,27 @@ def _list_free(layout: Layout) -> list[Heading]:
     return [h for h in free if mask_ids(h.name) == h.name and not is_serial_heading(h.name)]
 
 
+def is_twin(layout: Layout, used: Heading, other: Heading) -> bool:
+    """Check whether a column mostly repeats another."""
+    texts = layout.texts(used)
+    return 2 * sum(map(str.__ne__, texts, layout.texts(other))) <= sum(map(bool, texts))
+
+
 def _offer_corrections(layout: Layout, columns: Sequence[Column]) -> Iterator[Tick]:
-    """Offer a column in place of one that it mostly repeats, or whose kind of values it holds."""
+    """Offer a column that mostly repeats a used one, or that holds its kind of values."""
     for column in (c for c in columns if (c.unit or c.stated_in) and not c.repeats):
-        for used, other in product(layout.headings_of(column.name)[:1], _list_free(layout)):
+        for used, other in product(layout.headings_of(column.name)[:1], list_free(layout)):
+            if not (suits := has_text if is_twin(layout, used, other) else column.looks_like):
+                continue
             pairs = zip(layout.texts(used), layout.texts(other), strict=True)
-            differing = [text for own, text in pairs if text != own]
-            is_twin = 2 * len(differing) <= sum(map(bool, layout.texts(used)))
-            suits = has_text if is_twin else column.looks_like
-            for text in _find_value(differing, suits) if suits else ():
-                zh, en, on, off, *_ = offer_column(layout, other, column, text)
-                zh, en = f"{zh}，不用“{used.label}”", f"{en}, instead of “{used.label}”"
-                yield Tick(zh, en, on | Choices({used.name: ""}), off, is_on=False)
+            for text in _find_value([text for own, text in pairs if text != own], suits):
+                if column.further and suits is not has_text:
+                    tick = offer_column(layout, other, column.further, text)
+                    yield tick._replace(is_on=False, is_open=True)
+                else:
+                    zh, en, on, off, *_ = offer_column(layout, other, column, text)
+                    zh, en = f"{zh}，不用“{used.label}”", f"{en}, instead of “{used.label}”"
+                    yield Tick(zh, en, on | Choices({used.name: ""}), off, is_on=False)
 
 
 def _offer_texts(layout: Layout, rows: Sequence[Row], columns: Sequence[Column]) -> Iterator[Tick]:
@@ -122,18 +167,33 @@ def _offer_texts(layout: Layout, rows: Sequence[Row], columns: Sequence[Column])
     for column in (c for c in columns if c.name in layout.section_fields):
         is_chosen = layout.choices.headings.get(SECTION_TITLE) == column.name
         titles = {text for text in titles if not read_caption(column, text, is_chosen)}
-    mentioned: dict[str, dict[str, str]] = defaultdict(dict)
+    mentioned: dict[str, list[Row]] = defaultdict(list)
     for row in rows if titles else ():
         for title in titles.intersection(row.section.split(" / ")):
-            mentioned[f"“{title}”"][row.reference] = SKIP
+            mentioned[f"“{title}”"].append(row)
     for field, texts in (("name", [*layout.titles, *notes]), ("date", notes)):
-        text = _SIGNED.sub("", "\n".join(texts))
-        for heading, row in product(layout.headings_of(field)[:1], rows):
-            if (cell := row.cells[heading.name])[1:] and cell in text:
-                note = next((line for line in text.splitlines() if cell in line), text)
-                mentioned[f"{cell} · “{note}”"][row.reference] = SKIP
-    for text, skips in mentioned.items():
-        if (key := f"note {digest(layout.key, text)}") not in layout.answers:
-            on, quoted = Choices(answers={key: KEEP}), mask_ids(text)[:200]
-            zh, en = f"{quoted}（{len(skips)} 行）", f"{quoted} (rows: {len(skips)})"
-            yield Tick(zh, en, on, Choices(rows=skips), is_open=True)
+        for heading in layout.headings_of(field)[:1] if texts else ():
+            found = _find_mentions({row.cells[heading.name] for row in rows}, texts)
+            for row in (row for row in rows if row.cells[heading.name] in found):
+                mentioned[found[row.cells[heading.name]]].append(row)
+    for text, own in mentioned.items():
+        yield from _offer_rows(layout, text, own)
+
+
+def _find_mentions(cells: set[str], texts: Sequence[str]) -> dict[str, str]:
+    """Quote for each cell the first line that contains it, in one pass over the lines."""
+    found: dict[str, str] = {}
+    lengths = {len(cell) for cell in cells if 1 < len(cell) <= _MAX_MENTIONED}
+    for line in _SIGNED.sub("", "\n".join(texts)).splitlines():
+        parts = (line[at : at + length] for length in lengths for at in range(len(line) - 1))
+        quoted = mask_numbers(line)[:200]
+        for cell in cells.intersection(parts):
+            found.setdefault(cell, f"{cell} · “{quoted}”")
+    return found
+
+
+def _offer_rows(layout: Layout, text: str, rows: Sequence[Row]) -> Iterator[Tick]:
+    if (key := f"note {digest(layout.key, text)}") not in layout.answers:
+        skips, quoted = {row.reference: SKIP for row in rows}, mask_numbers(text)[:200]
+        zh, en = f"{quoted}（{len(skips)} 行）", f"{quoted} (rows: {len(skips)})"
+        yield Tick(zh, en, Choices(answers={key: KEEP}), Choices(rows=skips), is_open=True)

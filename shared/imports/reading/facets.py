@@ -9,7 +9,7 @@ from shared.imports.columns import has_text
 from shared.imports.headings import is_serial_heading
 from shared.imports.layout import Layout
 from shared.imports.questions import Question, Tick, ask_with_ticks
-from shared.imports.review.masking import mask_ids
+from shared.imports.review.masking import mask_ids, mask_numbers
 from shared.imports.rows import Row
 from shared.people.names import is_form_of_address, is_full_name
 from shared.refusal import Invalid
@@ -131,7 +131,8 @@ def _unused_columns(tables: Sequence[tuple[Layout, Sequence[Row]]]) -> dict[str,
 
 
 def label_value(value: str) -> tuple[str, str]:
-    return _LABELS.get(value, (value[:_MAX_QUOTED], value[:_MAX_QUOTED]))
+    quoted = mask_numbers(value)[:_MAX_QUOTED]
+    return _LABELS.get(value, (quoted, quoted))
 
 
 def _value_of(text: str) -> str:
@@ -164,6 +165,8 @@ def _find_remarks(name: str, counts: Counter[str]) -> set[str]:
     if _REMARK.search(name):
         return (set(counts) if "" in counts else rare | phrases) - {"", "无"}
     is_sparse = 2 * max(counts.values(), default=0) >= total and not _is_detail(name, counts)
+    if len(counts) > _MAX_VALUES:  # too many to be asked about as categories
+        phrases |= {v for v in counts if not (v in _LABELS or v.isdecimal() or is_full_name(v))}
     return rare & phrases if is_sparse else set()
 
 

@@ -15,7 +15,7 @@ from shared.imports.mapping import FieldMap
 from shared.imports.questions import Question, ask_to_choose
 from shared.imports.reading.lines import BY_CHOICE, TOTAL_ROW, UNUSED_ONLY
 from shared.imports.reading.meanings import read_caption
-from shared.imports.rows import Row
+from shared.imports.rows import HOME, Row
 from shared.parsing.numbers import HOURS, MINUTES
 from shared.refusal import Invalid
 from shared.spreadsheets import Line
@@ -89,6 +89,7 @@ class RowBuilder:
     def _stated(self, sections: Mapping[int, str]) -> dict[str, str]:
         layout = self._layout
         stated = {name: statements[0].text for name, statements in layout.stated.items()}
+        stated |= {HOME: layout.home} if layout.home else {}
         for name in layout.section_fields:
             is_chosen = layout.choices.headings.get(SECTION_TITLE) == name
             texts = (read_caption(self._columns[name], t, is_chosen) for t in sections.values())

@@ -206,6 +206,9 @@ def _ask_for_column(column: Column, rivals: Sequence[Heading]) -> Question:
         Option(label, label, Choices({item.name: column.name * (item == used) for item in rivals}))
         for used, label in zip(rivals, labels, strict=True)
     ]
+    if column.further:
+        fields = {item.name: column.further.name for item in rivals} | {rivals[0].name: column.name}
+        options.append(Option("都导入", "All of them", Choices(fields)))
     return Question(
         f"column of {column.name}: " + ", ".join(heading.name for heading in rivals),
         f"{'、'.join(labels)}都可能是“{column.zh}”，内容不同。以哪一列为准？",

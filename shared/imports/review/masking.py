@@ -20,8 +20,9 @@ def mask_secret(text: str) -> str:
     return "*" * (len(text) - 2) + text[-2:] if len(text) > _SHORT else "*" * len(text)
 
 
-def mask_phones(text: str) -> str:
-    return _PHONE.sub(lambda match: mask_secret(match[0]), text)
+def mask_numbers(text: str) -> str:
+    """Mask a text that is not imported, in which a phone may be anybody's."""
+    return _PHONE.sub(lambda match: mask_secret(match[0]), mask_ids(text))
 
 
 def is_masked(text: str) -> bool:

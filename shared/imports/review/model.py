@@ -94,6 +94,7 @@ class Overview(TypedDict):
     choices: list[ListedChoice]
     constants: dict[str, str]
     defaults: NotRequired[list[Text]]
+    unused: NotRequired[list[str]]
     problem: Text | None
 
 

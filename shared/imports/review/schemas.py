@@ -91,6 +91,7 @@ class ImportReview(Schema):
     proposals = fields.List(fields.Nested(ImportQuestion()))
     choices = fields.List(fields.Dict(), metadata=_about("{path, zh, en}"))
     defaults = fields.List(fields.Dict(), metadata=_about("{zh, en}: stored without a cell"))
+    unused = fields.List(fields.String(), metadata=_about("unused columns, with some values"))
     pages = fields.Integer(metadata=_about(f"of {PAGE_SIZE} rows"))
     rows = fields.List(fields.Nested(ImportReviewRow()))
 

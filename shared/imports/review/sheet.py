@@ -6,7 +6,7 @@ from shared.imports.captions import SECTION_TITLE
 from shared.imports.choices import SKIP
 from shared.imports.columns import Column
 from shared.imports.layout import Heading, Layout
-from shared.imports.review.masking import mask_ids, mask_phones, mask_secret
+from shared.imports.review.masking import mask_ids, mask_numbers, mask_secret
 from shared.imports.review.model import Caption, Result, SheetColumn, SheetRow, SheetTable, Text
 from shared.imports.rows import Row
 from shared.refusal import Refusal
@@ -83,7 +83,7 @@ class SheetDescriber:
 
     def _mask(self, text: str, position: int) -> str:
         if position not in self._used:
-            return mask_phones(mask_ids(text))
+            return mask_numbers(text)
         return mask_secret(text) if position in self._secret else mask_ids(text)
 
     def _line(self, line: Line, result: Result) -> SheetRow:

@@ -280,3 +280,13 @@ def move(client: ImportClient, clock: Any, name: str, parent_name: str, **more: 
     node, parent = (nodes.find_one({"name": text}) for text in (name, parent_name))
     context = make_context(store=client.store, settings=client.settings, clock=clock)
     nodes.update_one({"_id": node["_id"]}, {"$set": move_changes(node, parent, context) | more})
+
+
+def test_a_team_goes_to_the_village_in_the_title_despite_a_namesake(
+    volunteers: ImportClient,
+) -> None:
+    client, table = replace(volunteers, name="teams"), "队名,成立日期\n助老队,2020-01-01\n"
+    client.run_import(table)
+    [proposal] = client.run_import(table := f"和平村服务队名单\n{table}")["proposals"]
+    job = client.run_import(table, json.dumps(proposal["ticks"][0]["on"]))
+    assert (job["accepted"], teams(volunteers)["助老队"]["organisation_id"]) == (1, VILLAGE)

@@ -165,6 +165,6 @@ def test_counted_values_are_remembered_and_a_new_one_asks_again(volunteers: Impo
     assert "乙类" not in zlib.decompress(stored["choices"]).decode()
     again = preview(volunteers, MARKED, remembered="true")
     assert (again["total"], again["proposals"]) == (1, [])
-    assert again["edits"][0]["en"] == "“标记”: left out 乙类"
+    assert again["edits"][0]["en"] == "“标记”: some rows left out"
     later = preview(volunteers, MARKED.replace("甲类", "丙类"), remembered="true")
     assert later["proposals"][0]["ticks"][0]["en"] == "New: 丙类 (1)"

@@ -121,7 +121,8 @@ class FamilyImporter(RegisterImporter):
         family, today = build_family(rows, self._context.today), self._context.today
         self._check_size(rows, 1 + len(family["members"]))
         place = family.pop("organisation", None)
-        placed = next((row for row in rows if row.values["organisation"] == place), rows[0])
+        ranked = sorted(rows, key=lambda row: not row.values["address"])  # it may set ``home``
+        placed = next((row for row in ranked if row.values["organisation"] == place), rows[0])
         organisation = self._find_organisation(placed, job)
         family["organisation_id"] = organisation["_id"]
         is_closed = family.pop("record_status", "") == "closed"

@@ -278,6 +278,14 @@ def parse_time_ranges(text: str, _formats: Sequence[str] = ()) -> list[tuple[Mom
     return ranges
 
 
+def parse_length(text: str, formats: Sequence[str] = ()) -> int:
+    """Read the minutes of a duration, or of one range such as 12:00-13:00."""
+    match parse_time_ranges(text) if is_time_range(text) else []:
+        case [(start, end)] if start.minute <= end.minute and end.when == UNKNOWN:
+            return end.minute - start.minute
+    return int(duration_in(HOURS)(text, formats))
+
+
 def parse_service_count(text: str, _formats: Sequence[str] = ()) -> int:
     return 1 if is_tick(text) else 0 if is_absence(text) else parse_count(text.removesuffix("天"))
 

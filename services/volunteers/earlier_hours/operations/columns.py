@@ -179,6 +179,10 @@ COLUMNS = (
         "service_counts", "次数（乘以每次时长）", "Count (× length)", cells.parse_service_count
     ),
     _amount_column("service_length", "每次时长（乘以次数）", "Length (× count)"),
+    replace(
+        _repeated("deductions", "要扣除的时间", "Time to deduct", cells.parse_length), unit=HOURS
+    ),
+    replace(_repeated("additions", "要加上的时间", "Time to add", cells.parse_length), unit=HOURS),
     _unlisted("unit", "时长单位", "Unit of the hours", text_up_to(200)),
     _amount_column("running", "累计数（只核对）", "Running total (only checked)"),
     replace(

@@ -26,6 +26,7 @@ OTHER_MEASURE = re.compile(
 NOT_SERVED = re.compile(
     r"兑换|剩余|余额|可用|已用|消费|平均|[人月年]均|目标|计划|应[服完]|差额|^(?:当前|期末)?结[余存]"
 )
+DEDUCTED = re.compile(r"(?:扣[减除]?|核减|午休|休息|迟到|早退|请假)(?:$|[时分小(（])|deduct", re.I)
 _TOTAL = re.compile(
     r"[合总小共]计|汇总|全年|总(?=时|服务|志愿|工时|小时|数|$)|\b(?:sub)?total\b", re.I
 )

@@ -155,6 +155,8 @@ class History:
         self._within: dict[str, list[StoredRow]] = defaultdict(list)
         self._totals: dict[str, list[StoredRow]] = {}
         self._outdated: dict[str, StoredRow] | None = None
+        self._listed_sizes: dict[str, dict[Amount, set[int]]] = {}
+        self._resized: dict[tuple[str, Amount, str | None], list[StoredRow]] = {}
         self._matched: Counter[str] = Counter()
         for row in sorted(stored, key=lambda row: row.position):
             self._by_content[row.content].append(row)
@@ -267,14 +269,29 @@ class History:
 
     def _is_resized(self, amount: Amount, row: ParsedRow) -> bool:
         """Check for the same service with other hours, which the file no longer lists."""
-        imports, reference = self._imports, row.values["reference"]
-        return imports.is_strict and any(
-            imports.is_confirmed_same(item, row)
-            for item in self._by_period.get(amount.period, ())
-            if item.minutes != amount.minutes and not amount.is_balance
-            if item.content == _hash(former := amount._replace(minutes=item.minutes), reference)
-            if former not in _listed_amounts(row)
-        )
+        if amount.is_balance or not (self._imports.is_strict and amount.period in self._by_period):
+            return False
+        service, reference = amount._replace(minutes=0), row.values["reference"]
+        if not (sizes := self._sizes.get((amount.period, normalise_name(_clean_title(amount))))):
+            return False
+        if (person := row.values["name"] or row.values["number"]) not in self._listed_sizes:
+            self._listed_sizes[person] = defaultdict(set)
+            for listed in _listed_amounts(row):
+                self._listed_sizes[person][listed._replace(minutes=0)].add(listed.minutes)
+        if (key := (person, service, reference)) not in self._resized:
+            dropped = sorted(sizes - self._listed_sizes[person][service] - {amount.minutes})
+            contents = (_hash(amount._replace(minutes=size), reference) for size in dropped)
+            stored = (item for content in contents for item in self._by_content.get(content, ()))
+            self._resized[key] = [*{item.import_id: item for item in stored}.values()]
+        return any(self._imports.is_confirmed_same(item, row) for item in self._resized[key])
+
+    @cached_property
+    def _sizes(self) -> dict[tuple[str, str], set[int]]:
+        """The stored minutes by period and activity."""
+        sizes = defaultdict(set)
+        for item in self._stored:
+            sizes[item.period, normalise_name(item.title)].add(item.minutes)
+        return sizes
 
     def _claim(self, stored: StoredRow, row: ParsedRow, repeated: int) -> bool:
         """Ask whether a stored amount is this row's, unless earlier rows account for it."""

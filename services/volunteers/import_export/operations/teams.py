@@ -233,6 +233,13 @@ class TeamImporter(BaseImporter):
         name, organisation = row.values["name"], row.values["organisation"]
         stored = self._store.teams.find_by_name(name, job["organisation_path"])
         namesakes = {team["organisation_id"]: team for team in stored} | self._planned[name]
+        if row.home and not organisation:
+            path = places.find(row)["path"]
+            namesakes = {
+                key: team
+                for key, team in namesakes.items()
+                if team["organisation_path"].startswith(path)
+            }
         if organisation or not namesakes:
             node = places.find(row)
             return namesakes.get(node["_id"]) or new_team(name, node, self._context)

@@ -4,11 +4,15 @@ import random
 
 import pytest
 
+from services.registers.families.cases.sheets.people import _situations
+from services.volunteers.earlier_hours.operations.reading.amounts import read_amounts
 from shared.imports.choices import Choices
 from shared.imports.extraction import extract_table
 from shared.imports.mapping import add_choices
 from shared.imports.organisations import OrganisationNames
+from shared.imports.parsing import RowParser
 from shared.imports.review.listing import label_answers, list_choices
+from shared.refusal import Invalid
 from tests.unit.shared.imports.test_likely_answers import (
     COMMITTEE,
     FAMILIES,
@@ -121,4 +125,90 @@ def test_an_answer_is_listed_once_and_an_unused_twin_by_its_whole_heading():
     listed = list_choices(choices, saved, HOURS[0], label_answers([question.to_json()], choices))
     assert sum(question.zh in choice["zh"] for choice in listed) == 1
     other, _ = first_round(HOURS, table, question.options[1].choices)
-    assert "爱心妈妈 / 姓名 (C)" in other.unused.values()
+    assert "爱心妈妈 / 姓名 (C): 王兰 (C3)" in other.unused.values()
+
+
+def parsed(importer, result):
+    rows, problems = zip(*map(RowParser(importer[0]).parse, result.rows), strict=True)
+    assert not any(problems)
+    return rows
+
+
+@pytest.mark.parametrize(
+    ("heading", "changes"),
+    [
+        ("扣减", {"0.5": -30, "1": -60}),
+        ("扣除时长", {"半小时": -30, "0:45": -45}),
+        ("迟到分钟", {"3": -3, "20": -20}),
+        ("午休", {"30": -30, "90": -90}),
+        ("休息", {"12:00-13:00": -60}),
+        ("加时", {"1": 60, "0.5": 30}),
+        ("中途外出", {"1.5": -90, "20分钟": -20}),
+    ],
+)
+def test_a_column_changes_the_hours_only_once_it_is_accepted(heading, changes):
+    sources = [{"时长": "6"}, {"时长(分钟)": "360"}, {"签到时间": "8:00", "签退时间": "14:00"}]
+    for rng in map(random.Random, range(10)):
+        source = rng.choice(sources[:2] if heading in ("加时", "中途外出") else sources)
+        cells = rng.sample([*rng.choices([*changes], k=2), rng.choice(["", "0", "/"])], 3)
+        columns = [["姓名", *NAMES], *([name, *[text] * 3] for name, text in source.items())]
+        columns.insert(rng.randint(1, len(columns)), [heading, *cells])
+        [tick] = [t for t in review(HOURS, as_table(columns))[1] if heading in t.on.headings]
+        for choices, applied in ((Choices(), {}), (tick.off, {}), (tick.on, changes)):
+            rows = parsed(HOURS, review(HOURS, as_table(columns), choices)[0])
+            minutes = [read_amounts(row)[0].minutes for row in rows]
+            assert minutes == [360 + applied.get(cell, 0) for cell in cells]
+
+
+@pytest.mark.parametrize("cell", ["系数 1.5", "折算比例 80%", "调整 -1"])
+def test_any_small_number_beside_the_hours_is_shown(cell):
+    [tick] = review(HOURS, "姓名,时长,{}|王兰,2,{}".format(*cell.split()))[1]
+    assert (cell in tick.zh, tick.is_on) == (True, False)
+
+
+@pytest.mark.parametrize("table", ["时长|3,王兰,2", "2023年1月,2023年2月|1,王兰,2,2"])
+def test_an_impossible_deduction_is_refused_by_name(table):
+    [row] = parsed(HOURS, review(HOURS, f"扣减,姓名,{table}", Choices({"扣减": "deductions"}))[0])
+    with pytest.raises(Invalid) as refusal:
+        read_amounts(row)
+    assert "“扣减”" in refusal.value.text("zh")
+
+
+@pytest.mark.parametrize(("importer", "known"), [(PEOPLE, {"性别": "女"}), (FAMILIES, FAMILY)])
+def test_a_row_that_names_another_village_than_the_title_can_go_there(importer, known):
+    for rng in map(random.Random, range(8)):
+        other = rng.choice(["红星村3组", "青山镇红星村12号", "现住红星村女儿家"])
+        cells = rng.sample([other, "青禾村1组", "青山镇东街5号"], 3)
+        columns = [["姓名", *NAMES], [rng.choice(["住址", "去向"]), *cells]]
+        columns += ([name, *[text] * 3] for name, text in known.items())
+        table = f"青禾村名单|{as_table(columns)}"
+        title, tick = (tick for tick in review(importer, table)[1] if tick.on.answers)
+        for choices, home in ((tick.on, "b"), (tick.off, "a")):
+            result, later = review(importer, table, title.on, choices)
+            homes = [row.home for row in parsed(importer, result)]
+            assert (homes, tick in later) == ([home if c == other else "a" for c in cells], False)
+
+
+def test_a_row_that_names_another_village_than_its_section_is_asked_about():
+    _, ticks = review(PEOPLE, "姓名,性别,住址|一、青禾村|王兰,女,红星村3组|李梅,女,青禾村1组")
+    assert [tick.off.rows for tick in ticks if "≠" in tick.zh] == [{"3": "skip"}]
+
+
+def test_many_short_remarks_are_asked_about_under_any_heading():
+    table = "姓名,性别,变动" + "".join(f"|王兰,女,|李梅,女,去{n}队" for n in range(15))
+    assert sum(tick.is_open for tick in review(PEOPLE, table)[1]) == 15
+
+
+def test_a_phone_in_a_remark_or_a_note_is_masked():
+    _, ticks = review(PEOPLE, f"姓名,性别,备注|王兰,女,|李梅,女,找{PHONE}|注：王兰改用{PHONE}")
+    assert [PHONE in tick.zh for tick in ticks if tick.is_open] == [False, False]
+
+
+@pytest.mark.parametrize("heading", ["其他", "兼有", "困难类别", "困难类型"])
+def test_a_family_can_have_the_situations_of_two_columns(heading):
+    table = f"姓名,建档依据,类别,{heading}|王兰,本人同意,低保,单亲、大病|李梅,本人同意,特困,"
+    result, _ = review(FAMILIES, table)
+    question = (result.problem.questions if result.problem else result.proposals)[0]
+    rows = parsed(FAMILIES, review(FAMILIES, table, question.options[-1].choices)[0])
+    situations = [{*_situations([row])} for row in rows]
+    assert situations == [{"low_income", "single_parent", "illness"}, {"destitute"}]

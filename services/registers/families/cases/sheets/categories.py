@@ -63,25 +63,29 @@ def type_in_title(title: str) -> str | None:
     return FAMILY_TYPES[types.pop()][0] if is_certain else None
 
 
-def parse_types(text: str, _formats: Sequence[str] = ()) -> list[str]:
+def parse_types(text: str, _formats: Sequence[str] = (), field: str = "types") -> list[str]:
     """Parse a list of situations. Raises CellUnreadable, with a question for each unknown one."""
     items = {item: _types_in(item) for item in split_list(text)}
     if unknown := [item for item, types in items.items() if None in types]:
         zh, en = ("/".join(label[n] for label in FAMILY_TYPES.values()) for n in (0, 1))
         options = [*OPTIONS, ("", "不属于困难类型，不导入此项", "Not a situation: leave it out")]
-        questions = (unknown_value("types", item, options) for item in unknown)
+        questions = (unknown_value(field, item, options) for item in unknown)
         raise CellUnreadable(zh=zh, en=en).asking(*questions)
     return [key for types in items.values() for key in types if key]
 
 
-def propose_inexact(layout: Layout) -> Iterator[Tick]:
-    texts = {text for heading in layout.headings_of("types") for text in layout.texts(heading)}
+def lists_type(text: str) -> bool:
+    return any(key for item in split_list(text) for key in _types_in(item))
+
+
+def propose_inexact(layout: Layout, field: str) -> Iterator[Tick]:
+    texts = {text for heading in layout.headings_of(field) for text in layout.texts(heading)}
     items = {item for text in texts for item in split_list(text)}
-    for item in sorted(items.difference(layout.choices.values.get("types", ()))):
+    for item in sorted(items.difference(layout.choices.values.get(field, ()))):
         if (term := _INEXACT.search(item)) and None not in _types_in(item):
             zh, en = FAMILY_TYPES[_TYPE_BY_TERM[term[0]]]
             on, off = (
-                Choices(values={"types": {item: _INEXACT.sub(new, item)}}) for new in (zh, "其他")
+                Choices(values={field: {item: _INEXACT.sub(new, item)}}) for new in (zh, "其他")
             )
             yield Tick(f"{term[0]} → {zh}（否则记为其他）", f"{term[0]} → {en} (or Other)", on, off)
 

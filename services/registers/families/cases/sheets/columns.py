@@ -7,9 +7,9 @@ from typing import Any, NamedTuple
 
 from services.registers.families.cases.fields import BY_NAME
 from services.registers.families.cases.sheets.categories import (
+    lists_type,
     parse_types,
     type_in_title,
-    type_named,
 )
 from services.registers.families.cases.sheets.relations import is_head_word
 from services.registers.families.domain import ADULT_AGE, FAMILY_TYPES, parse_identity_number
@@ -95,6 +95,12 @@ def _for_relatives(column: Column) -> Column:
     )
 
 
+_MORE_TYPES = _unlisted(
+    *("more_types", "同时属于的困难类型", "Additional situations"),
+    parse=lambda text, formats: parse_types(text, formats, "more_types"),
+    is_list=True,
+    repeats=True,
+)
 FAMILY_COLUMNS = (
     _column_for_field(
         *("name", "儿童姓名", "关爱对象", "帮扶对象"),
@@ -109,7 +115,8 @@ FAMILY_COLUMNS = (
         choices={},
         is_list=True,
         stated_in=type_in_title,
-        looks_like=type_named,
+        looks_like=lists_type,
+        further=_MORE_TYPES,
         suggestions=tuple(FAMILY_TYPES.values()),
         same_for_all=True,
         unless=("household", "type_tick"),
@@ -185,6 +192,7 @@ COLUMNS = (
     RECORD,
     *EXPORTED_COLUMNS,
     _AGE,
+    _MORE_TYPES,
     _unlisted("head", "户主姓名", "Head of household", **_NAME),
     _unlisted("member", "家庭成员姓名", "Member's name", "成员姓名", **_NAME),
     _unlisted(

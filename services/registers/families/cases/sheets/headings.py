@@ -88,7 +88,7 @@ def interpret(layouts: Sequence[Layout], today: date) -> None:
             layout.data, layout.skipped, layout.sections, layout.doubtful = [], {}, {}, set()
             LineSorter(layout, COLUMNS).run()
         _assign_household_marks(layout)
-        layout.offers += propose_inexact(layout)
+        layout.offers += (*propose_inexact(layout, "types"), *propose_inexact(layout, "more_types"))
     if any("types" in layout.stated for layout in layouts):
         for layout in layouts:  # ask about the rows of a sheet whose name states no situation
             layout.section_fields.update(["types"] * (not layout.headings_of("types")))

@@ -64,7 +64,7 @@ def relatives_in(row: ParsedRow) -> dict[str, Document]:
     """Return the details in the columns of each other person, such as 父亲 or 成员2."""
     relatives: dict[str, Document] = {}
     for part in row.parts:
-        if part.field != "type_tick":
+        if part.field.startswith("relative_"):
             details = relatives.setdefault(getattr(part.heading, "person", ""), {})
             detail = part.field.removeprefix("relative_")
             if details.setdefault(detail, part.value) != part.value:
@@ -120,6 +120,7 @@ def _situations(rows: Sequence[ParsedRow]) -> list[str]:
     types: list[str] = []
     for row in rows:
         types += row.values["types"] or ()
+        types += (key for part in row.parts if part.field == "more_types" for key in part.value)
         for part in (part for part in row.parts if part.field == "type_tick" and part.value):
             if not (ticked := ticked_type(part.heading)):
                 raise CellUnreadable(

@@ -33,6 +33,7 @@ TOTAL_COLUMNS = ("recognised", "hours", "minutes", "total")
 """A table uses its first matching column."""
 ROUNDING_MINUTES = 3
 """The error of hours that are written with one decimal."""
+_SIGNS = {"deductions": -1, "additions": 1}
 _EACH, _TOTAL = "each", "total"
 
 
@@ -48,6 +49,16 @@ class TotalOfSeveralPeople(Invalid):
 class SharingUnclear(Invalid):
     zh = "这一行有几个人，请说明时长是每人的还是合计。"
     en = "This row names several people. Say whether its hours are each one's or their total."
+
+
+class DeductionTooLarge(Invalid):
+    zh = "“{name}”要扣除的时间超过了本行的 {hours} 小时。请核对数字和该列的单位。"
+    en = "“{name}” deducts more than this row's {hours} h. Check the number and the column's unit."
+
+
+class AdjustmentUnclear(Invalid):
+    zh = "这一行有几项时长，无法确定“{name}”增减的是哪一项。请直接修改那一项，并清空此格。"
+    en = "This row has several amounts that “{name}” could change. Edit that one and clear this."
 
 
 def read_amounts(row: ParsedRow) -> list[Amount]:
@@ -112,7 +123,8 @@ def _read_cells(row: ParsedRow) -> list[Amount]:
         total = _build_amounts(row, when, plan)
     statements = [amounts for amounts in (served, kinds, total) if amounts]
     if not statements:
-        if balances or plan.slots:
+        is_adjusted = any(part.field in _SIGNS and part.value for part in row.parts)
+        if (balances or plan.slots) and not is_adjusted:
             return balances
         raise HoursMissing(field=column)
     parts, *others = statements
@@ -121,12 +133,28 @@ def _read_cells(row: ParsedRow) -> list[Amount]:
         if own < balance:
             raise TotalDiffers(field=column, hours=round(balance / 60, 2))
         parts = [total[0]._replace(minutes=own - balance)]
+    is_grid, parts = parts is served, _adjust(parts, row)
+    sums = own, own + balance, _sum(parts), _sum(parts) + balance
     for other in others:  # each part may have been rounded
-        if all(abs(_sum(other) - sum_) > len(parts) for sum_ in (own, own + balance)):
+        if all(abs(_sum(other) - sum_) > len(parts) for sum_ in sums):
             raise _refuse_total(other[0].column, plan.headings.get(other[0].column, ""), own)
-    if parts is served and total and _are_months_of_unknown_year(served, plan):
-        parts = [total[0]._replace(minutes=own)]
+    if is_grid and total and _are_months_of_unknown_year(served, plan):
+        parts = [total[0]._replace(minutes=_sum(parts))]
     return balances + parts
+
+
+def _adjust(amounts: list[Amount], row: ParsedRow) -> list[Amount]:
+    """Deduct from or add to a row's one amount. Raises AdjustmentUnclear, DeductionTooLarge."""
+    if not (changes := [part for part in row.parts if part.field in _SIGNS and part.value]):
+        return amounts
+    largest = min(changes, key=lambda part: _SIGNS[part.field] * part.value)
+    amount, *others = [item for item in amounts if item.minutes] or amounts
+    if others:
+        raise AdjustmentUnclear(field=largest.field, name=largest.heading.label)
+    if (minutes := amount.minutes + sum(_SIGNS[part.field] * part.value for part in changes)) < 0:
+        hours = f"{round(amount.minutes / 60, 2):g}"
+        raise DeductionTooLarge(field=largest.field, name=largest.heading.label, hours=hours)
+    return [amount._replace(minutes=minutes)]
 
 
 def _refuse_total(field: str, heading: str, minutes: int) -> Invalid:

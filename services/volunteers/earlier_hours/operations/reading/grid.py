@@ -7,6 +7,7 @@ from services.volunteers.earlier_hours.operations import cells
 from services.volunteers.earlier_hours.operations.cells import When
 from services.volunteers.earlier_hours.operations.columns import CONSENT_HEADINGS
 from services.volunteers.earlier_hours.operations.headings import (
+    DEDUCTED,
     NOT_SERVED,
     OTHER_MEASURE,
     TIME_WORD,
@@ -40,7 +41,7 @@ from shared.imports.units import split_unit
 
 _KINDS = ("信用", "荣誉")
 # Money and scores. This never decides: it turns a proposal into a question, or unticks it.
-_MONEY = re.compile(
+MONEY = re.compile(
     r"(?:[金费款补贴奖价]|满意度?|考[核评]|成绩|标准|[实应]发|报酬|奖励|误餐)(?:[(（]\w[)）])?$"
 )
 _ORDINAL = re.compile("[一二三四五六七八九十]")  # a weekday, a grade or a group
@@ -120,7 +121,8 @@ class GridFinder:
             rivals = len(layout.headings_of(field)) > 1 and len(heading.parts) > 1
             is_divided = is_grouped or (rivals and bool(meaning.title or meaning.number))
             return field in DURATION_FIELDS and is_divided
-        if not heading.parts or heading.name in CONSENT_HEADINGS:
+        is_offered = layout.is_on_page and DEDUCTED.search(heading.name)
+        if is_offered or not heading.parts or heading.name in CONSENT_HEADINGS:
             return False
         if meaning.is_other or is_serial_heading(heading.name) or NOT_SERVED.search(heading.name):
             return False
@@ -195,7 +197,7 @@ class GridFinder:
         for columns in (both, periods):
             if (len(columns) > 1 or periods) and add_up(layout, columns, balances, totals):
                 is_said = any(self.meanings[item].is_time for item in (*columns, *totals))
-                is_counted |= any(_MONEY.search(item.name) for item in columns)
+                is_counted |= any(MONEY.search(item.name) for item in columns)
                 if is_said or (not is_counted and (known or periods or self._says_hours)):
                     return columns
                 self._ask_if_hours(columns, totals)
@@ -216,7 +218,7 @@ class GridFinder:
     ) -> list[Heading]:
         """Return the columns that headings or titles call hours, and ask about the others."""
         layout, has_spans = self._layout, self._has_spans()
-        money = [item for item in columns if _MONEY.search(item.name)]
+        money = [item for item in columns if MONEY.search(item.name)]
         is_said = self._says_hours and not (self._says_other or periods or money or has_spans)
         dated = periods if self._says_hours or not self._says_other else []
         sure = [h for h in columns if is_said or h in dated or self.meanings[h].is_time]
@@ -284,7 +286,7 @@ class GridFinder:
     def _may_be_hours(self, heading: Heading) -> bool:
         """Doubt money, and one number for everybody."""
         is_varied = len(set(self._layout.texts(heading))) > 1 or len(self._layout.data) == 1
-        return is_varied and not _MONEY.search(heading.name)
+        return is_varied and not MONEY.search(heading.name)
 
     def _ask_if_hours(
         self, columns: Sequence[Heading], totals: Sequence[Heading], *, is_likely: bool = False

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from services.volunteers.earlier_hours.operations.cells import BALANCE
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
 from services.volunteers.earlier_hours.operations.reading import balances, dating, naming, summaries
+from services.volunteers.earlier_hours.operations.reading.adjustments import offer_adjustments
 from services.volunteers.earlier_hours.operations.reading.durations import settle_durations
 from services.volunteers.earlier_hours.operations.reading.grid import GridFinder
 from services.volunteers.earlier_hours.operations.reading.newer_headings import (
@@ -91,6 +92,8 @@ def _interpret_table(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
     dating.offer_dates(layout, plan)
     dating.offer_shortened_days(layout)
     _offer_activities(layout, plan)
+    if has_durations(layout) or "service_length" in layout.stated:
+        layout.offers += offer_adjustments(layout, grid.meanings)
     summaries.check_total_rows(layout, plan)
 
 

@@ -9,6 +9,7 @@ from itertools import combinations, islice, pairwise, product
 from services.volunteers.earlier_hours.operations import cells
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
 from services.volunteers.earlier_hours.operations.headings import (
+    DEDUCTED,
     NOT_SERVED,
     OTHER_MEASURE,
     TIME_WORD,
@@ -197,7 +198,8 @@ class SourceFinder:
         """Check for hours that were not served, only claimed, or those of a whole group."""
         is_claimed = "recognised" in self._used.values() and "报" in rival.name
         is_groups = self._plan.is_per_person and self._meanings[rival].is_total
-        return is_claimed or is_groups or bool(NOT_SERVED.search(rival.name))
+        is_unserved = NOT_SERVED.search(rival.name) or DEDUCTED.search(rival.name)
+        return is_claimed or is_groups or bool(is_unserved)
 
     def _span_ways(self) -> Iterator[Way]:
         clocks, ranges = self._clocks, dict.fromkeys(self._ranges, "times")
