@@ -145,6 +145,7 @@ def _column(name: str, *also: str, **options: Any) -> Column:
 COLUMNS = (
     _column(
         *("name", "执委姓名", "代表姓名"),
+        *(f"姓名{link}{phone}" for link in "及和/" for phone in ("电话", "联系电话", "联系方式")),
         required=True,
         example="王小芳",
         names_person=True,
@@ -461,7 +462,14 @@ def _ask_about_unused(layout: Layout) -> None:
     places = []
     for heading in layout.headings_of("") + layout.headings_of("workplace") * has_chairs:
         texts = set() if layout.is_chosen(heading) else set(layout.texts(heading)) - {""}
-        if not posts and any(domain.is_post(name_key(t).removeprefix("妇联")) for t in texts):
+        fits = {domain.is_post(name_key(text).removeprefix("妇联")) for text in texts}
+        is_likely = fits == {True} and not (
+            layout.sections or re.search("[原曾拟前届]", heading.label)
+        )
+        if is_likely and layout.is_on_page and not posts:
+            layout.assign(heading, "post")
+            layout.stated.pop("post", None)
+        elif not posts and any(fits):
             layout.ask(_ask_about_column(layout, heading, "post", "妇联职务", "post"))
         elif len(texts) > 1 and (heading.name in VILLAGE_HEADINGS or all(map(level_of, texts))):
             places.append((len(texts), heading))

@@ -112,6 +112,7 @@ class TermPages(CasePages):
 class MemberPages(CasePages):
     context: Context
     detail_template = "committee/member.html"
+    list_template = "committee/members.html"
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         context, today = self.context, self.context.today

@@ -5,6 +5,7 @@ steps its data is stored encrypted. No message may quote a cell, as messages are
 """
 
 from collections.abc import Iterator, Mapping, Sequence
+from copy import deepcopy
 from dataclasses import replace
 from datetime import date
 from functools import cached_property
@@ -36,9 +37,14 @@ from services.registers.families.cases.filing import (
 )
 from services.registers.families.cases.policy import is_local_coordinator
 from services.registers.families.cases.sheets import headings
+from services.registers.families.cases.sheets.adults import mark_adults
 from services.registers.families.cases.sheets.columns import COLUMNS
 from services.registers.families.cases.sheets.households import Households
-from services.registers.families.cases.sheets.people import build_family, relatives_in
+from services.registers.families.cases.sheets.people import (
+    build_family,
+    drop_parent_as_carer,
+    relatives_in,
+)
 from services.registers.families.domain import (
     CHILD_TYPES,
     FAMILY_TYPES,
@@ -59,6 +65,7 @@ from shared.imports.jobs import is_from_page, is_strict, record_outdated
 from shared.imports.layout import Layout
 from shared.imports.organisations import name_key
 from shared.imports.questions import Option, Question
+from shared.imports.review.masking import mask_ids
 from shared.imports.rows import Place
 from shared.refusal import Conflict, Invalid, Refusal
 from shared.storage.mongo import Document
@@ -105,6 +112,8 @@ class FamilyImporter(RegisterImporter):
         self._filing: Filing | None = None
         self._earlier_families: dict[tuple[str, str], list[tuple[Place, Document]]] = {}
         self._description = ("", "")
+        self._former_reading: Document = {}
+        """The present family's values as release 0.4 stored them, where they may differ."""
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
         headings.interpret(layouts, self._context.today)
@@ -127,6 +136,11 @@ class FamilyImporter(RegisterImporter):
         family["organisation_id"] = organisation["_id"]
         is_closed = family.pop("record_status", "") == "closed"
         complete_people(family, today)
+        self._former_reading = deepcopy(
+            {n: family[n] for n in ("guardian", "age_group", "members")}
+        )
+        drop_parent_as_carer(family, rows)
+        mark_adults(family, rows)
         _check_has_child(family, rows[0], today)
         is_unclear = is_strict(job) and _is_head_taken_for_child(family, rows[0])
         if is_unclear and not self._was_entered(family, job["by"]):
@@ -137,12 +151,13 @@ class FamilyImporter(RegisterImporter):
             self._refuse_duplicate_in_file(family, rows)
         key = id_from(job["_id"], rows[0].sheet, str(rows[0].number))
         places = {family["organisation_id"], job["organisation_id"]}  # 0.3 read no sheet names
+        former = family | {"guardian": self._former_reading["guardian"]}
         untitled = family | {"organisation_id": job["organisation_id"]}  # and 0.4 no titles
         if (
             was_entered
             or (not place and len(places) > 1 and self._was_entered(untitled, job["by"]))
             or any(
-                self._is_from_earlier_release(family | {"organisation_id": place}, job["by"])
+                self._is_from_earlier_release(former | {"organisation_id": place}, job["by"])
                 for place in places
             )
             or self._is_already_imported(family, job["by"], is_closed=is_closed)
@@ -198,6 +213,7 @@ class FamilyImporter(RegisterImporter):
         """Check whether the uploader has entered exactly these values before."""
         ids = self._context.store.copies.with_predecessors([family["organisation_id"]])
         entered = [family | {"organisation_id": key} for key in ids]
+        entered += [values | self._former_reading for values in entered]
         digests = [first_values_hash(self._families, values, uploader_id) for values in entered]
         where = {"organisation_id": {"$in": ids}, FIRST_VALUES: {"$in": digests}}
         return bool(self._families.count(where, by=SYSTEM))
@@ -344,7 +360,17 @@ def _describe(family: Document, organisation: str, today: date) -> tuple[str, st
     zh, en = ([FAMILY_TYPES[name][index] for name in family["types"]] for index in (0, 1))
     zh_parts = ["、".join(people), "、".join(zh), organisation]
     en_parts = [", ".join(people), ", ".join(en), organisation]
-    if unknown := [item["name"] for item in children_of(family, today) if not is_age_given(item)]:
-        zh_parts.insert(0, "年龄不详，按儿童对待：" + "、".join(unknown))
-        en_parts.insert(0, "Age unknown, so counted as a child: " + ", ".join(unknown))
+    children = children_of(family, today)
+    unknown = [child["name"] for child in children if not is_age_given(child)]
+    adults = [p["name"] for _, p in people_of(family) if not (p in children or p["birth_date"])]
+    reached = [m["name"] for m in family["members"] if m["phone"] and m["phone"] == family["phone"]]
+    for zh_label, en_label, names in (
+        ("本户电话取自", "Family's phone from", reached),
+        ("委托监护人", "Entrusted carer", [family["guardian"]]),
+        ("按成年人登记", "Counted as an adult", adults),
+        ("年龄不详，按儿童对待", "Age unknown, so counted as a child", unknown),
+    ):
+        if any(names):
+            zh_parts.insert(0, f"{zh_label}：" + mask_ids("、".join(names)))
+            en_parts.insert(0, f"{en_label}: " + mask_ids(", ".join(names)))
     return " · ".join(zh_parts), " · ".join(en_parts)

@@ -6,6 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 from urllib.parse import unquote
 
 import pytest
+from webtest import Upload
 
 from services.registers.committee.cases.records import follow_profiles
 from services.registers.committee.store import erase_volunteer
@@ -410,3 +411,14 @@ def test_a_later_date_of_taking_office_is_asked_once_for_all_its_rows(office):
     [question] = office.import_list(table, strict="true")["questions"]
     office.import_list(table, {"answers": {question["key"]: "2026-01-15"}}, strict="true")
     assert (office.in_office("2026-01-14"), len(office.in_office())) == ([], 2)
+
+
+def test_the_empty_list_leads_to_an_import_that_proposes_a_column_of_posts(office):
+    page = office.village.browser(office.village.county).get("/desk/committee-members")
+    form = form_with("file", page.click("导入名单"))
+    table = (
+        "执委公示\n岗位,姓名及电话,AB岗\n主 席,王芳 13753360498,李梅\n执委,李梅 13753361488,王芳\n"
+    )
+    form["organisation_id"], form["file"] = COUNTY, Upload("a.csv", table.encode())
+    page = form_with("confirm", form.submit().follow()).submit("confirm", index=0).follow()
+    page.mustcontain("王芳 · 主席", "导入这 2 行")

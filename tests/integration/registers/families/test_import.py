@@ -282,3 +282,71 @@ def test_a_lone_householder_is_not_filed_as_the_child_unasked(village):
 
     assert [*map(run, ("", "adult", "adult"))] == [(0, 1), (1, 0), (0, 0)]
     assert village.get("families/due")["items"][0]["children"] == []
+
+
+def review(village, table):
+    page = village.browser().get("/desk/families/import")
+    form = next(form for form in page.forms.values() if "file" in form.fields)
+    form["file"] = Upload("a.csv", table.encode())
+    return form.submit().follow()
+
+
+def accept(village, page, also=None):
+    """Accept what is ticked and the labels with ``also``. Return the last review and families."""
+    form = next(form for form in page.forms.values() if "confirm" in form.fields)
+    form["all_consent"] = "duty"
+    for label in page.html.select("fieldset label"):
+        if also and also in label.text:
+            form[(label.input or page.html.find(id=label["for"]))["name"]].checked = True
+    page = form.submit("confirm", index=0).follow()
+    next(form for form in page.forms.values() if "decide" in form.action).submit()
+    run_imports(context=village.context)
+    families = (village.get(f"families/{row['_id']}") for row in village.database.families.find())
+    return page, {family["name"]: family for family in families}
+
+
+@pytest.mark.parametrize(("also", "children"), [(None, ["任彩娟", "王大海"]), ("18周岁", [])])
+def test_the_uploader_says_who_is_an_adult_and_a_helper_is_no_relative(village, also, children):
+    table = (
+        "户主,困难妇女,,类别,结对干部,\n,姓名,电话,,姓名,电话\n"
+        "王大海,任彩娟,13753460498,低保,何静,13957530001\n孟大山,孟小华,,孤儿,何静,13957530001\n"
+    )
+    page = review(village, table)
+    page.mustcontain(no="在下方填写年龄")
+    page, families = accept(village, page, also)
+    page.mustcontain("任彩娟、王大海 (户主) · 低收入")
+    assert [families[name]["children"] for name in ("任彩娟", "孟小华")] == [children, ["孟小华"]]
+
+
+def test_a_statement_of_adulthood_spares_descendants_pupils_and_stated_ages(village):
+    table = (
+        "户号,姓名,与户主关系,年龄,就读学校,类别\n1,钱兰,户主,,,低保\n1,钱小,女儿,,,\n"
+        "2,赵兰,户主,16,,低保\n3,孙兰,户主,,一中,低保\n"
+    )
+    _, families = accept(village, review(village, table), "18周岁")
+    assert {name for f in families.values() for name in f["children"]} == {"钱小", "赵兰", "孙兰"}
+
+
+def test_situations_in_prose_take_one_answer_and_the_review_states_the_rest(village):
+    table = (
+        "儿童姓名,监护人,关系,家庭情况\n王梓涵,屠彩娟,奶奶,留守，父母在广东\n"
+        "李浩,楼美华,母亲,单亲，非低保\n孙悦,章小燕,母女,母亲患乳腺癌\n"
+    )
+    page, families = accept(village, review(village, table))
+    page.mustcontain("委托监护人：屠彩娟", "按成年人登记：楼美华", "→ 30天")
+    assert {name: (f["types"], f["guardian"], f["needs"]) for name, f in families.items()} == {
+        "王梓涵": (["left_behind"], "屠彩娟", "留守，父母在广东"),
+        "李浩": (["single_parent"], "", "单亲，非低保"),
+        "孙悦": (["cancer"], "", "母亲患乳腺癌"),
+    }
+
+
+def test_a_family_whose_mother_release_0_4_stored_as_its_carer_is_not_added_again(village):
+    mother = {"name": "楼美华", "relation": "母亲", "age_group": "adult"}
+    values = {"types": ["illness"], "consent": "duty", "guardian": "楼美华", "members": [mother]}
+    village.post("families", village.county, **village.family("李浩", **values))
+    table = "姓名,监护人,关系,类别,建档依据\n李浩,楼美华,母亲,重病,履行法定职责\n"
+    form = {"organisation_id": VILLAGE, "file": (io.BytesIO(table.encode()), "a.csv")}
+    job_id = village.call("POST", "imports/families", village.county, data=form).json["id"]
+    run_imports(context=village.context)
+    assert village.get(f"imports/families/{job_id}", village.county)["repeated"] == 1

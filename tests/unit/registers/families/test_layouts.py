@@ -278,3 +278,9 @@ def test_an_age_settles_who_is_a_child_without_a_birth_date(text, children):
     [family] = read(table(text))
     assert [child["name"] for child in children_of(family, TODAY)] == children
     assert not any(person["birth_date"] for person in (family, *family["members"]))
+
+
+def test_people_under_unknown_upper_headings_are_not_taken_for_the_heads_relatives():
+    text = "户主,摸排人选,,住址,包保, ,姓名,电话,,姓名,电话 王大海,任彩娟,,东街,何静,"
+    with pytest.raises(Refusal, match="Whom is a row about"):
+        read(table(text))

@@ -213,7 +213,7 @@ def test_a_status_is_asked_about_together_with_a_missing_constant():
     file = "a", csv("姓名,类别,备注|王兰,低保,|李梅,低保,已迁出")
     table = extract_table(FAMILIES[0], None, file, interpret=FAMILIES[1], **ON_PAGE)
     keys = [question.key for question in (*table.problem.questions, *table.proposals)]
-    assert (keys, table.rows) == (["missing consent", "counted in 备注"], [])
+    assert (keys, table.rows) == (["missing consent", "meanings", "counted in 备注"], [])
 
 
 def test_no_phone_is_offered_before_it_is_known_whom_a_row_is_about():
@@ -265,9 +265,9 @@ def test_a_nearest_situation_is_proposed_from_the_column_that_holds_it():
 
 
 def test_a_missing_field_offers_only_columns_that_could_hold_it():
-    found, _ = first_round(FAMILIES, "序号,姓名,困难情况|1,王兰,低保|2,李梅,房屋漏雨")
+    found, _ = first_round(FAMILIES, "序号,姓名,情形|1,王兰,低保|2,李梅,房屋漏雨")
     offered = [n for q in found.problem.questions for o in q.options for n in o.choices.headings]
-    assert (offered, found.left_out) == (["困难情况"], [])
+    assert (offered, found.left_out) == (["情形"], [])
     assert first_round(PEOPLE, "姓名,入队时间|王兰,2024.3")[1] == []
 
 

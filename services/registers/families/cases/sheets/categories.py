@@ -1,10 +1,10 @@
 """The everyday and official names of a family's situations, in cells, headings and titles."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from services.registers.families.domain import FAMILY_TYPES
-from shared.imports.choices import Choices
+from shared.imports.choices import Choices, digest
 from shared.imports.columns import CellUnreadable, parse_labels
 from shared.imports.layout import Layout
 from shared.imports.organisations import name_key
@@ -44,6 +44,8 @@ _ISSUER = re.compile("残疾人(?:联合会|协会)|残联")
 _OTHER_SITUATION = re.compile(
     "留守|困境|困难|流动|空巢|独居|[孤残病癌等非]|退出|取消|停发|排查|筛查|申请"
 )
+_DOUBT = re.compile("[非不未无没否曾原拟疑愈]|退出|取消|停|查|申请")
+_MAX_PHRASES = 60
 OPTIONS = [(key, zh, en) for key, (zh, en) in FAMILY_TYPES.items()]
 
 
@@ -88,6 +90,32 @@ def propose_inexact(layout: Layout, field: str) -> Iterator[Tick]:
                 Choices(values={field: {item: _INEXACT.sub(new, item)}}) for new in (zh, "其他")
             )
             yield Tick(f"{term[0]} → {zh}（否则记为其他）", f"{term[0]} → {en} (or Other)", on, off)
+
+
+def propose_from_needs(layout: Layout, *, of_children: bool) -> None:
+    """Offer the situations that the descriptions mention. The texts stay the families' needs."""
+    texts = (text for heading in layout.headings_of("needs") for text in layout.texts(heading))
+    ticks = {}
+    for item in dict.fromkeys(item for text in texts for item in split_list(text)):
+        whole = type_named(item) or type_named(item + "儿童" * of_children)
+        terms = (_TYPE_BY_TERM[term] for term in _TERM_IN_TITLE.findall(item))
+        if types := [whole] if whole else [*dict.fromkeys(terms)]:
+            zh, en = (f"“{item}” → " + ", ".join(FAMILY_TYPES[t][n] for t in types) for n in (0, 1))
+            on, off = (Choices(answers={_key(item): value}) for value in (" ".join(types), "none"))
+            ticks[_key(item)] = Tick(zh, en, on, off, bool(whole) or not _DOUBT.search(item))
+    if 0 < len(ticks) <= _MAX_PHRASES:
+        layout.offers += (tick for key, tick in ticks.items() if key not in layout.answers)
+        layout.section_fields.add("types")  # so that only the families left without one are asked
+        layout.covered.update(["types"] * (not layout.sections))
+
+
+def accepted_types(needs: str, answers: Mapping[str, str]) -> Iterator[str]:
+    for item in split_list(needs):
+        yield from (key for key in answers.get(_key(item), "").split() if key in FAMILY_TYPES)
+
+
+def _key(phrase: str) -> str:
+    return f"situations in {digest(phrase)}"
 
 
 def _types_in(item: str) -> list[str | None]:

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any, NamedTuple
 
-from services.registers.families.cases.fields import BY_NAME
+from services.registers.families.cases.fields import BY_NAME, INTERVAL
 from services.registers.families.cases.sheets.categories import (
     lists_type,
     parse_types,
@@ -36,6 +36,7 @@ _NAME: dict[str, Any] = {
 }
 _INTERVAL = count_between(BY_NAME["every_days"].minimum, BY_NAME["every_days"].maximum, "天")
 _HOME = "同户其他行的组织，或所选组织", "that of the household, or the selected organisation"
+_USUAL_INTERVAL = f"{INTERVAL.blank}天", f"{INTERVAL.blank} days"
 _MAX_AGE = 120
 _NOMINAL_EXCESS = 2
 """The most years by which a 虚岁 exceeds the age."""
@@ -124,7 +125,14 @@ FAMILY_COLUMNS = (
         zh_help="可填多项：" + "、".join(zh for zh, _ in FAMILY_TYPES.values()),
         en_help="One or more of: " + "; ".join(en for _, en in FAMILY_TYPES.values()),
     ),
-    _column_for_field("consent", same_for_all=True, unless=("household",), example="本人同意"),
+    _column_for_field(
+        "consent",
+        same_for_all=True,
+        unless=("household",),
+        example="本人同意",
+        zh_help="选“本人同意”且表中没有年龄的，按成年人登记。",
+        en_help="Someone who consented counts as an adult, unless the table shows a child.",
+    ),
     replace(ORGANISATION, also=(*ORGANISATION.also, *VILLAGE_HEADINGS), default=_HOME),
     _column_for_field(
         *("identity_number", "身份证号码", "身份证", "证件号码", "公民身份号码"),
@@ -133,7 +141,9 @@ FAMILY_COLUMNS = (
     _column_for_field("phone", "电话", "手机", "手机号", "联系方式", parse=_parse_phone),
     _column_for_field("address", "住址", "家庭住址", "地址", "现住址", "家庭地址", "居住地址"),
     _column_for_field("needs", "困难情况", "困难原因", "家庭情况", "需求"),
-    _column_for_field("every_days", "走访间隔", parse=_INTERVAL, same_for_all=True),
+    _column_for_field(
+        "every_days", "走访间隔", parse=_INTERVAL, same_for_all=True, default=_USUAL_INTERVAL
+    ),
     _column_for_field("seen_before", "最近走访日期", "最近走访", "上次走访"),
     Column(
         *("household", "户编号", "Household number"),

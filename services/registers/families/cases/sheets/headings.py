@@ -7,7 +7,12 @@ from datetime import date
 from itertools import pairwise
 from typing import NamedTuple
 
-from services.registers.families.cases.sheets.categories import propose_inexact, type_named
+from services.registers.families.cases.sheets.adults import is_about_children, offer_adults
+from services.registers.families.cases.sheets.categories import (
+    propose_from_needs,
+    propose_inexact,
+    type_named,
+)
 from services.registers.families.cases.sheets.columns import COLUMNS, PERSON_FIELDS
 from services.registers.families.cases.sheets.relations import (
     DESCENDANT,
@@ -34,7 +39,8 @@ _SUBJECT, _MEMBER, _RELATIVE = "对象", "成员", "relative_"
 _OWNERS = {
     _SUBJECT: "(?:结对|受助|被?帮扶|关爱|慰问|走访|服务|[资补]助)?"
     "(?:(?:农村)?(?:留守|困境|残疾|流动)?儿童|孤儿|孩子|受[助益]人|被(?:慰问|帮扶|走访)人"
-    "|学生|未成年人|(?:救助)?对象|本人|申请人|患者|妇女|老人)|child(?:'s)?",
+    "|学生|未成年人|(?:救助)?对象|本人|申请人|患者"
+    "|(?:困难|困境|贫困|留守|单亲|残疾|两癌|空巢|独居)?(?:妇女|老人))|child(?:'s)?",
     HEAD: "户主|head(?:ofhousehold)?(?:'s)?",
     _MEMBER: "(?:其他|共同生活|主要)?(?:家庭)?(?:主要)?成员|家属|家人|member(?:'s)?",
     "监护人": f"{GUARDIAN}|guardian(?:'s)?",
@@ -58,6 +64,8 @@ _NUMBER = r"\(?([\d一二三四五六七八九十]{1,2})\)?"
 _SIZE = re.compile("(?:家庭|户籍?|全家)总?(?:人口数?|人数|成员数)|人口数?|householdsize")
 _HAMLET = re.compile("组别?|村民小组|村组|自然村|小组")
 _TICK = re.compile("^是否(?:为|是|属于|享受|纳入|患有?)?")
+_HELPER = re.compile("干部|领导|执委|网格员|志愿者|责任人")
+_KIN = re.compile("家|成员|人口|亲属")
 _PRIVATE_DETAILS = ("identity_number", "birth_date", "sex", "age")
 _YOUNGEST_CARER = 20
 
@@ -88,6 +96,7 @@ def interpret(layouts: Sequence[Layout], today: date) -> None:
             layout.data, layout.skipped, layout.sections, layout.doubtful = [], {}, {}, set()
             LineSorter(layout, COLUMNS).run()
         _assign_household_marks(layout)
+        layout.offers += offer_adults(layout) if layout.is_on_page else ()
         layout.offers += (*propose_inexact(layout, "types"), *propose_inexact(layout, "more_types"))
     if any("types" in layout.stated for layout in layouts):
         for layout in layouts:  # ask about the rows of a sheet whose name states no situation
@@ -118,6 +127,8 @@ def _assign_ticks(layout: Layout) -> None:
         is_likely = 2 * sum(map(bool, map(type_named, layout.texts(heading)))) > len(layout.data)
         if is_likely and not layout.headings_of("types", "type_tick", "household"):
             layout.assign(heading, "types")
+    if layout.is_on_page and not (is_stated or layout.headings_of("types", "type_tick")):
+        propose_from_needs(layout, of_children=is_about_children(layout))
 
 
 def _assign_household_marks(layout: Layout) -> None:
@@ -241,6 +252,8 @@ class _People:
                 elif detail in PERSON_FIELDS or (field == "guardian" and meaning):
                     owner = "" if owner == _SUBJECT else owner
                     yield heading, _Meaning(owner, "name" if field == "guardian" else detail)
+            elif layout.is_on_page and meaning and any(map(_HELPER.search, heading.parts[:-1])):
+                layout.assign(heading, "")
             elif meaning and (field in ("", "head", "member", "guardian", *PERSON_FIELDS)):
                 texts = [text for text in layout.texts(heading) if has_text(text) and text != "无"]
                 is_bare = not field and not re.search("名|name", heading.name, re.I)
@@ -272,9 +285,10 @@ class _People:
             return [h for h, owner in owners.items() if owner in wanted and h not in is_relative]
 
         own, members, heads = named(_SUBJECT, ""), named(_MEMBER), named(HEAD)
+        may_be_kin = all(_KIN.search(h.label) for h in own if h.parts[1:])
         if chosen := [heading for heading in own if layout.is_chosen(heading)]:
             own = chosen
-        elif heads and len(own) > 1 and not named(_SUBJECT):
+        elif heads and len(own) > 1 and may_be_kin and not named(_SUBJECT):
             own = []
         elif len({tuple(texts) for texts in map(layout.texts, own) if any(texts)}) > 1:
             self._ask_for_own_person(own)
@@ -344,10 +358,10 @@ class _People:
         if not any(layout.texts(heading)) or not any(layout.texts(name)):
             return ""
         is_carer = not re.match(f"{_MEMBER}|{_SUBJECT}|{DESCENDANT}", person)
-        is_about_children = re.search("儿|孩|学生|child", "".join(self._own_name.parts), re.I)
+        names_child = re.search("儿|孩|学生|child", "".join(self._own_name.parts), re.I)
         ages = self._ages_beside(heading, name)
         is_young = any(age < _YOUNGEST_CARER for age in ages)
-        if is_carer and ages and is_about_children and not is_young:
+        if is_carer and ages and names_child and not is_young:
             return person
         varies = detail != "age" and self._differs_for_one_name(heading, name)
         if is_carer and (is_young or varies):

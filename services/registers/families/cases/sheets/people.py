@@ -6,6 +6,7 @@ from datetime import date
 
 from services.registers.families.cases.families import FAMILIES
 from services.registers.families.cases.fields import BY_NAME, MEMBERS
+from services.registers.families.cases.sheets.categories import accepted_types
 from services.registers.families.cases.sheets.columns import PERSON_FIELDS, Birth, parse_age_group
 from services.registers.families.cases.sheets.headings import ticked_type
 from services.registers.families.cases.sheets.relations import (
@@ -26,6 +27,7 @@ from shared.time.births import can_be_same_birth
 _NOTES = ("needs", "aid", "assessment", "guardian", "parents", "registered_address")
 """The family's texts that each person's row may fill in differently."""
 _GUARDIAN = "监护人"
+_PARENT = re.compile("[生养继]?[父母]+[亲子女]?(?:关系)?|[爸妈]+|(?i:mother|father)")
 _ROLES_WITHOUT_RELATION = ("成员", "对象", "")
 
 
@@ -99,6 +101,14 @@ def build_family(rows: Sequence[ParsedRow], today: date) -> Document:
     return family
 
 
+def drop_parent_as_carer(family: Document, rows: Sequence[ParsedRow]) -> None:
+    """A guardian who is listed as a parent is only a member: nobody entrusted the child to her."""
+    parents = {m["name"] for m in family["members"] if _PARENT.fullmatch(m["relation"] or "")}
+    carers = {name for name, _ in split_people(family["guardian"])}
+    if carers <= parents and not any(_given(rows, "guardian")):
+        family["guardian"] = ""
+
+
 def _given(rows: Sequence[ParsedRow], name: str) -> Iterator[str]:
     return (row.values[name] for row in rows if row.values[name])
 
@@ -119,7 +129,7 @@ def _combine_notes(rows: Sequence[ParsedRow], name: str) -> str:
 def _situations(rows: Sequence[ParsedRow]) -> list[str]:
     types: list[str] = []
     for row in rows:
-        types += row.values["types"] or ()
+        types += row.values["types"] or accepted_types(row.values["needs"] or "", row.answers)
         types += (key for part in row.parts if part.field == "more_types" for key in part.value)
         for part in (part for part in row.parts if part.field == "type_tick" and part.value):
             if not (ticked := ticked_type(part.heading)):
