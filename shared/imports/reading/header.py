@@ -46,14 +46,28 @@ class HeaderFinder:
         widths = [len(set(line.cells) - {""}) for line in self._lines[:_SEARCHED_LINES]]
         first = next((index for index, width in enumerate(widths) if 2 * width > max(widths)), 0)
         best, best_score = Header(first, first), (0, False)
+        forms = {*filter(self._is_form, range(len(widths)))}
         for index in range(len(widths)):
             for header in (Header(index, last) for last in range(index, len(self._lines))[:2]):
-                known = len(self.fields_in(header))
+                known = len(self.fields_in(header)) if forms.isdisjoint(header) else 0
                 if known and (score := (known, header.first == header.last)) > best_score:
                     best, best_score = header, score
-        earlier = (index for index in range(best.first) if self.is_header(index))
+        earlier = (at for at in range(best.first) if at not in forms and self.is_header(at))
         start = next(earlier, None)  # a first table with fewer columns than a later one
         return self.extend(best if start is None else Header(start, start), floor=0)
+
+    def _is_form(self, index: int) -> bool:
+        """Check for labels and their values in turn, shortly above a header of other fields."""
+        cells, own = self._lines[index].cells, self.fields_in(Header(index, index))
+        texts = [text for text in cells if text]
+        if not own or "name" in own or len(texts) % 2 or any(map(self._field_of, texts[1::2])):
+            return False
+        return any(
+            self.is_header(at) and "name" in self.fields_in(Header(at, at))
+            for at in range(index + 1, len(self._lines))[:_MAX_LINES]
+            if any(self._lines[at].cells[: cells.index(texts[0]) + 1])
+            and own.isdisjoint(self.fields_in(Header(at, at)) - {"phone"})
+        )
 
     def titles(self) -> list[str]:
         """Return the names of the first table's columns that have a heading."""

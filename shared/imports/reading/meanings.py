@@ -54,11 +54,17 @@ def propose_statements(layout: Layout, columns: Sequence[Column]) -> None:
     titles = [text for text in layout.titles if months.get(text) != _MADE]
     unconfirmed = {text for text, meaning in months.items() if meaning not in (_PERIOD, _MADE)}
     texts = {SHEET_NAME: [layout.sheet_name], TITLE: titles}
-    for column in columns:
+    for column in sorted(columns, key=lambda item: item.name != chosen.get(TITLE)):
         captions = [name for name in (*texts, SECTION_TITLE) if chosen.get(name) == column.name]
         is_chosen = bool(captions)
         if not is_chosen and column.stated_in and column.name not in present:
             captions = [name for name in (*texts, SECTION_TITLE) if name not in chosen]
+            if layout.is_on_page and chosen.get(TITLE) and column.name in ("date", "year", "month"):
+                captions.append(TITLE)  # it dates the rows, whatever else it states
+        stating = [text for text in titles if read_caption(column, text, False)]
+        texts[TITLE] = stating or titles
+        if {*map(months.get, stating)} == {_PERIOD} and TITLE in captions:
+            layout.covered.add(column.name)
         if SECTION_TITLE in captions and any(
             read_caption(column, text, is_chosen) for text in layout.sections.values()
         ):

@@ -258,7 +258,7 @@ def parse_moment(text: str, formats: Sequence[str] = (), day_part: str = "") -> 
     """Read 9:00, 下午2点半, 次日6:00 or 2019-03-05 14:30."""
     time, days = _NEXT_DAY.subn("", normalise_code(text).casefold())
     when, clock = UNKNOWN, _CLOCK.fullmatch(time)
-    if not clock:
+    if not clock and re.search(r"\d", time):
         when = parse_when(text, formats)
         clock = _CLOCK.fullmatch(when.clock)
     if not clock or int(clock[2]) > 24 or int(clock[3] or clock[4] or 0) > 59:

@@ -92,6 +92,7 @@ COLUMNS = (
         "可不填。",
         "Optional.",
         example="敬老探访",
+        same_for_all=True,
         also=("项目名称", "服务项目", "活动", "服务内容", *ACTIVITY_HEADINGS),
     ),
     Column(

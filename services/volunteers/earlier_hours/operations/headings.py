@@ -27,6 +27,7 @@ NOT_SERVED = re.compile(
     r"兑换|剩余|余额|可用|已用|消费|平均|[人月年]均|目标|计划|应[服完]|差额|^(?:当前|期末)?结[余存]"
 )
 DEDUCTED = re.compile(r"(?:扣[减除]?|核减|午休|休息|迟到|早退|请假)(?:$|[时分小(（])|deduct", re.I)
+WEEKDAY = re.compile(r"\(?(?:星期|礼拜|周)[一二三四五六日天几]?\)?|\(?[一二三四五六日]\)?")
 _TOTAL = re.compile(
     r"[合总小共]计|汇总|全年|总(?=时|服务|志愿|工时|小时|数|$)|\b(?:sub)?total\b", re.I
 )
@@ -78,6 +79,10 @@ def is_plain_duration(heading: Heading) -> bool:
 def read_heading(lines: tuple[str, ...]) -> Meaning:
     """Combine the lines of a heading, of which a lower one is more specific."""
     parts = [re.sub(r"\s+(?=[^\x00-\x7f])|^in_", "", normalise_code(part)) for part in lines]
+    if any(re.search(r"\d[日号]|^\d\d?(?:[-/.]\d|$)", part) for part in parts):
+        parts = [
+            re.sub(rf"(?:^|(?<=[日号])|(?=[(周星]))(?:{WEEKDAY.pattern})$", "", p) for p in parts
+        ]
     when, number, length, words, measure = UNKNOWN, 0, 0, [], ""
     for part in parts:
         if re.fullmatch(r"\d\d?", part):

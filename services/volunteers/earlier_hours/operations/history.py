@@ -23,7 +23,7 @@ from services.volunteers.earlier_hours.domain import (
     enclosing_periods,
 )
 from services.volunteers.earlier_hours.operations.cells import BALANCE
-from services.volunteers.earlier_hours.operations.headings import read_heading
+from services.volunteers.earlier_hours.operations.headings import WEEKDAY, read_heading
 from services.volunteers.earlier_hours.operations.reading.amounts import ROUNDING_MINUTES
 from services.volunteers.earlier_hours.operations.reading.plan import plan_of
 from services.volunteers.earlier_hours.store import EarlierHours, StoredRow
@@ -361,13 +361,15 @@ class History:
 
 
 def _former_titles(amount: Amount, row: ParsedRow) -> Iterator[str]:
-    """Release 0.3 ignored some activities, and 0.4 added the words of a sole column's heading."""
+    """Release 0.3 ignored some activities, and 0.4 added weekdays or a sole column's heading."""
     plan, own = plan_of(row), row.values["title"] or ""
     rest = amount.title.removeprefix(own)
     if plan.has_new_titles or (row.values["reference"] and "title" in row.captioned):
         yield rest
     for part in row.parts if len(plan.slots) == 1 else ():
         yield f"{own} {read_heading(part.heading.parts).title} {rest}"
+    for day in {day for part in row.parts for day in WEEKDAY.findall(part.heading.label)}:
+        yield from (f"{own} {day.strip('()')} {rest}", f"{amount.title} {day.strip('()')}")
 
 
 def _listed_amounts(row: ParsedRow) -> list[Amount]:

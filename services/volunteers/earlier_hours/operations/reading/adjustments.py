@@ -12,6 +12,7 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
     Meanings,
     filled,
+    holds_weekdays,
 )
 from shared.imports.choices import Choices
 from shared.imports.layout import Layout
@@ -33,6 +34,7 @@ def offer_adjustments(layout: Layout, meanings: Meanings) -> Iterator[Tick]:
         name = heading.name
         is_deducted, is_added = bool(DEDUCTED.search(name)), bool(_ADDED.search(name))
         is_other = meanings[heading].is_other and not re.search("率|比例", name)
+        is_other |= holds_weekdays(layout, heading) and not (is_deducted or is_added)
         if is_other or MONEY.search(name) or NOT_SERVED.search(name) or name.endswith("号"):
             continue
         texts = [*dict.fromkeys(filled(layout, heading))][:_MAX_VALUES]

@@ -19,6 +19,7 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     offer_title,
     tick_column,
     unchosen,
+    usable_titles,
 )
 from shared.imports.captions import SHEET_NAME, TITLE
 from shared.imports.choices import ABOVE, EMPTY, Choices
@@ -126,7 +127,7 @@ def settle_captions(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
     ]
     if days and ("date" in chosen or (_fits(layout, 24) and not plan.slots)):
         layout.stated["date"] = [max(days, key=lambda statement: len(statement.text))]
-    dates = layout.headings_of("date", "month", "quarter", "start")
+    dates = layout.headings_of("date", "month", "quarter") or layout.headings_of("start")
     texts = [text for heading in dates for text in layout.texts(heading)]
     years = {split_when(text)[0].year for text in set(texts) if has_text(text)}
     stated_years = {
@@ -166,12 +167,12 @@ def offer_dates(layout: Layout, plan: Plan) -> None:
     ):
         return
     is_daily = _fits(layout, 24) and not plan.is_cumulative
-    titles = [text for text in layout.open_titles if is_daily and not CUMULATIVE.search(text)]
+    titles = [text for text in usable_titles(layout) if is_daily and not CUMULATIVE.search(text)]
     whens = {text: split_when(text)[0] for text in titles if "year" not in layout.stated}
     days = [text for text, when in whens.items() if when.year and when.day]
     days = sorted(days, key=lambda text: bool(_CLERICAL.search(text)))[:1]
     columns = [item for item in unchosen(layout) if not OTHER_MEASURE.search(item.label)]
-    columns = [item for item in columns if _mostly(layout, item, _parse_plain_date)]
+    columns = [item for item in columns if _holds_dates(layout, item)]
     texts = [*days, *(item.label for item in columns)]
     likely = [text for text in texts if is_daily and not _CLERICAL.search(text)]
     layout.offers += (tick_column(layout, h, "date", is_on=likely == [h.label]) for h in columns)
@@ -179,9 +180,17 @@ def offer_dates(layout: Layout, plan: Plan) -> None:
         offer_title(layout, text[:40], "date", whens[text].period, is_on=likely == [text])
 
 
+def _holds_dates(layout: Layout, heading: Heading) -> bool:
+    """Check for dates. 12.1 is one only if its heading says so."""
+    is_said = re.search("日期|日子?$|哪天|date", heading.name, re.I)
+    return _mostly(layout, heading, cells.parse_when if is_said else _parse_plain_date)
+
+
 def offer_shortened_days(layout: Layout) -> None:
     """Offer the day of 4.1, which is read as a month because a spreadsheet shows 4.10 alike."""
-    texts = {text for heading in layout.headings_of("date") for text in layout.texts(heading)}
+    fields = {**layout.fields, **Choices.combine(t.on for t in layout.offers if t.is_on).headings}
+    dates = (item for item in layout.headings if fields.get(item.name) == "date")
+    texts = {text for heading in dates for text in layout.texts(heading)}
     for text in sorted(texts.difference(layout.choices.values.get("date", ()))):
         if match := re.fullmatch(r"(\d\d?)\.([123])", text):
             month, day = f"{match[1]}月", match[2]

@@ -36,7 +36,8 @@ from services.volunteers.earlier_hours.operations.reading.table import (
 from shared.imports.choices import Choices
 from shared.imports.headings import is_serial_heading
 from shared.imports.layout import Heading, Layout
-from shared.imports.questions import Option, Question, ask_to_choose
+from shared.imports.questions import Option, Question, Tick, ask_to_choose
+from shared.imports.reading.defaults import is_twin
 from shared.imports.units import split_unit
 
 _KINDS = ("信用", "荣誉")
@@ -45,6 +46,11 @@ MONEY = re.compile(
     r"(?:[金费款补贴奖价]|满意度?|考[核评]|成绩|标准|[实应]发|报酬|奖励|误餐)(?:[(（]\w[)）])?$"
 )
 _ORDINAL = re.compile("[一二三四五六七八九十]")  # a weekday, a grade or a group
+_CLAIMED, _APPROVED = (
+    re.compile("[申自上填]报|申请"),
+    re.compile("[认核审]定|[审复]核|核[准实]|确认|批准"),
+)
+_LEAVE = re.compile(r"[^\d半]{0,2}[假休病缺旷停未没]\D?")
 _NO_ACTIVITY = re.compile(r"信用|荣誉|(?:实际)?(?:[用耗]时)?(?:\(?[时分]\)?)?")
 
 
@@ -63,6 +69,8 @@ class GridFinder:
         for heading, meaning in self.meanings.items():
             if meaning.is_other and self._field(heading) in DURATION_FIELDS:
                 layout.assign(heading, "")
+        if layout.is_on_page and not layout.headings_of(*DURATION_FIELDS, "amounts"):
+            self._prefer_approved()
         candidates = [item for item in self.meanings if self._is_candidate(item)]
         date_numbers(layout, self.meanings, candidates)
         continue_years(layout, self.meanings, candidates)
@@ -82,7 +90,28 @@ class GridFinder:
             assign_subtotals(layout, self._plan, self.meanings, subtotals)
             self._drop_restated([item for item in served if item not in balances])
         self._find_spans(served)
+        self._offer_absences()
         layout.covered |= {item.name for item in served if self._is_known(item)}
+
+    def _prefer_approved(self) -> None:
+        """Propose the approved hours where the only others are the claimed ones."""
+        timed = [
+            h for h, m in self.meanings.items() if TIME_WORD.search(h.label) and not m.is_dated
+        ]
+        for approved, claimed in (timed, timed[::-1]) if len(timed) == 2 else ():
+            if _APPROVED.match(approved.label) and _CLAIMED.search(claimed.label):
+                self._layout.assign(approved, "recognised")
+                if not self._layout.is_chosen(approved):
+                    self._layout.covered.add(claimed.name)
+
+    def _offer_absences(self) -> None:
+        """Offer to read a word such as 假 as no hours. Otherwise its row is refused."""
+        layout = self._layout
+        texts = {text for item in layout.headings_of("amounts") for text in layout.texts(item)}
+        for text in sorted(texts.difference(layout.choices.values.get("amounts", ()))):
+            if _LEAVE.fullmatch(text) and not cells.is_absence(text):
+                on, off = (Choices(values={"amounts": {text: new}}) for new in ("0", text))
+                layout.offers.append(Tick(f"“{text}” → 0 小时", f"“{text}” → 0 h", on, off))
 
     def _is_known(self, heading: Heading) -> bool:
         """Check for a heading that is wholly a period, under no title about something else."""
@@ -139,7 +168,8 @@ class GridFinder:
         if not (says_hours or meaning.is_dated) and holds(layout, heading, _ORDINAL.fullmatch):
             return False
         is_year = meaning.when.year and meaning.when == When(meaning.when.year)
-        return bool(is_year and not meaning.title) or holds_amounts(layout, heading)
+        has_hours = meaning.when.day and any(map(cells.is_amount, filled(layout, heading)))
+        return bool((is_year or has_hours) and not meaning.title) or holds_amounts(layout, heading)
 
     def _find_pairs(self) -> dict[Heading, Slot]:
         """Pair the columns of a table that repeats 日期, 活动, 时长 for each service."""
@@ -314,6 +344,12 @@ class GridFinder:
         for heading in columns:
             measure = self.meanings[heading].measure
             by_measure.setdefault("" if measure in _KINDS else measure, []).append(heading)
+        if len(columns) == 2 and not any(self.meanings[item].is_dated for item in columns):
+            layout = self._layout
+            first, second = sorted(columns, key=lambda item: not _APPROVED.search(item.label))
+            is_checked = _APPROVED.search(first.label) and _CLAIMED.search(second.label)
+            if is_checked or (layout.is_on_page and is_twin(layout, first, second)):
+                by_measure = {item.name: [item] for item in (first, second)}
         if len(by_measure) < 2:
             return False
         names = label([group[0] for group in by_measure.values()])

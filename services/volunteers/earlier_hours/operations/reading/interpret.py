@@ -20,6 +20,7 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     offer_title,
     tick_column,
     unchosen,
+    usable_titles,
 )
 from services.volunteers.earlier_hours.operations.reading.workbook import Workbook
 from shared.ids import id_from
@@ -36,7 +37,8 @@ _ACTIVITY = re.compile(
     re.S,
 )
 _NAMED = re.compile(
-    r"(?:活动|项目|服务)(?:名称|主题|内容|项目)? ?[:：] *"
+    r"(?:活动|项目|服务)(?:名称|主题|内容|项目)?"
+    r"(?: ?[:：]|(?<=^..(?:名称|主题|内容|项目))\n(?!活动|服务)) *"
     r"([^:：；;\n]{2,100}?)\s*(?:$|[；;]|[\s，]\S+[:：])",
     re.M,
 )
@@ -84,6 +86,7 @@ def _interpret_table(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
     if layout.problem and not is_alone:
         return
     plan.headings = {field: name for name, field in layout.fields.items()}
+    naming.offer_substitutes(layout)
     naming.choose_volunteer(layout)
     dating.settle_captions(layout, plan, is_alone=is_alone)
     if not (layout.questions or layout.problem):
@@ -99,7 +102,7 @@ def _interpret_table(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
 
 def _offer_activities(layout: Layout, plan: Plan) -> None:
     """Show the names that are cut from headings, and offer those in a column or a title."""
-    if not layout.headings_of("title", "amount_titles"):
+    if not layout.headings_of("title", "amount_titles") and "title" not in layout.choices.constants:
         _offer_title(layout)
     is_named = layout.headings_of("title") or "title" in layout.stated
     for name, slot in plan.slots.items():
@@ -110,7 +113,7 @@ def _offer_activities(layout: Layout, plan: Plan) -> None:
 
 
 def _offer_title(layout: Layout) -> None:
-    titles = re.sub("(?<=[:：])\n", "", "\n".join(layout.open_titles))
+    titles = re.sub("(?<=[:：])\n", "", "\n".join(usable_titles(layout)))
     if named := _NAMED.search(titles):
         offer_title(layout, named[1], "title", named[1])
         return

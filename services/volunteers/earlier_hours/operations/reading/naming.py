@@ -10,9 +10,12 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     unchosen,
 )
 from shared.imports.captions import SHEET_NAME, TITLE
-from shared.imports.columns import normalise_code
+from shared.imports.choices import KEEP, SKIP, Choices
+from shared.imports.columns import has_text, normalise_code
 from shared.imports.layout import Heading, Layout, Statement
+from shared.imports.questions import Tick
 from shared.imports.reading.other_people import ask_who
+from shared.people.names import is_full_name
 
 _NAME = "[\u4e00-\u9fff·]{2,4}"
 _NOT_A_NAME = re.compile(
@@ -28,13 +31,14 @@ _LABELLED = {
     "identity_number": re.compile(r"身份证(?:号码?)? ?: ?(\d{17}[\dx])", re.I),
 }
 _VOLUNTEER = re.compile(
-    "(?:结对|帮扶|服务|巾帼)?(?:志愿者|义工|爱心妈妈|(?:服务|帮扶|走访)人)(?:信息)?(?:姓名)?"
+    "(?:结对|帮扶|服务|巾帼|值[班勤守])?(?:志愿者|义工|爱心妈妈|(?:服务|帮扶|走访)人)(?:信息)?(?:姓名)?"
 )
 _WORKER = re.compile(
     "(?:上门|值[班勤守]|执勤|出勤|参[加与]|服务|帮扶|走访|巡[查逻河]|签到|领[款取]|结对)(?:人员?|者)(?:姓名)?"
     "|[队组成]员(?:姓名)?"
 )
 _PERSON = re.compile("(?:[人者员名长]|妈妈|对象|义工|干部|执委|儿童|户主)$")
+_SUBSTITUTE = re.compile("(?<!被)(?:[替代顶换][班岗值]|[代顶]替|替[补换])|实际.*[人员者]")
 _NAMES = re.compile(rf"{_NAME}(?:[、，,\s]+{_NAME})*")
 
 
@@ -74,6 +78,32 @@ def has_person(layout: Layout) -> bool:
     return not given.isdisjoint(("name", "number"))
 
 
+def offer_substitutes(layout: Layout) -> None:
+    """Offer to put a substitute in her row's name cell, without the other person's numbers."""
+    named = layout.headings_of("name")
+    if len(named) != 1 or not all(
+        has_text(t) and t not in "同上同前〃" for t in layout.texts(named[0])
+    ):
+        return  # the rows below would inherit her name
+    for other in (item for item in unchosen(layout) if _SUBSTITUTE.search(item.label)):
+        lines = [line for line in layout.data if has_text(other.text_in(line))]
+        if not holds(layout, other, is_full_name):
+            continue
+        layout.covered.add(other.name)
+        edits = {
+            layout.address(line.number, item.position): other.text_in(line) * (item in named)
+            for line in lines
+            for item in layout.headings_of("name", "number", "phone", "identity_number")
+            if other.text_in(line) != named[0].text_in(line)
+        }
+        if edits and (key := f"substitutes in {layout.key} {other.letter}") not in layout.answers:
+            zh, en, *_ = tick_column(layout, other, "name")
+            zh += f"，不记给“{label(named)}”（{len(lines)} 行）"
+            en += f", and not “{label(named)}” (rows: {len(lines)})"
+            on, off = Choices(cells=edits, answers={key: KEEP}), Choices(answers={key: SKIP})
+            layout.offers.append(Tick(zh, en, on, off, is_open=True))
+
+
 def choose_volunteer(layout: Layout) -> None:
     """Ask who gets the hours where a row names two people, and its headings leave a doubt."""
     named = layout.headings_of("name")
@@ -84,6 +114,7 @@ def choose_volunteer(layout: Layout) -> None:
         item
         for item in layout.headings_of("name", "")
         if _PERSON.search(item.label) and not layout.is_chosen(item)
+        if item in named or item.name not in layout.covered
         if holds(layout, item, _NAMES.fullmatch)
         and any(item.text_in(line) not in ("", used.text_in(line)) for line in layout.data)
     ]

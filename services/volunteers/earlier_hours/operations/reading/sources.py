@@ -26,12 +26,13 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     choose,
     filled,
     holds,
+    holds_weekdays,
     label,
     unchosen,
 )
 from shared.imports.choices import SKIP, Choices
 from shared.imports.extraction import read_on_trial
-from shared.imports.headings import is_serial_heading
+from shared.imports.headings import is_serial_heading, normalise_heading
 from shared.imports.layout import Heading, Layout, Statement
 from shared.imports.questions import Option, Question
 from shared.imports.reading.meanings import ColumnsMissing
@@ -49,6 +50,7 @@ _NOTED_LENGTH = re.compile(
 )
 _IN_AND_OUT = re.compile(r".*[到入进来始起上].*\|.*[离退出走束止下回].*")
 _MEASURE = re.compile(f"(?:{OTHER_MEASURE.pattern})$", re.I)
+_HEAD_COUNT = re.compile("[人户]数$|年龄")
 _SIGNS = {"end": "–", "service_length": "×", "total": "="}
 _MAX_WAYS, _MAX_QUOTED = 12, 6
 
@@ -66,6 +68,7 @@ class SourceFinder:
         self._ranges = [item for item in free if holds(layout, item, cells.is_time_range)]
         clocks = (item for item in free if not TIME_WORD.search(item.label))
         self._clocks = [item for item in clocks if holds(layout, item, cells.is_clock_time)]
+        free = [h for h in free if not (_HEAD_COUNT.search(h.name) or holds_weekdays(layout, h))]
         self._numbers = [item for item in free if holds(layout, item, cells.is_amount)]
         self._counts = [item for item in free if holds(layout, item, cells.is_count)]
         self._counts = [
@@ -176,7 +179,7 @@ class SourceFinder:
             ways += (
                 used | {item: "amounts"}
                 for item in passed[:_MAX_WAYS]
-                if not _MEASURE.search(item.name)
+                if not _MEASURE.search(normalise_heading(item.name))
             )
         if not any(TIME_WORD.search(item.label) and is_plain_duration(item) for item in used):
             is_total = {*used.values()} == {"total"}  # a bare 合计 may be the total of anything

@@ -5,7 +5,7 @@ from collections.abc import Callable, Sequence
 from itertools import islice
 
 from services.volunteers.earlier_hours.operations import cells
-from services.volunteers.earlier_hours.operations.headings import Meaning
+from services.volunteers.earlier_hours.operations.headings import TIME_WORD, WEEKDAY, Meaning
 from shared.imports.captions import TITLE
 from shared.imports.choices import SKIP, Choices
 from shared.imports.columns import has_text
@@ -56,6 +56,11 @@ def tick_column(layout: Layout, heading: Heading, field: str, *, is_on: bool = T
     return Tick(f"{text} → {zh}", f"{text} → {en}", on, off, is_on)
 
 
+def usable_titles(layout: Layout) -> list[str]:
+    """List the titles unless the user left them out. They may give a date and an activity."""
+    return [] if layout.choices.headings.get(TITLE) == "" else layout.titles
+
+
 def offer_title(layout: Layout, text: str, field: str, value: str, *, is_on: bool = True) -> None:
     """Offer a value in a title for all rows, or apply it once it is accepted."""
     key, (zh, en) = f"{field} of {layout.key}", _OFFERED[field]
@@ -82,6 +87,12 @@ def holds(layout: Layout, heading: Heading, is_kind: Callable[[str], object]) ->
     texts = filter(has_text, map(heading.text_in, layout.data))
     sample = [text for text in islice(texts, SAMPLE_SIZE) if text not in ("同上", "〃")]
     return 2 * sum(map(bool, map(is_kind, sample))) >= len(sample) > 0
+
+
+def holds_weekdays(layout: Layout, heading: Heading) -> bool:
+    return heading.label in ("星期", "星期几", "周几", "礼拜") or (
+        not TIME_WORD.search(heading.label) and holds(layout, heading, WEEKDAY.fullmatch)
+    )
 
 
 def holds_amounts(layout: Layout, heading: Heading) -> bool:
