@@ -141,11 +141,7 @@ def _awaits_columns(layout: Layout) -> bool:
 def _read_waiting(layout: Layout, columns: Sequence[Column]) -> list[Row]:
     """Return a waiting table's cells, and set the units in which they will be read."""
     meanings.settle_units(replace(layout, questions=[]), columns)
-    rows, field_map = [], FieldMap({})
-    for line in layout.data:
-        cells = {h.name: h.text_in(line) for h in layout.headings}
-        rows.append(Row(layout.label, line.number, cells, field_map, {}, ""))
-    return rows
+    return list(RowBuilder(layout.copy(), columns, FieldMap({})).rows())
 
 
 def read_on_trial(layout: Layout, columns: Sequence[Column]) -> Iterator[ParsedRow]:

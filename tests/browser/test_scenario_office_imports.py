@@ -77,6 +77,30 @@ def test_the_coordinator_imports_activities_as_drafts(
         expect(page.get_by_role("link", name=title, exact=True)).to_be_visible()
 
 
+def test_the_questions_about_a_list_come_first_and_say_what_they_ask(
+    browsers: Browsers, profile: BrowserProfile
+) -> None:
+    lines = (
+        "姓名,儿子电话,男女,班,意向,备注",
+        "王兰,13915770101,女,甲,愿意,",
+        "李梅,13915770102,女,甲,愿意,随儿子住",
+        "周红,13915770103,女,乙,暂不考虑,",
+    )
+    with browsers.open_in_profile(profile, "coordinator") as page:
+        open_office_page(page, PEOPLE)
+        upload(page, "\n".join(lines).encode())
+        wait_for_preview(page)
+        expect(page.locator("#questions legend").first).to_be_in_viewport()
+        expect(
+            page.get_by_label(profile.translate("是: 儿子电话", "Yes: 儿子电话"))
+        ).to_be_visible()
+        values = page.get_by_role("group", name="意向", exact=True).locator("label")
+        expect(values.last).to_have_text(profile.translate("暂不考虑（1 行）", "暂不考虑 (1)"))
+        meaning = page.locator("#f-column_2 option:checked")
+        expect(meaning).to_have_text(profile.translate("待确认：性别", "Proposed: Sex"))
+        assert page_checks.layout(page) == []
+
+
 def import_rows(
     page: Page,
     path: str,

@@ -14,6 +14,7 @@ from shared.imports.layout import Heading, Layout
 from shared.imports.organisations import KnownPlaces
 from shared.imports.questions import Tick, Words, ask_to_choose
 from shared.imports.reading.meanings import read_caption
+from shared.imports.reading.other_people import ANOTHERS
 from shared.imports.reading.proposals import offer_column
 from shared.imports.review.masking import mask_ids, mask_numbers
 from shared.imports.rows import HOME, Row
@@ -168,6 +169,9 @@ def _offer_texts(layout: Layout, rows: Sequence[Row], columns: Sequence[Column])
         is_chosen = layout.choices.headings.get(SECTION_TITLE) == column.name
         titles = {text for text in titles if not read_caption(column, text, is_chosen)}
     mentioned: dict[str, list[Row]] = defaultdict(list)
+    if layout.label != layout.sheet:  # of tables side by side, one may list relatives
+        for title in filter(ANOTHERS.search, map(layout.headings[0].text_in, layout.above[-1:])):
+            mentioned[f"“{title}”"] += rows
     for row in rows if titles else ():
         for title in titles.intersection(row.section.split(" / ")):
             mentioned[f"“{title}”"].append(row)

@@ -9,6 +9,7 @@ from shared.imports.columns import has_text
 from shared.imports.headings import is_serial_heading
 from shared.imports.layout import Layout
 from shared.imports.questions import Question, Tick, ask_with_ticks
+from shared.imports.reading.other_people import CONTACTS
 from shared.imports.review.masking import mask_ids, mask_numbers
 from shared.imports.rows import Row
 from shared.people.names import is_form_of_address, is_full_name
@@ -19,7 +20,13 @@ _MAX_TERM = 4
 _CODES = frozenset("0123")
 _NUMBER = "(number)"
 _NUMERIC = re.compile(r"(?:[¥￥]|[上中下]午|[早晚]上)?\d[\d\s.,:：/*xX~年月日元岁分%-]+")
-_DETAIL = re.compile("出生|生日|年龄|入[党团]|参加工作|电话|手机|身份证|birth|phone", re.I)
+_DETAIL = re.compile(
+    "出生|生日|年龄|入[党团]|参加工作|电话|手机|身份证|短号|下次|birth|phone", re.I
+)
+_BACKGROUND = re.compile(
+    "(?:昵称|面貌|民族|籍贯|学历|文化程度|职业|特长|空闲时间|领用|[原曾]任?职务)$"
+)
+_WEEKDAY = re.compile("(?:周|星期|礼拜)?[一二三四五六日天末]")
 _LABELS = {"": ("未填写", "(blank)"), _NUMBER: ("填有数字或日期", "(a number or date)")}
 # These words never decide what is asked. They hold a row back where nobody is there to ask.
 _VOID = re.compile(r"[已被]?(?:驳回|作废|落选)|未当选|不予认定|审[核批].*|rejected|void", re.I)
@@ -76,6 +83,8 @@ def list_facets(
     ticks: dict[str, list[Tick]] = {}
     voids: dict[str, set[str]] = {}
     undecided = {n for item, _ in tables for t in item.offers if t.is_open for n in t.on.headings}
+    labels = {h.name: h.label for item, _ in tables for h in item.headings}
+    dominance: dict[str, float] = {}
     for name, rows in _unused_columns(tables).items():
         chosen, counts = tables[0][0].choices.counted.get(name, {}), _count_values(name, rows)
         new = [value for value in counts if not _choice(chosen, value)]
@@ -89,6 +98,7 @@ def list_facets(
         remarks = _find_remarks(name, counts).intersection(new) - unticked
         is_filter = unticked or remarks or SKIP in chosen.values()
         is_few = _has_few_values(counts, is_answered=bool(chosen)) and not _is_detail(name, counts)
+        is_few = is_few and not _is_background(labels[name], counts)
         if new and (is_filter or (is_few and name not in undecided)):
             new.sort(key=lambda value: value not in unticked)
             new, rest = new[:_MAX_FILTER_VALUES], new[_MAX_FILTER_VALUES:]
@@ -97,9 +107,9 @@ def list_facets(
             unticked |= {value for value in counts if _choice(chosen, value) == SKIP}
             ticks[name] = _list_ticks(name, counts, unticked, new if chosen else [], remarks)
             ticks[name] += [_tick_rest(name, rest)] if rest else []
-            voids[name] = void
+            voids[name], dominance[name] = void, max(counts.values()) / len(rows)
     if ticks:
-        question = _ask(ticks)
+        question = _ask({name: ticks[name] for name in sorted(ticks, key=lambda n: -dominance[n])})
         for name, void in voids.items():
             error = RowContradicted(name=name).asking(question)
             for row in (row for _, own in tables if void for row in own):
@@ -191,6 +201,16 @@ def _is_detail(name: str, counts: Counter[str]) -> bool:
     return (is_unrepeated and len(counts) > 2) or all(
         is_full_name(value) or is_form_of_address(value) or re.search(r"\d[号室]|..[村组]$", value)
         for value in counts
+    )
+
+
+def _is_background(label: str, counts: Counter[str]) -> bool:
+    """Check for values that are few but are no statuses. Remarks among them are still asked."""
+    return not _REMARK.search(label.rpartition("/")[2]) and bool(
+        _BACKGROUND.search(label)
+        or len(counts) >= max(_MAX_UNREPEATED, 0.8 * counts.total())
+        or all(map(_WEEKDAY.fullmatch, counts))
+        or (CONTACTS.search(label) and all(map(is_full_name, filter(None, counts))))
     )
 
 

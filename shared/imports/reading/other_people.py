@@ -21,6 +21,7 @@ _BACKGROUND = re.compile(
 )
 _PERSON = re.compile(".*(?:姓名|[人员者童师妈亲长]|干部|领导|主任|对象|配偶|家属|执委|name)")
 _NO_SECOND_PERSON = re.compile("曾用名|别名|昵称|拼音|签[名字]|特长|籍贯|是否|[党团]员$")
+CONTACTS = re.compile("家属|亲属|配偶|丈夫|紧急联系|介绍人|推荐人")
 ANOTHERS = re.compile(
     "紧急|[父母夫妻]|子女|家[属长人]|配偶|对象|监护|单位|办公|备用|干部|领导|[组队]长"
     "|(?:记录|填[表报]|审核|负责|联系|经办|推荐|介绍|排班|走访|[监计]票)人"
@@ -65,6 +66,8 @@ def ask_about_other_people(layout: Layout, columns: Sequence[Column]) -> None:
     specific = [h for h in (own, *others) if _whole(h).removesuffix("姓名").endswith(subjects)]
     is_open = not (layout.is_chosen(own) or (column.identifies and own.name in layout.covered))
     rivals = [h for h in others if h in named or (h in specific and own not in specific)]
+    if layout.is_on_page and not specific:
+        specific = [heading for heading in (own, *rivals) if not CONTACTS.search(heading.label)]
     if specific == [own] and all(len(heading.parts) > 1 for heading in (own, *rivals)):
         groups = {heading.parts[0] for heading in rivals} - {own.parts[0]}
         for heading in (h for h in layout.headings if groups.intersection(h.parts[:1])):

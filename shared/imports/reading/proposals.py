@@ -59,15 +59,17 @@ def list_proposals(layouts: Sequence[Layout], columns: Sequence[Column]) -> list
 
 
 def propose_name(layouts: Sequence[Layout], columns: Sequence[Column]) -> None:
-    """Where no heading says whom a row is about, read on with the only column of names."""
+    """Where no heading says whom a row is about, read on with the likely column of names."""
     column = next((c for c in columns if c.required and c.names_person), None)
-    if not column or any(t.questions or t.problem for t in layouts):
+    if not column or any(t.problem for t in layouts):
         return
     given = {name for t in layouts for name in (*t.fields.values(), *t.stated, *t.section_fields)}
+    options = (option for t in layouts for question in t.questions for option in question.options)
+    given.update(name for option in options for name in option.choices.headings.values())
     if not given.isdisjoint((column.name, *column.unless)):
         return
     for layout in (item for item in layouts if item.is_on_page and not item.is_verbatim):
-        match [heading for heading in layout.headings_of("") if _lists_names(layout, heading)]:
+        match _find_name_columns(layout, column):
             case [heading] if not layout.is_chosen(heading):
                 layout.assign(heading, column.name)
                 layout.offers.append(
@@ -75,11 +77,20 @@ def propose_name(layouts: Sequence[Layout], columns: Sequence[Column]) -> None:
                 )
 
 
-def _lists_names(layout: Layout, heading: Heading) -> bool:
-    texts, label = _sample(layout, heading), heading.label
-    names = {text for text in texts if is_full_name(split_phone(text)[0])}
-    is_doubtful = ANOTHERS.search(label) or _CARED_FOR.search(label) or is_full_name(label)
-    return 2 * len(names) > len(texts) and not is_doubtful
+def _find_name_columns(layout: Layout, column: Column) -> list[Heading]:
+    """List the columns of names that may be the rows' own. One that is half empty is not."""
+    filled = {}
+    for heading in layout.headings_of(""):
+        texts = _sample(layout, heading)
+        if 2 * sum(is_full_name(split_phone(text)[0]) for text in set(texts)) > len(texts):
+            filled[heading] = len(texts)
+    own = "^姓名" + "|志愿者$|^爱心妈妈$" * ("志愿者姓名" in column.also)
+    plain = [h for h in filled if not (ANOTHERS.search(h.label) or is_full_name(h.label))]
+    named = [h for h in plain if re.search(own, h.label)]
+    plain = [h for h in plain if h in named or not _CARED_FOR.search(h.label)]
+    full = [h for h in plain if 2 * filled[h] > max(filled.values())]
+    # Where a person has many rows, only the first may name her.
+    return [h for h in named if h in full] or (plain if column.identifies else full)
 
 
 def offer_column(layout: Layout, heading: Heading, column: Column, text: str) -> Tick:

@@ -130,6 +130,10 @@ class ReviewView:
         best = nlargest(_MAX_LIKELY, columns, score)
         likely = _meanings(item for item in best if score(item) > _MIN_SCORE)
         others = [meaning for meaning in _meanings(columns) if meaning not in likely]
+        ticks = (tick for at in self.proposals for tick in self.questions[at].get("ticks", ()))
+        for tick in (tick for tick in ticks if tick["is_on"] and not column["field"]):
+            if offered := self.fields.get(tick["on"].get("headings", {}).get(column["name"])):
+                likely[0] = "", t(f"待确认：{offered.zh}", f"Proposed: {offered.en}")
         return f"{column['letter']} {mask_ids(column['name'])}: ", likely, others
 
     def units(self, column: SheetColumn) -> Options:
