@@ -64,7 +64,10 @@ def test_the_likeliest_of_several_columns_is_proposed_as_the_name(importer, tabl
 
 def test_a_group_about_relatives_needs_no_card_of_its_own():
     table = f"队员情况,,家属,,性别|姓名,手机,姓名,手机|王兰,,李强,13900139000,女|李梅,{PHONE},,,女"
-    file = "a", book(("a", [line.split(",") for line in table.split("|")], "A1:B1", "C1:D1", "E1:E2"))
+    file = (
+        "a",
+        book(("a", [line.split(",") for line in table.split("|")], "A1:B1", "C1:D1", "E1:E2")),
+    )
     [card] = extract_table(PEOPLE[0], None, file, **ON_PAGE).proposals
     saved = extract_table(PEOPLE[0], add_choices(None, as_ticked(card)), file, **ON_PAGE)
     assert (saved.problem, saved.proposals) == (None, [])
