@@ -1,8 +1,10 @@
 """Check that a page works by keyboard alone, with the focus always visible."""
 
+import asyncio
 from typing import Any
 
-from playwright.sync_api import BrowserContext, Page
+from playwright import async_api
+from playwright.sync_api import BrowserContext, CDPSession, Page
 
 MAX_STOPS = 150  # later controls of a long page are focused directly, without Tab
 _STUCK = 16  # presses on one element: a day and time have seven fields and a picker
@@ -194,8 +196,9 @@ def keyboard_problems(page: Page) -> list[str]:
     """
     whole: int = page.evaluate(_BEGIN)
     most = min(whole, MAX_STOPS)
-    pressed, batch = 0, most + 1
     hand = page.context.new_cdp_session(page)  # half of what page.keyboard.press takes
+    _type_tabs_ahead(hand, most)
+    pressed, batch = most, 1  # a further press may leave the page, so each waits for the last
     while pressed < 2 * most + 4 * _STUCK:
         for _ in range(batch):
             hand.send("Input.dispatchKeyEvent", _TAB)
@@ -207,3 +210,13 @@ def keyboard_problems(page: Page) -> list[str]:
     hand.detach()
     problems: list[str] = page.evaluate(_END, MAX_STOPS)
     return problems
+
+
+def _type_tabs_ahead(session: CDPSession, count: int) -> None:
+    """Queue the presses and wait for them all. Chromium would paint after each single one."""
+    send = async_api.CDPSession(session._impl_obj).send
+
+    async def press() -> None:
+        await asyncio.gather(*(send("Input.dispatchKeyEvent", _TAB) for _ in range(count)))
+
+    session._sync(press())
