@@ -20,6 +20,7 @@ from tests.access.office import Office, Proof, build_office
 from tests.access.probes import Probe, build_probes
 from tests.databases import borrowed_database
 from tests.network_guard import only_reaching
+from tests.simulation.query_cache import QueryCache
 from tests.simulation.system import open_system
 
 TABLE = Path(__file__).with_name("matrix.txt")
@@ -208,6 +209,7 @@ class Matrix:
             writes += [DeleteMany({}, namespace=name), *(InsertOne(row, name) for row in rows)]
         if writes:
             system.db.volunteers.client.bulk_write(writes)
+            system.writes.versions.update(changed)  # the listener does not see this command
         for database in {database for database, _ in changed}:
             system.restart(system.service_of_database[database])
 
@@ -226,7 +228,9 @@ def open_matrix(mongo_uri: str) -> Iterator[Matrix]:
     with ExitStack() as stack:
         stack.enter_context(only_reaching(parse_uri(mongo_uri)["nodelist"]))
         names = {name: stack.enter_context(borrowed_database(mongo_uri, name)) for name in SERVICES}
-        office = build_office(stack.enter_context(open_system(mongo_uri, names)))
+        system = stack.enter_context(open_system(mongo_uri, names))
+        stack.enter_context(QueryCache(map(system.db.of, SERVICES), system.writes).enabled())
+        office = build_office(system)
         # No token is revoked for longer than one request, so a reload would only cost time.
         stack.enter_context(patch("shared.web.revocation_cache.RELOAD_SECONDS", float("inf")))
         yield Matrix(office)

@@ -8,6 +8,7 @@ import json
 import os
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import ExitStack, contextmanager
+from functools import partial
 from importlib import import_module
 from pathlib import Path
 from typing import Any
@@ -37,7 +38,9 @@ from shared.settings import read
 from shared.storage.mongo import connect
 from tests.browser.routes import create_app
 from tests.releases.installation import Installation, Reply, load_release, prepare_folder
+from tests.simulation.query_cache import QueryCache
 from tests.simulation.system import STORE_ARGUMENTS, service_of_path
+from tests.simulation.writes import WriteListener
 
 _FREQUENT_JOB_SECONDS = 5
 _MAX_ROUNDS = 100
@@ -102,10 +105,17 @@ class InProcess(Installation):
         people: list[SignIn],
         apps: Mapping[str, Flask],
         workers: list[Worker],
+        app_writes: WriteListener,
     ) -> None:
         super().__init__(release, servers.mongo_uri, servers.amqp_uri, people)
-        self.apps, self._workers = apps, workers
+        self.apps, self._workers, self._app_writes = apps, workers, app_writes
         self._clients = {name: app.test_client(use_cookies=False) for name, app in apps.items()}
+
+    @contextmanager
+    def reusing_replies(self, service: str) -> Iterator[None]:
+        """Cache the service's repeated queries, for a block in which only requests write."""
+        with QueryCache([self.databases.of(service)], self._app_writes).enabled():
+            yield
 
     def _send(self, method: str, path: str, headers: Mapping[str, str], body: Any) -> Reply:
         route = path.partition("?")[0]
@@ -155,17 +165,19 @@ def open_in_process(release: Path, folder: Path) -> Iterator[InProcess]:
         environments = ServiceEnvironments(
             secrets, servers.mongo_uris, servers.amqp_uris, "http://localhost", settings
         )
-        apps, workers = {}, []
+        apps, workers, app_writes = {}, [], WriteListener()
+        listening_client = partial(MongoClient, event_listeners=[app_writes])
         for service in SERVICES:
             broker = cleanup.enter_context(connection_to(servers.amqp_uri, heartbeat=0))
             with patch.dict(os.environ, environments.for_service(service)):
-                apps[service] = create_app(service)
+                with patch("shared.storage.mongo.MongoClient", listening_client):
+                    apps[service] = create_app(service)
                 workers.append(Worker(service, broker))
             cleanup.callback(apps[service].extensions["kindhours"].database.client.close)
             cleanup.callback(workers[-1].database.client.close)
         with patch.dict(os.environ, environments.for_service("volunteers")):
             people = _initial_accounts(secrets)
-        installation = InProcess(release, servers, people, apps, workers)
+        installation = InProcess(release, servers, people, apps, workers, app_writes)
         cleanup.callback(installation.databases.hours.client.close)
         installation.settle(all_jobs=True)
         yield installation

@@ -154,7 +154,8 @@ def test_an_open_staff_invitation_can_be_accepted(old: InProcess) -> None:
 @pytest.mark.parametrize("service", SERVICES)
 def test_every_route_and_page_works_on_the_old_data(old: InProcess, service: str) -> None:
     crawler = Crawler(old, service)
-    assert [*crawler.routes(), *crawler.pages()] == []
+    with old.reusing_replies(service):
+        assert [*crawler.routes(), *crawler.pages()] == []
 
 
 def test_registers_records_survive_the_upgrade(old):

@@ -1,7 +1,7 @@
 """Reuse MongoDB's reply to a query until its collection is written to.
 
-Most of a history's queries repeat an earlier one. Transactions, aggregations and replies with more
-than one batch always go to the server.
+Most queries of a history or a crawl repeat an earlier one. Transactions, pipelines and replies with
+more than one batch always go to the server.
 """
 
 from collections.abc import Iterable, Iterator
@@ -19,6 +19,7 @@ from tests.simulation.writes import Collection, WriteListener
 _MAX_REPLIES = 20_000
 _run_operation = pymongo.MongoClient._run_operation
 _distinct = pymongo.collection.Collection.distinct
+_count = pymongo.collection.Collection.count_documents
 
 
 class QueryCache:
@@ -46,6 +47,7 @@ class QueryCache:
         with (
             patch.object(pymongo.MongoClient, "_run_operation", _as_method(self._find)),
             patch.object(pymongo.collection.Collection, "distinct", _as_method(self._distinct)),
+            patch.object(pymongo.collection.Collection, "count_documents", _as_method(self._count)),
         ):
             yield
 
@@ -78,6 +80,14 @@ class QueryCache:
         if key not in replies:
             replies[key] = _distinct(collection, field, query, **options)
         return deepcopy(replies[key])
+
+    def _count(self, collection, query, session=None, **options):
+        if session:
+            return _count(collection, query, session, **options)
+        replies, key = self._locate((collection.database.name, collection.name), query, options)
+        if key not in replies:
+            replies[key] = _count(collection, query, **options)
+        return replies[key]
 
 
 def _as_method(bound):
