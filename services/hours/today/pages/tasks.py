@@ -54,8 +54,8 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
         listed += _server_tasks(context)
     if warning and is_root_administrator(by):  # nobody else can enter the schedule
         title = t("节假日安排尚未录入", "The holiday schedule is missing")
-        calendar = kinds.CALENDAR
-        listed.append(calendar.task("", title, warning, href=calendar.href, urgency="advice"))
+        kind = kinds.CALENDAR
+        listed.append(kind.task("", title, warning, href=kind.href, urgency="advice"))
     if top_id := find_undecided_upgrade(by, context=context):
         listed.append(_identity_rule_task(top_id))
     return listed
