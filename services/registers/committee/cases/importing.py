@@ -32,6 +32,7 @@ from shared.imports.columns import (
     CellTooLong,
     CellUnreadable,
     Column,
+    has_text,
     parse_code,
     parse_yes_no,
     text_up_to,
@@ -58,6 +59,9 @@ _FIELDS = {field.name: field for field in MEMBERS.fields}
 _NUMERAL = r"(\d{1,2}|[一二三四五六七八九十]{1,3})"
 _SEATS = {zh: (zh, en) for zh, en in (*domain.POSTS.values(), domain.DELEGATE)}
 _POST_HEADINGS = ("妇联职务", "执委会职务", "妇联任职", "担任职务", "当选职务", "妇联内职务")
+_ABOVE_TICKS = re.compile(
+    r"(?:妇联|执委会)?(?:现任|担任|当选)?(?:职务|任职|身份)?(?:情况)?(?:\(.*[√✓勾].*\))?"
+)
 _HEAD_COUNT = re.compile(r"^妇联|(?:名单)?:?\(?(?:共?[\d一二两三四五六七八九十]+[人名])?\)?:?$")
 _OTHER_SEATS = "主席|常委|列席|候[选补]|特邀|顾问|[离卸]任"
 _POST_IN_JOB = re.compile(r"(\w*?)妇联(?:党组\w+、)?((?:[专兼挂]职)?副?主席)")
@@ -161,13 +165,16 @@ COLUMNS = (
         stated_in=_seat_in,
         looks_like=domain.is_post,
     ),
+    Column(
+        "post_tick", "职务勾选列", "Tick for a post", parse=parse_yes_no, listed=False, repeats=True
+    ),
     _column("is_delegate", "是否代表", "是否妇女代表", "是否为代表", parse=parse_yes_no),
     _column("workplace", "工作单位", "单位", "单位及职务", "工作单位和职务", "现工作单位及职务"),
     Column("job", "单位职务", "Job", listed=False, also=("现任职务", "社会职务", "职业")),
     _column("birth_date", "出生日期", parse=_parse_birth),
     _column("ethnicity"),
     _column("politics", "党派"),
-    _column("education", "文化程度"),
+    _column("education", "文化程度", "文化", "最高学历", "文化水平"),
     _column("sector", "代表类别"),
     _column("phone", "手机号", "手机号码", "电话", "联系方式", parse=_parse_phone, secret=True),
     _column(
@@ -235,6 +242,7 @@ class CommitteeImporter(RegisterImporter):
             )
             title = " ".join([*filter(None, titles)][:2])
             layout.findings = _Findings(title, _find_notes(layout), _find_dates(layout))
+            _assign_ticks(layout)
             _ask_about_unused(layout)
             layout.covered.add(TITLE)  # see _find_office
 
@@ -269,7 +277,7 @@ class CommitteeImporter(RegisterImporter):
 
     def check(self, row: ParsedRow, job: Document) -> Iterator[Refusal]:
         return failures(
-            lambda: _seat_of(row, row.values["post"]),
+            lambda: _seat_of(row, _stated_post(row)),
             lambda: self._find_villages(row, self._find_term(row, job)),
         )
 
@@ -336,7 +344,7 @@ class CommitteeImporter(RegisterImporter):
 
     def _post_of(self, row: ParsedRow, term: Record) -> str | None:
         """Return her post. Ask if her section or job says more than the title."""
-        post: str | None = row.values["post"]
+        post = _stated_post(row)
         name, section = row.values["name"], row.section.rpartition(" / ")[2]
         job = _POST_IN_JOB.search(f"{row.values['workplace'] or ''}{row.values['job'] or ''}")
         level = self._copies.known_organisation(term["organisation_id"])["level"]
@@ -404,6 +412,28 @@ class CommitteeImporter(RegisterImporter):
         wording = f"{row.place:zh}的“{name}”是哪一位？", f"Who is “{name}” in row {row.place}?"
         chosen = row.choose(MemberMayExist(field="name"), key, wording, labels)
         return next((other for other in namesakes if other["_id"] == chosen), None)
+
+
+def _ticked_post(heading: Heading) -> str:
+    return re.sub("^(?:是否为?)?(?:妇联)?", "", name_key("".join(heading.parts[-1:])))
+
+
+def _assign_ticks(layout: Layout) -> None:
+    """Find columns such as 副主席 that hold only ticks. They replace a title with that post."""
+    for heading in () if layout.headings_of("post") else layout.headings_of(""):
+        post, above = _ticked_post(heading), name_key("".join(heading.parts[:-1]))
+        if domain.is_post(post) and _ABOVE_TICKS.fullmatch(above):
+            with suppress(Invalid):
+                if True in {parse_yes_no(text) for text in layout.texts(heading) if has_text(text)}:
+                    layout.assign(heading, "post_tick")
+    posts = {*map(_ticked_post, layout.headings_of("post_tick"))}
+    if any(statement.text in posts for statement in layout.stated.get("post", ())):
+        del layout.stated["post"]
+
+
+def _stated_post(row: ParsedRow) -> str | None:
+    ticked = (_ticked_post(p.heading) for p in row.parts if p.field == "post_tick" and p.value)
+    return "、".join(filter(None, (*ticked, row.values["post"]))) or None
 
 
 def _find_notes(layout: Layout) -> dict[int, str]:

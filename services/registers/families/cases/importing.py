@@ -163,6 +163,8 @@ class FamilyImporter(RegisterImporter):
             or self._is_already_imported(family, job["by"], is_closed=is_closed)
         ):
             self._already_imported.add(key)
+        elif is_strict(job):
+            self._households.check_new(rows[0])
         self._description = _describe(family, organisation["name"], today)
         values = self.seal(bson.encode(family), job["_id"])
         record = {"id": key, "row": rows[0].number, "values": values, "is_closed": is_closed}

@@ -422,3 +422,14 @@ def test_the_empty_list_leads_to_an_import_that_proposes_a_column_of_posts(offic
     form["organisation_id"], form["file"] = COUNTY, Upload("a.csv", table.encode())
     page = form_with("confirm", form.submit().follow()).submit("confirm", index=0).follow()
     page.mustcontain("王芳 · 主席", "导入这 2 行")
+
+
+def test_ticked_columns_give_the_highest_present_post(office):
+    table = (
+        "执委名单\n姓名,文化,妇联任职（打√）,,,上届职务\n,,主席,副主席,执委,常委\n"
+        "王芳,大专,√,,√,\n李梅,本科,,√,√,\n赵兰,高中,×,,√,√\n"
+    )
+    assert office.import_list(table + "孙英,初中,,,,\n")["refused"] == 1
+    assert (office.import_list(table)["accepted"], office.import_list(table)["repeated"]) == (3, 3)
+    members = [(row["post"], row["education"]) for row in office.get("committee")["items"]]
+    assert members == [("chair", "大专"), ("vice_chair", "本科"), ("member", "高中")]

@@ -8,6 +8,7 @@ are identity card numbers.
 """
 
 import io
+import json
 
 import pytest
 from webtest import Upload
@@ -350,3 +351,36 @@ def test_a_family_whose_mother_release_0_4_stored_as_its_carer_is_not_added_agai
     job_id = village.call("POST", "imports/families", village.county, data=form).json["id"]
     run_imports(context=village.context)
     assert village.get(f"imports/families/{job_id}", village.county)["repeated"] == 1
+
+
+def test_a_statement_of_adulthood_covers_short_words_for_adults_only(village):
+    words = {
+        "赵兰": "妻",
+        "钱兰": "之母",
+        "孙兰": "儿媳",
+        "李兰": "母女",
+        "周兰": "妹",
+        "吴兰": "女",
+    }
+    table = "户号,姓名,与户主关系,类别\n1,王强,户主,低保\n"
+    table += "".join(f"1,{name},{word},\n" for name, word in words.items())
+    _, families = accept(village, review(village, table), "18周岁")
+    assert families["王强"]["children"] == ["李兰", "周兰", "吴兰"]
+
+
+@pytest.mark.parametrize(("answer", "count"), [(0, 2), (1, 3), (None, 3)])
+def test_new_children_with_one_carer_and_phone_are_asked_about(village, answer, count):
+    table = "姓名,监护人,电话,类别,建档依据\n" + "".join(
+        f"{name},邱阿珍,1375752999{digit},留守儿童,监护人同意\n"
+        for name, digit in (("徐涵", 1), ("骆欣", 2), ("徐轩", 1))
+    )
+
+    def run(choices, **options):
+        mapping = io.BytesIO(json.dumps(choices).encode()), "mapping.json"
+        return finish(village, upload(village, table, mapping=mapping, **options))
+
+    choices = {"headings": {"电话": "phone"}}
+    [question] = run(choices, strict="true")["questions"]
+    choices |= {} if answer is None else question["options"][answer]["choices"]
+    assert (run(choices)["accepted"], run(choices, strict="true")["repeated"]) == (3, 3)
+    assert village.database.families.count_documents({}) == count

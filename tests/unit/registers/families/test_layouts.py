@@ -284,3 +284,17 @@ def test_people_under_unknown_upper_headings_are_not_taken_for_the_heads_relativ
     text = "户主,摸排人选,,住址,包保, ,姓名,电话,,姓名,电话 王大海,任彩娟,,东街,何静,"
     with pytest.raises(Refusal, match="Whom is a row about"):
         read(table(text))
+
+
+@pytest.mark.parametrize("heading", ["现由谁照看", "抚养人", "看护人姓名", "其他"])
+def test_a_carer_is_asked_about_and_her_relation_is_not_the_fathers(heading):
+    text = f"学生,父亲,{heading},关系\n樊悦,樊军,樊丽,姑姑\n田浩,田勇,田勇,父亲"
+    mapping, file = json.dumps({"constants": USUAL}).encode(), ("a.csv", text.encode())
+    options = {"interpret": partial(interpret, today=TODAY), "for_review": True, "on_page": True}
+    found = extract_table(COLUMNS, mapping, file, **options)
+    assert not [t for card in found.proposals for t in card.ticks if "姑姑 →" in t.zh]
+    [question] = found.problem.questions
+    if heading != "其他":
+        family, _ = read(table(text), choices=question.options[0].choices)
+        assert people([family], "relation") == [["樊悦", "樊军 父亲", "樊丽 姑姑"]]
+        assert (children_of(family, TODAY), family["guardian"]) == ([family], "樊丽")

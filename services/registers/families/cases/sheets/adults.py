@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator, Sequence
 
-from services.registers.families.cases.sheets.relations import HEAD, is_adult_role, is_head_word
+from services.registers.families.cases.sheets.relations import HEAD, is_head_word, is_likely_adult
 from services.registers.families.domain import CHILD_TYPES, is_age_given
 from shared.imports.choices import Choices, digest
 from shared.imports.columns import has_text
@@ -49,9 +49,8 @@ def mark_adults(family: Document, rows: Sequence[ParsedRow]) -> None:
     has_child = not CHILD_TYPES.isdisjoint(family["types"])
     for person in family["members"] if has_child else (family, *family["members"]):
         relation = person["relation"] or HEAD * (not has_child)
-        may_be_adult = (is_head_word(relation) or is_adult_role(relation)) and not person[
-            "schooling"
-        ]
+        may_be_adult = is_head_word(relation) or is_likely_adult(relation)
+        may_be_adult &= not person["schooling"]
         if person["name"] in names and may_be_adult and not is_age_given(person):
             person["age_group"] = "adult"
 

@@ -20,6 +20,7 @@ from services.registers.families.cases.sheets.relations import (
     GUARDIAN,
     HEAD,
     SPOUSE,
+    is_likely_adult,
     lists_names,
     split_people,
 )
@@ -65,6 +66,7 @@ _SIZE = re.compile("(?:家庭|户籍?|全家)总?(?:人口数?|人数|成员数)
 _HAMLET = re.compile("组别?|村民小组|村组|自然村|小组")
 _TICK = re.compile("^是否(?:为|是|属于|享受|纳入|患有?)?")
 _HELPER = re.compile("干部|领导|执委|网格员|志愿者|责任人")
+_CARER = re.compile("(?:照[看顾料护管]|看[护管]|[抚代寄]养|监护)[人者]|谁(?:[照看抚监带]|生活|住)")
 _KIN = re.compile("家|成员|人口|亲属")
 _PRIVATE_DETAILS = ("identity_number", "birth_date", "sex", "age")
 _YOUNGEST_CARER = 20
@@ -210,6 +212,7 @@ class _People:
     def assign(self) -> None:
         if not self._find_names():
             return
+        self._ask_for_carer()
         details = dict(self._list_details())
         reachable = {p for p, detail in details.values() if detail in ("phone", "identity_number")}
         for heading, (person, detail) in details.items():
@@ -228,6 +231,22 @@ class _People:
                 self._tag(heading, person)
             elif person:
                 self._give(heading, person, "name")
+
+    def _ask_for_carer(self) -> None:
+        layout = self._layout
+        is_open = layout.is_on_page and "监护人" not in self._names.values()
+        for heading in layout.headings_of("") if is_open else ():
+            is_likely = _CARER.search(heading.label) and not re.search("关系|称谓", heading.label)
+            texts = [*filter(has_text, layout.texts(heading))] if is_likely else []
+            if self._holds_names(texts) and not layout.is_chosen(heading):
+                label, target = quote_column(layout, heading), ("headings", heading.name)
+                zh, en = f"{label}都是已成年的监护人吗？", f"Are all in {label} adult guardians?"
+                labels = {
+                    "guardian": ("是", "Yes"),
+                    "": ("不是，不导入此列", "No, leave it unused"),
+                }
+                layout.ask(ask_to_choose(f"carer in {heading.name}", zh, en, labels, target))
+                return
 
     def _list_details(self) -> Iterator[tuple[Heading, tuple[str | None, str]]]:
         """Yield each column's person and detail. An age alone makes no carer a member."""
@@ -331,7 +350,7 @@ class _People:
 
     def _person_by_position(
         self, heading: Heading, meaning: _Meaning, left: Sequence[Heading]
-    ) -> str:
+    ) -> str | None:
         nearest = self._names[left[-1]] if left else ""
         if not nearest:
             rivals = (_Meaning(owner, meaning.detail) for owner in self._own_owners)
@@ -343,7 +362,7 @@ class _People:
         is_repeated = sum(other in hers for other in self._meanings.values()) > 1
         if meaning.detail == "relation":
             is_own = nearest == HEAD or (HEAD in heading.name and _MEMBER not in nearest)
-            return "" if is_own else nearest
+            return "" if is_own else self._judge_relation(heading, left[-1])
         if is_repeated or (meaning.detail != "phone" and "" not in map(self._names.get, left)):
             return nearest
         if meaning.detail in _PRIVATE_DETAILS:
@@ -351,6 +370,17 @@ class _People:
         if heading.position == left[-1].position + 1 or meaning.detail == "phone":
             self._layout.uncertain.add(heading.name)
         return ""
+
+    def _judge_relation(self, heading: Heading, name: Heading) -> str | None:
+        """Ask about 奶奶 after a column of fathers, once no other answer can settle it."""
+        layout, person = self._layout, self._names[name]
+        roles = filter(is_likely_adult, set(layout.texts(heading)))
+        differs = any(person[0] not in (_owner_in(role)[0] or role) for role in roles)
+        if not (layout.is_on_page and differs and re.match(ELDER, person)):
+            return person
+        if not layout.questions:
+            self._ask_whose(heading, "relation", name)
+        return None
 
     def _judge(self, heading: Heading, detail: str, name: Heading) -> str:
         """Decide by the ages whether a detail after a relative's name is hers, or ask."""

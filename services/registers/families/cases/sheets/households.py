@@ -31,6 +31,10 @@ _KINDS = {
         "有些行与上一行共用住址或电话（合并单元格或“同上”）。它们是同一户吗？",
         "Some rows share the address or phone cell of the row above. Are they one household?",
     ),
+    "carer": (
+        "有些行的监护人和电话都相同。它们是同一户吗？",
+        "Some rows have the same guardian and phone. Are they one household?",
+    ),
     "number": (
         "有的户号在相隔较远的行中再次出现。户号相同的行是同一户吗？",
         "Some household numbers return further down. Are rows with one number one household?",
@@ -84,6 +88,9 @@ class _Household:
     returning: tuple[ParsedRow, ParsedRow] | None = None
     """A relative who joined by number from afar, and the row that she joined."""
     doubts: list["_Doubt"] = field(default_factory=list)
+    same_carer: "_Household | None" = None
+    """An earlier household with this carer and phone, until the user has said if they are one."""
+    is_new: bool = False
 
     def add(self, marks: _Marks) -> None:
         self.last, self.number, self.head = (
@@ -160,6 +167,7 @@ class Households:
         self._by_row: dict[tuple[str, int], _Household] = {}
         self._by_number: dict[tuple[str, str], list[_Household]] = defaultdict(list)
         self._by_head: dict[tuple[object, ...], list[_Household]] = defaultdict(list)
+        self._by_carer: dict[tuple[object, ...], _Household] = {}
         self._first_numbers: dict[tuple[object, ...], str] = {}
         self._sheets: dict[str, _Sheet] = defaultdict(_Sheet)
         self._previous: _Household | None = None
@@ -177,7 +185,7 @@ class Households:
         )
         own = _Household(len(self._by_row), self._scope, marks)
         sheet.starts_with_relative |= marks.is_relative and not previous
-        household = self._find(marks, previous, own) or own
+        household = self._find(marks, previous, own) or self._find_by_carer(marks, own)
         if household is own:
             own.scope = self._scope
             if marks.number:
@@ -203,6 +211,14 @@ class Households:
             first, second = doubts[0].other.place, doubts[0].row.place
             error = HouseholdUnclear(field="household", row=first, other=second)
             raise error.asking(*{q.key: q for q in map(_build_question, doubts)}.values())
+
+    def check_new(self, row: ParsedRow) -> None:
+        """Ask about a shared carer, between households of which neither is stored already."""
+        if own := self._by_row.get((row.sheet, row.number)):
+            own.is_new = True
+            if own.same_carer and own.same_carer.is_new:
+                own.doubts.append(_Doubt("carer", row, own.same_carer.last.row, lambda: True))
+                self.check(row)
 
     def lists_members(self, row: ParsedRow) -> bool:
         """Check whether the row's table has a household of several rows."""
@@ -235,6 +251,20 @@ class Households:
         if marks.head:
             return self._find_by_head(marks, previous, own)
         return self._find_by_position(marks, previous, own) if previous else None
+
+    def _find_by_carer(self, marks: _Marks, own: _Household) -> _Household:
+        row, relatives = marks.row, relatives_in(marks.row)
+        carer = relatives.get("监护人") or relatives.get("成员", {})
+        name = carer.get("name") or row.values["guardian"]
+        phone = carer.get("phone") or row.values["phone"]
+        if marks.number or not (name and phone):
+            return own
+        other = self._by_carer.setdefault((*self._scope, name_key(name), phone), own)
+        if other is own or other.has_other_head(marks) or _differ(other.address, marks.address):
+            return own
+        choice = row.answers.get(_key("carer", row))
+        own.same_carer = None if choice == _SEPARATE else other
+        return other if choice == _SAME else own
 
     def _find_by_number(
         self, marks: _Marks, previous: _Household | None, own: _Household

@@ -11,6 +11,11 @@ SPOUSE = "配偶|丈夫|妻子"
 DESCENDANT = "子女|儿子|女儿|[长次][子女]|儿媳|女婿|外?孙[子女]"
 _RELATION = f"{HEAD}|{GUARDIAN}|{ELDER}|{SPOUSE}|{DESCENDANT}|哥哥|姐姐|弟弟|妹妹|[夫妻父母子女孙]"
 _HEAD_WORDS = re.compile(r"户主|本人|户主\(?本人\)?|本人\(户主\)|head|self|headofhousehold")
+_OLDER_KIN = re.compile(
+    "(?:户主)?[之其]?(?:[生养继岳婆公]?(?:父母|[父母]亲?)|[夫妻爸妈爹娘爷奶婆]|夫妻|爱人|老[伴公婆]"
+    "|[儿孙弟]?媳妇?|女?婿|嫂子?|姥[姥爷]|[大二三小]?[姑姨叔伯舅婶]{1,2}[父母妈]?)"
+    "|wife|husband|spouse|(?:grand)?(?:mother|father)|aunt|uncle"
+)
 _NAME_FORMS = (
     re.compile(rf"(?P<name>.+?)\s*[(（](?P<relation>{_RELATION})[)）]"),
     re.compile(rf"(?P<relation>{_RELATION})\s*[:：]\s*(?P<name>.+)"),
@@ -27,6 +32,11 @@ def is_head_word(relation: str) -> bool:
 def is_adult_role(role: str) -> bool:
     """Check for a parent, grandparent, guardian or spouse, none of whom is a child."""
     return bool(re.fullmatch(rf"(?:{GUARDIAN}|{ELDER}|{SPOUSE})\d*", role))
+
+
+def is_likely_adult(relation: str) -> bool:
+    """Also accept short words, in-laws, aunts and uncles. By itself, this makes nobody an adult."""
+    return is_adult_role(relation) or bool(_OLDER_KIN.fullmatch(name_key(relation)))
 
 
 def shows_adult_head(relation: str) -> bool:
