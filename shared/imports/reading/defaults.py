@@ -3,6 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
 from functools import cache
 from itertools import islice, pairwise, product
 
@@ -13,7 +14,7 @@ from shared.imports.headings import is_serial_heading
 from shared.imports.layout import Heading, Layout
 from shared.imports.organisations import KnownPlaces
 from shared.imports.questions import Tick, Words, ask_to_choose
-from shared.imports.reading.meanings import read_caption
+from shared.imports.reading.meanings import read_caption, units_in_heading
 from shared.imports.reading.other_people import ANOTHERS
 from shared.imports.reading.proposals import offer_column
 from shared.imports.review.masking import mask_ids, mask_numbers
@@ -154,7 +155,9 @@ def _offer_corrections(layout: Layout, columns: Sequence[Column]) -> Iterator[Ti
                     tick = offer_column(layout, other, column.further, text)
                     yield tick._replace(is_on=False, is_open=True)
                 else:
-                    zh, en, on, off, *_ = offer_column(layout, other, column, text)
+                    unit = column.unit and min(units_in_heading(other, column), default=column.unit)
+                    worded = replace(layout, units={other.name: unit})
+                    zh, en, on, off, *_ = offer_column(worded, other, column, text)
                     zh, en = f"{zh}，不用“{used.label}”", f"{en}, instead of “{used.label}”"
                     yield Tick(zh, en, on | Choices({used.name: ""}), off, is_on=False)
 

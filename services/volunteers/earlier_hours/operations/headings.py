@@ -17,6 +17,7 @@ from shared.imports.layout import Heading
 _UNIT = r"个?小时|分钟|\b(?:hours?|hrs?|minutes?|mins?|h)\b"
 TIME_WORD = re.compile(rf"时长|时数|工时|学时|课时|用时|duration|{_UNIT}", re.I)
 CUMULATIVE = re.compile(r"累[计积]|截[至止]|至今|cumulative|running|to date", re.I)
+THIS_YEAR = re.compile(rf"[本今当]年度?(?:志愿|服务|[累合]计|数|\W|{TIME_WORD.pattern})*")
 OTHER_MEASURE = re.compile(
     r"次数|[人场]次|积分|得分|分数|分值|评分|[人天户场月]数|年龄|工龄|星级|等级|排名|名次|金额|补[贴助]"
     r"|币|[序编学工户卡]号|^序$|电话|手机|号码|证号|出生|生日|注册|加入|入[队党会]|年限|年级|班级|备注|率|比例"

@@ -105,3 +105,59 @@ def test_hours_that_were_stored_under_their_weekday_are_recognised():
 
 def test_full_dates_beside_times_need_no_year_from_the_title():
     assert not review("2023年台账\n姓名,日期,开始时间,结束时间\n王兰,2023-07-06,8:00,9:00")[0]
+
+
+def ticks(text):
+    return [tick for question in review(text)[0] for tick in question.ticks]
+
+
+@pytest.mark.parametrize(("leader", "listed"), [("带队", "参加队员"), ("负责人", "参加人员")])
+def test_people_beside_a_list_get_hours_only_if_they_served(leader, listed):
+    text = (
+        f"{leader},{listed},每人时长,总时长\n何静,王兰 李梅,2,6\n同上,张芳,1,2\n王兰,王兰、张芳,3,6"
+    )
+    [tick] = [tick for tick in ticks(text) if "served too" in tick.en]
+    assert tick.is_open
+    before = entries(review(text)[1])
+    after = entries(review(text, add_choices(None, tick.on))[1])
+    assert [entry[2] for entry in before] == [120, 120, 60, 180, 180]
+    assert sorted(after) == sorted([*before, ("何静", "", 120, ""), ("何静", "", 60, "")])
+
+
+@pytest.mark.parametrize("heading", ["村里认定", "社区核定时长"])
+def test_approved_hours_are_proposed_and_name_no_activity(heading):
+    text = f"姓名,活动,自报时长,{heading}\n王兰,巡河,4,3"
+    for rules in (None, add_choices(None, Choices({heading: "amounts", "自报时长": ""}))):
+        assert entries(review(text, rules)[1]) == [("王兰", "", 180, "巡河")]
+
+
+def test_a_rival_column_is_worded_in_its_own_unit():
+    offered = " ".join(tick.zh for tick in ticks(CLAIMS.replace("认定(", "认定时长(")))
+    offered += " ".join(tick.zh for tick in ticks(CLAIMS))
+    assert "180 分钟" in offered
+    assert "180 小时" not in offered
+
+
+def test_hours_of_this_year_take_the_year_of_the_title():
+    text = "2025年度星级评定表\n姓名,上年结转,本年服务(小时),累计时长\n王兰,100,36,136"
+    served = ("王兰", "2025", 2160, "")
+    assert entries(review(text)[1]) == [("王兰", "", 6000, "上年结转"), served]
+    assert entries(review(text, add_choices(None, Choices({"上年结转": ""})))[1]) == [served]
+
+
+def test_one_answer_gives_the_length_of_every_day():
+    text = "2023年10月考勤\n姓名,12日,13日\n王兰,√,\n李梅,,√\n说明：每次按1.5小时计"
+    asked, rows, _ = review(text)
+    [question] = [question for question in asked if question.typed]
+    assert [entry[2] for entry in entries(rows)] == [90, 90]
+    rows = review(text, add_choices(None, Choices.of(question.typed, "2.5")))[1]
+    assert [entry[2] for entry in entries(rows)] == [150, 150]
+    asked = review(text, add_choices(None, question.options[-1].choices))[0]
+    assert len({question.typed for question in asked if question.typed}) == 2
+
+
+def test_the_column_that_says_volunteer_is_proposed():
+    text = "点单群众,接单志愿者,时长\n李梅,王兰,1\n张芳,王兰,2"
+    assert {entry[0] for entry in entries(review(text)[1])} == {"王兰"}
+    with pytest.raises(Invalid):
+        read(text.encode())

@@ -8,7 +8,11 @@ from itertools import pairwise
 from services.volunteers.earlier_hours.operations import cells
 from services.volunteers.earlier_hours.operations.cells import When, split_when
 from services.volunteers.earlier_hours.operations.columns import FIRST_DATE_HEADINGS
-from services.volunteers.earlier_hours.operations.headings import CUMULATIVE, OTHER_MEASURE
+from services.volunteers.earlier_hours.operations.headings import (
+    CUMULATIVE,
+    OTHER_MEASURE,
+    THIS_YEAR,
+)
 from services.volunteers.earlier_hours.operations.reading.plan import Note, Plan
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
@@ -144,6 +148,8 @@ def settle_captions(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
     if "month" not in chosen and has_own_months and not is_daily:
         layout.stated.pop("month", None)
     is_occasion = any(map(_OCCASION.search, layout.titles)) or plan.is_cumulative
+    own = layout.headings_of(*DURATION_FIELDS)
+    is_occasion &= not (layout.is_on_page and own and all(THIS_YEAR.fullmatch(h.name) for h in own))
     if is_occasion and is_alone and not (texts or plan.slots or chosen & {"year", "month"}):
         layout.stated.pop("month", None)
         if layout.stated.pop("year", None):  # a list of 2023 may give the hours of all years

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from itertools import product
 
 from services.volunteers.earlier_hours.operations import cells
-from services.volunteers.earlier_hours.operations.headings import CUMULATIVE
+from services.volunteers.earlier_hours.operations.headings import CUMULATIVE, THIS_YEAR
 from services.volunteers.earlier_hours.operations.reading.amounts import ROUNDING_MINUTES
 from services.volunteers.earlier_hours.operations.reading.plan import Plan, Slot
 from services.volunteers.earlier_hours.operations.reading.table import (
@@ -157,7 +157,8 @@ def _find_own_amount(layout: Layout, meanings: Meanings) -> None:
     plain = [
         item
         for item in (*totals, *unused)
-        if not meanings[item].title and (_THIS_PERIOD.search(item.name) or item not in cumulative)
+        if not meanings[item].title or (layout.is_on_page and THIS_YEAR.fullmatch(item.name))
+        if _THIS_PERIOD.search(item.name) or item not in cumulative
     ]
     if len(plain) == 1 and (cumulative or not totals):
         layout.assign(plain[0], "hours" if cumulative or layout.headings_of("amounts") else "total")

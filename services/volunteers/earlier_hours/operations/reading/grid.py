@@ -31,12 +31,13 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     is_in_minutes,
     label,
     lies_in,
+    noted_lengths,
     tick_column,
 )
-from shared.imports.choices import Choices
+from shared.imports.choices import EACH, Choices
 from shared.imports.headings import is_serial_heading
 from shared.imports.layout import Heading, Layout
-from shared.imports.questions import Option, Question, Tick, ask_to_choose
+from shared.imports.questions import Option, Question, Tick, answer, ask_to_choose
 from shared.imports.reading.defaults import is_twin
 from shared.imports.units import split_unit
 
@@ -50,6 +51,7 @@ _CLAIMED, _APPROVED = (
     re.compile("[申自上填]报|申请"),
     re.compile("[认核审]定|[审复]核|核[准实]|确认|批准"),
 )
+_APPROVED_BY = re.compile(r"[^未待不没无否拟]{0,4}[认核审]定(?:时[长数])?(?:[(（].+)?")
 _LEAVE = re.compile(r"[^\d半]{0,2}[假休病缺旷停未没]\D?")
 _NO_ACTIVITY = re.compile(r"信用|荣誉|(?:实际)?(?:[用耗]时)?(?:\(?[时分]\)?)?")
 
@@ -59,6 +61,7 @@ class GridFinder:
 
     def __init__(self, layout: Layout, plan: Plan) -> None:
         self._layout, self._plan = layout, plan
+        self._tick_key = f"length of ticks in {layout.key}"
         self.meanings = {item: self._read(item) for item in layout.headings}
         captions = " ".join([layout.sheet_name, *layout.titles, *layout.notes])
         self._says_hours = bool(TIME_WORD.search(captions) or "服务时间" in captions)
@@ -98,8 +101,14 @@ class GridFinder:
         timed = [
             h for h, m in self.meanings.items() if TIME_WORD.search(h.label) and not m.is_dated
         ]
+        if len(timed) == 1 and not is_in_minutes(timed[0]):
+            bare = (h for h in self.meanings if h not in timed and _APPROVED_BY.fullmatch(h.label))
+            timed += [
+                h for h in bare if self._is_candidate(h) and holds(self._layout, h, cells.is_amount)
+            ]
         for approved, claimed in (timed, timed[::-1]) if len(timed) == 2 else ():
-            if _APPROVED.match(approved.label) and _CLAIMED.search(claimed.label):
+            is_approved = _APPROVED.match(approved.label) or _APPROVED_BY.fullmatch(approved.label)
+            if is_approved and _CLAIMED.search(claimed.label):
                 self._layout.assign(approved, "recognised")
                 if not self._layout.is_chosen(approved):
                     self._layout.covered.add(claimed.name)
@@ -284,9 +293,14 @@ class GridFinder:
         columns[:] = [
             item for item in columns if item in ticked or self.meanings[item].tick_minutes
         ]
-        for heading in ticked:
-            if not self._tick_minutes(heading):
-                layout.ask(_ask_for_length(heading, ticked))
+        lacking = [item for item in ticked if not self._tick_minutes(item)]
+        if layout.is_on_page and lacking[1:] and layout.answers.get(self._tick_key) != EACH:
+            differs = answer(self._tick_key, EACH, "各列不同，逐列填写", "It differs by column")
+            layout.ask(_ask_for_length(layout, self._tick_key, lacking, lacking, differs))
+            return True
+        for item in lacking:
+            skip = Option("不导入此列", "Leave this column out", choose([item], ""))
+            layout.ask(_ask_for_length(layout, f"length of {item.name}", [item], ticked, skip))
         return True
 
     def _is_count(self, ticked: Sequence[Heading], total: Heading) -> bool:
@@ -303,7 +317,8 @@ class GridFinder:
 
     def _tick_minutes(self, heading: Heading) -> int:
         typed = self._layout.answers.get(f"length of {heading.name}", "")
-        return cells.read_minutes(typed) or self.meanings[heading].tick_minutes
+        common = cells.read_minutes(self._layout.answers.get(self._tick_key, "")) or 0
+        return cells.read_minutes(typed) or self.meanings[heading].tick_minutes or common
 
     def _is_period(self, heading: Heading) -> bool:
         return self.meanings[heading].is_dated and not self.meanings[heading].title
@@ -399,20 +414,25 @@ def _is_time_of_day(text: str) -> bool:
     return cells.is_clock_time(text) and not cells.is_amount(text)
 
 
-def _ask_for_length(heading: Heading, ticked: Sequence[Heading]) -> Question:
-    key, name = f"length of {heading.name}", label([heading])
+def _ask_for_length(
+    layout: Layout, key: str, asked: Sequence[Heading], ticked: Sequence[Heading], last: Option
+) -> Question:
+    name = label(asked)
+    noted = [
+        f"{n / 60:g}" for n in map(cells.read_minutes, noted_lengths(layout)) if n and not n % 3
+    ]
     options = [
         Option(
             f"所有打勾的都是 {hours} 小时",
             f"{hours} h for every tick in the table",
-            Choices(answers={f"length of {item.name}": str(hours) for item in ticked}),
+            Choices(answers={f"length of {item.name}": hours for item in ticked}),
         )
-        for hours in (1, 2, 3, 4)
+        for hours in dict.fromkeys([*noted, *"1234"])
     ]
     return Question(
         key,
         f"“{name}”列只打了勾，没有时长。每个勾是几小时？",
         f"“{name}” has ticks and no hours. How many hours is one tick?",
-        [*options, Option("不导入此列", "Leave this column out", choose([heading], ""))],
+        [*options, last],
         ("answers", key),
     )

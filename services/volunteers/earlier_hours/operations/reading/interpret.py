@@ -45,6 +45,7 @@ _NAMED = re.compile(
 _IN_TITLE = re.compile(
     r"[“「\"](.{2,30}?)[”」\"]|(?:.*(?:妇联|[\d年月日]))?(\w{2,30}?)活动(?:签到|考勤)"
 )
+_COUNTED = re.compile("计入|有效|.{0,4}[认核审]定")
 _TIME_RANGE = re.compile(r"\d[:：]\d\d ?[-–—~～至] ?\d\d?[:：]\d")
 
 
@@ -87,6 +88,7 @@ def _interpret_table(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
         return
     plan.headings = {field: name for name, field in layout.fields.items()}
     naming.offer_substitutes(layout)
+    naming.offer_companions(layout)
     naming.choose_volunteer(layout)
     dating.settle_captions(layout, plan, is_alone=is_alone)
     if not (layout.questions or layout.problem):
@@ -106,7 +108,7 @@ def _offer_activities(layout: Layout, plan: Plan) -> None:
         _offer_title(layout)
     is_named = layout.headings_of("title") or "title" in layout.stated
     for name, slot in plan.slots.items():
-        if is_named and len(plan.slots) == 1 and slot.title in ("计入", "认定", "核定", "有效"):
+        if is_named and len(plan.slots) == 1 and _COUNTED.fullmatch(slot.title):
             plan.slots[name] = slot._replace(title="")  # these say only that the hours count
         elif (title := slot.title) not in ("", name):
             layout.readings.setdefault(name, (f"{{}}，活动名称“{title}”", f"{{}}, named “{title}”"))

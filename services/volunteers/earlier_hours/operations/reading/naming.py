@@ -14,7 +14,8 @@ from shared.imports.choices import KEEP, SKIP, Choices
 from shared.imports.columns import has_text, normalise_code
 from shared.imports.layout import Heading, Layout, Statement
 from shared.imports.questions import Tick
-from shared.imports.reading.other_people import ask_who
+from shared.imports.reading.name_lists import split_names
+from shared.imports.reading.other_people import ANOTHERS, ask_who, quote_column
 from shared.people.names import is_full_name
 
 _NAME = "[\u4e00-\u9fff·]{2,4}"
@@ -37,6 +38,8 @@ _WORKER = re.compile(
     "(?:上门|值[班勤守]|执勤|出勤|参[加与]|服务|帮扶|走访|巡[查逻河]|签到|领[款取]|结对)(?:人员?|者)(?:姓名)?"
     "|[队组成]员(?:姓名)?"
 )
+_LIKELY_WORKER = re.compile("[^未缺假替代被受]*(?:志愿者|义工|[队组]员)(?:姓名|名单)?")
+_BYSTANDER = re.compile("对象|群众|老人|儿童|户|记录|填[表报]|审|未|缺|请假|地点")
 _PERSON = re.compile("(?:[人者员名长]|妈妈|对象|义工|干部|执委|儿童|户主)$")
 _SUBSTITUTE = re.compile("(?<!被)(?:[替代顶换][班岗值]|[代顶]替|替[补换])|实际.*[人员者]")
 _NAMES = re.compile(rf"{_NAME}(?:[、，,\s]+{_NAME})*")
@@ -47,6 +50,9 @@ def name_people(layouts: Sequence[Layout]) -> None:
     for layout in () if any(map(has_person, layouts)) else layouts:
         unused = unchosen(layout)
         workers = [item for item in unused if _WORKER.fullmatch("".join(item.parts))]
+        if layout.is_on_page and not workers:
+            likely = (item for item in unused if _LIKELY_WORKER.fullmatch(item.label))
+            workers = [item for item in likely if not ANOTHERS.search(item.label)]
         for heading in [*filter(_says_volunteer, unused)] or workers * (len(layouts) == 1):
             layout.assign(heading, "name" * holds(layout, heading, _NAMES.fullmatch))
     listed = {
@@ -102,6 +108,45 @@ def offer_substitutes(layout: Layout) -> None:
             en += f", and not “{label(named)}” (rows: {len(lines)})"
             on, off = Choices(cells=edits, answers={key: KEEP}), Choices(answers={key: SKIP})
             layout.offers.append(Tick(zh, en, on, off, is_open=True))
+
+
+def offer_companions(layout: Layout) -> None:
+    """Ask whether the people beside a list of participants, such as its leader, served too."""
+    named = layout.headings_of("name")
+    others = [item for item in unchosen(layout) if not _BYSTANDER.search(item.label)]
+    others = [
+        h
+        for h in others
+        if holds(layout, h, lambda text: any(map(is_full_name, split_names(text))))
+    ]
+    lists = _list_names(layout, named[0]) if others and len(named) == 1 else []
+    if not (all(lists) and any(names[1:] for names in lists)) or layout.merges_in(named[0]):
+        return  # a blank or merged cell would inherit the people added above it
+    for other in (item for item in others if item.name not in layout.covered):
+        layout.covered.add(other.name)
+        rows = [*zip(layout.data, lists, _list_names(layout, other), strict=True)]
+        added = [name for _, names, more in rows for name in more if name not in names]
+        key = f"companions in {layout.key} {other.letter}"
+        # Two offers at once would overwrite each other's cells.
+        if added and key not in layout.answers and not any(t.on.cells for t in layout.offers):
+            edits = {
+                layout.address(line.number, named[0].position): "、".join(dict.fromkeys(own + more))
+                for line, own, more in rows
+            }
+            on, off = Choices(cells=edits, answers={key: KEEP}), Choices(answers={key: SKIP})
+            who = quote_column(layout, other)
+            zh, en = f"{who} → 也参加了服务，计入时长", f"{who} → served too, and gets hours"
+            layout.offers.append(Tick(zh, en, on, off, is_on=False, is_open=True))
+
+
+def _list_names(layout: Layout, heading: Heading) -> list[list[str]]:
+    """List the names in each row, with those from above for a ditto mark or a merged cell."""
+    merged = {n + 1 for merge in layout.merges_in(heading) for n in range(merge.top, merge.bottom)}
+    lists: list[list[str]] = [[]]
+    for line, text in zip(layout.data, layout.texts(heading), strict=True):
+        is_above = text in ("同上", "同前", "〃") or (line.number in merged and not text)
+        lists.append(lists[-1] if is_above else split_names(text) * has_text(text))
+    return lists[1:]
 
 
 def choose_volunteer(layout: Layout) -> None:

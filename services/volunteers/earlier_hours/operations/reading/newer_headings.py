@@ -4,6 +4,7 @@ from services.volunteers.earlier_hours.operations.columns import (
     ACTIVITY_HEADINGS,
     PER_PERSON_HEADINGS,
 )
+from services.volunteers.earlier_hours.operations.reading.naming import has_person
 from services.volunteers.earlier_hours.operations.reading.plan import Plan
 from services.volunteers.earlier_hours.operations.reading.table import DURATION_FIELDS
 from shared.imports.headings import normalise_heading
@@ -22,7 +23,12 @@ def settle_newer_headings(layout: Layout, plan: Plan) -> None:
             layout.assign(heading, "")  # an account of the activity, not its name
     durations = layout.headings_of(*DURATION_FIELDS)
     each = [item for item in durations if "每人" in item.name or "人均" in item.name]
-    names = (text for item in layout.headings_of("name") for text in layout.texts(item))
+    is_named = has_person(layout) or not layout.is_on_page
+    names = (
+        text
+        for item in layout.headings_of("name" if is_named else "")
+        for text in layout.texts(item)
+    )
     if each and any(len(split_names(text)) > 1 for text in names):
         for heading in (item for item in durations if item not in each):
             layout.assign(heading, "")  # the total of the group

@@ -28,6 +28,7 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     holds,
     holds_weekdays,
     label,
+    noted_lengths,
     unchosen,
 )
 from shared.imports.choices import SKIP, Choices
@@ -45,9 +46,6 @@ _FIELDS = (*DURATION_FIELDS, *SPAN_FIELDS, "amounts", "service_counts", "service
 _LENGTH = "length of one service"
 _PER_SERVICE = re.compile(r"[每单/／][次场班天]|[次场]均|\b(?:per|each)\b", re.I)
 _COUNT = re.compile(r"[次场班天]数|[场班]次|[(（][次场天]|\b(?:count|times|sessions)\b", re.I)
-_NOTED_LENGTH = re.compile(
-    r"[每一][次场班天][^\d，。；不最超]{0,6}?([\d.一两二三四半个]+ ?(?:小时|分钟))"
-)
 _IN_AND_OUT = re.compile(r".*[到入进来始起上].*\|.*[离退出走束止下回].*")
 _MEASURE = re.compile(f"(?:{OTHER_MEASURE.pattern})$", re.I)
 _HEAD_COUNT = re.compile("[人户]数$|年龄")
@@ -100,13 +98,9 @@ class SourceFinder:
         else:
             self._propose_over_rivals()
 
-    def _noted_lengths(self) -> list[str]:
-        texts = _NOTED_LENGTH.findall("；".join([*self._layout.titles, *self._layout.notes]))
-        return [text for text in dict.fromkeys(texts) if cells.read_minutes(text)]
-
     def _apply_likely(self) -> bool:
         """Use the only span, or the only count with the length in a note, as a proposal."""
-        layout, clocks, lengths = self._layout, self._clocks, self._noted_lengths()
+        layout, clocks, lengths = self._layout, self._clocks, noted_lengths(self._layout)
         ways: list[Way] = [{item: "times"} for item in self._ranges]
         if len(clocks) == 2 and _is_in_and_out(clocks):
             ways.append({clocks[0]: "start", clocks[1]: "end"})
@@ -146,7 +140,7 @@ class SourceFinder:
         key, names = self._length_key, label(self._layout.headings_of("service_counts"))
         zh, en = f"“{names}”是次数。每次几小时？", f"“{names}” counts services. How long is each?"
         options = [Option(f"{n} 小时", f"{n} h", Choices(answers={key: n})) for n in "1234"]
-        options[:0] = (Option(n, n, Choices(answers={key: n})) for n in self._noted_lengths())
+        options[:0] = (Option(n, n, Choices(answers={key: n})) for n in noted_lengths(self._layout))
         self._layout.ask(Question(key, zh, en, options, ("answers", key)))
 
     def _is_contradicted(self) -> bool:

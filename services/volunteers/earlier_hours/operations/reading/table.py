@@ -19,6 +19,9 @@ from shared.spreadsheets.number_formats import Money
 DURATION_FIELDS = ("recognised", "hours", "minutes", "total", "credit", "honorary")
 SPAN_FIELDS = ("start", "end", "times")
 SAMPLE_SIZE = 200
+_NOTED_LENGTH = re.compile(
+    r"[每一][次场班天][^\d，。；不最超]{0,6}?([\d.一两二三四半个]+ ?(?:小时|分钟))"
+)
 _OFFERED = {
     "name": ("时长记给此人", "gets the hours"),
     "date": ("服务日期", "Date"),
@@ -69,6 +72,11 @@ def offer_title(layout: Layout, text: str, field: str, value: str, *, is_on: boo
     elif key not in layout.answers:
         on, off = Choices(answers={key: value}), Choices(answers={key: SKIP})
         layout.offers.append(Tick(f"“{text}” → {zh}", f"“{text}” → {en}", on, off, is_on))
+
+
+def noted_lengths(layout: Layout) -> list[str]:
+    texts = _NOTED_LENGTH.findall("；".join([*layout.titles, *layout.notes]))
+    return [text for text in dict.fromkeys(texts) if cells.read_minutes(text)]
 
 
 def is_in_minutes(heading: Heading) -> bool:
