@@ -19,7 +19,7 @@ from shared.imports.questions import FileAmbiguous, Option, Question
 from shared.imports.reading import meanings
 from shared.imports.reading.cells import edit_cells, remove_merged_copies
 from shared.imports.reading.defaults import propose_home, review_defaults
-from shared.imports.reading.facets import keep_counted, list_facets
+from shared.imports.reading.facets import is_settled_name, keep_counted, list_facets
 from shared.imports.reading.filling import RowBuilder
 from shared.imports.reading.lines import ABOVE_HEADER, BY_CHOICE, HIDDEN_SHEET, LineSorter
 from shared.imports.reading.name_lists import split_rows
@@ -319,6 +319,7 @@ def _report_unused(table: ExtractedTable, layout: Layout, *, is_alone: bool) -> 
         if is_filled and name not in table.ignored and heading.name not in filters:
             table.ignored.append(name)
         is_shown = name in table.unused or heading.name in offered or is_serial_heading(name)
+        is_shown = is_shown or is_settled_name(layout, heading)
         if not is_shown and (values := _quote_rarest(layout, heading)):
             letter = f" ({heading.letter})" * (heading.parts[-1:] not in ((), (heading.name,)))
             table.unused[name] = f"{mask_long_numbers(heading.label)}{letter}: {values}"

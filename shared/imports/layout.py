@@ -113,8 +113,8 @@ class Layout:
     """The headings whose meaning is proposed even if they are declared."""
     readings: dict[str, Reason] = field(default_factory=dict)
     """By heading name, how a proposal words the column's ``sample``. {} is the usual wording."""
-    uncounted: list[tuple[str, str]] = field(default_factory=list)
-    """The heading and value of each line that is left out because the value does not count."""
+    uncounted: list[tuple[str, str, Mapping[str, str]]] = field(default_factory=list)
+    """The heading, value and cells of each row that is left out for that value."""
 
     @property
     def key(self) -> str:

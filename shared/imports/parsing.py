@@ -8,6 +8,7 @@ from shared.imports.columns import Column, normalise_code
 from shared.imports.importer import ParsedRow, Part
 from shared.imports.layout import Heading
 from shared.imports.mapping import FieldMap
+from shared.imports.phone_notes import own_phone
 from shared.imports.questions import Question, answer
 from shared.imports.rows import HOME, CellProblem, Row
 from shared.refusal import Conflict, Invalid, Refusal
@@ -94,6 +95,9 @@ def is_masked(text: str | None) -> bool:
 def _parse_cell(text: str, column: Column, field_map: FieldMap) -> Any:
     """Parse a cell. A masked number that ``identifies`` is kept, as it tells namesakes apart."""
     is_stored = not (column.identifies or column.is_hint)
+    is_own = is_stored and column.name.endswith("phone") and column.name != "guardian_phone"
+    if is_own and not (text.isdecimal() or is_masked(text)):
+        text = own_phone(text, column.name, field_map.answers)
     if not (is_stored and column.name.endswith(("phone", "identity_number")) and is_masked(text)):
         return column.value(text, field_map.dates)
     if field_map.answers.get(key := "masked numbers") == _LEAVE_OUT:

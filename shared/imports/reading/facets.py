@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from shared.imports.choices import KEEP, SKIP, Choices, digest
 from shared.imports.columns import has_text
 from shared.imports.headings import is_serial_heading
-from shared.imports.layout import Layout
+from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Question, Tick, ask_with_ticks
 from shared.imports.reading.other_people import CONTACTS
 from shared.imports.review.masking import mask_ids, mask_numbers
@@ -24,9 +24,13 @@ _DETAIL = re.compile(
     "出生|生日|年龄|入[党团]|参加工作|电话|手机|身份证|短号|下次|birth|phone", re.I
 )
 _BACKGROUND = re.compile(
-    "(?:昵称|面貌|民族|籍贯|学历|文化程度|职业|特长|空闲时间|领用|[原曾]任?职务)$"
+    "(?:昵称|面貌|民族|籍贯|学历|文化(?:程度|水平)?|职业|特长|空闲时间|领用|[原曾]任?职务"
+    "|性别|[党团]员|(?:务工|工作|出生)地)$"
 )
 _WEEKDAY = re.compile("(?:周|星期|礼拜)?[一二三四五六日天末]")
+_SIZE, _AMOUNT = re.compile(r"(?:\d?X*[SL]|M|均)[码号]?|", re.I), re.compile(r"\d{0,3}(?:\.\d+)?")
+_WITNESS = re.compile(f"{CONTACTS.pattern}|(?:验收|证明|记录|经办|填表)人")
+_YES_OR_NO = re.compile("[是能可与]否|愿意|意[愿向]|吗")
 _LABELS = {"": ("未填写", "(blank)"), _NUMBER: ("填有数字或日期", "(a number or date)")}
 # These words never decide what is asked. They hold a row back where nobody is there to ask.
 _VOID = re.compile(r"[已被]?(?:驳回|作废|落选)|未当选|不予认定|审[核批].*|rejected|void", re.I)
@@ -71,7 +75,7 @@ def keep_counted(rows: Iterable[Row], layout: Layout) -> Iterator[Row]:
         if name := next((n for n, value in values if _choice(filters[n], value) == SKIP), ""):
             label = mask_ids(name)
             layout.skipped[row.number] = f"按“{label}”列不导入", f"left out by column “{label}”"
-            layout.uncounted.append((name, _value_of(row.cells[name])))
+            layout.uncounted.append((name, _value_of(row.cells[name]), row.cells))
         else:
             yield row
 
@@ -97,8 +101,15 @@ def list_facets(
             new = [value for value in new if value in unticked]
         remarks = _find_remarks(name, counts).intersection(new) - unticked
         is_filter = unticked or remarks or SKIP in chosen.values()
-        is_few = _has_few_values(counts, is_answered=bool(chosen)) and not _is_detail(name, counts)
-        is_few = is_few and not _is_background(labels[name], counts)
+        own = [(item, h) for item, _ in tables for h in item.headings if h.name == name]
+        left_out = (cells[name] for item, _ in own for _, _, cells in item.uncounted)
+        whole = counts if chosen else counts + Counter(map(_value_of, left_out))
+        is_few = not all(is_settled_name(*pair) or _is_declined(*pair) for pair in own) and all(
+            _has_few_values(part, is_answered=bool(chosen))
+            and not (_is_detail(name, part) or _is_background(labels[name], part))
+            for part in (counts, whole)  # so that leaving rows out raises no new question
+        )
+        remarks |= _rare_answers(labels[name], counts, unticked) & set(new if is_few else ())
         if new and (is_filter or (is_few and name not in undecided)):
             new.sort(key=lambda value: value not in unticked)
             new, rest = new[:_MAX_FILTER_VALUES], new[_MAX_FILTER_VALUES:]
@@ -112,10 +123,22 @@ def list_facets(
         question = _ask({name: ticks[name] for name in sorted(ticks, key=lambda n: -dominance[n])})
         for name, void in voids.items():
             error = RowContradicted(name=name).asking(question)
-            for row in (row for _, own in tables if void for row in own):
+            for row in (row for _, read in tables if void for row in read):
                 if row.cells.get(name) in void:
                     row.doubt(error, (name,))
         yield question
+
+
+def is_settled_name(layout: Layout, heading: Heading) -> bool:
+    """Check for a column of names that has a proposal of its own, such as substitutes."""
+    texts = filter(has_text, map(heading.text_in, layout.data))
+    return heading.name in layout.covered and all(map(is_full_name, texts))
+
+
+def _is_declined(layout: Layout, heading: Heading) -> bool:
+    """Check for amounts that the user has chosen not to use."""
+    texts = set(layout.texts(heading) if layout.is_chosen(heading) else ())
+    return bool(texts - _CODES - {""}) and all(map(_AMOUNT.fullmatch, texts))
 
 
 def _count_values(name: str, rows: Sequence[Row]) -> Counter[str]:
@@ -180,6 +203,13 @@ def _find_remarks(name: str, counts: Counter[str]) -> set[str]:
     return rare & phrases if is_sparse else set()
 
 
+def _rare_answers(label: str, counts: Counter[str], unticked: set[str]) -> set[str]:
+    """Return the answers to a yes-or-no question that have no majority."""
+    values = counts.keys() - unticked if _YES_OR_NO.search(label) or "否" in counts else set()
+    total = sum(counts[value] for value in values)
+    return {value for value in values if 2 * counts[value] <= total}
+
+
 def _tick_rest(name: str, values: Sequence[str]) -> Tick:
     zh, en = (
         f"另外 {len(values)} 种内容，请在表格中查看",
@@ -210,7 +240,8 @@ def _is_background(label: str, counts: Counter[str]) -> bool:
         _BACKGROUND.search(label)
         or len(counts) >= max(_MAX_UNREPEATED, 0.8 * counts.total())
         or all(map(_WEEKDAY.fullmatch, counts))
-        or (CONTACTS.search(label) and all(map(is_full_name, filter(None, counts))))
+        or all(map(_SIZE.fullmatch, counts))
+        or (_WITNESS.search(label) and all(map(is_full_name, filter(None, counts))))
     )
 
 

@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
+from shared.imports.headings import is_serial_heading
 from shared.imports.layout import Heading
 from shared.imports.units import is_unit
 from shared.spreadsheets import Merge, Sheet
@@ -16,7 +17,7 @@ _NUMBER = re.compile(r"[\d\s.,:/+-]+")
 _OTHER_PERSON = re.compile(r"(?:监护人|家长|紧急联系人|配偶|推荐人|父亲|母亲)(?:信息|情况)?")
 _PERSON_GROUP = re.compile(
     r"(?:.{0,4}儿童|学生|本人|户主|(?:家庭)?成员.?|.{0,2}监护人|家长|配偶|父亲|母亲"
-    r"|.{0,4}(?:妈妈|志愿者|对象|干部|联系人))(?:基本)?(?:信息|情况)?"
+    r"|.{0,4}(?:妈妈|志愿者|对象|干部|联系人|保险人|受益人))(?:基本)?(?:信息|情况)?"
 )
 
 Parts = tuple[str, ...]
@@ -176,7 +177,8 @@ class HeaderFinder:
         if any(merge.bottom >= top.number for merge in merges):
             return True
         people = set(filter(_PERSON_GROUP.fullmatch, texts))
-        if line.number + 1 == top.number and len(people) > 1:
+        heads_serials = texts[1:] and is_serial_heading(line.cells[0]) and not any(top.cells[:1])
+        if line.number + 1 == top.number and (len(people) > 1 or heads_serials):
             return True
         if line.number + 1 != top.number or any(line.cells[: self._key_position(header) + 1]):
             return False

@@ -107,7 +107,7 @@ def list_choices(
         text = masked_text(f"“{name}”：各行都导入", f"“{name}”: all rows count")
         if SKIP in values.values():
             found = {
-                value for item in table.layouts for own, value in item.uncounted if own == name
+                text for item in table.layouts for own, text, _ in item.uncounted if own == name
             }
             zh, en = (", ".join(label_value(v)[at] for v in sorted(found)) or "…" for at in (0, 1))
             text = masked_text(f"“{name}”：不导入 {zh}", f"“{name}”: left out {en}")

@@ -290,3 +290,10 @@ def test_a_team_goes_to_the_village_in_the_title_despite_a_namesake(
     [proposal] = client.run_import(table := f"和平村服务队名单\n{table}")["proposals"]
     job = client.run_import(table, json.dumps(proposal["ticks"][0]["on"]))
     assert (job["accepted"], teams(volunteers)["助老队"]["organisation_id"]) == (1, VILLAGE)
+
+
+def test_a_team_list_asks_about_a_relatives_phone(volunteers: ImportClient) -> None:
+    table = "队名,队长,队员\n助老队,王芳 13800000001（儿子电话）,李梅 女 13800000002\n"
+    assert load(volunteers, table, "添加为", kind="teams")["state"] == "refused"
+    load(volunteers, table, "添加为", "不填", kind="teams")
+    assert {row["phone"] for row in people(volunteers)} == {None, "+8613800000002"}

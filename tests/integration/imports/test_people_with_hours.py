@@ -141,3 +141,14 @@ def test_move_out_lists_stated_ages(volunteers):
         ("李梅", True, "", ""),
         ("小雨", False, 8, "2026-01-05"),
     }
+
+
+def test_hours_add_nobody_with_a_relatives_phone_unasked(volunteers, browser, clock):
+    table = "姓名,手机号,服务时长\n余小妹,13757521443（儿子）,2\n余小妹,13757521480（儿子）,3\n"
+    page = save(upload_hours(browser, table), answer_0="0")
+    assert "注有“儿子”" in page.text
+    page = save(page, answer_0="0")
+    assert stats(page)[:3] == ["可导入 1 行", "已有或重复 0 行", "有误 1 行"]
+    confirm(page)
+    import_hours(context=make_context(volunteers.store, clock, volunteers.settings))
+    assert [person["phone"] for person in stored_people(volunteers)] == [None]

@@ -23,6 +23,7 @@ from services.volunteers.registration.operations.newcomers import (
 )
 from shared.imports.importer import ParsedRow
 from shared.imports.organisations import OrganisationNames
+from shared.imports.phone_notes import own_phone
 from shared.imports.questions import Question
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
@@ -55,6 +56,7 @@ class UnknownPeople:
         self._context, self._store, self._job = context, context.store, job
         self._newcomers, self._former = Newcomers(context), FormerRows(context)
         self._by_key: dict[str, Volunteer] = {}
+        self._left_out: dict[str, list[str]] = {}
         self._by_name: dict[str, list[tuple[ListedPerson, ParsedRow]]] = defaultdict(list)
 
     def find_stored(
@@ -68,6 +70,10 @@ class UnknownPeople:
     def plan(self, row: ParsedRow, documents: Sequence[IdentityDocument]) -> Volunteer:
         """Return the row's new profile. Raises Invalid, with a question if there is one."""
         listed = self._read(row, documents)
+        if row.values["phone"] and not listed.phones:  # namesakes must not become one person
+            phones = parse_phones(row.values["phone"], self._context.settings.phone_region)
+            if self._left_out.setdefault(listed.key(), phones) != phones:
+                raise NewcomerUnclear(field="phone")
         if (key := listed.key()) not in self._by_key:
             self._check_is_new(listed, documents)
             same = self._find_earlier(listed, row)
@@ -84,10 +90,11 @@ class UnknownPeople:
         """Read the row's person. An ID number gives her birth date and sex, and is not stored."""
         values, document = row.values, next(iter(documents), None)
         region = self._context.settings.phone_region
+        phone = own_phone(values["phone"] or "", "phone", row.answers)
         return ListedPerson(
             values["name"],
             self._places.find(values["organisation"] or row.home),
-            parse_phones(values["phone"], region) if values["phone"] else [],
+            parse_phones(phone, region) if phone else [],
             str((document and document.birth_date()) or ""),
             (document and document.sex()) or "",
         )

@@ -1,5 +1,6 @@
 """Find the people whom a list of teams names, and plan incomplete profiles for the unknown."""
 
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from itertools import islice
@@ -18,6 +19,7 @@ from services.volunteers.registration.operations.newcomers import (
 )
 from shared.imports.columns import blaming
 from shared.imports.importer import ParsedRow
+from shared.imports.phone_notes import own_phone
 from shared.imports.questions import Question, answer
 from shared.imports.reading.name_lists import NotAName, names_nobody
 from shared.parsing.identity_numbers import redact
@@ -66,6 +68,10 @@ class Members:
         if names_nobody(details.name):
             raise NotAName(field=field)
         phones = [details.phone] if details.phone else []
+        if phones and row.answers.get(UNKNOWN_PEOPLE) == ADD:
+            name = r"\s*".join(map(re.escape, details.name))
+            rest = re.sub(rf"{name}|\b[男女]\b|(?<=\d)[岁年月日]", " ", text)
+            phones = phones if own_phone(rest, field, row.answers) else []
         listed = ListedPerson(details.name, home, phones, details.born or "", details.sex or "")
         if stored := self._newcomers.find_stored(listed):
             holder = get_holder(stored, self._store)

@@ -2,6 +2,7 @@
 
 import pytest
 
+from shared.imports.choices import Choices
 from shared.imports.extraction import extract_table
 from shared.imports.mapping import add_choices
 from tests.unit.shared.imports.test_layouts import book
@@ -30,6 +31,11 @@ from tests.unit.shared.imports.test_proposals import read, with_column
         ("下次上门", "8月17日,,", False),
         ("原任职务", "执委,执委,", False),
         ("介绍人", "何静,何静,", False),
+        ("马甲号", "L,M,L,XL", False),
+        ("文化", "本科,本科,高中", False),
+        ("验收人", "何静,何静,", False),
+        ("务工地", "上海,上海,", False),
+        ("是否党员", "是,否,否", False),
         ("替班人", "何静,,", True),
         ("星期", "一,一,停", True),
         ("学历审核", "甲,甲,乙", True),
@@ -85,3 +91,38 @@ def test_merged_cells_of_a_waiting_table_are_not_blank():
     rows = [["片", "户主", "性别"], ["东", "王兰", "女"], ["", "李梅", "女"]]
     file = "a", book(("a", rows, "A2:A3"))
     assert extract_table(PEOPLE[0], None, file, **ON_PAGE).proposals == []
+
+
+def test_leaving_rows_out_raises_no_question_about_another_column():
+    table = "姓名,类,状态|王兰,甲,|李梅,甲,|周红,乙,|陈英,丙,|何静,丁,|吴娟,戊,已退出"
+    [card] = first_round(PEOPLE, table)[0].proposals
+    assert first_round(PEOPLE, table, as_ticked(card))[1] == []
+
+
+def test_declined_amounts_do_not_ask_which_rows_count():
+    assert not read(with_column("结转", ["100", "0", "60", ""]), Choices({"结转": ""})).proposals
+
+
+@pytest.mark.parametrize(
+    ("heading", "values"), [("5.是否愿意加入", "愿意,愿意,暂不考虑"), ("在村", "是,是,否")]
+)
+def test_the_rare_answer_to_a_yes_or_no_question_is_left_undecided(heading, values):
+    [card] = read(with_column(heading, values.split(","))).proposals
+    assert [tick.is_open for tick in card.ticks] == [False, True]
+
+
+def test_substitutes_are_asked_about_once():
+    table = "姓名,替班人,时长|王兰,,2|李梅,何静,2|周红,,2"
+    found, [tick] = first_round(HOURS, table)
+    saved, later = first_round(HOURS, table, tick.on)
+    assert (found.unused, saved.unused, later) == ({}, {}, [])
+
+
+def test_an_upper_line_that_heads_the_serial_numbers_is_part_of_the_header():
+    table = f"序号,甲方,,,乙方,,保费|,姓名,性别,电话,姓名,电话,|1,王兰,女,{PHONE},李强,,20"
+    [layout] = first_round(PEOPLE, table)[0].layouts
+    assert [layout.headings[at].label for at in (1, -1)] == ["甲方 / 姓名", "保费"]
+
+
+def test_an_unused_sex_does_not_ask_which_rows_count():
+    assert not read(with_column("性别", "女女男"), Choices({"性别": ""})).proposals
