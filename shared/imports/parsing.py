@@ -8,7 +8,7 @@ from shared.imports.columns import Column, normalise_code
 from shared.imports.importer import ParsedRow, Part
 from shared.imports.layout import Heading
 from shared.imports.mapping import FieldMap
-from shared.imports.phone_notes import own_phone
+from shared.imports.phone_notes import is_own_phone, own_phone
 from shared.imports.questions import Question, answer
 from shared.imports.rows import HOME, CellProblem, Row
 from shared.refusal import Conflict, Invalid, Refusal
@@ -29,8 +29,8 @@ class MoreCells(Conflict):
 
 
 class RowParser:
-    def __init__(self, columns: Sequence[Column]) -> None:
-        self._columns = columns
+    def __init__(self, columns: Sequence[Column], *, is_strict: bool = True) -> None:
+        self._columns, self._is_strict = columns, is_strict
         self._blank_values: dict[str, Any] = {column.name: None for column in columns}
         self._field_map: FieldMap | None = None
         self._active: list[Column] = []
@@ -43,14 +43,14 @@ class RowParser:
         captioned: list[str] = []
         for column in self._columns_in(field_map):
             if column.repeats and (not column.is_usually_single or field_map.is_repeated(column)):
-                parts += _parse_parts(row, column, problems)
+                parts += _parse_parts(row, column, problems, self._is_strict)
                 continue
             try:
                 text = field_map.text(column.name, row.cells)
                 if not text and (text := row.stated.get(column.name, "")):
                     text = field_map.replace(column.name, text)
                     captioned.append(column.name)
-                values[column.name] = _parse_cell(text, column, field_map)
+                values[column.name] = _parse_cell(text, column, field_map, self._is_strict)
             except Refusal as error:
                 problems.append(CellProblem(error, tuple(field_map.names(column.name))))
         inherited = {
@@ -92,12 +92,11 @@ def is_masked(text: str | None) -> bool:
     return bool(text and _MASKED.fullmatch(normalise_code(text)))
 
 
-def _parse_cell(text: str, column: Column, field_map: FieldMap) -> Any:
+def _parse_cell(text: str, column: Column, field_map: FieldMap, is_strict: bool) -> Any:
     """Parse a cell. A masked number that ``identifies`` is kept, as it tells namesakes apart."""
+    if is_own_phone(column) and not (text.isdecimal() or is_masked(text)):
+        text = own_phone(text, column.name, field_map.answers, is_strict=is_strict)
     is_stored = not (column.identifies or column.is_hint)
-    is_own = is_stored and column.name.endswith("phone") and column.name != "guardian_phone"
-    if is_own and not (text.isdecimal() or is_masked(text)):
-        text = own_phone(text, column.name, field_map.answers)
     if not (is_stored and column.name.endswith(("phone", "identity_number")) and is_masked(text)):
         return column.value(text, field_map.dates)
     if field_map.answers.get(key := "masked numbers") == _LEAVE_OUT:
@@ -107,12 +106,18 @@ def _parse_cell(text: str, column: Column, field_map: FieldMap) -> Any:
     raise NumberMasked(field=column.name).asking(Question(key, zh, en, [option]))
 
 
-def _parse_parts(row: Row, column: Column, problems: list[CellProblem]) -> list[Part]:
+def _parse_parts(
+    row: Row, column: Column, problems: list[CellProblem], is_strict: bool
+) -> list[Part]:
     field_map, parts = row.field_map, []
     for name in field_map.names(column.name):
         try:
             text = field_map.replace(column.name, row.cells[name])
-            value = _parse_cell(field_map.add_unit(name, text), column, field_map) if text else None
+            value = (
+                _parse_cell(field_map.add_unit(name, text), column, field_map, is_strict)
+                if text
+                else None
+            )
         except Refusal as error:
             problems.append(CellProblem(error, (name,)))
             continue

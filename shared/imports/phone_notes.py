@@ -1,11 +1,13 @@
 """Ask about a note beside a phone number, since whoever holds the phone can sign in with it."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import filterfalse
 
 from shared.imports.choices import KEEP, SKIP, digest
-from shared.imports.columns import normalise_code
-from shared.imports.questions import ask_to_choose
+from shared.imports.columns import Column, normalise_code
+from shared.imports.layout import Layout
+from shared.imports.questions import Question, ask_to_choose
 from shared.refusal import Invalid
 
 _WORD, _NUMBER = re.compile(r"[^\W\d_]+"), re.compile(r"\d(?:\W?\d){6}")
@@ -24,16 +26,36 @@ class PhoneHasNote(Invalid):
     en = "This phone has a note and may be someone else's. Confirm it or leave it out."
 
 
-def own_phone(text: str, field: str, answers: Mapping[str, str]) -> str:
-    """Return the text to read the phone from, or "" to leave it out. Raises PhoneHasNote."""
+def is_own_phone(column: Column) -> bool:
+    is_stored = not (column.identifies or column.is_hint)
+    return is_stored and column.name.endswith("phone") and column.name != "guardian_phone"
+
+
+def own_phone(text: str, field: str, answers: Mapping[str, str], *, is_strict: bool) -> str:
+    """Return the text to read the phone from, or "" to leave it out. May raise PhoneHasNote."""
+    if not (question := _ask_about(text)):
+        return text
+    if (choice := answers.get(question.key)) in _LABELS:
+        return re.sub(r"[^\d+-]+", " ", normalise_code(text)).strip() * (choice == KEEP)
+    if is_strict:
+        raise PhoneHasNote(field=field).asking(question)
+    return text
+
+
+def propose_noted_phones(layout: Layout, columns: Sequence[Column]) -> Iterator[Question]:
+    """List the notes for the API. Unless it is strict it keeps these phones, as 0.4 did."""
+    for heading in layout.headings_of(*(c.name for c in columns if is_own_phone(c))):
+        for text in filterfalse(str.isdecimal, layout.texts(heading)):
+            if (question := _ask_about(text)) and question.key not in layout.answers:
+                yield question._replace(options=question.options[::-1], group=None)
+
+
+def _ask_about(text: str) -> Question | None:
     words = _WORD.findall(_LANDLINE.sub(" ", code := normalise_code(text)))
     if all(map(_HARMLESS.fullmatch, words)) or not _NUMBER.search(code):
-        return text
-    if (choice := answers.get(key := f"phone note {digest(*words)}")) in _LABELS:
-        return re.sub(r"[^\d+-]+", " ", code).strip() * (choice == KEEP)
+        return None
     note = " ".join(words)[:40]
     zh = f"电话旁注有“{note}”。这是本人的号码吗？有几个号码的，指第一个手机号。"
     en = f"A phone has the note “{note}”. Is it (of several, the first mobile) the person's own?"
     group = "有备注的电话都不填", "Leave out all phones with a note"
-    question = ask_to_choose(key, zh, en, _LABELS)._replace(group=group)
-    raise PhoneHasNote(field=field).asking(question)
+    return ask_to_choose(f"phone note {digest(*words)}", zh, en, _LABELS)._replace(group=group)

@@ -12,6 +12,7 @@ from shared.imports.choices import Choices, digest
 from shared.imports.columns import Column, has_text
 from shared.imports.headings import is_declared
 from shared.imports.layout import Heading, Layout
+from shared.imports.phone_notes import propose_noted_phones
 from shared.imports.questions import Option, Question, Tick, ask_with_ticks
 from shared.imports.reading.meanings import read_caption, units_in_heading
 from shared.imports.reading.name_lists import split_phone
@@ -38,6 +39,8 @@ _KINDS = {
 def list_proposals(layouts: Sequence[Layout], columns: Sequence[Column]) -> list[Question]:
     """List the proposals of a file. A guess that its values contradict is asked in its table."""
     proposals = {item.key: item for layout in layouts for item in layout.proposals}
+    for layout in (item for item in layouts if not item.is_on_page):
+        proposals |= {item.key: item for item in propose_noted_phones(layout, columns)}
     ticks: dict[tuple[str, str], Tick] = {}
     for column in columns:
         for layout in layouts:

@@ -36,11 +36,11 @@ def numbered(rows: list[str]) -> str:
 
 
 def load(
-    client: ImportClient, table: str | bytes, *labels: str, kind: str = "volunteers"
+    client: ImportClient, table: str | bytes, *labels: str, kind: str = "volunteers", **form: str
 ) -> Document:
     client, choices = replace(client, name=kind), Choices()
     for _ in range(4):
-        job = client.run_import(table, json.dumps(choices.to_json()))
+        job = client.run_import(table, json.dumps(choices.to_json()), **form)
         picked = [
             next((row for label in labels for row in question["options"] if label in row["zh"]), {})
             for question in job["questions"]
@@ -292,8 +292,16 @@ def test_a_team_goes_to_the_village_in_the_title_despite_a_namesake(
     assert (job["accepted"], teams(volunteers)["助老队"]["organisation_id"]) == (1, VILLAGE)
 
 
+def test_the_plain_api_keeps_a_phone_with_a_note_and_lists_that(volunteers: ImportClient) -> None:
+    table = "姓名,手机号,本人同意\n王芳,13800000001（白天打）,是\n"
+    assert load(volunteers, table, strict="true")["state"] == "refused"
+    [proposal] = load(volunteers, table)["proposals"]
+    assert proposal["options"][0]["zh"] == "是本人的"
+    assert [row["phone"] for row in people(volunteers)] == ["+8613800000001"]
+
+
 def test_a_team_list_asks_about_a_relatives_phone(volunteers: ImportClient) -> None:
     table = "队名,队长,队员\n助老队,王芳 13800000001（儿子电话）,李梅 女 13800000002\n"
-    assert load(volunteers, table, "添加为", kind="teams")["state"] == "refused"
-    load(volunteers, table, "添加为", "不填", kind="teams")
+    assert load(volunteers, table, "添加为", kind="teams", strict="true")["state"] == "refused"
+    load(volunteers, table, "添加为", "不填", kind="teams", strict="true")
     assert {row["phone"] for row in people(volunteers)} == {None, "+8613800000002"}

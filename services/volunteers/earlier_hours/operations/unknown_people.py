@@ -22,6 +22,7 @@ from services.volunteers.registration.operations.newcomers import (
     Newcomers,
 )
 from shared.imports.importer import ParsedRow
+from shared.imports.jobs import is_strict
 from shared.imports.organisations import OrganisationNames
 from shared.imports.phone_notes import own_phone
 from shared.imports.questions import Question
@@ -90,7 +91,9 @@ class UnknownPeople:
         """Read the row's person. An ID number gives her birth date and sex, and is not stored."""
         values, document = row.values, next(iter(documents), None)
         region = self._context.settings.phone_region
-        phone = own_phone(values["phone"] or "", "phone", row.answers)
+        phone = own_phone(
+            values["phone"] or "", "phone", row.answers, is_strict=is_strict(self._job)
+        )
         return ListedPerson(
             values["name"],
             self._places.find(values["organisation"] or row.home),

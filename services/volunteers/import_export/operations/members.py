@@ -19,6 +19,7 @@ from services.volunteers.registration.operations.newcomers import (
 )
 from shared.imports.columns import blaming
 from shared.imports.importer import ParsedRow
+from shared.imports.jobs import is_strict
 from shared.imports.phone_notes import own_phone
 from shared.imports.questions import Question, answer
 from shared.imports.reading.name_lists import NotAName, names_nobody
@@ -71,7 +72,7 @@ class Members:
         if phones and row.answers.get(UNKNOWN_PEOPLE) == ADD:
             name = r"\s*".join(map(re.escape, details.name))
             rest = re.sub(rf"{name}|\b[男女]\b|(?<=\d)[岁年月日]", " ", text)
-            phones = phones if own_phone(rest, field, row.answers) else []
+            phones = phones if own_phone(rest, field, row.answers, is_strict=is_strict(job)) else []
         listed = ListedPerson(details.name, home, phones, details.born or "", details.sex or "")
         if stored := self._newcomers.find_stored(listed):
             holder = get_holder(stored, self._store)
