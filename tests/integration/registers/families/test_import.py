@@ -384,3 +384,11 @@ def test_new_children_with_one_carer_and_phone_are_asked_about(village, answer, 
     choices |= {} if answer is None else question["options"][answer]["choices"]
     assert (run(choices)["accepted"], run(choices, strict="true")["repeated"]) == (3, 3)
     assert village.database.families.count_documents({}) == count
+
+
+def test_a_parent_in_a_column_of_carers_is_no_entrusted_carer(village):
+    table = "儿童姓名,现由谁照看,关系,类别\n夏雨,蔡红,母亲,低保\n樊悦,樊丽,姑姑,低保\n"
+    form = review(village, table).forms["review"]
+    form["answer_0"], form["all_consent"] = "0", "duty"
+    _, families = accept(village, form.submit().follow())
+    assert {name: row["guardian"] for name, row in families.items()} == {"夏雨": "", "樊悦": "樊丽"}

@@ -105,7 +105,8 @@ def drop_parent_as_carer(family: Document, rows: Sequence[ParsedRow]) -> None:
     """A guardian who is listed as a parent is only a member: nobody entrusted the child to her."""
     parents = {m["name"] for m in family["members"] if _PARENT.fullmatch(m["relation"] or "")}
     carers = {name for name, _ in split_people(family["guardian"])}
-    if carers <= parents and not any(_given(rows, "guardian")):
+    has_relation = any(relatives_in(row).get("监护人", {}).get("relation") for row in rows)
+    if carers <= parents and (has_relation or not any(_given(rows, "guardian"))):
         family["guardian"] = ""
 
 
