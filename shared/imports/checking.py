@@ -40,7 +40,9 @@ def check_file(
         "unused": [*table.unused.values()],
         "problem": error_text(table.problem) if table.problem else None,
     }
-    sealed = same_file.seal_choices(importer, job["_id"], upload.file[1], upload.mapping)
+    sealed = same_file.seal_choices(
+        importer, job["_id"], upload.file[1], upload.mapping, upload.labels
+    )
     reasons = (
         reason for item in table.layouts if not item.problem for reason in item.skipped.values()
     )

@@ -157,7 +157,8 @@ def start(
         if earlier.mapping and not mapping:
             with suppress(BadMapping):  # they were made for an earlier release's columns
                 read_rules(earlier.mapping, importer.columns)
-                upload, facts = Upload(file, earlier.mapping), {**facts, "repeats_choices": True}
+                upload = Upload(file, earlier.mapping, earlier.labels)
+                facts = {**facts, "repeats_choices": True}
     if names := importer.people_from:
         facts = {**facts, "same_file_jobs": [item.job_id for item in find(name={"$in": names})]}
     table = extract(importer, upload, on_page)

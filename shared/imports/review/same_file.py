@@ -5,7 +5,8 @@ upload. Only the identical file opens them, and no hash is stored. They expire w
 """
 
 import hashlib
-from collections.abc import Iterator
+import json
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from datetime import datetime
 from typing import NamedTuple
@@ -17,16 +18,27 @@ from shared.imports.importer import Importer
 from shared.security import keyring
 from shared.storage.mongo import Document
 
+_LABELS = b"\x1e"
+"""Starts a line of JSON before the mapping, with the wording of its answers."""
+
 
 class EarlierImport(NamedTuple):
     job_id: str
     at: datetime
     mapping: bytes | None
+    labels: Mapping[str, list[str]]
 
 
-def seal_choices(importer: Importer, job_id: str, file: bytes, mapping: bytes | None) -> Document:
+def seal_choices(
+    importer: Importer,
+    job_id: str,
+    file: bytes,
+    mapping: bytes | None,
+    labels: Mapping[str, list[str]],
+) -> Document:
     """Return the fields that the job of an imported file keeps."""
-    encrypted = keyring.encrypt(hashlib.sha256(file).digest(), mapping or b"", job_id)
+    wording = _LABELS + json.dumps(dict(labels)).encode() + b"\n" if labels else b""
+    encrypted = keyring.encrypt(hashlib.sha256(file).digest(), wording + (mapping or b""), job_id)
     return {"file_size": len(file), "sealed_choices": importer.seal(encrypted, job_id)}
 
 
@@ -38,5 +50,7 @@ def find_imports(
     for job in jobs.find(query, ["sealed_choices", "finished_at"]).sort("_id", -1):
         with suppress(InvalidTag, keyring.KeyMissing):  # another file, or a retired key
             encrypted = importer.unseal(job["sealed_choices"], job["_id"])
-            mapping = keyring.decrypt(key, encrypted, job["_id"])
-            yield EarlierImport(job["_id"], job["finished_at"], mapping or None)
+            mapping, labels = keyring.decrypt(key, encrypted, job["_id"]), b"{}"
+            if mapping.startswith(_LABELS):
+                labels, _, mapping = mapping.removeprefix(_LABELS).partition(b"\n")
+            yield EarlierImport(job["_id"], job["finished_at"], mapping or None, json.loads(labels))

@@ -152,3 +152,11 @@ def test_hours_add_nobody_with_a_relatives_phone_unasked(volunteers, browser, cl
     confirm(page)
     import_hours(context=make_context(volunteers.store, clock, volunteers.settings))
     assert [person["phone"] for person in stored_people(volunteers)] == [None]
+
+
+def test_the_same_file_again_lists_its_earlier_answers_in_words(volunteers, browser, clock):
+    table = "姓名,手机号,服务时长\n余小妹,13757521443（白天打）,2\n余小妹,13757521443,多\n"
+    confirm(save(save(upload_hours(browser, table), answer_0="0"), answer_0="1"))
+    import_hours(context=make_context(volunteers.store, clock, volunteers.settings))
+    text = upload_hours(browser, table).html.get_text()
+    assert ("→ 是本人的" in text, "phone note" in text) == (True, False)

@@ -106,7 +106,7 @@ class EarlierImports:
             "如要以本表为准，请先驳回或冲销那次导入。"
         )
         en = (
-            f"These rows match hours imported from “{name}” ({source}), perhaps in another size. "
+            f"These rows match hours imported from “{name}” ({source}), or differ in length. "
             "Are they the same? To replace those, reject or reverse that import first."
         )
         group = "都是已导入的时长", "All of these were imported before"
