@@ -94,8 +94,10 @@ def test_the_questions_about_a_list_come_first_and_say_what_they_ask(
         expect(
             page.get_by_label(profile.translate("是: 儿子电话", "Yes: 儿子电话"))
         ).to_be_visible()
-        values = page.get_by_role("group", name="意向", exact=True).locator("label")
-        expect(values.last).to_have_text(profile.translate("暂不考虑（1 行）", "暂不考虑 (1)"))
+        values = page.get_by_role("group", name="意向", exact=True)
+        rare = profile.translate("请选择 暂不考虑（1 行）", "Choose 暂不考虑 (1)")
+        expect(values).to_contain_text(rare)
+        expect(values.get_by_role("radio", checked=False)).to_have_count(2)
         meaning = page.locator("#f-column_2 option:checked")
         expect(meaning).to_have_text(profile.translate("待确认：性别", "Proposed: Sex"))
         assert page_checks.layout(page) == []
