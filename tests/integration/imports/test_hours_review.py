@@ -233,3 +233,12 @@ def test_unused_values_precede_the_button_and_stay_out_of_the_job(hours, browser
     hours.run_import(table, json.dumps({"counted": {"去向": {texts[3]: "skip"}}}), source="台账")
     stored = str([*hours.store.database["imports"].find()])
     assert not any(text[:4] in stored for text in texts)
+
+
+def test_the_choices_kept_for_an_approver_quote_no_note_about_a_person(hours, browser):
+    rows = "姓名,日期,时长\n李梅,2019-03-05,2\n赵兰,2019-03-05,2\n注：李梅正在化疗"
+    form = upload(browser, rows).forms["review"]
+    form["tick_2_0"] = "on"
+    assert "化疗" in form.submit("confirm").follow().text
+    [edits] = [job["edits"] for job in hours.store.database["imports"].find() if job.get("edits")]
+    assert "化疗" not in str(edits)
