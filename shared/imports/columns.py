@@ -187,7 +187,7 @@ class Column:
     fits: Callable[[str], bool] | None = None
     """Whether a text looks like this field. If half do not, the meaning must be confirmed."""
     default: tuple[str, str] | None = None
-    """What is stored where no cell gives the field, in Chinese and English. The review shows it."""
+    """The default value in Chinese and English, as the review shows it."""
     default_with: tuple[str, ...] = ()
     """The fields of which a row must have one for the default to apply."""
     looks_like: Callable[[str], object] | None = None
