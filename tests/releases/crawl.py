@@ -93,6 +93,7 @@ _QUERIES = {
     "first": "2026-01-01",
     "last": "2026-12-31",
     "what": "presence",
+    "day": "2027-01-06",
     "word": "1",
 }
 # The schedule covers at most 42 days.
@@ -174,14 +175,14 @@ class Crawler:
 
     def _records(self, path: str, names: list[str]) -> list[Plain]:
         """Return one of the volunteer's own records, and the newest."""
+        if names[0] == "duty_id":
+            return self._duty_records(names)
+        if names[0] == "custom_register_id":
+            return self._custom_register_records(names)
         if names[0] == "job_id":
             known = [f"{self._service}.imports"]
         elif names[0] == "archive_id":
             known = [f"{self._service}.archives"]
-        elif names[0] == "custom_register_id":
-            known = ["registers.custom_registers"]  # no release has any
-        elif names[0] == "duty_id":
-            known = ["activities.duties"]
         elif "/stars/applications/" in path:
             known = [_RECORDS["stars"]]
         else:
@@ -206,6 +207,29 @@ class Crawler:
             query["proof"] = {"$ne": None}
         own = rows.find(query | {"volunteer_id": self._old.volunteer_id}).limit(1)
         return [*own, *rows.find(query, sort=[("_id", -1)]).limit(_TRIED)]
+
+    def _duty_records(self, names: list[str]) -> list[Plain]:
+        """Return the duties with their last month, or their people if the path names one."""
+        database = self._old.databases.activities
+        if "volunteer_id" in names:
+            return list(database["duty_entries"].find({"kind": "member"}).limit(_TRIED))
+        duties = database["duties"].find().limit(_TRIED)
+        if "closure_id" in names:
+            return [
+                {"duty_id": duty["_id"], "closure_id": closure["closure_id"]}
+                for duty in duties
+                for closure in duty.get("closures", ())
+            ]
+        return [{"duty_id": duty["_id"], "month": max(duty["months"])} for duty in duties]
+
+    def _custom_register_records(self, names: list[str]) -> list[Plain]:
+        """Return the rows of custom registers, each with its register."""
+        if "job_id" in names or "attachment_id" in names:
+            return []  # no release has an import into such a register, or a file in a row
+        rows = self._old.databases.registers["custom_rows"].find().limit(_TRIED)
+        return [
+            {"custom_register_id": row["register_id"], "custom_row_id": row["_id"]} for row in rows
+        ]
 
     def _query(self, parameters: Iterable[Plain]) -> str:
         """Return the required query parameters."""

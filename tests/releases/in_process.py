@@ -8,26 +8,26 @@ import json
 import os
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import ExitStack, contextmanager
-from functools import partial
 from importlib import import_module
 from pathlib import Path
 from typing import Any
 from unittest.mock import patch
 
+from click.testing import CliRunner
 from flask import Flask
 from kombu import Connection
 from pymongo import MongoClient
 
+from deploy.admin.refill import record_lost_queues
+from deploy.commands import migrate
 from deploy.first_people import create_initial_accounts
 from deploy.local import keys
 from deploy.local.banner import SignIn
-from deploy.local.embedded import temporary_mongo, temporary_rabbitmq
-from deploy.local.migration import migrate
 from deploy.local.servers import Servers
 from deploy.local.service_environment import ServiceEnvironments
 from deploy.verify.verifier import Evidence, verify
 from shared.context import Context
-from shared.contracts.catalogue import SERVICES
+from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS, dead_letter_queue_name
 from shared.contracts.envelope import parse_body
 from shared.messaging.batch import process_events
 from shared.messaging.connection import connection_to
@@ -36,11 +36,11 @@ from shared.messaging.relay import Relay
 from shared.office.guide.pages import PUBLIC_ROOT
 from shared.settings import read
 from shared.storage.mongo import connect
+from tests import query_cache
 from tests.browser.routes import create_app
+from tests.databases import temporary_test_mongo
 from tests.releases.installation import Installation, Reply, load_release, prepare_folder
-from tests.simulation.query_cache import QueryCache
 from tests.simulation.system import STORE_ARGUMENTS, service_of_path
-from tests.simulation.writes import WriteListener
 
 _FREQUENT_JOB_SECONDS = 5
 _MAX_ROUNDS = 100
@@ -79,8 +79,9 @@ class Worker:
 
     def _consume(self, name: str) -> int:
         messages = self._messages[name]
-        while message := self._channel.basic_get(name, no_ack=True):
-            messages.append(parse_body(message.body))
+        # Counting is a read. Asking a quorum queue for a message is a write, even if it has none.
+        for _ in range(self._channel.queue_declare(name, passive=True).message_count):
+            messages.append(parse_body(self._channel.basic_get(name, no_ack=True).body))
         events = [row for body in messages for row in (body if isinstance(body, list) else [body])]
         if not events:
             return 0
@@ -105,17 +106,11 @@ class InProcess(Installation):
         people: list[SignIn],
         apps: Mapping[str, Flask],
         workers: list[Worker],
-        app_writes: WriteListener,
     ) -> None:
         super().__init__(release, servers.mongo_uri, servers.amqp_uri, people)
-        self.apps, self._workers, self._app_writes = apps, workers, app_writes
+        self.apps = apps
+        self._workers = workers
         self._clients = {name: app.test_client(use_cookies=False) for name, app in apps.items()}
-
-    @contextmanager
-    def reusing_replies(self, service: str) -> Iterator[None]:
-        """Cache the service's repeated queries, for a block in which only requests write."""
-        with QueryCache([self.databases.of(service)], self._app_writes).enabled():
-            yield
 
     def _send(self, method: str, path: str, headers: Mapping[str, str], body: Any) -> Reply:
         route = path.partition("?")[0]
@@ -155,42 +150,61 @@ class InProcess(Installation):
 
 
 @contextmanager
-def open_in_process(release: Path, folder: Path) -> Iterator[InProcess]:
-    """Restore and migrate the data of ``release``, and process the events that this replays."""
+def open_in_process(release: Path, amqp_uri: str, folder: Path) -> Iterator[InProcess]:
+    """Restore and migrate the data of ``release``, and process the events that this replays.
+
+    The broker's queues must exist. They are emptied, so that releases can use it in turn.
+    """
     with ExitStack() as cleanup:
-        servers = _start_servers(cleanup)
+        servers = _start_mongo(amqp_uri, cleanup)
         load_release(release, servers.mongo_uri)
-        migrate(servers, folder / "migrate.log")
+        _lose_queues(servers)
+        _migrate(servers)
+        query_cache.resume()  # the migration has asked for the profiler's level
         settings, secrets = prepare_folder(release, folder), keys.load_or_generate(folder)
         environments = ServiceEnvironments(
             secrets, servers.mongo_uris, servers.amqp_uris, "http://localhost", settings
         )
-        apps, workers, app_writes = {}, [], WriteListener()
-        listening_client = partial(MongoClient, event_listeners=[app_writes])
+        apps = {}
+        workers = []
         for service in SERVICES:
             broker = cleanup.enter_context(connection_to(servers.amqp_uri, heartbeat=0))
             with patch.dict(os.environ, environments.for_service(service)):
-                with patch("shared.storage.mongo.MongoClient", listening_client):
-                    apps[service] = create_app(service)
+                apps[service] = create_app(service)
                 workers.append(Worker(service, broker))
             cleanup.callback(apps[service].extensions["kindhours"].database.client.close)
             cleanup.callback(workers[-1].database.client.close)
+            query_cache.track(workers[-1].database)
         with patch.dict(os.environ, environments.for_service("volunteers")):
             people = _initial_accounts(secrets)
-        installation = InProcess(release, servers, people, apps, workers, app_writes)
+        installation = InProcess(release, servers, people, apps, workers)
         cleanup.callback(installation.databases.hours.client.close)
         installation.settle(all_jobs=True)
         yield installation
 
 
-def _start_servers(cleanup: ExitStack) -> Servers:
-    amqp_uri = cleanup.enter_context(temporary_rabbitmq(durable=False))
-    mongo_uri = cleanup.enter_context(temporary_mongo(durable=False))
-    with MongoClient(mongo_uri) as client:  # it would expire documents by the machine's clock
-        client.admin.command("setParameter", ttlMonitorEnabled=False)
+def _start_mongo(amqp_uri: str, cleanup: ExitStack) -> Servers:
+    mongo_uri = cleanup.enter_context(temporary_test_mongo())
     return Servers(
         mongo_uri, amqp_uri, dict.fromkeys(SERVICES, mongo_uri), dict.fromkeys(SERVICES, amqp_uri)
     )
+
+
+def _lose_queues(servers: Servers) -> None:
+    """Empty the queues and record them as lost, so that migrating replays as on a new broker."""
+    with connection_to(servers.amqp_uri) as broker:
+        for handler in SUBSCRIPTIONS:
+            broker.default_channel.queue_purge(handler)
+            broker.default_channel.queue_purge(dead_letter_queue_name(handler))
+    with MongoClient(servers.mongo_uri, tz_aware=True) as client:
+        record_lost_queues(SUBSCRIPTIONS, lambda service: client[f"kindhours_{service}"])
+
+
+def _migrate(servers: Servers) -> None:
+    """Run ``kindhours migrate`` in this process, which has already imported the services."""
+    environment = {"MONGO_URI": servers.mongo_uri, "AMQP_URI": servers.amqp_uri}
+    result = CliRunner().invoke(migrate.command, env=environment, catch_exceptions=False)
+    assert result.exit_code == 0, result.output
 
 
 def _initial_accounts(secrets: Mapping[str, str]) -> list[SignIn]:

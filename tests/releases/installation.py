@@ -2,7 +2,7 @@
 
 import json
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property
@@ -11,7 +11,7 @@ from typing import Any
 
 from pymongo import MongoClient
 
-from deploy.backup.contents import read
+from deploy.backup.contents import DocumentBatch, Manifest, read
 from deploy.backup.encryption import decrypt_blocks
 from deploy.backup.loader import load
 from deploy.county.waiting import wait_for
@@ -101,7 +101,22 @@ def load_release(release: Path, mongo_uri: str) -> None:
     keys = parse_keys(released_set(release)["secrets"]["BACKUP_KEYS"])
     with MongoClient(mongo_uri) as client, (release / "data.kindhours").open("rb") as file:
         manifest, parts = read(decrypt_blocks(file, keys))
-        load(client, manifest, parts, lambda *_: None)
+        load(client, manifest, _index_before(parts, manifest, client), lambda *_: None)
+
+
+def _index_before(
+    parts: Iterator[DocumentBatch], manifest: Manifest, client: MongoClient[Any]
+) -> Iterator[DocumentBatch]:
+    """Create the backup's indexes when the loader asks for its first batch, and yield the batches.
+
+    The collections are still empty then, so MongoDB needs no index build, whose fixed cost would
+    be most of the time of restoring so little data.
+    """
+    for collection in manifest.collections:
+        if indexes := [index for index in collection["indexes"] if index["name"] != "_id_"]:
+            database = client[collection["database"]]
+            database.command("createIndexes", collection["name"], indexes=indexes)
+    yield from parts
 
 
 def prepare_folder(release: Path, folder: Path) -> dict[str, str]:

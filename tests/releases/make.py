@@ -1,4 +1,4 @@
-"""Record a release's data and interfaces: ``python -m tests.releases.make 0.5``.
+"""Record a release's data and interfaces: ``python -m tests.releases.make 0.6``.
 
 Run it in the release's checkout. It simulates a small season and an office with every kind of
 record, and takes some minutes.
@@ -24,7 +24,10 @@ from tests.browser.sample_history import add_history
 from tests.browser.sample_office import SampleOffice
 from tests.releases.casework import add_casework
 from tests.releases.credentials import Credentials, add_credentials
+from tests.releases.duties import add_staffed_duty
 from tests.releases.interfaces import current_interfaces
+from tests.releases.listed_people import add_listed_people
+from tests.releases.local_settings import add_local_settings
 from tests.releases.office_work import add_claims, add_plan_text, answer_return
 
 _VOLUNTEERS = 120
@@ -46,6 +49,9 @@ def make(release: Path, console: Console) -> None:
         add_claims(office)
         add_plan_text(office)
         answer_return(office)
+        add_listed_people(office)
+        add_staffed_duty(office)
+        add_local_settings(office)
         credentials = add_credentials(office)
         verdict, _ = verify_when_idle(live_system.county.databases, amqp_uri, Evidence())
         if not verdict.exact:

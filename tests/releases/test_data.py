@@ -12,30 +12,52 @@ from typing import Any
 
 import pytest
 
+from deploy.declare import declare
+from deploy.local.embedded import temporary_rabbitmq
 from deploy.verify.idle import is_idle
 from deploy.verify.verifier import Evidence
+from services.volunteers.people.domain.volunteers import awaits_confirmation, is_listed
 from shared.contracts.catalogue import SERVICES
 from tests.releases.crawl import Crawler
 from tests.releases.credentials import SHIFT_TITLE
+from tests.releases.duties import DUTY_TITLE
 from tests.releases.earlier import EARLIER, released_interfaces, released_set
 from tests.releases.erasure import check_download_and_erasure
 from tests.releases.in_process import InProcess, open_in_process
 from tests.releases.installation import ROLES
+from tests.releases.listed_people import CONFIRMED_NAME, IMPORTED_NAMES, UNCONFIRMED_NAME
+from tests.releases.local_settings import LOCAL_SETTINGS
 
 pytestmark = pytest.mark.timeout(600)
-# A release has the same position in both lists, so pytest opens it only once.
 NEWEST_FIRST = EARLIER[::-1]
-with_credentials = pytest.mark.parametrize(
-    "old",
-    [release for release in NEWEST_FIRST if "credentials" in released_set(release)],
-    ids=attrgetter("name"),
-    indirect=True,
-)
+
+
+def since(name: str) -> pytest.MarkDecorator:
+    """Run a test only on this release and later ones.
+
+    A release has the same position here as in NEWEST_FIRST, so pytest opens it only once.
+    """
+    position = [release.name for release in NEWEST_FIRST].index(name)
+    releases = NEWEST_FIRST[: position + 1]
+    return pytest.mark.parametrize("old", releases, ids=attrgetter("name"), indirect=True)
+
+
+with_credentials = since("0.4")
+
+
+@pytest.fixture(scope="module")
+def broker_uri() -> Iterator[str]:
+    """One broker for all releases, because starting it and creating its queues is slow."""
+    with temporary_rabbitmq(durable=False) as uri:
+        declare(uri)
+        yield uri
 
 
 @pytest.fixture(scope="module", params=NEWEST_FIRST, ids=attrgetter("name"))
-def old(request: Any, tmp_path_factory: pytest.TempPathFactory) -> Iterator[InProcess]:
-    with open_in_process(request.param, tmp_path_factory.mktemp("old")) as installation:
+def old(
+    request: Any, broker_uri: str, tmp_path_factory: pytest.TempPathFactory
+) -> Iterator[InProcess]:
+    with open_in_process(request.param, broker_uri, tmp_path_factory.mktemp("old")) as installation:
         yield installation
 
 
@@ -45,12 +67,14 @@ def test_all_hours_survive_the_upgrade(old: InProcess) -> None:
     assert old.databases.hours["journals"].count_documents({}) > 100
 
 
-def test_an_upgraded_office_goes_on_requiring_an_id_and_is_asked_once(old: InProcess) -> None:
+def test_an_upgraded_office_keeps_its_rule_about_ids(old: InProcess) -> None:
+    """Up to 0.4, hours always required an ID. Such an office is asked once whether they should."""
+    required_an_id = old.release.name in ("0.1", "0.2", "0.3", "0.4")
     tasks = old.get("/api/v1/today/hours", "administrator").json()["items"]
-    assert [task["kind"] for task in tasks].count("identity_rule") == 1
+    assert [task["kind"] for task in tasks].count("identity_rule") == int(required_an_id)
     replica = old.databases.activities["identity_rule"]
     old.settle(all_jobs=True)
-    assert replica.find_one({"default": True})
+    assert bool(replica.find_one({"default": True})) is required_an_id
 
 
 def test_new_handlers_receive_past_events(old: InProcess) -> None:
@@ -151,11 +175,60 @@ def test_an_open_staff_invitation_can_be_accepted(old: InProcess) -> None:
     assert [grant["role"] for grant in account["roles"]] == ["organiser"]
 
 
+@since("0.5")
+def test_a_duty_keeps_its_assignments_leave_and_draft(old: InProcess) -> None:
+    duty = old.databases.activities["duties"].find_one({"title": DUTY_TITLE})
+    path = f"schedule/duties/{duty['_id']}"
+    month_path = f"{path}/months/{max(duty['months'])}"
+    token = old.token("organiser")
+    people = old.call("GET", f"{path}/people", token)["items"]
+    assert sorted(len(person["leave"]) for person in people) == [0, 0, 1]
+
+    month = old.call("GET", month_path, token)
+    first, second, third, *_ = (shift["people"] for shift in month["shifts"])
+    assert [seat["state"] for seat in first] == ["removing", "drafted"]
+    assert [(seat["name"], seat["state"]) for seat in second] == [(IMPORTED_NAMES[0], "confirmed")]
+    assert [(seat["is_standing"], seat["state"]) for seat in third] == [(True, "confirmed")]
+
+    month = old.call("POST", f"{month_path}/confirm", token, version=month["version"])
+    [substitute] = month["shifts"][0]["people"]
+    assert substitute["volunteer_id"] == first[1]["volunteer_id"]
+    assert substitute["state"] == "confirmed"
+
+
+@since("0.5")
+def test_listed_people_stay_listed_and_an_unconfirmed_entry_still_waits(old: InProcess) -> None:
+    people = old.databases.volunteers["people"]
+    for name in (*IMPORTED_NAMES, CONFIRMED_NAME, UNCONFIRMED_NAME):
+        person = people.find_one({"name": name, "by_name_only": True})
+        assert is_listed(person) is (name != UNCONFIRMED_NAME), name
+        assert awaits_confirmation(person) is (name == UNCONFIRMED_NAME), name
+        assert name in old.get(f"/office/people/{person['_id']}", "coordinator").text
+
+
+@since("0.5")
+def test_a_custom_register_keeps_its_columns_and_rows(old: InProcess) -> None:
+    token = old.token("coordinator")
+    [register] = old.call("GET", "custom-registers", token)["items"]
+    assert [column["name"] for column in register["columns"]] == ["Name", "Members"]
+    path = f"custom-registers/{register['custom_register_id']}/rows"
+    [row] = old.call("GET", path, token)["items"]
+    assert row["values"] == {"c1": "Riverside readers", "c2": "14"}
+
+
+@since("0.5")
+def test_a_county_keeps_its_local_settings(old: InProcess) -> None:
+    branches = old.call("GET", "branches", old.token("administrator"))["items"]
+    [county] = [branch for branch in branches if branch["own"]["name"]]
+    assert county["own"].items() >= LOCAL_SETTINGS.items()
+    assert county["effective"]["logo_version"]
+    assert LOCAL_SETTINGS["name"] in old.get("/activities", "volunteer").text
+
+
 @pytest.mark.parametrize("service", SERVICES)
 def test_every_route_and_page_works_on_the_old_data(old: InProcess, service: str) -> None:
     crawler = Crawler(old, service)
-    with old.reusing_replies(service):
-        assert [*crawler.routes(), *crawler.pages()] == []
+    assert [*crawler.routes(), *crawler.pages()] == []
 
 
 def test_registers_records_survive_the_upgrade(old):

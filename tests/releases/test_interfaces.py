@@ -64,9 +64,12 @@ MISTAKES: dict[str, Callable[[Plain], object]] = {
 }
 
 
+def test_an_unchanged_interface_has_no_breaking_change(now: Plain) -> None:
+    assert breaking_changes(now, deepcopy(now)) == []
+
+
 @pytest.mark.parametrize("message", MISTAKES)
 def test_a_breaking_change_is_reported(message: str, now: Plain) -> None:
     later = deepcopy(now)
-    assert breaking_changes(now, later) == []
     MISTAKES[message](later)
     assert message in "\n".join(breaking_changes(now, later))

@@ -12,11 +12,15 @@ from typing import Any
 import pytest
 import requests
 
+from deploy.backup.contents import read
+from deploy.backup.encryption import decrypt_blocks
+from deploy.local import upgrade_backup
 from deploy.local.first_people import ensure_initial_accounts
 from deploy.local.nginx import RELAXED_RATE_LIMITS
 from deploy.local.stack import Stack
 from deploy.verify.idle import verify_when_idle
 from deploy.verify.verifier import Evidence
+from shared.settings import parse_keys
 from tests.faults.injection import kill
 from tests.releases.credentials import SHIFT_TITLE
 from tests.releases.earlier import EARLIER, released_set
@@ -54,13 +58,24 @@ def old(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
     release, folder = EARLIER[-1], tmp_path_factory.mktemp("old")
     settings = prepare_folder(release, folder) | RELAXED_RATE_LIMITS
     restore = partial(load_release, release)
-    with Stack(folder, environment=settings, before_services=restore) as stack:
+    with Stack(folder, environment=settings, before_services=restore, backs_up=True) as stack:
         yield Running(release, stack)
 
 
 def test_all_hours_survive_the_start(old: Running) -> None:
     assert old.list_findings(Evidence()) == []
     assert old.databases.hours["journals"].count_documents({}) > 100
+
+
+def test_the_start_backed_up_the_data_as_it_was(old: Running) -> None:
+    pending = upgrade_backup.read_pending(old.stack.folder / upgrade_backup.FOLDER)
+    keys = parse_keys(released_set(old.release)["secrets"]["BACKUP_KEYS"])
+    manifests = []
+    for path in (old.release / "data.kindhours", Path(pending["backup"])):
+        with path.open("rb") as file:
+            manifests.append(read(decrypt_blocks(file, keys))[0])
+    released, written = manifests
+    assert written.formats == released.formats == pending["formats"]
 
 
 def test_an_existing_calendar_link_and_kiosk_code_work(old: Running) -> None:
