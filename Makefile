@@ -1,24 +1,29 @@
 # `make` alone lists the targets. Every target does the set-up it needs.
 .DEFAULT_GOAL := help
-.PHONY: help setup run demo test system simulate access-matrix coverage browser faults workers-test arm-test compose-test lint docs bench bundle pictures clean
+.PHONY: help setup run demo test system simulate access-matrix coverage browser faults release-check workers-test arm-test compose-test lint docs bench bundle pictures clean
 PYTHON := .venv/bin/python
 # Otherwise each of the many processes that commands and tests start would compile the source again.
 unexport PYTHONDONTWRITEBYTECODE
 ARGS ?=
 # The number of test processes; auto follows the cores (tests/cores.py).
 JOBS ?= auto
-PARALLEL := -n $(JOBS) -p tests.cores --dist loadfile --no-loadscope-reorder -p tests.durations
+PARALLEL := -n $(JOBS) -p tests.cores --dist loadfile --no-loadscope-reorder -p tests.durations -p tests.skips
 # tests/suites.py divides the tests between the quick suite and the system suite.
 QUICK := $(if $(ARGS),,SUITE=quick)
+# One part of the system suite (tests/suites.py); all of them if empty.
+PART ?=
 # A complete `make test` records what each test uses, for CHANGED=yes (tests/selection).
+# RECORD=no saves that work in a clone that is used once.
 CHANGED ?= no
+RECORD ?= yes
+RECORDER := $(if $(filter yes,$(RECORD)),-p tests.selection.recorder)
 BASE ?=
 ifeq ($(CHANGED),yes)
 TEST := SUITE=quick $(PYTHON) -m pytest -p tests.selection.plugin --base='$(BASE)' $(PARALLEL) $(ARGS)
 else ifneq ($(filter-out no,$(CHANGED)),)
 $(if $(filter test,$(MAKECMDGOALS)),$(error CHANGED must be yes or no, not "$(CHANGED)"))
 else
-TEST := $(QUICK) $(PYTHON) -m pytest $(or $(ARGS),-p tests.selection.recorder $(PARALLEL))
+TEST := $(QUICK) $(PYTHON) -m pytest $(or $(ARGS),$(RECORDER) $(PARALLEL))
 endif
 VOLUNTEERS ?= 3000
 ONLY ?=
@@ -28,7 +33,7 @@ MINUTES ?= $(if $(ARGS),0,2)
 
 help: ## list the targets
 	@echo 'Kindhours 爱心计时'
-	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/  make \1\t\2/p' $(MAKEFILE_LIST) | expand -t 21
+	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/  make \1\t\2/p' $(MAKEFILE_LIST) | expand -t 22
 
 setup: ## install what is missing: Python, locked packages, MongoDB, RabbitMQ, nginx (done by every other target)
 	@sh deploy/setup.sh
@@ -43,9 +48,9 @@ demo: setup ## simulate a season and verify the hours; make demo VOLUNTEERS=300 
 test: setup ## run unit and integration tests; CHANGED=yes for those your change affects, ARGS="tests/unit -k hours" for a subset
 	@$(TEST)
 
-system: setup ## run system tests: browser, fault injection, installation, upgrade, backup
+system: setup ## run system tests: browser, fault injection, installation, upgrade, backup; PART=browser for one part
 	@sh deploy/setup.sh browser
-	@SUITE=system $(PYTHON) -m pytest $(PARALLEL) $(ARGS)
+	@SUITE=system PART='$(PART)' $(PYTHON) -m pytest $(PARALLEL) $(ARGS)
 
 simulate: setup ## play random histories in a simulated county; make simulate MINUTES=60 for longer
 	@$(PYTHON) -m tests.simulation --minutes $(MINUTES) $(ARGS)
@@ -67,6 +72,14 @@ browser: setup ## run all browser scenarios: phone and desktop, both languages, 
 faults: setup ## kill, freeze and cut off processes and cluster hosts under load, then verify the hours
 	@sh deploy/setup.sh faults
 	@FAULTS=long $(PYTHON) -m pytest tests/faults $(ARGS)
+
+# CI=true turns a skipped test into a failure: without root, much of the check would be skipped.
+release-check: setup ## as root, run what is too slow for every change: the whole installation trial, browser, faults, compose-test
+	@sh deploy/setup.sh browser
+	@CI=true $(PYTHON) -m pytest -p tests.skips tests/installation
+	@CI=true $(MAKE) --no-print-directory browser ARGS='-p tests.skips'
+	@CI=true $(MAKE) --no-print-directory faults ARGS='-p tests.skips'
+	@$(MAKE) --no-print-directory compose-test ARGS=
 
 arm-test: setup ## run the unit tests and one check-out on an emulated Arm processor; ARGS for other tests
 	@sh deploy/setup.sh arm

@@ -11,27 +11,35 @@ from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Any
 
+import hypothesis
 import pytest
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from flask import Flask, request_finished
+from hypothesis.internal.conjecture import providers
 from playwright.sync_api import Browser
 from pymongo import MongoClient
 from rich.console import Console
 
 from deploy.demo.temporary_stack import DemoStack, open_demo_stack
-from deploy.local.embedded import temporary_mongo, temporary_rabbitmq
+from deploy.local.embedded import temporary_rabbitmq
 from shared.ids import new_id
 from shared.security.auth import Grant, Identity
 from shared.security.tokens import sign
 from shared.settings import Settings
-from shared.storage import kernel, mongo
+from shared.storage import kernel, mongo, read_cache
 from shared.storage.indexes import sync_indexes
 from shared.storage.mongo import Db
 from shared.web import revocation_cache
+from tests import collection_order, query_cache
 from tests.chromium import opened_chromium
 from tests.contexts import NOW
-from tests.databases import drop_spare_databases
+from tests.databases import (
+    close_shared_client,
+    drop_spare_databases,
+    shared_client,
+    temporary_test_mongo,
+)
 from tests.moments import START
 from tests.pages import open_browser
 from tests.response_checks import ResponseListener
@@ -39,8 +47,30 @@ from tests.scheduling import GroupScheduler, is_misgrouped, needs_live_system, p
 from tests.suites import QUICK, SYSTEM_FOLDERS, is_selected
 from tests.wechat import WeChat, wechat_server
 
+# A busy machine must not fail a property test for being slow.
+hypothesis.settings.register_profile(
+    "untimed",
+    hypothesis.settings.default,
+    deadline=None,
+    suppress_health_check=[hypothesis.HealthCheck.too_slow],
+)
+hypothesis.settings.load_profile("untimed")
+
 # Revocations take effect at the next request, without the cache's delay.
 revocation_cache.RELOAD_SECONDS = 0.0
+# What a request has read must be right, and its queries the same, however slow the machine is.
+read_cache.SCOPE_SECONDS = float("inf")
+# Hypothesis would parse every module that is loaded, and draw examples from their literals. A seed
+# would then give other examples after any change of code, or beside other tests.
+providers.is_local_module_file = lambda _: False
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    query_cache.install()
+    if QUICK and "PYTEST_XDIST_WORKER" in os.environ:
+        config.pluginmanager.register(collection_order)
+    if os.environ.get("QUERY_SITES"):
+        config.pluginmanager.import_plugin("tests.query_sites")
 
 
 def pytest_ignore_collect(collection_path: Path) -> bool | None:
@@ -80,11 +110,9 @@ def mongo_uri() -> Iterator[str]:
     if given := os.environ.get("KINDHOURS_TEST_MONGO_URI"):
         yield given
         drop_spare_databases(given)
+        close_shared_client(given)
         return
-    with temporary_mongo(durable=False) as uri:
-        # The tests' clock is in the past. MongoDB would expire their sessions by the real one.
-        with MongoClient(uri) as client:
-            client.admin.command("setParameter", ttlMonitorEnabled=False)
+    with temporary_test_mongo() as uri:
         yield uri
 
 
@@ -158,6 +186,8 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 @pytest.hookimpl(trylast=True)
 def pytest_runtest_teardown(item: pytest.Item, nextitem: pytest.Item | None) -> None:
     """Stop the whole system and the browser when no further test needs them."""
+    if nextitem is None or nextitem.path != item.path:
+        query_cache.resume()
     if (
         needs_live_system(item)
         and not needs_live_system(nextitem)
@@ -183,10 +213,9 @@ def token_keys() -> tuple[str, str]:
 
 
 @pytest.fixture(scope="session")
-def cleaner(mongo_uri: str) -> Iterator[MongoClient[dict[str, Any]]]:
+def cleaner(mongo_uri: str) -> MongoClient[dict[str, Any]]:
     """A shared client for dropping test databases, which is faster than connecting each time."""
-    with MongoClient[dict[str, Any]](mongo_uri) as client:
-        yield client
+    return shared_client(mongo_uri)
 
 
 @pytest.fixture

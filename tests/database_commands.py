@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import NamedTuple
+from unittest.mock import patch
 
 from pymongo import MongoClient
 from pymongo.monitoring import (
@@ -12,6 +13,7 @@ from pymongo.monitoring import (
     CommandSucceededEvent,
 )
 
+from shared.storage.cached_collections import ServiceDatabase
 from shared.storage.format import COLLECTION as FORMAT
 from shared.storage.mongo import Db, Document, without_snapshots
 from shared.storage.revocations import COLLECTION as REVOCATIONS
@@ -34,13 +36,18 @@ class Commands(CommandListener):
 
 
 @contextmanager
-def record_commands(mongo_uri: str, database: str) -> Iterator[tuple[Db, Commands]]:
-    """Yield a database on a connection of its own, whose commands are recorded."""
+def record_commands(
+    mongo_uri: str, database: str, service: str = ""
+) -> Iterator[tuple[Db, Commands]]:
+    """Yield a database on a connection of its own, whose commands are recorded.
+
+    Given its ``service``, it uses the read cache as that service does.
+    """
     commands = Commands()
     with MongoClient[Document](
         mongo_uri, tz_aware=True, w="majority", event_listeners=[commands]
     ) as client:
-        yield client[database], commands
+        yield ServiceDatabase(client, database, service) if service else client[database], commands
 
 
 class Examined(NamedTuple):
@@ -58,7 +65,8 @@ def count_examined(database: Db, work: Callable[[], object]) -> Examined:
 def count_queries(database: Db, work: Callable[[], object]) -> int:
     """Count the commands of ``work``, without the checks that a process repeats by the clock."""
     periodic = {f"{database.name}.{name}" for name in (FORMAT, REVOCATIONS)}
-    rows = (row for row in _profile(database, work) if "profile" not in row["command"])
+    with patch("shared.web.revocation_cache.RELOAD_SECONDS", 3_600):
+        rows = [row for row in _profile(database, work) if "profile" not in row["command"]]
     return sum(row["ns"] not in periodic for row in rows)
 
 

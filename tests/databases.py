@@ -1,21 +1,76 @@
 """Reuse test databases: creating a service's indexes takes longer than most tests."""
 
 from collections import defaultdict
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
+from dataclasses import dataclass, field
 from hashlib import md5
+from secrets import token_hex
+from typing import Any, NamedTuple
 
+from bson import Timestamp, encode
 from bson.raw_bson import RawBSONDocument
 from pymongo import DeleteMany, InsertOne, MongoClient
 
+from deploy.local.embedded import temporary_mongo
 from shared.ids import new_id
-from shared.storage.mongo import Db
+from shared.storage import cache_version
+from shared.storage.mongo import Db, Document
+from tests import query_cache
+from tests.collection_versions import Collection
+from tests.oplog import COMMANDS, OplogReader
 
 Snapshot = dict[str, list[RawBSONDocument]]
 
 _EMPTY = md5(usedforsecurity=False).hexdigest()
+
+
+class _Reset(NamedTuple):
+    """The documents that ``restore`` left in a database.
+
+    ``checked_at`` is the oplog's position before the reset. ``written_at`` has, for each collection
+    that the reset replaced, the time of the reset's own last write.
+    """
+
+    snapshot: Snapshot
+    checked_at: Timestamp
+    written_at: dict[str, Timestamp]
+
+
+@dataclass
+class _Server:
+    """A server's oplog, and the last reset of each of its databases."""
+
+    oplog: OplogReader = field(default_factory=OplogReader)
+    resets: dict[str, _Reset] = field(default_factory=dict)
+
+
+_clients: dict[str, MongoClient[Document]] = {}
+_servers: defaultdict[Any, _Server] = defaultdict(_Server)
 _spare: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
-_built: dict[tuple[str, str], Snapshot] = {}
+_built: dict[tuple[str, frozenset[tuple[str, str]]], Snapshot] = {}
+
+
+def shared_client(mongo_uri: str) -> MongoClient[Document]:
+    """Return this process's client for resetting and dropping databases. Do not close it."""
+    if mongo_uri not in _clients:
+        _clients[mongo_uri] = MongoClient(mongo_uri, w="majority")
+    return _clients[mongo_uri]
+
+
+@contextmanager
+def temporary_test_mongo() -> Iterator[str]:
+    """Yield the URI of a new server. It expires nothing, as the tests have their own clock."""
+    with temporary_mongo(durable=False) as uri:
+        # Its data is thrown away, so checkpoints only need to keep the journal short.
+        shared_client(uri).admin.command("setParameter", ttlMonitorEnabled=False, syncdelay=300)
+        yield uri
+        close_shared_client(uri)
+
+
+def close_shared_client(mongo_uri: str) -> None:
+    if client := _clients.pop(mongo_uri, None):
+        client.close()
 
 
 @contextmanager
@@ -24,26 +79,19 @@ def borrowed_database(mongo_uri: str, service: str) -> Iterator[str]:
     spare = _spare[mongo_uri, service]
     name = spare.pop() if spare else f"test_{service}_{new_id()}"
     yield name
-    with MongoClient(mongo_uri, w="majority") as client:
-        restore(client[name], {})
+    restore(shared_client(mongo_uri)[name], {})
     spare.append(name)
 
 
 def drop_spare_databases(mongo_uri: str) -> None:
-    with MongoClient(mongo_uri) as client:
-        for key in [key for key in _spare if key[0] == mongo_uri]:
-            for name in _spare.pop(key):
-                client.drop_database(name)
+    for key in [key for key in _spare if key[0] == mongo_uri]:
+        for name in _spare.pop(key):
+            shared_client(mongo_uri).drop_database(name)
 
 
 def filled_collections(database: Db) -> list[str]:
     """Return the names of the data collections that have documents, in one round trip."""
-    digests = database.command("dbHash")["collections"]
-    return [
-        name
-        for name, digest in digests.items()
-        if digest != _EMPTY and name != "format" and not name.startswith("system")
-    ]
+    return list(_hash_filled_collections(database))
 
 
 def take_snapshot(database: Db) -> Snapshot:
@@ -55,17 +103,47 @@ def take_snapshot(database: Db) -> Snapshot:
 
 
 def restore(database: Db, snapshot: Snapshot) -> None:
-    """Replace all documents with those of the snapshot. Indexes and the format stay."""
-    writes = [
-        *(DeleteMany({}, namespace=f"{database.name}.{n}") for n in filled_collections(database)),
-        *(
-            InsertOne(row, namespace=f"{database.name}.{name}")
-            for name, rows in snapshot.items()
-            for row in rows
-        ),
-    ]
-    if writes:
-        database.client.bulk_write(writes)
+    """Replace all documents with those of the snapshot. Indexes and the format stay.
+
+    Collections that still hold the snapshot's documents from the last call are left alone.
+    """
+    snapshot = _with_cache_version(snapshot)
+    stale = _find_differences(database, snapshot)
+    server = _servers[database.client.address]
+    query_cache.track(database)
+    documents = {(database.name, name): snapshot.get(name, []) for name in stale}
+    written_at = dict.fromkeys(stale, replace_documents(database.client, documents))
+    query_cache.versions.note_database(database.name, snapshot)
+    copy = {name: list(rows) for name, rows in snapshot.items()}
+    server.resets[database.name] = _Reset(copy, server.oplog.position, written_at)
+
+
+def replace_documents(
+    client: MongoClient[Document], documents: Mapping[Collection, list[RawBSONDocument]]
+) -> Timestamp | None:
+    """Leave just these documents in their collections. Return the time of the last write."""
+    if not documents:
+        return None
+    writes: list[Any] = []
+    for collection, rows in documents.items():
+        namespace = ".".join(collection)
+        writes.append(DeleteMany({}, namespace=namespace))
+        writes.extend(InsertOne(row, namespace=namespace) for row in rows)
+    with client.start_session() as session:
+        client.bulk_write(writes, session=session)
+        written_at = session.operation_time
+    for collection, rows in documents.items():
+        query_cache.versions.note_documents(collection, rows)
+    return written_at
+
+
+def _with_cache_version(snapshot: Snapshot) -> Snapshot:
+    """Add the token that a migration leaves, so that services cache as they do in production."""
+    tokens = snapshot.get(cache_version.COLLECTION, [])
+    if any(row["_id"] == cache_version.ALL for row in tokens):
+        return snapshot
+    token = RawBSONDocument(encode({"_id": cache_version.ALL, "token": token_hex(12)}))
+    return {**snapshot, cache_version.COLLECTION: [*tokens, token]}
 
 
 def build_once(database: Db, name: str, build: Callable[[], object]) -> None:
@@ -73,9 +151,40 @@ def build_once(database: Db, name: str, build: Callable[[], object]) -> None:
 
     ``build`` must depend on nothing but ``name`` and the database, and change nothing else.
     """
-    key = (name, database.command("dbHash")["md5"])
+    candidates = _find_differences(database, {}) - {cache_version.COLLECTION}
+    digests = _hash_filled_collections(database, collections=[*candidates]) if candidates else {}
+    key = (name, frozenset(digests.items()))
     if key in _built:
         restore(database, _built[key])
     else:
         build()
         _built[key] = take_snapshot(database)
+
+
+def _find_differences(database: Db, snapshot: Snapshot) -> set[str]:
+    """Return the collections whose documents may differ from the snapshot's."""
+    server = _servers[database.client.address]
+    if not server.oplog.catch_up(database.client):
+        server.resets.clear()
+    if reset := server.resets.get(database.name):
+        written = {
+            name
+            for name, at in server.oplog.last_writes[database.name].items()
+            if at > reset.written_at.get(name, reset.checked_at)
+        }
+        if COMMANDS not in written:  # a command may have dropped or replaced any collection
+            names = {*snapshot, *reset.snapshot}
+            changed = {name for name in names if snapshot.get(name) != reset.snapshot.get(name)}
+            return changed | set(filter(_holds_data, written))
+    return {*filled_collections(database), *snapshot}
+
+
+def _hash_filled_collections(database: Db, **options: Any) -> dict[str, str]:
+    digests = database.command("dbHash", **options)["collections"]
+    return {
+        name: digest for name, digest in digests.items() if digest != _EMPTY and _holds_data(name)
+    }
+
+
+def _holds_data(collection: str) -> bool:
+    return collection != "format" and not collection.startswith("system")

@@ -3,14 +3,14 @@
 from functools import partial
 
 from flask import Flask
-from webtest import TestApp
 
 from shared.pages.menu import MENU
 from shared.storage.mongo import Db
 from tests.database_commands import count_examined
+from tests.pages import PageClient
 
 
-def count_menu_reads(app: Flask, browser: TestApp, database: Db, *more: str) -> dict[str, int]:
+def count_menu_reads(app: Flask, browser: PageClient, database: Db, *more: str) -> dict[str, int]:
     """Open the service's listed pages, its parts of shared ones and ``more`` as a coordinator."""
     service, routes = app.extensions["pages"][0], app.url_map.bind("")
     pages = (page for section in MENU for tab in section.tabs for page in tab.pages)
@@ -30,6 +30,6 @@ def count_menu_reads(app: Flask, browser: TestApp, database: Db, *more: str) -> 
     }
 
 
-def _is_served(browser: TestApp, path: str) -> bool:
+def _is_served(browser: PageClient, path: str) -> bool:
     """Open a page once. A route's variable may match a page that is another service's."""
     return bool(browser.get(path, status=(200, 302, 303, 404)).status_code == 200)

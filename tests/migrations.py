@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from typing import Any
 from unittest.mock import patch
 
+from shared.storage import cache_version
 from shared.storage import format as formats
 from shared.storage.format import Migration
 from shared.storage.mongo import Db, Document
@@ -73,7 +74,7 @@ def _fill(database: Db, documents: Data) -> None:
 
 
 def _all(database: Db) -> dict[str, list[Document]]:
-    names = sorted(database.list_collection_names())
+    names = sorted({*database.list_collection_names()} - {cache_version.COLLECTION})  # random
     return {
         name: documents for name in names if (documents := list(database[name].find().sort("_id")))
     }

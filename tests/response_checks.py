@@ -14,6 +14,7 @@ from flask import Flask, Response, request
 
 Plain = dict[str, Any]
 _PART = re.compile(r"<(?:[^<>]*:)?(\w+)>")
+_REFERENCE = re.compile(r'"#/components/schemas/([^"/]+)')
 
 
 class ResponseChecker:
@@ -47,16 +48,28 @@ class ResponseChecker:
     def _wrong(self, schema: Plain, data: Any) -> Iterator[str]:
         key = json.dumps(schema)
         if key not in self._known:
-            whole = {**schema, "components": self._parts}
+            whole = {**schema, "components": {"schemas": self._used_by(key)}}
             self._known[key] = jsonschema_rs.validator_for(whole)
         for error in self._known[key].iter_errors(data):
             yield f"{'.'.join(map(str, error.instance_path))}: {error.message}"
+
+    def _used_by(self, schema_text: str) -> Plain:
+        """Return the schemas that a schema refers to. A validator compiles all that it is given."""
+        used: Plain = {}
+        names = _REFERENCE.findall(schema_text)
+        while names:
+            name = names.pop()
+            if name not in used:
+                used[name] = self._parts["schemas"][name]
+                names += _REFERENCE.findall(json.dumps(used[name]))
+        return used
 
 
 class ResponseListener:
     """Checks every response in this process, and collects the problems in ``faults``."""
 
     _documents: ClassVar[WeakKeyDictionary[Flask, ResponseChecker]] = WeakKeyDictionary()
+    _by_routes: ClassVar[dict[tuple[str, ...], ResponseChecker]] = {}
 
     def __init__(self) -> None:
         self.faults: list[str] = []
@@ -66,8 +79,7 @@ class ResponseListener:
         if rule is None or not rule.rule.startswith("/api/v1/") or response.is_streamed:
             return
         if app not in self._documents:
-            api = app.extensions["flask-smorest"]["apis"][""]["ext_obj"]
-            self._documents[app] = ResponseChecker(api.document())
+            self._documents[app] = self._get_checker(app)
         document = self._documents[app]
         operation = document.paths[_PART.sub(r"{\1}", rule.rule)].get(request.method.lower())
         if operation is None:  # HEAD, OPTIONS
@@ -78,6 +90,14 @@ class ResponseListener:
             fault = fault or _request_faults(operation)
         if fault:
             self.faults.append(f"{request.method} {rule.rule} {response.status_code}: {fault}")
+
+    def _get_checker(self, app: Flask) -> ResponseChecker:
+        """Build one document for all applications with the same routes: it takes up to a second."""
+        routes = (app.name, *(f"{rule.endpoint} {rule}" for rule in app.url_map.iter_rules()))
+        if routes not in self._by_routes:
+            api = app.extensions["flask-smorest"]["apis"][""]["ext_obj"]
+            self._by_routes[routes] = ResponseChecker(api.document())
+        return self._by_routes[routes]
 
 
 def _request_faults(operation: Plain) -> str | None:

@@ -1,8 +1,11 @@
 """Divide the tests between ``make test`` (SUITE=quick) and ``make system`` (SUITE=system).
 
 Tests in ``SYSTEM_FOLDERS`` or marked ``system`` run only in the system suite. Tests marked
-``sampled`` run in both: a seeded sample of their inputs in the quick suite, and all of them in the
-system suite. Without SUITE, every selected test runs with all its inputs.
+``sampled`` run in both: a seeded sample of their inputs in the quick suite, and the others in the
+system suite. Tests marked ``release`` run in neither, but in ``make release-check``. Without SUITE,
+every selected test runs with all its inputs.
+
+PART limits the system suite to one of its ``PARTS``, so that several machines can share it.
 """
 
 import os
@@ -13,10 +16,13 @@ from typing import Any, TypeVar
 
 import pytest
 
+from tests.scheduling import LIVE_SYSTEM, PAGES, group_of
+
 Value = TypeVar("Value")
 
 SUITE = os.environ.get("SUITE", "")
 QUICK = SUITE == "quick"
+PART = os.environ.get("PART", "")
 SYSTEM_FOLDERS = {
     Path(__file__).parent / name
     for name in (
@@ -24,15 +30,41 @@ SYSTEM_FOLDERS = {
         *("integration/deploy", "integration/merging", "journeys", "releases"),
     )
 }
+# The groups of tests/scheduling.py, by the start of their names. The first match counts, and the
+# last part takes every other group. .github/workflows/ci.yml has a job for each part.
+PARTS = {
+    "browser": (LIVE_SYSTEM,),
+    "pages": (PAGES,),
+    "installation": ("tests/installation/",),
+    "deployment": ("tests/integration/deploy/", "tests/faults/", "tests/journeys/"),
+    "integration": ("tests/integration/",),
+    "other": ("",),
+}
 _SAMPLE_ONE_IN = 5
 
 
 def is_selected(item: pytest.Item) -> bool:
     """Return whether the test belongs to the running suite."""
+    if SUITE and item.get_closest_marker("release"):
+        return False
     system = item.get_closest_marker("system") or not SYSTEM_FOLDERS.isdisjoint(item.path.parents)
     if SUITE == "system":
-        return bool(system or item.get_closest_marker("sampled"))
+        return bool(system or item.get_closest_marker("sampled")) and _is_in_part(item.nodeid)
     return not (QUICK and system)
+
+
+def part_of(nodeid: str) -> str:
+    """Return the part of the system suite that runs this test."""
+    group = group_of(nodeid)
+    return next(part for part, starts in PARTS.items() if group.startswith(starts))
+
+
+def _is_in_part(nodeid: str) -> bool:
+    if not PART:
+        return True
+    if PART not in PARTS:
+        raise pytest.UsageError(f'PART must be one of {", ".join(PARTS)}, not "{PART}"')
+    return part_of(nodeid) == PART
 
 
 def examples(count: int) -> dict[str, Any]:
@@ -43,8 +75,13 @@ def examples(count: int) -> dict[str, Any]:
 
 
 def sample(values: Sequence[Value], seed: str) -> Sequence[Value]:
-    """Return the inputs of a ``sampled`` test."""
-    return Random(seed).sample(values, -(-len(values) // _SAMPLE_ONE_IN)) if QUICK else values
+    """Return the inputs of a ``sampled`` test. The two suites together have each of them once."""
+    if not SUITE:
+        return values
+    chosen = Random(seed).sample(range(len(values)), -(-len(values) // _SAMPLE_ONE_IN))
+    if QUICK:
+        return [values[index] for index in chosen]
+    return [value for index, value in enumerate(values) if index not in chosen]
 
 
 def quick_first(count: int, values: Iterable[Any]) -> list[Any]:

@@ -1,3 +1,4 @@
+# The stages of .ci/run as parallel jobs. tests/unit/selection/test_suites.py checks that they match.
 name: CI
 
 on:
@@ -13,13 +14,35 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  tests:
+  lint:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 20
     steps:
       - uses: actions/checkout@v5
         with: {persist-credentials: false}
-      - run: .ci/run
+      - run: make lint
+
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 40
+    steps:
+      - uses: actions/checkout@v5
+        with: {persist-credentials: false}
+      - run: make test
+
+  system:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [browser, pages, installation, deployment, integration, other]
+    steps:
+      - uses: actions/checkout@v5
+        with: {persist-credentials: false}
+      # Root creates the installation trial's hosts and installs the tests' proxy. sudo would drop
+      # CI=true, which makes a skipped test fail.
+      - run: sudo --preserve-env=CI make system PART=${{ matrix.part }}
 
   containers:
     runs-on: ubuntu-24.04

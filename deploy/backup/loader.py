@@ -21,12 +21,13 @@ from deploy.backup.writer import DATABASES, Progress
 from services.volunteers.site import store as site_store
 from shared.contracts.catalogue import SERVICES
 from shared.health import stored_secrets
-from shared.storage import kernel, leases
+from shared.storage import cache_version, kernel, leases
 from shared.storage.format import Format
 
 _FORMAT, _RESTORE_MARKER = "format", "restore"
 _SYSTEM_COLLECTIONS = {
     _FORMAT,
+    cache_version.COLLECTION,
     kernel.HEARTBEATS,
     leases.COLLECTION,
     kernel.BUS_STATUS,

@@ -2,13 +2,13 @@
 
 import platform
 import shutil
-import tarfile
 import tempfile
 from pathlib import Path
 
 import click
 
-from deploy.bundle import checksums, licences
+from deploy.bundle import bytecode, checksums, licences
+from deploy.bundle.archive import write_archive
 from deploy.bundle.release import (
     RELEASE_BYTES,
     ReleaseError,
@@ -36,23 +36,17 @@ def build(clone: Path, output: Path, processor: str) -> Path:
         for server in sorted(programs.SETTINGS.keys() - release.programs.keys()):
             click.echo(f"left out {server}: the server needs {programs.SETTINGS[server]}", err=True)
         licences.collect(folder)
+        if processor == platform.machine():  # otherwise its Python cannot run here
+            bytecode.pack(folder)
         # This copy of Python only runs the installer, which installs Python at its final path.
         unused = [folder / ".venv" / part for part in ("include", "share", "conda-meta")]
         for path in [*unused, *folder.rglob("__pycache__")]:
             shutil.rmtree(path, ignore_errors=True)
         (folder / checksums.FILE).write_text(checksums.listing(folder), encoding="utf-8")
-        with tarfile.open(partial, "w:gz", compresslevel=1) as tar:  # most is compressed already
-            tar.add(folder, name, filter=_owned_by_root)
+        write_archive(folder, partial)
         partial.replace(archive)
     Path(f"{archive}.sha256").write_text(f"{checksums.digest(archive)}  {archive.name}\n")
     return archive
-
-
-def _owned_by_root(member: tarfile.TarInfo) -> tarfile.TarInfo:
-    member.uid = member.gid = 0
-    member.uname = member.gname = "root"
-    member.mode = 0o755 if member.mode & 0o100 else 0o644
-    return member
 
 
 @click.command()

@@ -15,7 +15,7 @@ from dataclasses import asdict, dataclass
 from pathlib import Path
 
 from deploy import bootstrap, mirrors
-from deploy.bundle import checksums
+from deploy.bundle import bytecode, checksums
 
 PACKAGES = "conda-packages"
 RELEASE_BYTES = 2_500_000_000  # the installed release, and room to unpack its packages
@@ -25,11 +25,6 @@ _SOURCE = (
     *(".env.example", "LICENSE", "README.md", "README.zh.md", "CHANGELOG.md", "SECURITY.md"),
 )
 _SITE_PACKAGES = ".venv/lib/python3.??/site-packages"
-# Parts of packages that Kindhours hardly imports, and more than half of the text to compile.
-_NOT_COMPILED = (
-    r"/lib/python3\.\d+/(.*/)?(tests?|SelfTest|idlelib|lib2to3|tkinter|turtledemo|pydoc_data"
-    r"|phonenumbers/(geo|carrier)data|pygments/lexers|numpy/(f2py|distutils|testing))/"
-)
 _WITHOUT_BYTECODE = shutil.ignore_patterns("__pycache__")
 
 
@@ -105,6 +100,7 @@ def place_release(
             on_status("downloading and installing Python, the packages and the servers")
             release = assemble(source, destination, processor=platform.machine())
         shutil.rmtree(destination / PACKAGES, ignore_errors=True)
+        bytecode.install(source, destination)
         _finish(destination)
         os.sync()  # the description marks the release as complete, also after a power cut
         write_description(destination, release)
@@ -216,12 +212,7 @@ def _copy_python_packages(bundle: Path, release: Path) -> None:
 
 
 def _finish(release: Path) -> None:
-    """Compile the source, which the service's user cannot do, and check that the release starts."""
-    compile_all: list[str | Path] = [release / ".venv/bin/python", "-m", "compileall", "-qq", "-j0"]
-    compile_all += ["-x", _NOT_COMPILED]
-    compile_all += ["shared", "services", "deploy", next(release.glob(_SITE_PACKAGES)).parent]
-    # Some packages include files that are not meant to compile.
-    subprocess.run(compile_all, cwd=release, check=False, capture_output=True)
+    """Compile the templates, and check that the release starts."""
     templates: list[str | Path] = [release / ".venv/bin/python", "-m", "deploy.compile_templates"]
     subprocess.run(templates, cwd=release, check=False, capture_output=True)  # not in 0.4
     _run("set the permissions", ["chmod", "-R", "a+rX,go-w", release], release)

@@ -3,6 +3,7 @@
 import os
 from collections.abc import Callable
 from importlib import import_module
+from pathlib import Path
 from typing import Any
 
 import click
@@ -18,6 +19,9 @@ from deploy.admin.refill import (
     refill,
     restore_lost,
 )
+from deploy.backup.before_migration import back_up
+from deploy.backup.failures import explain_output
+from deploy.backup.snapshot import SnapshotExpired
 from deploy.declare import declare, missing_queues
 from deploy.local.discovery import get_endpoints
 from deploy.local.mongo import declare_users, logs_slow_operations
@@ -44,7 +48,12 @@ class Refused(click.ClickException):
 
 @click.command("migrate")
 @click.option("--dry-run", is_flag=True, help="Show the changes without applying them.")
-def command(dry_run: bool) -> None:
+@click.option(
+    "--backup-to",
+    type=click.Path(file_okay=False, path_type=Path),
+    help="If any data needs migrating, first write a backup into this folder.",
+)
+def command(dry_run: bool, backup_to: Path | None) -> None:
     """Migrate data, indexes, database users and queues.
 
     Run this before starting the services; `kindhours run` does so automatically. Resumes after an
@@ -60,6 +69,8 @@ def command(dry_run: bool) -> None:
         def database_of(service: str) -> Db:
             return client[f"kindhours_{service}"]
 
+        if backup_to and not dry_run:
+            _back_up_if_outdated(database_of, endpoints.mongo_uri, backup_to, console)
         if not dry_run:
             _declare_users(client)
         if logs_slow_operations(client):
@@ -77,6 +88,26 @@ def command(dry_run: bool) -> None:
             queues = declare(endpoints.amqp_uri)
         console.print(f"bus: {len(queues)} queues {'to create' if dry_run else 'declared'}")
         _replay_events(database_of, endpoints.amqp_uri, dry_run, console)
+
+
+def _back_up_if_outdated(
+    database_of: Callable[[str], Db], mongo_uri: str, folder: Path, console: Console
+) -> None:
+    """Back up if any service has a migration to run. Raises Refused before anything changes."""
+    try:
+        steps = [plan(database_of(service), _format_of(service)) for service in SERVICES]
+        if any(steps):
+            console.print(f"backup: {back_up(mongo_uri, folder)}")
+    except (Unfit, SnapshotExpired) as error:
+        raise Refused(str(error)) from None
+    except OSError as error:
+        reason = explain_output(error, folder, "backup")
+        raise Refused(f"the data was not migrated, because its backup failed: {reason}") from None
+
+
+def _format_of(service: str) -> Format:
+    target: Format = import_module(f"services.{service}.store.format").FORMAT
+    return target
 
 
 def _replay_events(
@@ -105,7 +136,7 @@ def _declare_users(client: MongoClient[Any]) -> None:
 
 
 def _migrate_service(service: str, database: Db, dry_run: bool, console: Console) -> None:
-    target: Format = import_module(f"services.{service}.store.format").FORMAT
+    target = _format_of(service)
     if dry_run:
         for step in plan(database, target):
             console.print(f"{service}: {step}")

@@ -22,7 +22,7 @@ from deploy.county.client import RequestFailed
 from deploy.county.clock import start_option
 from deploy.county.waiting import WaitTimeout
 from deploy.example.lifecycle import CLOCK_FILE, ExampleLifecycle
-from deploy.local import network, unused_settings
+from deploy.local import network, service_checks, unused_settings, upgrade_backup
 from deploy.local.banner import print_addresses, print_banner
 from deploy.local.discovery import STATE
 from deploy.local.first_people import ensure_initial_accounts
@@ -83,7 +83,7 @@ def command(example: bool, setup: bool, lan: bool, watch: bool, at: datetime | N
     """Run all services on this machine until Ctrl-C.
 
     Prints the URL and the accounts. The first start creates example data, unless you pass --setup
-    or use your own MongoDB (MONGO_URI).
+    or use your own MongoDB (MONGO_URI). Data of an earlier release is backed up, then migrated.
     """
     console = Console(highlight=False)
     stop_requested = threading.Event()
@@ -100,7 +100,8 @@ def command(example: bool, setup: bool, lan: bool, watch: bool, at: datetime | N
             raise click.ClickException(_HOLDS_DATA)
         return example_setup.prepare()
 
-    stack = _build_stack(prepare, lan=lan, is_simulated=at is not None)
+    # `kindhours upgrade`, which turns the watcher off, has a backup and a way back of its own.
+    stack = _build_stack(prepare, lan=lan, is_simulated=at is not None, backs_up=watch)
     try:
         creates_example = with_example and not holds_data(STATE)
         with _show_progress(console, stack) as update_status:
@@ -112,6 +113,7 @@ def command(example: bool, setup: bool, lan: bool, watch: bool, at: datetime | N
         if is_own and watch:
             stack.start_watcher()
         _on_shutdown(lambda *_: stop_requested.set())
+        _report_migration(console)
         _report_port_in_use(console, stack)
         _report_unused_settings(console, creates_example=creates_example)
         print_addresses(console, stack.network, stack.run.ports["nginx"], with_code=lan)
@@ -119,9 +121,9 @@ def command(example: bool, setup: bool, lan: bool, watch: bool, at: datetime | N
             print_banner(console, stack.public_url, sign_ins, example_setup.try_first())
         else:
             _show_own_office(console, stack.public_url, link)
-        stop_requested.wait()
+        _wait_for_stop(stop_requested, stack, has_watcher=is_own)
     except (StartFailed, AlreadyRunning, PortTaken, OSError) as error:
-        raise click.ClickException(str(error)) from None
+        raise click.ClickException(_describe_failure(error)) from None
     except (RequestFailed, WaitTimeout) as error:
         raise click.ClickException(f"{_NO_EXAMPLE}: {error}") from None
     except KeyboardInterrupt:
@@ -131,6 +133,26 @@ def command(example: bool, setup: bool, lan: bool, watch: bool, at: datetime | N
         if stack.url:
             console.print("stopping all processes …")
         stack.stop()
+
+
+def _wait_for_stop(stop_requested: threading.Event, stack: Stack, *, has_watcher: bool) -> None:
+    if has_watcher:
+        stop_requested.wait()
+    else:
+        service_checks.record_until(stop_requested, stack.run.mongo_uri)
+
+
+def _report_migration(console: Console) -> None:
+    for line in upgrade_backup.take_notice(STATE):
+        console.print(line, soft_wrap=True, markup=False)
+
+
+def _describe_failure(error: Exception) -> str:
+    """Add how to return to the earlier release, if the start failed after backing up for it."""
+    pending = upgrade_backup.read_pending(STATE / upgrade_backup.FOLDER)
+    if pending is None or not isinstance(error, StartFailed):
+        return str(error)
+    return "\n".join([str(error), *upgrade_backup.describe_way_back(STATE, pending)])
 
 
 def _has_first_office(*, setup: bool) -> bool:
@@ -158,7 +180,7 @@ def _show_own_office(console: Console, url: str, link: str | None) -> None:
 
 
 def _build_stack(
-    prepare: Callable[[], Mapping[str, str]], *, lan: bool, is_simulated: bool
+    prepare: Callable[[], Mapping[str, str]], *, lan: bool, is_simulated: bool, backs_up: bool
 ) -> Stack:
     """Check the settings and build the stack that they describe."""
     for name, is_refused, reason in (
@@ -182,6 +204,7 @@ def _build_stack(
         preferred_port=DEFAULT_HTTP_PORT,
         network=chosen,
         prepare=prepare,
+        backs_up=backs_up,
     )
 
 

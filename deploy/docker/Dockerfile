@@ -32,5 +32,5 @@ COPY kindhours ./
 RUN python -m compileall -q shared services deploy && .venv/bin/python -m deploy.compile_templates \
     && chmod -R a+rX shared services deploy docs .env.example && chmod 755 kindhours
 ENV PATH=/app/.venv/bin:/app:$PATH PYTHONUNBUFFERED=1 PYTHONDONTWRITEBYTECODE=1 \
-    MALLOC_ARENA_MAX=2 EVENTLET_NO_GREENDNS=yes PYTHONNODEBUGRANGES=1
+    MALLOC_ARENA_MAX=1 EVENTLET_NO_GREENDNS=yes PYTHONNODEBUGRANGES=1
 USER kindhours

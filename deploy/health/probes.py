@@ -26,16 +26,15 @@ from services.notifications.channels.store.configuration import is_wechat_set_up
 from services.notifications.channels.store.deliveries import has_failed_deliveries
 from services.volunteers.people.store.powers import list_desk_seats
 from shared.baseline import read_baseline
-from shared.health import clock, store
-from shared.health.bus_store import load_snapshot
+from shared.health import clock, services, store
 from shared.health.checks import RESTORE, TIMEOUT_SECONDS, Check, Status, worst_first
-from shared.health.states import BROKER_UNREACHABLE, UNDELIVERED, state_of
+from shared.health.states import BROKER_UNREACHABLE, UNDELIVERED
 from shared.outgoing import sockets
 from shared.outgoing.settings import proxy_for
 from shared.pages import Bilingual
 from shared.replicas.office_calendar import Calendar
 from shared.settings import environment
-from shared.storage import kernel, restore_hold
+from shared.storage import restore_hold
 from shared.storage.clock_guard import find_hold
 from shared.storage.mongo import Db
 
@@ -43,7 +42,6 @@ _GB = 1024**3
 _DISK_FAILING, _DISK_WARNING = 2 * _GB, 5 * _GB
 _CERTIFICATE_FAILING, _CERTIFICATE_WARNING = timedelta(days=3), timedelta(days=14)
 _HOLIDAYS_NOTICE = timedelta(days=21)
-_STATUSES: dict[str, Status] = {"warning": "warning", "danger": "failing"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,11 +71,8 @@ class Probe:
 
 
 def _service(service: str, site: Installation) -> Finding:
-    database = site.database_of(service)
-    state = state_of(load_snapshot(database), kernel.live_workers(database), site.now)
-    if status := _STATUSES.get(state.light):
-        return status, state.text
-    return "ok", Bilingual("后台程序正在运行。", "The background worker is running.")
+    check = services.check_service(service, site.database_of(service), site.now)
+    return check.status, check.text
 
 
 def _deliveries(site: Installation) -> Finding:
@@ -185,7 +180,9 @@ def _desks(site: Installation) -> Finding | None:
 
 
 def _clock(site: Installation) -> Finding:
-    check = clock.check_clock(find_hold(site.database_of(name), site.now) for name in _SERVICES)
+    check = clock.check_clock(
+        find_hold(site.database_of(name), site.now) for name in services.TITLES
+    )
     return check.status, check.text
 
 
@@ -201,17 +198,10 @@ def _holidays(site: Installation) -> Finding:
     )
 
 
-_SERVICES = {
-    "volunteers": Bilingual("志愿者", "Volunteers"),
-    "activities": Bilingual("活动", "Activities"),
-    "hours": Bilingual("服务时长", "Hours"),
-    "notifications": Bilingual("消息", "Messages"),
-    "registers": Bilingual("台账", "Registers"),
-}
 PROBES = [
     *(
         Probe(name, title, partial(_service, name), needs_database=True)
-        for name, title in _SERVICES.items()
+        for name, title in services.TITLES.items()
     ),
     Probe(RESTORE, Bilingual("恢复后待确认", "Restored copy"), _restore, needs_database=True),
     Probe("broker", Bilingual("消息队列", "Message broker"), _broker),
@@ -239,7 +229,9 @@ PROBES = [
     Probe(
         "servers",
         Bilingual("服务器软件", "Server versions"),
-        lambda site: support.examine(support.installed_versions(site.folder), site.now.date()),
+        lambda site: support.examine(
+            support.installed_versions(site.folder), site.now.date(), support.find_remedy()
+        ),
         is_for_operator=True,
     ),
 ]

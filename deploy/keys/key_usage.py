@@ -17,7 +17,7 @@ from services.volunteers.people.operations import renew_identity_keys
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.store import Store as VolunteersStore
 from shared.imports import jobs
-from shared.imports.review import store as reviews
+from shared.imports.store import reviews
 from shared.settings import Keys
 from shared.storage import data_keys
 

@@ -14,10 +14,7 @@ from shared.settings import Keys, parse_keys
 
 _FILE = STATE / "secrets.json"
 DATA_KEYS = keys.DATA_KEYS
-SECRET_NAMES = (
-    *(*DATA_KEYS, "BACKUP_KEYS", "CODE_SECRET", "CODE_SECRET_BEFORE"),
-    *("TOKEN_PRIVATE_KEY", "TOKEN_PUBLIC_KEY", "TOKEN_PRIVATE_KEY_NEXT"),
-)
+SECRET_NAMES = keys.SECRET_NAMES
 
 
 def load_secrets() -> dict[str, str]:

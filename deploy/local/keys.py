@@ -15,6 +15,10 @@ from shared.contracts.catalogue import SERVICES
 
 DATA_KEYS = ("IDENTITY_KEYS", "BLIND_INDEX_KEYS", "HOURS_KEYS_MASTER", "SENDING_KEYS", "CASE_KEYS")
 """The keys that encrypt or index stored records."""
+SECRET_NAMES = (
+    *(*DATA_KEYS, "BACKUP_KEYS", "CODE_SECRET", "CODE_SECRET_BEFORE"),
+    *("TOKEN_PRIVATE_KEY", "TOKEN_PUBLIC_KEY", "TOKEN_PRIVATE_KEY_NEXT"),
+)
 FIRST_ROLES = ("administrator", "coordinator", "organiser", "volunteer")
 
 

@@ -1,20 +1,28 @@
 """Run ``kindhours migrate`` while the local stack starts."""
 
+import os
 import sys
 from pathlib import Path
 
+from deploy.local import upgrade_backup
+from deploy.local.keys import SECRET_NAMES
 from deploy.local.processes import REFUSED, Process, StartFailed
 from deploy.local.servers import Servers
 from deploy.local.service_environment import ROOT
 
 
-def migrate(servers: Servers, log: Path) -> None:
+def migrate(servers: Servers, log: Path, *, backing_up: Path | None = None) -> None:
     """Run the migration in a subprocess, to keep the supervisor small, and wait for it.
 
-    Raises StartFailed, with a one-line reason if the data is incompatible with this release.
+    ``backing_up`` is the data folder, if outdated data is to be backed up first. Raises
+    StartFailed, with a one-line reason if the data is incompatible with this release.
     """
     command = [sys.executable, "-m", "deploy.cli", "migrate"]
     environment = {"MONGO_URI": servers.mongo_uri, "AMQP_URI": servers.amqp_uri}
+    if backing_up:
+        command += ["--backup-to", str(backing_up / upgrade_backup.FOLDER)]
+        environment["KINDHOURS_DATA"] = str(backing_up)
+        environment |= {name: os.environ[name] for name in SECRET_NAMES if name in os.environ}
     process = Process("migrate", command, log, environment, ROOT)
     process.start()
     code = process.wait()

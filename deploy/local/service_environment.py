@@ -21,10 +21,11 @@ OPERATOR_SECRETS = ("TOKEN_PRIVATE_KEY_NEXT", "BACKUP_S3_ACCESS_KEY", "BACKUP_S3
 WEB_WORKERS = {"activities": 2}
 _THREADS_PER_WORKER = 16
 
-# Memory savings, also set in deploy/docker/Dockerfile: two malloc arenas instead of one per thread,
-# no eventlet DNS resolver (7 MB), and no column numbers for tracebacks.
+# Memory savings, also set in deploy/docker/Dockerfile: one malloc arena, because malloc_trim leaves
+# the free top of any other (19 MiB after a sign-in); no eventlet DNS resolver (7 MB); and no column
+# numbers for tracebacks.
 LOW_MEMORY_ENV = {
-    "MALLOC_ARENA_MAX": "2",
+    "MALLOC_ARENA_MAX": "1",
     "EVENTLET_NO_GREENDNS": "yes",
     "PYTHONNODEBUGRANGES": "1",
 }

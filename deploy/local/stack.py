@@ -43,6 +43,7 @@ class Stack:
     on_status            receives progress messages
     prepare              called once the folder is locked; returns more variables
     before_services      called with the operator's MongoDB URI once MongoDB is ready
+    backs_up             whether to back up data that needs migrating; see upgrade_backup.py
     """
 
     def __init__(
@@ -59,6 +60,7 @@ class Stack:
         tell: TextCallback | None = None,  # the earlier name of on_status
         prepare: Callable[[], Mapping[str, str]] = dict,
         before_services: TextCallback = lambda _: None,
+        backs_up: bool = False,
     ) -> None:
         self.folder = folder.resolve()
         self.run = RunFile()
@@ -72,6 +74,7 @@ class Stack:
         self._required_port = required_port or self.network.port
         self.on_status = tell or on_status
         self._prepare, self._before_services = prepare, before_services
+        self._backs_up = backs_up
         self._supervisor: Supervisor | None = None
         self._environments: ServiceEnvironments | None = None
         self._lock: IO[str] | None = None
@@ -211,7 +214,7 @@ class Stack:
         )
         for service in SERVICES:  # web processes need only MongoDB, so do not wait for RabbitMQ
             self._running.supervise(self._web(service, webs, environments.for_service(service)))
-        migrate(uris, self._log("migrate"))
+        migrate(uris, self._log("migrate"), backing_up=self.folder if self._backs_up else None)
         for service in SERVICES:
             self._running.supervise(
                 self._worker(service, workers, environments.for_service(service))

@@ -70,15 +70,16 @@ def check_dead_letters(amqp_uri: str, poison: Mapping[str, Collection[str]]) -> 
     ``poison`` maps handlers to event IDs, or to bodies for malformed messages. Duplicates are
     allowed: a worker killed before acknowledging dead-letters the message again.
     """
-    with connection_to(amqp_uri) as connection:
-        for handler in SUBSCRIPTIONS:
-            expected = set(poison.get(handler, ()))
-            letters = dead_letters.read(connection.clone(), handler, dead_letters.MAX_READ)
-            for letter in letters:
-                if _key(letter) not in expected:
-                    yield f"dead letter of {handler}: {_key(letter)[:80]} ({letter.reason[:200]})"
-            for key in sorted(expected - {_key(letter) for letter in letters}):
-                yield f"poison {key[:80]} is not among the dead letters of {handler}"
+    for handler, count in dead_letters.count(connection_to(amqp_uri)).items():
+        expected = set(poison.get(handler, ()))
+        letters = []
+        if count:  # reading a queue takes a connection of its own
+            letters = dead_letters.read(connection_to(amqp_uri), handler, dead_letters.MAX_READ)
+        for letter in letters:
+            if _key(letter) not in expected:
+                yield f"dead letter of {handler}: {_key(letter)[:80]} ({letter.reason[:200]})"
+        for key in sorted(expected - {_key(letter) for letter in letters}):
+            yield f"poison {key[:80]} is not among the dead letters of {handler}"
 
 
 def _key(letter: dead_letters.DeadLetter) -> str:

@@ -21,6 +21,7 @@ from deploy.verify.scope import EVERYTHING, Scope
 from shared.contracts.catalogue import SERVICES
 from shared.contracts.envelope import Event
 from shared.storage import outbox
+from shared.storage.cached_collections import ServiceDatabase
 
 Document = dict[str, Any]
 Db = Database[Document]
@@ -89,7 +90,10 @@ def open_databases(mongo_uri: str, names: Mapping[str, str] | None = None) -> Da
         mongo_uri, tz_aware=True, readConcernLevel="majority", appname="verify"
     )
     defaults = {service: f"kindhours_{service}" for service in SERVICES}
-    by_service = {service: client[name] for service, name in {**defaults, **(names or {})}.items()}
+    by_service = {
+        service: ServiceDatabase(client, name, service)
+        for service, name in {**defaults, **(names or {})}.items()
+    }
     return Databases(
         by_service["volunteers"],
         by_service["activities"],

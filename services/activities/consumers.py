@@ -17,6 +17,7 @@ from services.activities.courses.operations.results import (
 )
 from services.activities.credited_minutes.operations import replicate_credits
 from services.activities.duties.operations.days import note_staffing
+from services.activities.duties.operations.following import follow_calendar
 from services.activities.profile_changes.operations.replication import replicate_volunteers
 from services.activities.publishing.operations.organisation_closure import follow_closures
 from services.activities.shelters.operations import replicate_cases
@@ -74,6 +75,10 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         context.store.copies.kept["teams"].keep(teams)
         recheck_teams({team["team_id"] for team in teams}, context=context)
 
+    def on_calendar(batch: Batch) -> None:
+        context.store.calendar.replica.keep([event["data"] for event in batch.events])
+        follow_calendar(context=context)
+
     def on_activity_changed(batch: Batch) -> None:
         for activity_id in dict.fromkeys(e["data"]["activity_id"] for e in batch.events):
             reschedule_sign_ups(activity_id, context=context)
@@ -110,6 +115,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "activities.count_turnout": Handler(partial(_on_turnout, context), gathers=True),
         "activities.keep_volunteer": Handler(on_volunteers),
         "activities.keep_organisation": Handler(partial(_on_organisations, context)),
+        "activities.keep_calendar": Handler(on_calendar),
         "activities.keep_usage": usage_handler(context.store.database),
         "activities.keep_site": replication_handler(
             site.create_replica(context.store.database).keep

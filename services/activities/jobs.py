@@ -10,6 +10,7 @@ from services.activities.closing.operations.ending import publish_absences
 from services.activities.context import Context
 from services.activities.courses.operations.results import remind_of_expiry
 from services.activities.duties.operations.days import keep_duties
+from services.activities.duties.operations.following import follow_calendar
 from services.activities.import_export.operations.importer import import_activities
 from services.activities.kiosks.operations.codes import reencrypt_codes
 from services.activities.publishing.operations.organisation_closure import follow_closures
@@ -78,5 +79,6 @@ def jobs(context: Context) -> tuple[Job, ...]:
         Job("reencrypt_kiosk_codes", 3600, lambda: reencrypt_codes(context=context)),
         Job("publish_absences", 60, lambda: publish_absences(context=context), rest=60),
         Job("keep_duties", 60, lambda: keep_duties(context=context)),
+        Job("follow_calendar", 600, lambda: follow_calendar(context=context)),
         Job("close_old", 600, lambda: close_overdue_activities(context=context)),
     )

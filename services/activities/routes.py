@@ -22,9 +22,11 @@ from services.activities.courses import api as courses_api
 from services.activities.courses import pages as courses_pages
 from services.activities.day import api as day_api
 from services.activities.day.pages import day, paste
+from services.activities.duties.api import changes as duty_changes_api
 from services.activities.duties.api import duties as duties_api
 from services.activities.duties.api import months as duty_months_api
 from services.activities.duties.api import sheets as duty_sheets_api
+from services.activities.duties.pages import changes as duty_changes
 from services.activities.duties.pages import duties as duties_pages
 from services.activities.duties.pages import month as duty_month
 from services.activities.duties.pages import people as duty_people
@@ -41,6 +43,7 @@ from services.activities.kiosks.pages import tablet
 from services.activities.messages import api as messages_api
 from services.activities.my_shifts import pages as my_shifts_pages
 from services.activities.news import pages as news_pages
+from services.activities.office_fragments import api as office_api
 from services.activities.office_fragments import pages as office_pages
 from services.activities.offline_roll_call import pages as offline_roll_call_pages
 from services.activities.own_links import pages as own_links_pages
@@ -70,7 +73,7 @@ from services.activities.search import views as search_views
 from services.activities.sign_in_sheets import api as sign_in_sheets_api
 from services.activities.sign_in_sheets import pages as sign_in_sheets_pages
 from services.activities.sign_ups.api import sign_ups
-from services.activities.sign_ups.pages import form, move, questions
+from services.activities.sign_ups.pages import companions, form, move, questions
 from services.activities.stand_ins import api as stand_ins_api
 from services.activities.stand_ins import pages as stand_ins_pages
 from services.activities.start_now import api as start_now_api
@@ -104,6 +107,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         start_now_api.blueprint(context),
         publishing_api.activity_blueprint(context),
         voiding_api.blueprint(context),
+        office_api.blueprint(context),
         publishing_api.transition_blueprint(context),
         sign_ups.sign_up_blueprint(context),
         invitations_api.blueprint(context),
@@ -117,6 +121,9 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         duties_api.people_blueprint(context),
         duties_api.leave_blueprint(context),
         duty_months_api.blueprint(context),
+        duty_months_api.exchange_blueprint(context),
+        duty_changes_api.closure_blueprint(context),
+        duty_changes_api.preview_blueprint(context),
         duty_sheets_api.blueprint(context),
         turnout_api.blueprint(context),
         messages_api.blueprint(context),
@@ -126,10 +133,12 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         closing_api.blueprint(context),
         ending_api.blueprint(context),
         publishing_api.series_blueprint(context),
+        publishing_api.preview_blueprint(context),
         publishing_api.picture_blueprint(context),
         posters_api.blueprint(context),
         rotas_api.blueprint(context),
         sign_ups.form_blueprint(context),
+        sign_ups.companion_blueprint(context),
         agreements_api.blueprint(context),
         stand_ins_api.blueprint(context),
         pairs_api.blueprint(context),
@@ -165,6 +174,9 @@ def page_blueprints(context: Context) -> list[Pages]:
         assigning.pages(context),
         duty_sheet.pages(context),
         duties_pages.pages(context),
+        duty_changes.closure_pages(context),
+        duty_changes.ending_pages(context),
+        duty_changes.calendar_pages(context),
         duty_month.pages(context),
         duty_month.rota_pages(context),
         duty_people.adding_pages(context),
@@ -205,6 +217,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         paste.pages(context),
         sign_in_sheets_pages.pages(context),
         move.pages(context),
+        companions.pages(context),
         offline_roll_call_pages.offline_roll_call_pages(context),
         offline_roll_call_pages.personal_code_pages(context),
         tablet.pages(context),
@@ -220,6 +233,7 @@ _HANDLER_LABELS = {
     "activities.end_links": Bilingual("停用旧的日历链接和签到号", "Ending old links and codes"),
     "activities.keep_volunteer": Bilingual("更新志愿者资料", "Updating volunteers"),
     "activities.keep_organisation": Bilingual("更新组织资料", "Updating organisations"),
+    "activities.keep_calendar": Bilingual("按工作日历调整值班", "Applying working days to duties"),
     "activities.keep_usage": Bilingual("更新菜单中的功能", "Updating the menu"),
     "activities.keep_site": Bilingual("更新网站名称和标志", "Updating the site name and logo"),
     "activities.keep_team": Bilingual("更新服务队资料", "Updating teams"),

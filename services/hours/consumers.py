@@ -97,6 +97,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "hours.serve_awards": Handler(
             lambda batch: handle_award_events(batch.events, context=context)
         ),
+        "hours.keep_left_off_names": replication_handler(context.store.left_off_names.keep),
         "hours.keep_training": store_handler(replicate_training),
         "hours.supersede_certificates": store_handler(supersede_certificates),
     }

@@ -31,7 +31,6 @@ def build(general: Settings) -> WorkerConfig:
         hours_settings,
     )
     context.store.prepare()
-    context.store.rules.book(fresh=True)  # preload: batches do not load the rules
     return WorkerConfig(
         database=database,
         handlers=handlers(context, amqp_uri=general.amqp_uri),

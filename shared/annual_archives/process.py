@@ -17,6 +17,7 @@ from shared.observability import logs
 from shared.storage import leases
 from shared.storage.archives import ArchiveStore
 from shared.storage.mongo import Db, connect
+from shared.storage.read_cache import cached_reads
 from shared.time.clock import Clock
 
 _LEASE_SECONDS = 15
@@ -52,5 +53,5 @@ def builder_process(service: str) -> Iterator[tuple[settings.Settings, Db]]:
     general = settings.read(service)
     database = connect(general)
     threading.Thread(target=exit_with_worker, daemon=True).start()
-    with leases.held(database, "archives", new_id(), _LEASE_SECONDS):
+    with leases.held(database, "archives", new_id(), _LEASE_SECONDS), cached_reads():
         yield general, database

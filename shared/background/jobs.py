@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from shared.observability import watchdog
 from shared.observability.logs import logger
 from shared.storage.clock_guard import ClockGuard
+from shared.storage.read_cache import cached_reads
 from shared.time.clock import jump_check
 
 _HELD_RETRY_SECONDS = 5.0
@@ -80,10 +81,11 @@ class JobRunner:
         try:
             if not self._leads():
                 return
-            if self.job.on_any_clock:
-                self.job.work()
-            else:
-                self._run_guarded()
+            with cached_reads():
+                if self.job.on_any_clock:
+                    self.job.work()
+                else:
+                    self._run_guarded()
         except Exception as error:
             self._log.warning("job failed, comes again", reason=error)
 

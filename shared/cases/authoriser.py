@@ -46,18 +46,25 @@ class Authoriser:
         order: Order = "newest",
         after: Document | None = None,
         single: bool = False,
+        is_unique: bool = False,
     ) -> list[Match]:
         """Return the first matching cases to which the principal has at least ``minimum`` access.
 
         Each rule is queried by itself, so that it can use its own index. A case among the first
         overall is also among the first of every rule it matches, so its best access is found.
-        ``single`` is for cases addressed by id or owner.
+        ``single`` is for cases addressed by id or owner, and ``is_unique`` says that the filters
+        match at most one case.
         """
         matches: dict[str, Match] = {}
-        for access, rule in self._filters(self._rules(single=single), minimum):
-            for document in self.storage.find([rule, *filters], limit, order, after):
+        rules = self._filters(self._rules(single=single), minimum)
+        alternatives = [[rule, *filters] for _, rule in rules]
+        results = self.storage.find_each(alternatives, limit, order, after)
+        for (access, _), documents in zip(rules, results, strict=True):
+            for document in documents:
                 effective = Access.METADATA if document.get("locked_at") else access
                 matches.setdefault(document["_id"], Match(document, effective))
+            if matches and is_unique:
+                break  # the remaining rules give no better access
         name, direction = ORDERS[order].sort[0]
         return sorted(
             matches.values(),
@@ -92,7 +99,9 @@ class Authoriser:
 
     def load(self, case_id: str) -> Match:
         """Return a case for a write, which a policy check must follow. Raises not found."""
-        for match in self.select([{self._type.url_field: {"$eq": case_id}}], 1, single=True):
+        field = self._type.url_field
+        named = [{field: {"$eq": case_id}}]
+        for match in self.select(named, 1, single=True, is_unique=field == "_id"):
             return match
         if self.caller.identity and self._type.confidential:
             self.caller.identity.require_powers()
@@ -106,7 +115,7 @@ class Authoriser:
         return match
 
     def access_to(self, document: Record) -> Access:
-        matches = self.select([{"_id": document["_id"]}], 1, single=True)
+        matches = self.select([{"_id": document["_id"]}], 1, single=True, is_unique=True)
         return matches[0].access if matches else Access.NONE
 
     def require(self, match: Match, minimum: Access) -> None:

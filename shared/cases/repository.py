@@ -328,9 +328,13 @@ class CaseRepository:
 
         The answer includes concealed cases, so it must not change what a user is shown.
         """
+        return self.exist_each([where], by=by)[0]
+
+    def exist_each(self, alternatives: Sequence[Filter], *, by: Principal) -> list[bool]:
+        """Return ``exists`` for each filter, in one round trip."""
         authoriser = self._authoriser(by)
         authoriser.check_system()
-        return bool(authoriser.storage.find_ids(where, 1))
+        return authoriser.storage.exist_each(alternatives)
 
     def lookup_filter(self, index: str, text: str) -> Filter:
         """Return a ``where`` for a "number" or a value in a blind index. Raises PhoneUnreadable."""

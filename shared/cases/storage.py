@@ -12,7 +12,7 @@ case_accesses   by, at, collection, case_id, action, field, encrypted (the reaso
                 destroyed_at (of the case)
 """
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import asdict
 from datetime import datetime
 from typing import Literal
@@ -29,7 +29,7 @@ from shared.cases.facts import FACTS, FactTotal
 from shared.cases.fields import walk_values
 from shared.cases.indexes import HISTORY_LENGTH, LOOKUPS
 from shared.cases.views import AccessLogEntry, AccessLogPage, HistoryEntry
-from shared.storage import outbox, paging, repeats
+from shared.storage import joint_reads, outbox, paging, repeats
 from shared.storage.audit import AuditLog
 from shared.storage.mongo import Document
 from shared.storage.scans import list_ids
@@ -66,15 +66,49 @@ class CaseStorage:
         after: Document | None = None,
     ) -> list[Document]:
         """Return the documents that match all filters. ``after`` is the previous page's end."""
+        query = self._page_query(filters, order, after)
+        documents = self._cases.find(query, _WITHOUT_OUTBOX, limit=limit, session=self._session)
+        return list(documents.sort(ORDERS[order].sort))
+
+    def find_each(
+        self,
+        alternatives: Sequence[Sequence[Filter]],
+        limit: int,
+        order: Order = "newest",
+        after: Document | None = None,
+    ) -> Iterable[list[Document]]:
+        """Return ``find`` of each alternative: in one round trip, or in a transaction as needed."""
+        if self._session or len(alternatives) < 2:
+            return (self.find(filters, limit, order, after) for filters in alternatives)
+        reads = [
+            joint_reads.find(
+                self._type.collection,
+                self._page_query(filters, order, after),
+                _WITHOUT_OUTBOX,
+                sort=ORDERS[order].sort,
+                limit=limit,
+            )
+            for filters in alternatives
+        ]
+        return joint_reads.read_together(self._database, reads)
+
+    def _page_query(
+        self, filters: Sequence[Filter], order: Order, after: Document | None
+    ) -> Document:
         conditions = [*filters]
         if order == "due":
             conditions.append(_HAS_DEADLINE)
         if after:
             conditions.append(ORDERS[order].after(after))
-        documents = self._cases.find(
-            self._query(conditions), _WITHOUT_OUTBOX, limit=limit, session=self._session
-        )
-        return list(documents.sort(ORDERS[order].sort))
+        return self._query(conditions)
+
+    def exist_each(self, alternatives: Sequence[Filter]) -> list[bool]:
+        """Return for each filter whether a case matches it."""
+        if self._session or len(alternatives) < 2:
+            return [bool(self.find_ids(where, 1)) for where in alternatives]
+        name = self._type.collection
+        reads = [joint_reads.exists(name, self._query([where])) for where in alternatives]
+        return [bool(rows) for rows in joint_reads.read_together(self._database, reads)]
 
     def list_ids_by_deadline(self, where: Filter) -> list[str]:
         """Return the ids of the matching cases with a running deadline, the earliest first."""

@@ -270,6 +270,10 @@ class AttendanceRecorded(Contract):
     checked_in_by = fields.String(required=True, validate=validate.OneOf(CHECK_METHODS))
     checked_out_by = fields.String(required=True, validate=validate.OneOf(CHECK_METHODS))
     recorded_by = fields.String(required=True, allow_none=True)
+    also_recorded_by = fields.List(
+        fields.String(),
+        metadata={"description": "Any other staff who recorded the arrival or the departure."},
+    )
     api_key = fields.String(
         metadata={"description": "The name of the API key that acted for `recorded_by`, if any."}
     )

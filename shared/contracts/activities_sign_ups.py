@@ -13,6 +13,7 @@ class DutyShift(Schema):
     sign_up_id = fields.String()
     start = Instant(required=True)
     end = Instant(required=True)
+    address = fields.String(metadata={"description": "Set if the event's shifts differ in it."})
 
 
 def _shifts(description: str) -> fields.List[DutyShift]:
@@ -249,6 +250,7 @@ class DutyRosterChanged(Contract):
     changed = _shifts("Those with a new time, title or location.")
     clashing = _shifts("Those that now overlap another of the volunteer's shifts.")
     ineligible = _shifts("Those whose requirements the volunteer no longer meets.")
+    reason = fields.String(metadata={"description": "Of a closure or holiday that removed them."})
 
 
 class OfferFact(Contract):

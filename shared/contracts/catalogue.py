@@ -11,6 +11,7 @@ from shared.contracts import (
     activities_api_keys,
     activities_courses,
     activities_invitations,
+    activities_names,
     activities_powers,
     activities_sign_ups,
     activities_usage,
@@ -192,6 +193,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
     "activities.end_links": (volunteers.GenerationStarted, volunteers.GenerationsPublished),
     "activities.keep_api_key": (volunteers_api_keys.ApiKeyChanged,),
     "activities.keep_organisation": (volunteers.OrganisationChanged,),
+    "activities.keep_calendar": (hours_people.CalendarChanged,),
     "activities.keep_usage": (hours_usage.HoursUsageChanged, registers_usage.RegistersUsageChanged),
     "activities.keep_site": (volunteers.SiteChanged, volunteers.BranchSiteChanged),
     "activities.keep_team": (volunteers.TeamChanged,),
@@ -246,6 +248,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
         registers_awards.ServiceSummaryRequested,
         registers_awards.HonourDecided,
     ),
+    "hours.keep_left_off_names": (activities_names.LeftOffNamesChanged,),
     "hours.keep_training": (activities_courses.CoursePassed,),
     "hours.post_earlier_hours": (volunteers_imports.EarlierHoursDecided,),
     "hours.supersede_certificates": (hours.HoursCorrected, hours_imports.EarlierHoursReversed),
@@ -335,6 +338,7 @@ SUBSCRIPTIONS: dict[str, tuple[type[Contract], ...]] = {
 # history to each one that has not run yet.
 REPLAY_HANDLERS = (
     "volunteers.replicate_service",
+    "activities.keep_calendar",
     "activities.keep_credit",
     "hours.keep_volunteer",
     "notifications.keep_phone",

@@ -169,6 +169,10 @@ class VolunteerState(Contract):
     former_account_ids = fields.List(
         fields.String(), metadata={"description": "Earlier accounts with the same identity."}
     )
+    ended_roles = fields.List(
+        fields.Nested(EndedTie()),
+        metadata={"description": "The organisations in which the person has lost any role."},
+    )
     role_losses = fields.List(fields.Nested(RoleLoss()))
     deactivated_at = Instant(
         metadata={"description": "When the person was last suspended or left."}

@@ -34,6 +34,10 @@ class ErasureRequested(DataRequest):
         required=True,
         metadata={"description": "Phone and email to remove from free text. Erased last."},
     )
+    names = fields.List(
+        fields.String(),
+        metadata={"description": "Names to remove from the reports of imports. Erased last."},
+    )
     own_records_only = fields.Boolean(
         required=True,
         metadata={"description": "The contacts are unverified: leave other people's text alone."},

@@ -19,15 +19,16 @@ letters_aside  _id "handler:key", handler, key, reason, type, died_at, body, at,
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
-from typing import Any
+from typing import Any, NamedTuple
 
 from pymongo import ASCENDING, DESCENDING
 
 from shared.ids import command_id
 from shared.security.auth import Identity
+from shared.storage import joint_reads
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.indexes import Indexes
-from shared.storage.kernel import BUS_STATUS
+from shared.storage.kernel import BUS_STATUS, HEARTBEATS, live_filter
 from shared.storage.mongo import Db, Document
 
 REQUESTS, ASIDE = "bus_wishes", "letters_aside"
@@ -35,6 +36,8 @@ MAX_COUNTED = 1_000
 MAX_LETTERS = 50
 KEEP_ASIDE_SECONDS = 90 * 24 * 3600
 _KEEP_REQUESTS_SECONDS = 1100 * 24 * 3600  # as long as the other audit logs
+_REQUESTS_SHOWN = 10
+_SET_ASIDE_SHOWN = 20
 _WITHOUT_BODY = {"body": 0}
 INDEXES: Indexes = {
     REQUESTS: [ExpiryIndex("at", _KEEP_REQUESTS_SECONDS)],
@@ -45,6 +48,28 @@ INDEXES: Indexes = {
 def load_snapshot(database: Db) -> Document | None:
     """Return the latest queue snapshot, or None if no worker has stored one."""
     return database[BUS_STATUS].find_one({"_id": "bus"})
+
+
+class Overview(NamedTuple):
+    """A service's latest snapshot and live workers, and what staff did with its dead letters."""
+
+    snapshot: Document | None
+    heartbeats: list[Document]
+    requests: list[Document]
+    set_aside: list[Document]
+
+
+def load_overview(database: Db) -> Overview:
+    """Load the status page's records in one round trip, the latest first and without bodies."""
+    latest_first = [("at", DESCENDING)]
+    reads = [
+        joint_reads.find(BUS_STATUS, {"_id": "bus"}),
+        joint_reads.find(HEARTBEATS, live_filter()),
+        joint_reads.find(REQUESTS, {}, sort=latest_first, limit=_REQUESTS_SHOWN),
+        joint_reads.find(ASIDE, {}, _WITHOUT_BODY, sort=latest_first, limit=_SET_ASIDE_SHOWN),
+    ]
+    snapshots, heartbeats, requests, letters = joint_reads.read_together(database, reads)
+    return Overview(snapshots[0] if snapshots else None, heartbeats, requests, letters)
 
 
 def save_snapshot(database: Db, snapshot: Mapping[str, Any], at: datetime) -> None:
@@ -78,20 +103,10 @@ def finish_request(database: Db, request: Document, state: str, count: int, at: 
     database[REQUESTS].update_one({"_id": request["_id"]}, {"$set": changes})
 
 
-def recent_requests(database: Db, limit: int = 10) -> list[Document]:
-    """Return the most recent requests."""
-    return list(database[REQUESTS].find({}, limit=limit).sort("at", DESCENDING))
-
-
 def set_aside(database: Db, letter: Mapping[str, Any], at: datetime) -> None:
     """Store a dead letter with its body, unless it is already stored."""
     key = f"{letter['handler']}:{letter['key']}"
     database[ASIDE].update_one({"_id": key}, {"$setOnInsert": {**letter, "at": at}}, upsert=True)
-
-
-def list_set_aside(database: Db, limit: int = 20) -> list[Document]:
-    """Return the dead letters most recently set aside, without their bodies."""
-    return list(database[ASIDE].find({}, _WITHOUT_BODY, limit=limit).sort("at", DESCENDING))
 
 
 def find_set_aside(database: Db, handler: str, key: str) -> Sequence[Document]:

@@ -16,7 +16,6 @@ from shared.pages.rendering import empty_fragment
 from shared.refusal import Invalid
 from shared.replicas.volunteers import Replicas
 from shared.security.auth import Identity, OutOfScope
-from shared.storage import kernel
 from shared.storage.mongo import Db, Document
 from shared.time.clock import system_clock
 from shared.web import allow, current
@@ -53,12 +52,9 @@ def pages(
     @allow("coordinator")
     def health() -> Response:
         """Render the service's workers, queues and dead letters, or with ``banner`` a warning."""
-        snapshot, heartbeats, now = (
-            bus_store.load_snapshot(database),
-            kernel.live_workers(database),
-            system_clock(),
-        )
-        state = state_of(snapshot, heartbeats, now, undelivered=undelivered())
+        overview = bus_store.load_overview(database)
+        heartbeats = overview.heartbeats
+        state = state_of(overview.snapshot, heartbeats, system_clock(), undelivered=undelivered())
         if "banner" in request.args:
             if state.light != "danger":
                 return empty_fragment()
@@ -69,12 +65,12 @@ def pages(
             service=service,
             title=title,
             work=work,
-            seen=snapshot,
+            seen=overview.snapshot,
             state=state,
             workers=len(heartbeats),
             relayed_at=max(times, default=None),
-            requests=bus_store.recent_requests(database),
-            aside=bus_store.list_set_aside(database),
+            requests=overview.requests,
+            aside=overview.set_aside,
             reason=explain_reason,
             stopped=_handlers_in_state(heartbeats, "stopped"),
             held=_handlers_in_state(heartbeats, "held"),

@@ -8,13 +8,13 @@ from shared.imports import jobs
 from shared.imports.choices import SKIP, Choices
 from shared.imports.importer import Entry, Importer
 from shared.imports.mapping import read_rules
+from shared.imports.masking import mask_ids
 from shared.imports.reading.lines import BY_CHOICE
-from shared.imports.review import remembered, same_file, store
 from shared.imports.review.listing import list_choices
-from shared.imports.review.masking import mask_ids
 from shared.imports.review.model import OVERVIEW, QUESTIONS, Overview
 from shared.imports.review.recorder import ReviewRecorder
 from shared.imports.review.sheet import error_text, masked_text
+from shared.imports.store import remembered, reviews, same_file
 from shared.imports.validation import ImportValidation
 from shared.storage.mongo import Db, Document
 from shared.time.clock import Clock
@@ -73,7 +73,7 @@ def check_file(
         # The overview is last, as the pages count each table's refused rows.
         pages = chain(recorder.pages(validation.known), [(OVERVIEW, overview)]) if recorder else ()
         parts: Iterator[tuple[str, object]] = chain([(QUESTIONS, questions)], pages)
-        store.save(database, importer, job["_id"], outcome["review"], parts, until)
+        reviews.save(database, importer, job["_id"], outcome["review"], parts, until)
     is_imported = not (job["dry_run"] or is_refused(job, outcome))
     if is_imported and validation.entries:
         outcome |= sealed

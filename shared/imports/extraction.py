@@ -13,6 +13,7 @@ from shared.imports.headings import HeadingIndex, is_serial_heading
 from shared.imports.importer import ParsedRow
 from shared.imports.layout import Heading, Interpret, Layout, Reason
 from shared.imports.mapping import FieldMap, check_header, read_rules, variant_fields
+from shared.imports.masking import mask_numbers
 from shared.imports.organisations import KnownPlaces, drop_report_places
 from shared.imports.parsing import RowParser
 from shared.imports.questions import FileAmbiguous, Option, Question
@@ -26,7 +27,6 @@ from shared.imports.reading.name_lists import split_rows
 from shared.imports.reading.other_people import ask_about_other_people
 from shared.imports.reading.proposals import list_proposals, propose_name
 from shared.imports.reading.tables import find_tables
-from shared.imports.review.masking import mask_numbers
 from shared.imports.rows import Row, format_ranges, mask_long_numbers
 from shared.imports.sheets import GUIDE
 from shared.imports.units import size_of

@@ -13,8 +13,8 @@ from werkzeug.datastructures import CombinedMultiDict, FileStorage
 from shared.imports import jobs, sheets
 from shared.imports.choices import Choices
 from shared.imports.importer import Importer
+from shared.imports.masking import mask_ids
 from shared.imports.review import schemas
-from shared.imports.review.masking import mask_ids
 from shared.imports.review.model import count_pages
 from shared.imports.review.repairs import Review
 from shared.refusal import NotFound

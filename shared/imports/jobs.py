@@ -24,7 +24,7 @@ A job's document:
     earlier_by         who uploaded or repaired the previews that this one replaces
     summary            the totals and warnings of the importer
     replaced_by        the preview of the same file with other choices
-    review             the id of the stored review: see shared.imports.review.store
+    review             the id of the stored review: see shared.imports.store.reviews
     labels             bytes, encrypted and removed like the file: the wording of answers
     edits              [{zh, en}], the choices in words, for an approver; none if confidential
     layout             the id under which the choices are remembered after the import
@@ -33,7 +33,7 @@ A job's document:
     remembered         True if remembered choices were applied
     awaiting           the refused rows whose problems are all questions
     skipped_by_choice  the lines that the user skipped, which are not in ``total``
-    file_size, sealed_choices   of an imported file: see shared.imports.review.same_file
+    file_size, file_proof, sealed_choices   of an imported file: see shared.imports.store.same_file
     imported_at        when the identical file was imported before
     repeats_choices    True if the choices of that import were applied
     follows            the confirmed job of another importer, whose file this preview reads too
@@ -60,8 +60,7 @@ from shared.imports.mapping import add_choices, read_rules
 from shared.imports.organisations import KnownPlaces
 from shared.imports.questions import FileAmbiguous
 from shared.imports.reading.meanings import ColumnsMissing
-from shared.imports.review import remembered, same_file
-from shared.imports.review import store as reviews
+from shared.imports.store import remembered, reviews, same_file
 from shared.memory import release_free_memory
 from shared.refusal import Conflict, Forbidden, NotFound
 from shared.security.auth import Identity
@@ -409,3 +408,9 @@ def expire_previews(database: Db, now: datetime) -> None:
     expired = {"kept_until": {"$lte": now}}
     unset = {**WITHOUT_FILES, "kept_until": "", "edits": ""}
     database[COLLECTION].update_many(expired, {"$unset": unset})
+
+
+def forget_choices(database: Db) -> None:
+    """Delete the choices with which files were imported. They name people and cannot be edited."""
+    with_choices = {"sealed_choices": {"$exists": True}}
+    database[COLLECTION].update_many(with_choices, {"$unset": {"sealed_choices": ""}})

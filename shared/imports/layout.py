@@ -7,8 +7,8 @@ from typing import Any, NamedTuple
 
 from shared.imports.captions import SECTION_TITLE, SHEET_NAME, TITLE
 from shared.imports.choices import Choices
+from shared.imports.masking import mask_ids
 from shared.imports.questions import Question, Tick
-from shared.imports.review.masking import mask_ids
 from shared.refusal import Invalid
 from shared.spreadsheets import Line, Merge
 from shared.spreadsheets.columns import column_name

@@ -20,7 +20,7 @@ from shared.ids import new_id
 from shared.imports.checking import check_file, is_refused
 from shared.imports.importer import Entry, Importer
 from shared.imports.jobs import COLLECTION, PREVIEW_LIFETIME, STAGED, expire_previews
-from shared.imports.review import store as reviews
+from shared.imports.store import reviews
 from shared.memory import release_free_memory
 from shared.storage.faults import is_data_error
 from shared.storage.mongo import Busy, Db, Document, transaction

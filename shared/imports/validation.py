@@ -12,8 +12,8 @@ from bson.raw_bson import RawBSONDocument
 from shared.imports.columns import CellMissing, Column
 from shared.imports.importer import Entry, Importer, ParsedRow
 from shared.imports.jobs import is_strict
+from shared.imports.masking import mask_secret
 from shared.imports.parsing import RowParser
-from shared.imports.review.masking import mask_secret
 from shared.imports.review.model import RowProblem, Text
 from shared.imports.review.open_questions import OpenQuestions
 from shared.imports.review.recorder import ReviewRecorder

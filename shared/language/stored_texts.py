@@ -1,5 +1,8 @@
 """Texts that the system stores where a user's name or reason would be, and their translations."""
 
+import re
+
+from shared.contracts.activity_fields import WITHHELD_ADDRESS
 from shared.contracts.volunteer_fields import ERASED_NAME
 
 MERGED = "重复的志愿者资料已合并 / duplicate volunteer profiles were merged"
@@ -15,18 +18,66 @@ ENDING_UNDONE = "已撤销结束活动 / ending the activity was undone"
 VISIT_TITLE = "关爱服务（走访）"
 VISIT_WITHDRAWN = "走访已作废或时长被驳回 / the visit was voided or its hours were rejected"
 
+TAPPED_BY_MISTAKE = "误点撤销 · tapped by mistake"
+OFFLINE_CHECK_OUT = "离线点名签退 · checked out by offline roll call"
+AFTER_DEATH = "签到日期在去世之后 · checked in after the date of death"
+SHIFT_ADDED_BY_MISTAKE = "增加的场次已撤回 · the shift was added by mistake"
+ORGANISATION_CLOSED = "主办单位已停用 · the organisation was closed"
+POSTPONED = "活动改期 · the shift was postponed"
+MOVED = "调到其他场次 · moved to another shift"
+TOO_FEW_LESSONS = "考勤更正后未达到到课比例 · too few lessons after a correction"
+NOT_COLLECTED = "逾期未领取 · not fetched in time"
+DUTY_ROTA = "值班表 · duty rota"
+DUTY_CHANGED = "值班安排有调整 · the duty's schedule has changed"
+DUTY_CLOSED = "暂停值班 · the duty is closed"
+DUTY_HOLIDAY = "节假日不值班 · there is no duty on holidays"
+REMARK = "备注 · Remark"
+
+_SEPARATOR = re.compile(" [/·] ")
+_BILINGUAL = (
+    MERGED,
+    UNMERGED,
+    CLAIMED,
+    OVERLAP_REASON,
+    CORRECTED_REASON,
+    ACTIVITY_ENDED,
+    CHECKED_AT_ENDING,
+    ENDING_UNDONE,
+    VISIT_WITHDRAWN,
+    TAPPED_BY_MISTAKE,
+    OFFLINE_CHECK_OUT,
+    AFTER_DEATH,
+    SHIFT_ADDED_BY_MISTAKE,
+    ORGANISATION_CLOSED,
+    POSTPONED,
+    MOVED,
+    TOO_FEW_LESSONS,
+    NOT_COLLECTED,
+    DUTY_ROTA,
+    DUTY_CHANGED,
+    DUTY_CLOSED,
+    DUTY_HOLIDAY,
+    REMARK,
+)
 TRANSLATIONS = {
     VISIT_TITLE: ["关爱服务", "Care service"],
     ERASED_NAME: [ERASED_NAME, "Deleted volunteer"],
-    **{
-        text: text.split(" / ")
-        for text in (MERGED, UNMERGED, CLAIMED, OVERLAP_REASON, CORRECTED_REASON, VISIT_WITHDRAWN)
-    },
-    **{text: text.split(" / ") for text in (ACTIVITY_ENDED, CHECKED_AT_ENDING, ENDING_UNDONE)},
+    **{text: _SEPARATOR.split(text) for text in _BILINGUAL},
 }
 
 
 def localise(text: str, language: str) -> str:
     """Return one of these texts in the language, and any other text unchanged."""
     zh, en = TRANSLATIONS.get(text, (text, text))
+    return zh if language == "zh" else en
+
+
+def localise_address(address: str, language: str) -> str:
+    """Return an address for a message. A shelter's is withheld in the reader's language.
+
+    Pages leave that text as it is stored, because their forms send it back.
+    """
+    if address != WITHHELD_ADDRESS:
+        return address
+    zh, en = _SEPARATOR.split(address)
     return zh if language == "zh" else en

@@ -16,6 +16,7 @@ from shared.messaging.outcomes import Done, Hold, Outcome, Poison
 from shared.refusal import NotYet, Refusal, TooMany
 from shared.storage.faults import is_data_error
 from shared.storage.mongo import Busy
+from shared.storage.read_cache import cached_reads
 
 # Exceptions that indicate a bad event rather than an infrastructure failure.
 _EVENT_ERRORS = (
@@ -85,7 +86,8 @@ def _run_or_bisect(handler: Handler, received: list[ReceivedEvent]) -> list[Outc
     """
     try:
         batch = Batch([item.event for item in received])
-        return handler.work(batch) or [Done()] * len(received)
+        with cached_reads():
+            return handler.work(batch) or [Done()] * len(received)
     except Exception as error:
         if len(received) == 1 and _is_event_error(error):
             return [Poison(f"{type(error).__name__}: {error}"[:500])]

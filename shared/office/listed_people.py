@@ -19,4 +19,9 @@ HOLD_LABELS: dict[HoldReason, Bilingual] = {
         "计时规则要求先登记证件，补填证件号码后计入时长。",
         "The hour rules require an ID first. The hours are credited once it is added.",
     ),
+    "own_witness": Bilingual(
+        "考勤由志愿者本人登记，另一位负责人核实后计入时长。",
+        "The volunteer recorded this attendance herself. "
+        "The hours are credited once another organiser confirms it.",
+    ),
 }

@@ -16,7 +16,6 @@ from shared.pages.gathering import contribute
 from shared.pages.rendering import empty_fragment
 from shared.security.auth import Identity
 from shared.storage.mongo import query_deadline
-from shared.storage.read_cache import cached_reads
 from shared.web import allow, current
 from shared.web.schemas import Instant
 
@@ -94,9 +93,8 @@ def task_pages(service: str, list_tasks: TaskSource, cards: CardSources | None =
     return routes
 
 
-@cached_reads()
-def _render_cards(cards: CardSources, deadline: float) -> dict[str, str]:
-    rendered = {}
+def _render_cards(cards: CardSources, deadline: float) -> dict[str, str | None]:
+    rendered: dict[str, str | None] = dict.fromkeys(cards)
     for name, render in cards.items():
         try:
             with query_deadline(deadline):

@@ -19,8 +19,8 @@ _TASK_FIELDS = [field.name for field in fields(Task)]
 
 class Share(NamedTuple):
     tasks: list[Task]
-    cards: dict[str, str]
-    """The HTML of each card beside the list, by name."""
+    cards: dict[str, str | None]
+    """The HTML of each card beside the list, by name. None if it failed or took too long."""
 
 
 def dump_share(share: Share) -> JsonDict | list[JsonDict]:

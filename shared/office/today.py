@@ -127,6 +127,7 @@ def pages() -> Pages:
             name: Markup(html)  # noqa: S704 - from a service's template; only nginx can post here
             for share in shares
             for name, html in share.cards.items()
+            if html is not None
         }
         chosen = _FILTERS[view["show"]]
         matches = [task for task in tasks if chosen.matches(task)]
@@ -140,6 +141,7 @@ def pages() -> Pages:
             rest=_fold(matches, _FIRST_ROWS, view),
             phone_rest=_fold(matches, _PHONE_ROWS, view),
             missing=[SERVICE_NAMES[service] for service in missing],
+            lacks_cards=any(None in share.cards.values() for share in shares),
             empty_text=chosen.empty_text,
         )
 

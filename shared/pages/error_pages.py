@@ -164,6 +164,7 @@ def _render_error(error: Exception, status: int, text: str, wait: int | None = N
         name=request_id.get(),
         confirmation_part=confirmation_part,
         is_refused_form=is_refused_form,
+        is_forbidden=status == 403,
     )
 
 

@@ -194,7 +194,17 @@ def _own_organisation_name() -> str:
 def _url_with_query(**changes: str) -> str:
     """Return the current URL with some query parameters replaced."""
     unchanged = {key: value for key, value in request.args.items() if key not in changes}
-    return f"{request.path}?{urlencode({**unchanged, **changes})}"
+    return f"{_path_for_links()}?{urlencode({**unchanged, **changes})}"
+
+
+def _path_for_links() -> str:
+    """Return the current path or, if no link can open it, that of the page that posted here."""
+    is_form_target = request.url_rule is not None and "GET" not in (request.url_rule.methods or ())
+    origin = f"{request.scheme}://{request.host}"
+    referrer = request.referrer or ""
+    if is_form_target and referrer.startswith(f"{origin}/"):
+        return safe_local_url(referrer.removeprefix(origin).partition("?")[0])
+    return request.path
 
 
 def _office_navigation() -> navigation.Navigation | None:

@@ -17,10 +17,11 @@ from shared.imports import jobs
 from shared.messaging import dead_letters
 from shared.messaging.connection import connection_to
 from shared.privacy.redaction import Redactor, without_keys
+from shared.privacy.reports import IMPORT_JOBS, NameRedactor
 from shared.refusal import NotYet
 from shared.storage import downloads, kernel, outbox
 from shared.storage.archives import ArchiveStore
-from shared.storage.inventory import Inventory, Personal
+from shared.storage.inventory import Inventory, Personal, Rebuild
 from shared.storage.mongo import Db, Document, transaction, without_snapshots
 
 _RAW = CodecOptions(document_class=RawBSONDocument)
@@ -50,8 +51,13 @@ def erase(data: ServiceData, redactor: Redactor) -> int:
     editable = (entry.collection for entry in inventory.personal if not entry.immutable)
     for collection in (*editable, *inventory.office, jobs.COLLECTION):
         for key in _scan(database, collection, redactor.has_contact):
-            _rewrite(database, collection, key, redactor.redact)
-    _erase_temporary_data(database, redactor)
+            _rewrite(database, collection, key, redactor.redact, inventory.rebuilds.get(collection))
+    numbers = database["people"].distinct("number", {"_id": {"$in": redactor.record_ids}})
+    names = NameRedactor(redactor.names, numbers)
+    for report in (IMPORT_JOBS, *inventory.reports):
+        for key in _scan(database, report.collection, names.is_mentioned):
+            _rewrite(database, report.collection, key, partial(names.redact_report, report))
+    _erase_temporary_data(database, redactor, names)
     ArchiveStore(database).erase()
     _require_published(data, redactor)
     _redact_history(database, redactor)
@@ -92,7 +98,11 @@ def _scan(database: Db, collection: str, matches: Callable[[str], bool]) -> Iter
 
 
 def _rewrite(
-    database: Db, collection: str, key: object, change: Callable[[Document], Document]
+    database: Db,
+    collection: str,
+    key: object,
+    change: Callable[[Document], Document],
+    rebuild: Rebuild | None = None,
 ) -> None:
     """Edit a document in a transaction, so that no concurrent write is lost."""
     rows = database[collection]
@@ -102,14 +112,21 @@ def _rewrite(
         untouched = {outbox.FIELD: before.pop(outbox.FIELD)} if outbox.FIELD in before else {}
         if (after := change(before)) != before:
             rows.replace_one({"_id": key}, after | untouched, session=session)
+            if rebuild:
+                rebuild(database, str(key), session)
 
     transaction(database, work)
 
 
-def _erase_temporary_data(database: Db, redactor: Redactor) -> None:
-    database[downloads.COLLECTION].delete_many({"owner": {"$in": redactor.record_ids}})
+def _erase_temporary_data(database: Db, redactor: Redactor, names: NameRedactor) -> None:
+    # Anybody's waiting download may list the person, and it is encrypted.
+    database[downloads.COLLECTION].delete_many({})
+
+    def is_mentioned(text: str) -> bool:
+        return redactor.is_mentioned(text) or names.is_mentioned(text)
+
     # A retry without its stored response is recognised by the command id, as after a crash.
-    for key in _scan(database, kernel.RESPONSES, redactor.is_mentioned):
+    for key in _scan(database, kernel.RESPONSES, is_mentioned):
         database[kernel.RESPONSES].delete_one({"_id": key, "answer": {"$ne": None}})
     for key in _scan(database, jobs.STAGED, redactor.has_contact):
         # A staged profile would bring the person back; other rows only mention them.
@@ -117,6 +134,7 @@ def _erase_temporary_data(database: Db, redactor: Redactor) -> None:
         _rewrite(database, jobs.STAGED, key, redactor.redact)
     # An uploaded file cannot be edited, so unconfirmed previews expire now.
     jobs.expire_previews(database, datetime.max.replace(tzinfo=UTC))
+    jobs.forget_choices(database)
 
 
 def _redact_history(database: Db, redactor: Redactor) -> None:

@@ -40,5 +40,4 @@ def _carry_out(event: Event, data: ServiceData) -> JsonDict:
     deleted = {"_id": request["volunteer_id"], "revision": {"$gte": request["revision"]}}
     if not data.database["people"].find_one(deleted, ["_id"]):
         raise NotYet
-    redactor = Redactor(request["record_ids"], request["contacts"], request["own_records_only"])
-    return {"retained": erase(data, redactor)}
+    return {"retained": erase(data, Redactor.for_request(request))}

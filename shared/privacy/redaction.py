@@ -1,13 +1,13 @@
 """Remove one person's details from text, documents and events."""
 
 import re
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
-from typing import Any
+from typing import Any, Self
 
 import phonenumbers
 
-from shared.contracts import activities, activities_sign_ups, volunteers
+from shared.contracts import activities, activities_sign_ups, volunteers, volunteers_privacy
 from shared.contracts.volunteer_fields import ERASED_NAME, ON_ROSTER, PAST_FIELDS
 
 REDACTED = "***"
@@ -45,6 +45,7 @@ _OVERWRITTEN: dict[str, dict[str, object]] = {
 _DROPPED = {
     activities.AttendanceRecorded.type: ("device", "distance"),
     activities_sign_ups.SignUpWithdrawn.type: ("reason",),
+    volunteers_privacy.ErasureRequested.type: ("names",),
 }
 
 
@@ -52,11 +53,17 @@ class Redactor:
     """A remover of one person's details. ``contacts`` are E.164 numbers and email addresses.
 
     With ``own_records_only`` they are removed only from data that refers to the person by id.
+    ``names`` stay in free text; they are for the reports of ``shared.privacy.reports``.
     """
 
     def __init__(
-        self, record_ids: Sequence[str], contacts: Sequence[str], own_records_only: bool = False
+        self,
+        record_ids: Sequence[str],
+        contacts: Sequence[str],
+        own_records_only: bool = False,
+        names: Sequence[str] = (),
     ) -> None:
+        self.names = list(names)
         self._own_records_only = own_records_only
         self.record_ids, self.contacts = list(record_ids), list(contacts)
         self._patterns: list[re.Pattern[str]] = []
@@ -73,6 +80,16 @@ class Redactor:
                 )
                 prefix = rf"(?<!\d)(?:(?:\+|00)?{phone.country_code}[\s-]?|0)?"
                 self._add(prefix, r"[\s.()（）－-]{0,3}".join(digits), r"(?!\d)")
+
+    @classmethod
+    def for_request(cls, request: Mapping[str, Any]) -> Self:
+        """Build the redactor for an erasure request. Those of release 0.5 have no names."""
+        return cls(
+            request["record_ids"],
+            request["contacts"],
+            request["own_records_only"],
+            request.get("names", ()),
+        )
 
     def _add(self, before: str, contact: str, after: str) -> None:
         self._patterns.append(re.compile(before + contact + after, re.IGNORECASE))

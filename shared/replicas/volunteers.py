@@ -135,7 +135,6 @@ class Replicas:
                 database, "people", "volunteer_id", (*people, *MERGE_FIELDS)
             )
 
-    @cacheable
     def person(self, volunteer_id: str) -> Document | None:
         return self.kept["people"].get(volunteer_id)
 
@@ -161,11 +160,9 @@ class Replicas:
         query = {"name": typed, **in_subtrees("organisation_path", paths)}
         return list(self.kept["people"].rows.find(query, limit=5))
 
-    @cacheable
     def organisation(self, organisation_id: str) -> Document | None:
         return self.kept["organisations"].get(organisation_id)
 
-    @cacheable
     def organisations(self, organisation_ids: Iterable[str]) -> dict[str, Document]:
         return self.kept["organisations"].get_many(organisation_ids)
 
@@ -217,7 +214,6 @@ class Replicas:
             return own
         return min(self.within(paths), key=_depth, default=None)
 
-    @cacheable
     def moves_since(self, year: int) -> list[Document]:
         """Return the organisations that were moved or merged after the end of ``year``."""
         query = {"former_parents.last_year": {"$gte": year}}
@@ -288,7 +284,6 @@ class Replicas:
         successor = self.final_successor(record["organisation_id"]) or {}
         return str(successor.get("path", record["organisation_path"]))
 
-    @cacheable
     def with_predecessors(self, organisation_ids: Sequence[str]) -> list[str]:
         """Add the organisations that were merged into these, directly or not."""
         ids, rows = [*organisation_ids], self.kept["organisations"].rows

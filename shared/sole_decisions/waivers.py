@@ -76,17 +76,21 @@ def waive(
     role: str = "coordinator",
     excluding: Collection[str] = (),
     counting_below: bool = False,
+    up_to: str | None = None,
 ) -> Waiver:
     """Return a waiver if the caller is the only coordinator at or above ``path``.
 
     Otherwise raise ``refusal``. Colleagues count if they have ``role``, or had it within the
     waiting period. ``excluding`` names those who cannot decide either, such as the person whose
-    hours these are; if the caller is among them, everybody counts.
+    hours these are; if the caller is among them, everybody counts. With ``up_to``, the id of an
+    organisation on the path, colleagues above that one do not count.
     """
     if by.key or not by.reaches("coordinator", path):
         raise refusal
     ids = path.strip("/").split("/")
     organisation_id = ids[-1]
+    if up_to:
+        ids = ids[ids.index(up_to) :]
     if counting_below:
         subtree = in_subtrees("path", [path])
         ids += office.store.database["organisations"].distinct("_id", subtree)

@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from typing import Any, Generic, TypeVar, TypeVarTuple
 
 from shared.storage.mongo import RETRY_TIMEOUT_SECONDS, Busy
+from shared.storage.read_cache import cached_reads, current_scope, forget_reads
 
 Item = TypeVar("Item")
 Result = TypeVar("Result")
@@ -34,6 +35,7 @@ class Call(Generic[Item]):
 
     def run(self, function: Callable[[*Arguments], Value], *arguments: *Arguments) -> Value:
         """Call ``function`` on behalf of this caller."""
+        self.context.run(current_scope.set, current_scope.get())  # the batch's reads are newer
         return self.context.run(function, *arguments)
 
 
@@ -102,6 +104,7 @@ class Batcher:
             self._wait(waiter, queue)
         if not waiter.outcome:
             self._lead(key, queue, process)
+        forget_reads()  # another thread may have written for this caller
         [outcome] = waiter.outcome
         if isinstance(outcome, Exception):
             raise outcome
@@ -133,7 +136,9 @@ class Batcher:
         # The others may retry if the leader's thread is interrupted.
         outcomes: Sequence[Result | Exception] = [Busy(seconds=1)] * len(batch)
         try:
-            outcomes = process([waiter.call for waiter in batch])
+            # The other callers may have arrived after the leader's own reads.
+            with cached_reads():
+                outcomes = process([waiter.call for waiter in batch])
         except Exception as error:
             outcomes = [error] * len(batch)
         finally:

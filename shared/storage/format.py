@@ -20,7 +20,7 @@ from pymongo import UpdateOne
 from pymongo.collection import Collection
 
 from shared.ids import new_id
-from shared.storage import kernel, leases
+from shared.storage import cache_version, kernel, leases
 from shared.storage.indexes import Indexes, sync_indexes
 from shared.storage.mongo import Db, Document, without_snapshots
 
@@ -67,6 +67,14 @@ class Format:
     @property
     def version(self) -> int:
         return FIRST + len(self.steps)
+
+
+def cache_migration(version: int) -> Migration:
+    """Build the migration that stops earlier releases, whose writes no cache would notice.
+
+    The new format alone does that, and ``migrate`` then stores the first version.
+    """
+    return Migration(version, "slow-changing data has a version", lambda _, __: None)
 
 
 def rewrite(
@@ -139,6 +147,7 @@ def migrate(
             _run_migrations(database, target, tell, progress)
     else:
         _write_state(database, target.version, target.version)
+    cache_version.renew(database)  # migrations and restores write without recording changes
     return sync_indexes(database, target.indexes)
 
 

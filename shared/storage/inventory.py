@@ -7,7 +7,9 @@ undeclared ones.
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass, field
-from typing import Literal
+from typing import Literal, NamedTuple
+
+from pymongo.client_session import ClientSession
 
 from shared.storage.mongo import Db, Document
 from shared.storage.powers import Power
@@ -84,6 +86,17 @@ def derived(
     return Personal(collection, "", "", erasure, owner=paths, prefix=prefix, exported=False)
 
 
+class Report(NamedTuple):
+    """The fields of a collection that Kindhours compiles from a file. Erasure removes names too."""
+
+    collection: str
+    fields: tuple[str, ...]
+
+
+Rebuild = Callable[[Db, str, ClientSession], None]
+"""A function that renews the indexes and digests of the document with this id."""
+
+
 @dataclass(frozen=True, slots=True)
 class Located:
     """A collection whose documents name an organisation, and how they follow a move or merger.
@@ -118,7 +131,7 @@ INFRASTRUCTURE = (
     *("archive_files.pending", "archive_numbers"),
     *("bus_seen", "bus_wishes", "downloads", "endings", "format", "leases", "worker_beats"),
     *("data_keys", "data_replies", "move_outs", "organisations", "site", "usage"),
-    "secrets_confirmations",
+    *("cache_version", "secrets_confirmations"),
     "inbox",  # event ids, left by the first release
 )
 _LOCATED_INFRASTRUCTURE = located("rewrite", "imports", "move_outs")
@@ -130,8 +143,9 @@ class Inventory:
 
     ``office`` records are about something else, but name the staff who acted or hold free text;
     erasure removes the person's contact details from that text. Erasure never reads the ``exempt``
-    ones: settings, counters, keys and file contents. ``erasure_steps`` erase what no owner field
-    can describe, given the database and the person's ids.
+    ones, and docs/develop/storage.md must give the reason for each. ``erasure_steps`` erase what no
+    owner field can describe, given the database and the person's ids. ``rebuilds`` names, by
+    collection, the function to call when erasure has edited one of its documents.
 
     Each collection is also either ``located`` or, if it names no organisation, ``unlocated``.
     ``move_steps`` update what is derived from the tree, and return the number of changes.
@@ -148,6 +162,8 @@ class Inventory:
     office: tuple[str, ...] = ()
     exempt: tuple[str, ...] = ()
     erasure_steps: tuple[Callable[[Db, Sequence[str]], None], ...] = ()
+    rebuilds: Mapping[str, Rebuild] = field(default_factory=dict)
+    reports: tuple[Report, ...] = ()
     located: tuple[Located, ...] = ()
     unlocated: tuple[str, ...] = ()
     move_steps: tuple[Callable[[Db], int], ...] = ()

@@ -97,8 +97,12 @@ def remove_heartbeat(database: Db, owner: str) -> None:
 
 def live_workers(database: Db) -> list[Document]:
     """Return the heartbeats within 15 seconds of now, ignoring any dated further ahead."""
+    return list(database[HEARTBEATS].find(live_filter()))
+
+
+def live_filter() -> Document:
     now = system_clock()
-    return list(database[HEARTBEATS].find({"at": {"$gte": now - _STALE, "$lte": now + _STALE}}))
+    return {"at": {"$gte": now - _STALE, "$lte": now + _STALE}}
 
 
 def is_publishing_stalled(snapshot: Mapping[str, Any] | None, now: datetime) -> bool:

@@ -18,6 +18,8 @@ from pymongo.read_concern import ReadConcern
 
 from shared.refusal import TooMany
 from shared.settings import Settings
+from shared.storage.cached_collections import ServiceDatabase
+from shared.storage.read_cache import cached_reads
 
 Document = dict[str, Any]
 Db = Database[Document]
@@ -103,7 +105,9 @@ def connect(settings: Settings, *, snapshot_reads: bool = True) -> Db:
         connect=False,
     )
     read_concern = _SnapshotReads("snapshot") if snapshot_reads else None
-    return client.get_database(settings.mongo_database, read_concern=read_concern)
+    return ServiceDatabase(
+        client, settings.mongo_database, settings.service, read_concern=read_concern
+    )
 
 
 def without_snapshots(database: Db) -> Db:
@@ -129,7 +133,8 @@ def one_snapshot(database: Db) -> Iterator[None]:
     at = committed_time(database)
     token = _pin.set(_Pin(at, time.monotonic() + _PIN_SECONDS) if at else None)
     try:
-        yield
+        with cached_reads(is_pinned=True):
+            yield
     finally:
         _pin.reset(token)
 
@@ -183,13 +188,14 @@ def _run_attempt(session: ClientSession, work: Callable[[ClientSession], Result]
         write_concern=WriteConcern("majority"),
         read_preference=ReadPreference.PRIMARY,
     )
-    try:
-        result = work(session)
-    except BaseException:
-        if session.in_transaction:
-            session.abort_transaction()
-        raise
-    _commit(session)
+    with cached_reads(is_transaction=True):
+        try:
+            result = work(session)
+        except BaseException:
+            if session.in_transaction:
+                session.abort_transaction()
+            raise
+        _commit(session)
     return result
 
 

@@ -53,8 +53,10 @@ def redate_future(database: Db, now: datetime) -> None:
 
 def load_active(database: Db, now: datetime) -> dict[str, tuple[float, str]]:
     """Return active revocations as {volunteer or session id: (Unix cut-off time, command id)}."""
-    rows = database[COLLECTION].find({"until": {"$gt": now}}, {"before": 1, "command": 1})
+    # The same query at any time, so that it can be cached. Expired ones are soon deleted.
+    rows = database[COLLECTION].find({"until": {"$type": "date"}}, ["before", "until", "command"])
     return {
         revocation["_id"]: (revocation["before"].timestamp(), revocation["command"])
         for revocation in rows
+        if revocation["until"] > now
     }

@@ -11,6 +11,7 @@ from shared.context import request_id
 from shared.ids import new_id
 from shared.observability import logs
 from shared.observability.metrics import REQUESTS
+from shared.storage.read_cache import cached_reads
 from shared.web.request_log import HELP_PATH
 from shared.web.spans import trace_requests
 
@@ -58,7 +59,8 @@ class RequestMiddleware:
             headers += [pair for pair in self._default_headers(environ) if pair[0] not in present]
             return start_response(line, headers, *exc_info)
 
-        response = self._wsgi_app(environ, start_with_headers)
+        with cached_reads():
+            response = self._wsgi_app(environ, start_with_headers)
         _drain_body(environ)
         return response
 

@@ -2,13 +2,16 @@
 
 import json
 import re
+from functools import lru_cache
 from itertools import islice
 from typing import Any
 
 from flask import Flask, Response, g, request
 from marshmallow import ValidationError
 from pymongo.errors import PyMongoError
+from werkzeug.datastructures import LanguageAccept
 from werkzeug.exceptions import HTTPException
+from werkzeug.http import parse_accept_header
 
 from shared import refusal
 from shared.context import request_id
@@ -35,10 +38,16 @@ def language() -> str:
     """Return "zh" or "en" from the page choice, Accept-Language or the profile, in that order."""
     if chosen := g.get("language_chosen"):
         return str(chosen)
-    if request.headers.get("Accept-Language"):
-        return request.accept_languages.best_match(["zh", "en"], "zh") or "zh"
+    if accepted := request.environ.get("HTTP_ACCEPT_LANGUAGE"):
+        return _best_language(accepted)
     identity = g.get("identity")
     return identity.language if identity else "zh"
+
+
+@lru_cache(maxsize=64)
+def _best_language(accepted: str) -> str:
+    """Choose by an Accept-Language header. A page asks for each of its hundreds of texts."""
+    return parse_accept_header(accepted, LanguageAccept).best_match(["zh", "en"], "zh") or "zh"
 
 
 def problem(

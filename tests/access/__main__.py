@@ -3,13 +3,14 @@
 import os
 from contextlib import ExitStack
 
-from deploy.local.embedded import temporary_mongo
+from tests import query_cache
 from tests.access.matrix import TABLE, format_table, measure_all
-from tests.databases import drop_spare_databases
+from tests.databases import drop_spare_databases, temporary_test_mongo
 
+query_cache.install()
 with ExitStack() as stack:
     uri = os.environ.get("KINDHOURS_TEST_MONGO_URI")
-    uri = uri or stack.enter_context(temporary_mongo(durable=False))
+    uri = uri or stack.enter_context(temporary_test_mongo())
     stack.callback(drop_spare_databases, uri)
     rows = measure_all(uri)
 TABLE.write_text(format_table(rows))

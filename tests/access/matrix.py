@@ -10,7 +10,6 @@ from typing import Any, NamedTuple
 from unittest.mock import patch
 from zlib import crc32
 
-from pymongo import DeleteMany, InsertOne
 from pymongo.uri_parser import parse_uri
 
 from shared.contracts.catalogue import SERVICES
@@ -18,9 +17,8 @@ from shared.pages import cookies
 from shared.security.tokens import verify
 from tests.access.office import Office, Proof, build_office
 from tests.access.probes import Probe, build_probes
-from tests.databases import borrowed_database
+from tests.databases import borrowed_database, replace_documents
 from tests.network_guard import only_reaching
-from tests.simulation.query_cache import QueryCache
 from tests.simulation.system import open_system
 
 TABLE = Path(__file__).with_name("matrix.txt")
@@ -201,15 +199,13 @@ class Matrix:
         return Outcome(status, is_refused, frozenset(self._markers[session.caller].findall(text)))
 
     def _take_back_writes(self) -> None:
-        system, writes = self._system, []
+        system = self._system
         changed = {row for row in system.writes.take() if row[1] != "leases"}
-        for database, collection in changed:
-            rows = self._start.documents[system.service_of_database[database]].get(collection, ())
-            name = f"{database}.{collection}"
-            writes += [DeleteMany({}, namespace=name), *(InsertOne(row, name) for row in rows)]
-        if writes:
-            system.db.volunteers.client.bulk_write(writes)
-            system.writes.versions.update(changed)  # the listener does not see this command
+        documents = {}
+        for database, name in changed:
+            snapshot = self._start.documents[system.service_of_database[database]]
+            documents[database, name] = snapshot.get(name, [])
+        replace_documents(system.db.volunteers.client, documents)
         for database in {database for database, _ in changed}:
             system.restart(system.service_of_database[database])
 
@@ -229,7 +225,6 @@ def open_matrix(mongo_uri: str) -> Iterator[Matrix]:
         stack.enter_context(only_reaching(parse_uri(mongo_uri)["nodelist"]))
         names = {name: stack.enter_context(borrowed_database(mongo_uri, name)) for name in SERVICES}
         system = stack.enter_context(open_system(mongo_uri, names))
-        stack.enter_context(QueryCache(map(system.db.of, SERVICES), system.writes).enabled())
         office = build_office(system)
         # No token is revoked for longer than one request, so a reload would only cost time.
         stack.enter_context(patch("shared.web.revocation_cache.RELOAD_SECONDS", float("inf")))

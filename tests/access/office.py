@@ -251,4 +251,6 @@ def _staff_duty(office: Office) -> None:
     path = f"schedule/duties/{duty_id}"
     county.call(sun, f"POST {path}/people", volunteer_ids=[owner_id])
     leave = county.call(sun, f"POST {path}/leave", volunteer_id=owner_id, first_day=day)
+    closure = county.call(sun, f"POST {path}/closures", first_day=today(county, 300))
     office.ids |= {"duty_id": duty_id, "leave_id": leave["leave_id"]}
+    office.ids |= {"closure_id": closure["closure_id"]}

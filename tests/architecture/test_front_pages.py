@@ -5,6 +5,7 @@ PRESSED finds the labels that a guide quotes: *emphasised* in English, “quoted
 finds the (number, status) of each row in the table of features.
 """
 
+import os
 import re
 from functools import cache
 from pathlib import Path
@@ -26,11 +27,18 @@ SAID = re.compile(r'\b(?:t|Bilingual|Both|_kind|Part)\(\s*"([^"]*)",\s*"([^"]*)"
 PRESSED = {"md": re.compile(r"(?<!\*)\*([^*\n]+)\*(?!\*)"), "zh.md": re.compile(r"“([^”]+)”")}
 ROW = re.compile(r"^\| (\d+) \| .+? \| (.+?) \|", re.MULTILINE)
 STATES = {"**available**": "**可用**", "partial": "部分实现", "not available": "未实现"}
-PAGES = sorted(
-    page
-    for page in ROOT.rglob("*.md")
-    if not {"var", ".venv", ".pytest_cache"} & set(page.relative_to(ROOT).parts)
-)
+NOT_SOURCE = {"var", ".venv", ".git", ".pytest_cache"}
+
+
+def list_pages() -> list[Path]:
+    pages = []
+    for folder, subfolders, names in os.walk(ROOT):
+        subfolders[:] = set(subfolders) - NOT_SOURCE
+        pages += (Path(folder, name) for name in names if name.endswith(".md"))
+    return sorted(pages)
+
+
+PAGES = list_pages()
 
 
 def anchors(page: Path) -> set[str]:
@@ -44,6 +52,14 @@ def known() -> str:
     """Return the text of all files that may define a setting or a constant."""
     places = [ROOT / ".env.example", *files("deploy", "services", "shared")]
     return "\n".join(path.read_text(encoding="utf-8") for path in places)
+
+
+@cache
+def list_labels() -> list[tuple[str, str]]:
+    """Return the interface's labels, each in Chinese and English."""
+    sources = [*files("services", "shared"), *(ROOT / "services").rglob("*.html")]
+    sources += (ROOT / "shared").rglob("*.html")
+    return [label for path in sources for label in SAID.findall(path.read_text(encoding="utf-8"))]
 
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
@@ -71,13 +87,7 @@ def test_every_documented_command_and_setting_exists(page: Path) -> None:
 @pytest.mark.parametrize("language", PRESSED)
 @pytest.mark.parametrize("whom", ["volunteers", "organisers", "coordinators", "settings", "plans"])
 def test_every_label_that_a_guide_quotes_is_in_the_interface(whom: str, language: str) -> None:
-    sources = [*files("services", "shared"), *(ROOT / "services").rglob("*.html")]
-    sources += (ROOT / "shared").rglob("*.html")
-    said = {
-        words[language == "md"]
-        for path in sources
-        for words in SAID.findall(path.read_text(encoding="utf-8"))
-    }
+    said = {label[language == "md"] for label in list_labels()}
     tabs = [tab for section in MENU for tab in section.tabs]
     entries = [*MENU, *tabs, *(page for tab in tabs for page in tab.pages)]
     said |= {label["en" if language == "md" else "zh"] for label in CHOICE_LABELS.values()}

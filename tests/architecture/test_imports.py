@@ -41,6 +41,8 @@ PURE = {
     "shared.contracts.volunteer_fields",
     "shared.fields",
     "shared.hour_counting",
+    "shared.ids",  # new ids differ from run to run, but nothing is read or written
+    "shared.impacts.domain",
     "shared.integer_programs",  # a pure function, though computed in a child process
     "shared.json_types",
     "shared.language.english",
@@ -59,6 +61,7 @@ PURE = {
     "shared.time.births",
     "shared.time.dates",
     "shared.time.periods",
+    "shared.time.public_holidays",
     "shared.time.working_days",
 }
 BUS = ("nameko", "kombu", "eventlet", "amqp")
@@ -74,6 +77,14 @@ def layer_of(module):
     if not parts or parts[0] in ENTRY_POINTS:
         return None
     return parts[0] if parts[0] in RANKS else parts[1] if parts[1:] else None
+
+
+def test_every_source_folder_is_a_package():
+    """import-linter silently skips a folder without ``__init__.py``, and all that is below it."""
+    sources = files("services", "shared", "deploy")
+    folders = {folder for path in sources for folder in path.parents if ROOT in folder.parents}
+    skipped = [name_of(folder) for folder in folders if not (folder / "__init__.py").exists()]
+    assert sorted(skipped) == []
 
 
 def test_features_contain_only_the_standard_layers():

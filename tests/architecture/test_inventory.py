@@ -85,3 +85,11 @@ def test_every_collection_declares_once_whether_move_out_carries_it(service):
     declared = sorted((*inventory.moved_out, *inventory.left_behind))
     own = sorted(inventory.collections - {*INFRASTRUCTURE})
     assert declared == own, "export each collection and list it in `moved_out`, or in `left_behind`"
+
+
+def test_the_manual_gives_a_reason_for_each_collection_that_erasure_does_not_read():
+    manual = (ROOT / "docs/develop/storage.md").read_text(encoding="utf-8")
+    section = manual.partition("## What an erasure does not read")[2].partition("\n## ")[0]
+    explained = set(re.findall(r"`(\w+)`", section.partition("|---|---|")[2]))
+    exempt = {name for service in SERVICES for name in inventory_of(service).exempt}
+    assert {name.partition(".")[0] for name in exempt} == explained  # a bucket counts once

@@ -10,7 +10,7 @@ from collections import Counter
 import pytest
 
 from services.activities.attendance.api.schemas import MAX_ROLL_CALL_ROWS
-from services.activities.duties.domain import filling, pattern
+from services.activities.duties.domain import days_off, filling, pattern
 from services.activities.duties.operations.months import MAX_SEATS
 from services.activities.duties.views import sheet_picture
 from services.activities.import_export.domain.rows import MAX_SHIFTS
@@ -21,6 +21,7 @@ from services.activities.publishing.pages import form
 from services.activities.schedule import views as schedule_views
 from services.activities.schedule.operations import MAX_PEOPLE, MAX_SHEET_NAMES
 from services.activities.settings import ActivitySettings
+from services.activities.sign_ups.domain.companions import MAX_CHILDREN_ALONG
 from services.activities.start_now.operations import MAX_HOURS_AGO
 from services.hours.certificate_printing.domain import MAX_PRINTED_CERTIFICATES, MAX_PRINTED_ENTRIES
 from services.hours.certificates.domain.period import MAX_YEARS
@@ -69,7 +70,9 @@ LIMITS = {
     "[Duty](duties.md)": [
         *(pattern.MAX_TIMES, pattern.MAX_PLACES, filling.MAX_PEOPLE),
         *(pattern.MONTHS_AHEAD, MAX_SEATS),
+        *(days_off.MAX_CLOSURES, days_off.MAX_CLOSURE_DAYS),
     ],
+    "[Children who come along](sign-up.md#a-child-who-comes-along)": [MAX_CHILDREN_ALONG],
     "Filling a month of duty automatically": [
         filling.MAX_SHIFTS,
         filling.MAX_PEOPLE,

@@ -29,6 +29,8 @@ EXCEPTIONS = {
     },
     # Minutes that the hours service has published.
     "credited_minutes/store.py": {"apply_credits"},
+    # Search keys, which no event carries.
+    "programme/store/search_renewal.py": {"renew_search"},
     # No webhook has the reason, and an erased account has no calendar.
     "store/inventory.py": {"_erase_reasons"},
 }

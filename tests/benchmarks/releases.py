@@ -8,7 +8,7 @@ from pathlib import Path
 
 from tests.benchmarks.parts import ROOT
 
-CURRENT, BASELINE = "current", "1c8594a1"
+CURRENT, BASELINE = "current", "3dae2b96"
 
 
 @dataclass(frozen=True)

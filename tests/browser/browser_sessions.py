@@ -11,6 +11,7 @@ from playwright.sync_api import Browser, BrowserContext, Page, StorageState, exp
 from deploy.county.waiting import wait_for
 from tests.browser.profiles import DESKTOP, PHONE, BrowserProfile
 from tests.browser.sample_office import Person, SampleOffice
+from tests.pages import fields_of, parse_html
 
 _HEIGHT = {PHONE: 844, DESKTOP: 900}
 _TIMEOUT = 20_000  # milliseconds: the machine may be loaded
@@ -30,7 +31,7 @@ class PageErrors:
 
 
 class Browsers:
-    """Opens pages for the sample office's users. Each user signs in once, on the sign-in page."""
+    """Opens pages for the sample office's users. Each user signs in once, with the sign-in form."""
 
     def __init__(self, browser: Browser, office: SampleOffice) -> None:
         self.browser, self.office = browser, office
@@ -96,8 +97,7 @@ class Browsers:
     def _state(self, person: Person) -> StorageState:
         if person.phone not in self._signed:
             context = self.context()
-            page = context.new_page()
-            sign_in(page, person)
+            _send_sign_in_form(context, person)
             state = context.storage_state()
             # Each test sets its own language and text size.
             cookies = [
@@ -108,15 +108,14 @@ class Browsers:
         return self._signed[person.phone]
 
 
-def sign_in(page: Page, person: Person, language: str = "zh") -> None:
-    """Sign in with phone and password on the sign-in page."""
-    page.goto("/sign-in?next=/me")
-    page.get_by_label({"zh": "手机号", "en": "Phone"}[language]).fill(person.phone)
-    for other_way in page.locator("#by-password summary").all():  # where SMS is set up
-        other_way.click()
-    page.get_by_label({"zh": "密码", "en": "Password"}[language], exact=True).fill(person.password)
-    page.locator("main form button").last.click()
-    expect(page.locator("main")).to_contain_text(person.number)
+def _send_sign_in_form(context: BrowserContext, person: Person) -> None:
+    """Sign in without drawing the pages. test_scenario_my_data.py types into the form."""
+    accept = {"Accept": "text/html"}
+    page = parse_html(context.request.get("/sign-in?next=/me", headers=accept).text())
+    form = dict(fields_of(page.select_one("main form")))
+    form |= {"phone": person.phone, "password": person.password, "by": "password"}
+    response = context.request.post("/sign-in?next=/me", form=form, headers=accept)
+    assert person.number in parse_html(response.text()).main.text
 
 
 def set_preferences(

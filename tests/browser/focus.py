@@ -87,7 +87,11 @@ const cut = (one, out) => {
 };
 const under = (one) => {
   const box = one.getClientRects()[0];
-  const top = document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2);
+  /* The middle of a long table lies outside the window, so take that of its visible part. */
+  const isLong = box.height > innerHeight;
+  const from = isLong ? Math.max(box.top, 0) : box.top;
+  const to = isLong ? Math.min(box.bottom, innerHeight) : box.bottom;
+  const top = document.elementFromPoint(box.left + box.width / 2, (from + to) / 2);
   return !top || !(one.contains(top) || top.contains(one) || (one.labels
     && [...one.labels].some((label) => label.contains(top))));
 };

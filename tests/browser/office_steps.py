@@ -31,9 +31,13 @@ def open_section(page: Page, zh: str, en: str) -> None:
 
 
 def open_office_page(page: Page, path: str) -> None:
-    """Go from the front page to a listed office page, through the menu and its tabs."""
-    page.goto("/")
-    open_office(page)
+    """Go to a listed office page, through the menu and its tabs.
+
+    The way begins at the front page, unless the open page has the office's menu.
+    """
+    if not page.locator(".office-menu").count():
+        page.goto("/")
+        open_office(page)
     section, tab, _ = locate(path)
     open_section(page, section.zh, section.en)
     folded = page.locator(f"nav.tabs .more a[href='{path}']")

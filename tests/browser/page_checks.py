@@ -72,20 +72,49 @@ _OFFICE_LOOK = """() => {
   }
   return found;
 }"""
+# An element's look is all that its contrast depends on: its own text style, and whatever it and
+# the elements around it paint or move. Measuring contrast takes two thirds of axe's time.
+_LOOKS = """() => {
+  const TEXT = ['color', 'webkitTextFillColor', 'webkitTextStroke', 'textShadow', 'fontSize',
+    'fontWeight'];
+  const NEUTRAL = {backgroundColor: 'rgba(0, 0, 0, 0)', backgroundImage: 'none', opacity: '1',
+    mixBlendMode: 'normal', position: 'static', transform: 'none'};
+  const layers = new Map(), looks = new Map();
+  for (const element of document.querySelectorAll('html, body, body :not(svg *)')) {
+    const style = getComputedStyle(element);
+    const painted = Object.keys(NEUTRAL).filter((name) => style[name] !== NEUTRAL[name]);
+    const below = layers.get(element.parentElement) ?? '';
+    const own = painted.map((name) => `${name} ${style[name]};`).join('');
+    layers.set(element, own ? `${below}/${own}` : below);
+    looks.set(element, [layers.get(element), ...TEXT.map((name) => style[name])].join());
+  }
+  return looks;
+}"""
 # Sending axe to the page and its whole report back would take longer than the checks.
 _AXE_SOURCE = Axe().axe_script
 _RUN_AXE = """async (source) => {
-  if (location.origin !== 'null') {
+  const hasStorage = location.origin !== 'null';
+  if (hasStorage) {
     if (source) sessionStorage.axe = source;
     source = sessionStorage.axe;
   }
   if (!source) return null;
   (0, eval)(source);
-  axe.configure({rules: [{id: 'color-contrast', selector: '*:not([data-checked])'}]});
-  const {violations} = await axe.run({resultTypes: ['violations'], selectors: false});
+  const passed = new Set(JSON.parse((hasStorage && sessionStorage.looks) || '[]'));
+  const looks = (LOOKS)();
+  for (const [element, look] of looks) element.toggleAttribute('data-readable', passed.has(look));
+  axe.configure({noHtml: true, rules: [{id: 'color-contrast', selector: ':not([data-readable])'}]});
+  const {violations, passes} = await axe.run(
+    {resultTypes: ['violations', 'passes'], selectors: false, elementRef: true});
+  for (const element of looks.keys()) element.removeAttribute('data-readable');
+  for (const node of passes.find((rule) => rule.id === 'color-contrast')?.nodes ?? []) {
+    passed.add(looks.get(node.element));
+  }
+  passed.delete(undefined);
+  if (hasStorage) sessionStorage.looks = JSON.stringify([...passed]);
   return violations.flatMap((rule) => rule.nodes.slice(0, 3).map(
-    (node) => `axe ${rule.id}: ${node.html.slice(0, 110)}`));
-}"""
+    (node) => `axe ${rule.id}: ${node.element.outerHTML.slice(0, 110)}`));
+}""".replace("LOOKS", _LOOKS)
 _MARK_CHECKED = """() => {
   const root = document.documentElement;
   const checked = new Set(JSON.parse(sessionStorage.links || '[]'));
@@ -149,14 +178,17 @@ def _without(text: str, data: Iterable[str]) -> str:
 
 
 def axe(page: Page) -> list[str]:
-    """Report violations of all axe accessibility rules on the whole page."""
+    """Report violations of all axe accessibility rules on the whole page.
+
+    Contrast is not measured again for a look that has passed on an earlier page of this tab.
+    """
     violations = page.evaluate(_RUN_AXE, None)
     return page.evaluate(_RUN_AXE, _AXE_SOURCE) if violations is None else violations
 
 
 def mark_checked_links(page: Page) -> None:
     """Mark the menu links that this tab has already shown with the same markup, width and text
-    size. Their contrast and focus are not checked again."""
+    size. Their focus is not checked again."""
     page.evaluate(_MARK_CHECKED)
 
 

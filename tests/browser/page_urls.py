@@ -148,6 +148,7 @@ _EXCLUDED = {
     "/office/people/claims/<string:claim_id>": "an imported person who registers",
     "/me/pair-checks/<string:volunteer_id>": "opened from the day's list: see test_pairs.py",
     "/office/hours/certificates/prints/<string:print_id>": "only for the coordinator who printed",
+    "/office/people/import-hours/records/<string:import_id>/reverse": "as a cancellation",
     "/office/organisations/import/<string:job_id>": "as an import of volunteers",
     "/office/teams/import/<string:job_id>": "as an import of volunteers",
     "/office/people/import-qualifications/<string:job_id>": "as an import of volunteers",

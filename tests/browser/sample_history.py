@@ -342,7 +342,9 @@ def _duty(office: SampleOffice) -> None:
         "repeat": "weekly",
     }
     office.post(f"{path}/assignments", seat, office.organiser)
-    office.known |= {"duty_id": duty_id, "duty_month": month}
+    last_day = {"first_day": f"{month}-28", "reason": "场地检修"}
+    closure = office.post(f"schedule/duties/{duty_id}/closures", last_day, office.organiser)
+    office.known |= {"duty_id": duty_id, "duty_month": month, "closure_id": closure["closure_id"]}
 
 
 def _running_activity(office: SampleOffice) -> None:

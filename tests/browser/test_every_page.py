@@ -14,11 +14,11 @@ opens a page signed in as that user.
 """
 
 from collections.abc import Callable, Iterable
-from functools import partial
+from functools import cache, partial
 from typing import Any
 
 import pytest
-from playwright.sync_api import Page, Response
+from playwright.sync_api import CDPSession, Page, Response
 
 from shared.contracts.catalogue import SERVICES
 from tests.browser import focus, page_checks
@@ -31,6 +31,7 @@ from tests.browser.sample_history import TABLES
 from tests.browser.sample_office import SampleOffice
 
 _TALL = 900
+_PAINTED = {"width": 100, "height": 100}
 _LARGE = "document.documentElement.classList.toggle('large', {})"
 
 
@@ -47,6 +48,7 @@ class Crawler:
             context = self._browsers.signed_in_context(who)
             focus.track_click_handlers(context)
             page = context.new_page()
+            page.set_viewport_size(_PAINTED)
             self._open[who] = (page, collect_errors(page, self._browsers.office.url))
         return self._open[who]
 
@@ -119,13 +121,27 @@ def test_every_page_passes_the_layout_language_and_accessibility_checks(
     assert not problems, "\n" + "\n".join(problems)
 
 
+@cache
+def _devtools_of(page: Page) -> CDPSession:
+    return page.context.new_cdp_session(page)
+
+
+def _set_width(page: Page, width: int) -> None:
+    """Lay the page out for this width. Its window stays small, as no check reads pixels."""
+    screen = {"width": width, "height": _TALL, "deviceScaleFactor": 1, "mobile": False}
+    _devtools_of(page).send(
+        "Emulation.setDeviceMetricsOverride", screen | {"dontSetVisibleSize": True}
+    )
+
+
 def _open(
     page: Page, address: PageUrl, language: str, width: int, office: SampleOffice
 ) -> list[str]:
     set_preferences(page.context, office.url, language)
-    page.set_viewport_size({"width": width, "height": _TALL})
+    _set_width(page, width)
     answer: Response | None = page.goto(address.path, wait_until="load")
     assert answer is not None
+    assert page.evaluate("innerWidth") == width
     if answer.status != 200:
         return [f"answers {answer.status}"]
     return [*page_checks.headers(answer.headers), *page_checks.frame(page, language)]
@@ -139,9 +155,8 @@ def _in_chinese(
     page.evaluate(_LARGE.format("true"))
     problems += [f"(phone, large) {line}" for line in page_checks.layout(page)]
     if is_new():
-        page_checks.mark_checked_links(page)
         problems += [f"(phone, large) {line}" for line in page_checks.axe(page)]
-    page.set_viewport_size({"width": DESKTOP, "height": _TALL})
+    _set_width(page, DESKTOP)
     problems += [f"(desk, large) {line}" for line in page_checks.layout(page)]
     page.evaluate(_LARGE.format("false"))
     problems += page_checks.office_look(page)
@@ -164,7 +179,7 @@ def _in_english(
         problems += [f"(by keyboard) {line}" for line in focus.keyboard_problems(page)]
     else:
         focus.open_menus(page)
-    page.set_viewport_size({"width": PHONE, "height": _TALL})
+    _set_width(page, PHONE)
     return [f"(en) {line}" for line in [*problems, *page_checks.layout(page)]]
 
 

@@ -46,6 +46,29 @@ def test_every_fault_of_a_broken_page_is_reported(chromium: Browser) -> None:
     page.close()
 
 
+@pytest.mark.parametrize(
+    "faulty",
+    [
+        '<p style="color: #aaa">text</p>',
+        '<div style="background: #555"><p>text</p></div>',
+        '<div style="opacity: .5"><p>text</p></div>',
+        '<h2 style="font-size: 12px">text</h2>',
+    ],
+)
+def test_contrast_is_measured_again_when_the_look_changes(chromium: Browser, faulty: str) -> None:
+    head = "<style>p { color: #666 } h2 { color: #888; font-size: 30px }</style>"
+    contents = iter(["<h2>text</h2><div><p>text</p></div>", faulty, faulty])
+
+    def respond(route):
+        route.fulfill(content_type="text/html", body=head + next(contents))
+
+    with chromium.new_page() as page:
+        page.route("**/*", respond)
+        for is_faulty in (False, True, True):
+            page.goto("http://kindhours.test/")
+            assert ("axe color-contrast" in "".join(page_checks.axe(page))) is is_faulty
+
+
 def test_an_office_page_that_bypasses_the_components_is_reported(page: Page) -> None:
     page.set_content(
         """<html class="in-office"><main><div class="page-actions">
@@ -70,6 +93,7 @@ _HEAD = """<!doctype html><html lang="en"><head><title>t</title>
 .shadow:focus-visible { outline: none; box-shadow: 0 0 0 3px #1a57b0 }
 .narrow { overflow: hidden; padding: 0 } .narrow a { display: block }
 .bar, .low { position: fixed; bottom: 0; left: 0; right: 0; height: 60px; background: #fff }
+.tall { height: 3000px }
 .hand { cursor: pointer } .visually-hidden { position: absolute; width: 1px; height: 1px }
 </style></head><body>"""
 _GOOD = f"""{_HEAD}<form><button class="visually-hidden" tabindex="-1" aria-hidden="true"></button>
@@ -80,6 +104,7 @@ _GOOD = f"""{_HEAD}<form><button class="visually-hidden" tabindex="-1" aria-hidd
 <select><option>1</option></select><input type="file"><input type="search"><p hidden>
 <a href="#z">z</a></p></form>
 <ul id="list"><li><button data-do="x" type="button">b</button></li></ul>
+<div class="tall" role="region" tabindex="0" aria-label="A long table">rows</div>
 <script>document.getElementById('list').addEventListener('click', () => 0)</script>"""
 _FAULTS = {
     'nobody sees the focus on: <a class="none"': '<a class="none" href="#a">a</a>',

@@ -33,9 +33,11 @@ from tests.browser.office_steps import (
 from tests.browser.profiles import BrowserProfile, profiles_using
 from tests.browser.sample_history import in_notice, picture
 from tests.browser.sample_office import Person, Plain, SampleOffice
+from tests.pages import parse_html
 
 REASON = "已逐项核对，情况属实。"
 LONG = "approvals"
+PAGE_ROWS = 50
 
 
 @dataclass(frozen=True, slots=True)
@@ -126,10 +128,11 @@ def _about(finding: Plain, activity: Plain) -> bool:
     return bool(activity["title"] in finding["explanation"]["zh"])
 
 
-def pending_count(page: Page, kind: str) -> int:
-    """Open the list of a kind, which starts with the pending items, and count them."""
+def list_pending(page: Page, kind: str) -> list[str]:
+    """Open the list of a kind, which starts with the pending items, and return their addresses."""
     page.goto(f"/office/{kind}")
-    return page.locator(f"main tbody a[href^='/office/{kind}/']").count()
+    links = parse_html(page.content()).select(f"main tbody a[href^='/office/{kind}/']")
+    return [link["href"] for link in links]
 
 
 def open_item(page: Page, kind: str, key: str) -> None:
@@ -139,10 +142,16 @@ def open_item(page: Page, kind: str, key: str) -> None:
     assert page_checks.layout(page) == []
 
 
-def assert_decided(page: Page, kind: str, before: int) -> None:
-    """Assert that the decision is confirmed and the pending count fell by one."""
+def assert_decided(page: Page, kind: str, before: list[str]) -> None:
+    """Assert that the decision is confirmed, and that exactly one item has left the list.
+
+    A full page stays as long as before, because an item moves up from the next.
+    """
     expect_confirmation(page)
-    assert pending_count(page, kind) == before - 1
+    after = list_pending(page, kind)
+    assert len(set(before) - set(after)) == 1
+    if len(before) < PAGE_ROWS:
+        assert len(after) == len(before) - 1
 
 
 def attendances(page: Page, volunteer: Person) -> int:
@@ -171,9 +180,9 @@ def test_a_back_entry_and_resulting_long_day_need_separate_approvers(
         open_office(page)
         assert page_checks.layout(page) == []
         late, counted, long = (
-            pending_count(page, "back-entries"),
+            list_pending(page, "back-entries"),
             attendances(page, profile_items.volunteer),
-            pending_count(page, LONG),
+            list_pending(page, LONG),
         )
         open_item(page, "back-entries", profile_items.back_entry_id)
         expect(page.locator("main")).to_contain_text("全天陪伴，忘记签到")
@@ -182,14 +191,14 @@ def test_a_back_entry_and_resulting_long_day_need_separate_approvers(
         assert_decided(page, "back-entries", late)
         wait_for(lambda: minutes_of(office, profile_items.volunteer) == 480, "eight of the hours")
         # The ninth hour is not in this coordinator's list, because she approved the back-entry.
-        assert (attendances(page, profile_items.volunteer), pending_count(page, LONG)) == (
+        assert (attendances(page, profile_items.volunteer), list_pending(page, LONG)) == (
             counted + 1,
             long,
         )
     with browsers.open_in_profile(profile, "administrator") as page:
         page.goto("/")
         open_office(page)
-        long = pending_count(page, LONG)
+        long = list_pending(page, LONG)
         open_item(page, LONG, profile_items.volunteer.volunteer_id)
         page.locator("[name=reason]").fill(REASON)
         submit_form(page.locator("main form[method=post]"))
@@ -213,14 +222,14 @@ def test_a_coordinator_decides_an_objection_and_a_finding(
     with browsers.open_in_profile(profile, "coordinator") as page:
         page.goto("/")
         open_office(page)
-        objections = pending_count(page, "objections")
+        objections = list_pending(page, "objections")
         open_item(page, "objections", profile_items.objection_id)
         expect(page.locator("main")).to_contain_text("那天巡查没有见到她")
         page.locator("[name=verdict][value=dismissed]").check()
         page.locator("[name=reason]").fill(REASON)
         submit_form(page.locator("main form[method=post]"))
         assert_decided(page, "objections", objections)
-        findings = pending_count(page, "findings")
+        findings = list_pending(page, "findings")
         open_item(page, "findings", profile_items.finding_id)
         evidence = page.locator(f"main a[href='/office/hours/lines/{profile_items.journal_id}']")
         expect(evidence).to_be_visible()

@@ -1,13 +1,13 @@
 """A volunteer registers, reviews their data, consents and access log, and leaves.
 
-``office`` is the running sample installation, reached through its API. ``office.known`` has the ids
-of its sample records. ``browsers.open_in_profile(profile, user)`` opens a page signed in as that
-user (a visitor if none is given), with the profile's screen width, language and JavaScript setting.
+``office`` is the running sample installation, reached through its API.
+``browsers.open_in_profile(profile, user)`` opens a page signed in as that user (a visitor if none
+is given), with the profile's screen width, language and JavaScript setting.
 ``profile.translate(zh, en)`` picks the text in that language.
 """
 
 import re
-from datetime import date
+from datetime import date, timedelta
 from random import Random
 
 from playwright.sync_api import Page, expect
@@ -120,9 +120,11 @@ def sign_in(page: Page, phone: str, password: str = PASSWORD) -> None:
 
 def sign_in_from_activity(page: Page, office: SampleOffice, phone: str) -> None:
     """Sign in from an activity, accept the new statement and return to the activity."""
-    address = f"/activities/{office.known['activity_id']}"
+    # Earlier journeys may have moved the clock past the sample office's activities.
+    activity = office.publish("古道清扫", begins=timedelta(days=1), lasts=timedelta(hours=1))
+    address = f"/activities/{activity['activity_id']}"
     page.goto("/activities")
-    search(page, "环湖清洁")
+    search(page, "古道清扫")
     page.locator(f"main a[href='{address}']").click()
     page.locator("main .action-bar a[href^='/sign-in?']").first.click()
     sign_in(page, phone, "not this one")

@@ -73,7 +73,7 @@ def test_the_coordinator_imports_activities_as_drafts(
     with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, ACTIVITIES)
         import_rows(page, ACTIVITIES, right, ("日期", "Date"), profile, office)
-        open_office_page(page, "/organise")
+        page.goto("/organise?status=draft")  # without the filter, the list shows only five drafts
         expect(page.get_by_role("link", name=title, exact=True)).to_be_visible()
 
 

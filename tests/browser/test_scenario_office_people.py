@@ -74,8 +74,9 @@ def test_coordinator_creates_the_team_sets_its_leader_and_dissolves_it(
         page.locator("#f-name").fill(f"{name} 2")
         submit_form(page.locator("main form[method=post]"))
         expect(page.locator("h1")).to_have_text(f"{name} 2")
-        open_more(page).locator(".ask-once summary").click()
-        submit_form(page.locator("main details.ask-once form"))
+        open_more(page).locator("a[href$='/dissolve']").click()
+        expect(page.locator("#impact")).to_be_visible()
+        submit_form(page.locator("#confirm"))
         expect_confirmation(page)
         expect(page.get_by_role("link", name=f"{name} 2")).to_have_count(0)
 

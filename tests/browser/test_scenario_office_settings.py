@@ -102,6 +102,8 @@ def test_the_office_sets_a_working_day_and_certificate_signer(
         page.locator("[name=working][value=no]").check()
         page.locator("#f-reason").fill("市政府通知")
         submit_form(page.locator("main form", has=page.locator("[name=reason]")))
+        expect(page.locator("#impact")).to_be_visible()
+        submit_form(page.locator("#confirm"))
         written = profile.translate(
             f"{day.year}年{day.month}月{day.day}日", f"{day.day} {day:%b} {day.year}"
         )
@@ -109,6 +111,7 @@ def test_the_office_sets_a_working_day_and_certificate_signer(
         expect(listed).to_contain_text("市政府通知")
         assert page_checks.layout(page) == []
         submit_form(listed)
+        submit_form(page.locator("#confirm"))
         expect(page.locator("main li", has_text="市政府通知")).to_have_count(0)
     with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, "/office/hours/certificates")

@@ -39,6 +39,8 @@ def test_a_visitor_browses_the_public_pages(
         more = page.locator(f"main a[href='/activities?when={day}']:visible")
         if more.count():  # a crowded day shows its first three
             more.click()
+            search(page, title)  # the day may have more than a page of activities
+            assert f"when={day}" in page.url
         expect(page.get_by_role("link", name=title)).to_be_visible()
         assert_no_personal_data(page, office)
         page.locator("nav a[href='/public']").first.click()

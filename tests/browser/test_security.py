@@ -5,17 +5,19 @@
 records. ``browsers.open_as(user)`` opens a page signed in as that user.
 """
 
+from datetime import timedelta
 from typing import Any
 from urllib.parse import urlsplit
 
 import requests
 from requests.adapters import HTTPAdapter
 
+from services.volunteers.accounts.domain import delay_after
 from tests.browser import page_checks
 from tests.browser.browser_sessions import Browsers
 from tests.browser.sample_office import Person, SampleOffice
 
-_GUESSES = 8
+_GUESSES = 11  # the delay is then a minute, which a slow machine does not use up between requests
 
 
 class SourceAddressAdapter(HTTPAdapter):
@@ -77,9 +79,11 @@ def test_password_guesser_is_throttled_and_the_owner_is_not(
     victim = office.register_volunteer()
     thief = requests.Session()
     thief.mount("http://", SourceAddressAdapter("127.0.0.2"))
-    statuses = [guess(thief, office.url, victim, f"guess {n}") for n in range(_GUESSES)]
-    assert statuses[-1] == 429
-    assert set(statuses) <= {422, 429}
+    clock = office.live_system.county.clock
+    for earlier_tries in range(_GUESSES):
+        clock.move_to(clock.now() + timedelta(seconds=delay_after(earlier_tries)))
+        assert guess(thief, office.url, victim, f"guess {earlier_tries}") == 422
+    assert guess(thief, office.url, victim, "one more guess") == 429
     assert guess(thief, office.url, victim, victim.password) == 429
     with browsers.open_as(victim) as page:  # signs in on the page, from the owner's IP address
         page.goto("/me")

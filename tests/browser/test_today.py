@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from playwright.sync_api import expect
 
-from tests.browser.browser_sessions import Browsers
+from tests.browser.browser_sessions import Browsers, reload_until
 from tests.browser.sample_office import SampleOffice
 
 
@@ -22,7 +22,7 @@ def test_an_application_is_accepted_in_place_and_a_colleague_learns_who_was_firs
         browsers.open_as("coordinator", language="en") as second,
     ):
         for page in (first, second):
-            page.goto("/office?show=decisions&all=1")
+            reload_until(page, "/office?show=decisions&all=1", title)
         row = first.locator("#tasks .item", has_text=title)
         row.get_by_role("button", name=re.compile("^通过")).click()
         expect(first).to_have_url(re.compile(r"/office\?show=decisions"))
@@ -44,7 +44,7 @@ def test_on_now_counts_a_check_in_without_a_reload(
     )
     rows = office.sign_up(activity, office.register_volunteer())
     with browsers.open_as("organiser", language="en") as page:
-        page.goto("/office")
+        reload_until(page, "/office", "今日实时人数")
         meter = page.locator("#on-now .item", has_text="今日实时人数").locator(".meter")
         expect(meter).to_contain_text("0 of 1 checked in")
         office.call(activity, "in", rows)

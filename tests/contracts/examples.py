@@ -190,6 +190,11 @@ EXAMPLES: dict[str, dict[str, Any]] = {
     "hours.held_credit_decided": {**_CREDIT, "verdict": "dismissed"},
     "hours.hours_viewed": {"reader_id": "v2", "volunteer_ids": ["v1"]},
     "hours.clock_confirmed": {"confirmation_id": "c1", "time": "2026-11-21T01:00:00.000Z"},
+    "activities.left_off_names_changed": {
+        "list_id": "left_off_names",
+        "volunteer_ids": ["v1"],
+        "revision": 1,
+    },
     "hours.identity_rule_changed": {
         "rule_id": "identity_required",
         "default": True,

@@ -5,6 +5,7 @@ define event types. EXAMPLES has a valid payload for each type. A message is a l
 """
 
 import json
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -37,9 +38,14 @@ def test_the_check_fails_for_an_outdated_document(
     assert documents.main(["--check"]) == 1
 
 
+@cache
+def get_asyncapi() -> dict[str, Any]:
+    return asyncapi()
+
+
 def payload(event_type: str) -> jsonschema.Draft7Validator:
     """Return a message's schema from the document, with its references."""
-    asyncapi_document = asyncapi()
+    asyncapi_document = get_asyncapi()
     schema: dict[str, Any] = asyncapi_document["components"]["messages"][event_type]["payload"]
     return jsonschema.Draft7Validator({**schema, "components": asyncapi_document["components"]})
 

@@ -5,6 +5,8 @@ shared folder, ``lab.media``. ``server`` is a host that boots systemd, ``server.
 command on it, and ``phone`` is a visitor's host. ``state`` carries the volunteer's browser page and
 the published shifts from test to test. The new server stands in a government ``cloud``.
 
+``make system`` leaves out the steps marked ``release``, so no unmarked step may depend on one.
+
 ``TRACES`` lists whatever an installation leaves on a server. ``releases.derive`` builds a bundle
 with another version and one more migration, and returns its upgrade command. That migration pauses
 while the file ``hold`` exists in the shared folder.
@@ -218,6 +220,7 @@ def test_installing_again_changes_nothing(server):
     assert server.sh(pid).stdout == before
 
 
+@pytest.mark.release
 def test_it_serves_again_after_a_power_cut(lab, server, phone, state, report):
     server.cut_power()
     started = time.monotonic()
@@ -228,6 +231,7 @@ def test_it_serves_again_after_a_power_cut(lab, server, phone, state, report):
     verify(server)
 
 
+@pytest.mark.release
 def test_it_serves_again_after_every_process_is_killed(lab, server, phone, clock, state, report):
     publish(state, clock)
     started = time.monotonic()
@@ -237,6 +241,7 @@ def test_it_serves_again_after_every_process_is_killed(lab, server, phone, clock
     assert_whole(server, state)
 
 
+@pytest.mark.release
 def test_it_serves_again_after_a_full_disk(lab, server, phone, clock, state, report):
     mongod = server.sh("pgrep -x mongod").stdout
     server.leave_free(0)
@@ -252,6 +257,7 @@ def test_it_serves_again_after_a_full_disk(lab, server, phone, clock, state, rep
     assert_whole(server, state)
 
 
+@pytest.mark.release
 def test_a_blocked_broker_is_reported_and_loses_no_event(server, clock, state):
     log = server.path("/var/lib/kindhours/logs/rabbitmq.log")
     alarms = log.read_text().count("alarm set")
@@ -276,8 +282,9 @@ def test_a_blocked_broker_is_reported_and_loses_no_event(server, clock, state):
     assert_whole(server, state)
 
 
-def test_a_missing_nightly_backup_is_written_automatically(lab, server, state):
+def test_a_missing_nightly_backup_is_written_automatically(lab, server, clock, state):
     """The schedule follows the real clock, so the test removes the backup of this night."""
+    publish(state, clock)
     folder = server.path(BACKUPS)
     wait_for(lambda: any(folder.glob("*.kindhours")), "the first backup", seconds=180)
     server.sh(f"rm {BACKUPS}/*.kindhours")
@@ -292,6 +299,7 @@ def test_a_missing_nightly_backup_is_written_automatically(lab, server, state):
     state["backed up"] = [*state["shifts"]]
 
 
+@pytest.mark.release
 def test_an_upgrade_is_refused_before_anything_changes(server):
     before = installed(server)
     older = releases.derive(server, "older", "0.3.9")
@@ -306,6 +314,7 @@ def test_an_upgrade_is_refused_before_anything_changes(server):
     assert installed(server) == before
 
 
+@pytest.mark.release
 def test_a_power_cut_in_a_migration_brings_the_old_release_back(lab, server, phone, clock, state):
     state["faulty"] = releases.derive(server, "faulty", "98.0.0", releases.DELETE_JOURNALS)
     publish(state, clock)
@@ -321,6 +330,7 @@ def test_a_power_cut_in_a_migration_brings_the_old_release_back(lab, server, pho
     assert_old_release_is_back(lab, server, phone, state)
 
 
+@pytest.mark.release
 def test_an_upgrade_that_loses_hours_is_undone(lab, server, phone, clock, state, report):
     publish(state, clock)
     options = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True}
@@ -432,6 +442,7 @@ def test_a_volunteer_registers_and_checks_in_while_the_way_out_is_down(
     assert PROXY_PASSWORD not in logs + state["doctor"]
 
 
+@pytest.mark.release
 def test_an_upgrade_is_refused_if_the_data_already_fails_verification(state):
     spare = state["spare"]
     script = f"""

@@ -11,8 +11,9 @@ from pathlib import Path
 
 import click
 
-from deploy.local.embedded import temporary_mongo
 from shared.contracts.catalogue import SERVICES
+from tests import query_cache
+from tests.databases import temporary_test_mongo
 from tests.simulation.histories import STEPS, History, Simulator
 from tests.simulation.story_files import load_story, save_story
 from tests.simulation.system import open_system
@@ -69,9 +70,10 @@ def main(stories, minutes, seed, steps, only, shrink_seconds, show, details, upd
 @contextmanager
 def _open_simulator() -> Iterator[Simulator]:
     """Start on a temporary MongoDB, or on the given one in databases named after this folder."""
+    query_cache.install()
     with ExitStack() as stack:
         uri = os.environ.get("KINDHOURS_TEST_MONGO_URI")
-        uri = uri or stack.enter_context(temporary_mongo(durable=False))
+        uri = uri or stack.enter_context(temporary_test_mongo())
         folder = re.sub(r"\W", "_", Path.cwd().name)
         names = {service: f"simulation_{folder}_{service}" for service in SERVICES}
         yield Simulator(stack.enter_context(open_system(uri, names)))

@@ -10,6 +10,7 @@ from shared.contracts.envelope import Event
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Hold, Poison
 from shared.storage import outbox
+from shared.storage.read_cache import cached_reads
 from tests.simulation.system import System
 from tests.simulation.violations import Violation, crash
 
@@ -160,7 +161,8 @@ class Bus:
         self.note_writes()
         state.has_new_input, listener.used = False, set()
         try:
-            job.work()
+            with cached_reads():
+                job.work()
         except Exception as error:
             self._report(crash(f"the job {state.service}.{job.name}", error))
         state.inputs |= {(state.service, name) for name in listener.used - {"leases"}}

@@ -99,6 +99,7 @@ class County:
     """One history's state. ``completed`` collects the write operations that have succeeded.
 
     ``writes`` has the text of each successful write: the sender's id, the route and the JSON body.
+    While there is an ``interceptor``, ``send`` leaves write requests to it.
     """
 
     def __init__(
@@ -114,6 +115,7 @@ class County:
         self.people, self.organisations = memory.people, memory.organisations
         self.step_number = 0
         self.writes: list[str] = []
+        self.interceptor: Callable[[Person | None, str, dict[str, Any]], Reply] | None = None
         self._busy_services: set[str] = set()
         self.violations: dict[str, tuple[int, Violation]] = {}
 
@@ -244,6 +246,8 @@ class County:
 
         Like a phone, this signs in when needed, and tries again after a 503.
         """
+        if self.interceptor and not route.startswith("GET"):
+            return self.interceptor(person, route, options)
         for _ in range(3):
             headers = {"Accept-Language": "en", **options.get("headers", {})}
             if person:
@@ -338,8 +342,7 @@ class County:
         method, path = route.split(" ", 1)
         bare_path = f"/api/v1/{path.partition('?')[0]}"
         client = self.system.clients[service_of_path(bare_path)]
-        rule, _ = client.application.url_map.bind("").match(bare_path, method, return_rule=True)
-        operation = operation_name(method, rule.rule)
+        operation, _ = match_operation(self.system, route)
         if method != "GET":
             self.system.clock.advance(seconds=1)
         is_settled = self.bus.is_settled
@@ -369,6 +372,15 @@ class County:
                 kind = f"{without_ids(operation)} shows {text.kind} to the wrong person"
                 detail = f"{person or 'A visitor'} read what {text.author} wrote."
                 self.report(Violation("Private", kind, detail))
+
+
+def match_operation(system: System, route: str) -> tuple[str, dict[str, Any]]:
+    """Return the name of a request's operation, and the values in its path by name."""
+    method, path = route.split(" ", 1)
+    bare_path = f"/api/v1/{path.partition('?')[0]}"
+    routes = system.clients[service_of_path(bare_path)].application.url_map.bind("")
+    rule, values = routes.match(bare_path, method, return_rule=True)
+    return operation_name(method, rule.rule), dict(values)
 
 
 def operation_name(method: str, rule: str) -> str:

@@ -3,16 +3,14 @@
 import time
 from collections import Counter, defaultdict, deque
 from collections.abc import Collection, Iterator, Sequence
-from contextlib import contextmanager
 from copy import deepcopy
 from dataclasses import dataclass, field, replace
 from random import Random
 from typing import Literal
 
-from shared.contracts.catalogue import SERVICES
 from tests.simulation.county import County, Memory, Refused, operation_name
 from tests.simulation.feature import Action, NotApplicable, Turn, load_features
-from tests.simulation.query_cache import QueryCache
+from tests.simulation.laws.probing import CHOICE, MANNERS, probing
 from tests.simulation.system import System
 from tests.simulation.violations import Violation
 
@@ -23,6 +21,8 @@ _CHECK_EVERY = 30
 _FEATURES_AT_ONCE = 2
 _SEPARATE_EVERY = 4
 _RECENT_CHOICES = 6
+_PROBED_SHARE = 0.15
+_PROBED_SHARE_OF_NAMED_FEATURES = 0.6
 _DELIVERY_TEXTS = {
     "prompt": "",
     "late": " Its events are late.",
@@ -43,7 +43,8 @@ class Step:
 
     def __str__(self) -> str:
         outcome = "" if self.outcome == "done" else f" ({self.outcome})"
-        return f"{self.number:4}. {self.sentence}{outcome}.{_DELIVERY_TEXTS[self.delivery]}"
+        laws = f" The laws are checked {self.choices[CHOICE]}." if CHOICE in self.choices else ""
+        return f"{self.number:4}. {self.sentence}{outcome}.{_DELIVERY_TEXTS[self.delivery]}{laws}"
 
 
 @dataclass(frozen=True)
@@ -82,38 +83,45 @@ class Simulator:
         self._check(county)
         assert not county.violations, f"the starting county is faulty: {county.violations}"
         self._start = (system.save(), county.memory)
-        self.query_cache = QueryCache(map(system.db.of, SERVICES), system.writes)
 
     def write_operations(self) -> set[str]:
         """Return all operations of the API that are not GET."""
+        return {name for name in self.operations() if not name.startswith("GET ")}
+
+    def operations(self) -> set[str]:
+        """Return all operations of the API."""
         return {
             operation_name(method, rule.rule)
             for client in self._system.clients.values()
             for rule in client.application.url_map.iter_rules()
-            for method in rule.methods - {"GET", "HEAD", "OPTIONS"}
+            for method in rule.methods - {"HEAD", "OPTIONS"}
             if rule.rule.startswith("/api/v1/")
         }
 
     def explore(self, seed: int, steps: int = STEPS, only: Collection[str] = ()) -> History:
         """Play the seed's history. ``only`` names its features, instead of the seed."""
         random, taken = Random(seed), []
+        probes = Random(f"laws {seed}")
+        probed_share = _PROBED_SHARE_OF_NAMED_FEATURES if only else _PROBED_SHARE
         if not only and (seed + 1) % _SEPARATE_EVERY == 0:
             only = [name for name, row in self._features.items() if row.is_separate and row.actions]
         actions, weights = self._choose_actions(random, only)
         disorder, recent = random.choice((0, 0.1, 0.3)), deque(maxlen=_RECENT_CHOICES)
-        with self._new_county() as county:
-            for _ in range(steps * 20):
-                (action,) = random.choices(actions, weights)
-                is_prompt = random.random() >= disorder
-                delivery = "prompt" if is_prompt else random.choice(("late", "untidy"))
-                step = Step(len(taken) + 1, action.name, {}, delivery)
-                if done := self._take(county, step, Turn(step.choices, random, recent)):
-                    taken.append(done)
-                    if len(taken) == steps:
-                        break
-                    if done.number % _CHECK_EVERY == 0:
-                        self._check(county)
-            self._check(county)
+        county = self._new_county()
+        for _ in range(steps * 20):
+            (action,) = random.choices(actions, weights)
+            is_prompt = random.random() >= disorder
+            delivery = "prompt" if is_prompt else random.choice(("late", "untidy"))
+            step = Step(len(taken) + 1, action.name, {}, delivery)
+            if probes.random() < probed_share:
+                step.choices[CHOICE] = probes.choice(MANNERS)
+            if done := self._take(county, step, Turn(step.choices, random, recent)):
+                taken.append(done)
+                if len(taken) == steps:
+                    break
+                if done.number % _CHECK_EVERY == 0:
+                    self._check(county)
+        self._check(county)
         return History(taken, county.violations)
 
     def tour(self, seed: int) -> County:
@@ -121,21 +129,21 @@ class Simulator:
         random = Random(seed)
         features = sorted(self._features.values(), key=lambda feature: feature.is_change)
         actions = [action for row in features if not row.is_separate for action in row.actions]
-        with self._new_county() as county:
-            for number, action in enumerate(actions, 1):
-                self._take(county, Step(number, action.name), Turn({}, random, deque(maxlen=1)))
+        county = self._new_county()
+        for number, action in enumerate(actions, 1):
+            self._take(county, Step(number, action.name), Turn({}, random, deque(maxlen=1)))
         return county
 
     def replay(self, steps: Sequence[Step], *, with_interim_checks: bool = False) -> History:
         """Take these steps, leaving out those that no longer apply, and check the result."""
         taken = []
-        with self._new_county() as county:
-            for step in steps:
-                if done := self._take(county, step, Turn(step.choices)):
-                    taken.append(done)
-                if with_interim_checks and step.number % _CHECK_EVERY == 0:
-                    self._check(county)
-            self._check(county)
+        county = self._new_county()
+        for step in steps:
+            if done := self._take(county, step, Turn(step.choices)):
+                taken.append(done)
+            if with_interim_checks and step.number % _CHECK_EVERY == 0:
+                self._check(county)
+        self._check(county)
         return History(taken, county.violations)
 
     def shrink(self, history: History, kind: str, seconds: float = 60) -> History:
@@ -169,12 +177,11 @@ class Simulator:
                 )
         return best
 
-    @contextmanager
-    def _new_county(self) -> Iterator[County]:
+    def _new_county(self) -> County:
         state, memory = self._start
         self._system.reset(state)
-        with self.query_cache.enabled():
-            yield County(self._system, deepcopy(memory), self.completed, self._subscribers)
+        self._system.writes.versions.clear()
+        return County(self._system, deepcopy(memory), self.completed, self._subscribers)
 
     def _choose_actions(
         self, random: Random, only: Collection[str]
@@ -203,7 +210,8 @@ class Simulator:
         """Run the action and deliver its events. Return None if it does not apply."""
         county.step_number, outcome = step.number, "done"
         try:
-            self.actions[step.action].run(county, turn)
+            with probing(county, step.choices.get(CHOICE)):
+                self.actions[step.action].run(county, turn)
         except NotApplicable:
             return None
         except Refused as refusal:

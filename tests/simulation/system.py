@@ -41,12 +41,8 @@ STORE_ARGUMENTS = {
     "notifications": lambda own: (own,),
     "registers": lambda own: (own.case_keys,),
 }
-# These caches expire by the machine's clock, which would make a history depend on its speed.
-_CACHES = (
-    "services.hours.rules.store.CACHE_SECONDS",
-    "shared.replicas.office_calendar._CACHE_SECONDS",
-    "shared.web.revocation_cache.RELOAD_SECONDS",
-)
+# This cache expires by the machine's clock, which would make a history depend on its speed.
+_REVOCATION_DELAY = "shared.web.revocation_cache.RELOAD_SECONDS"
 
 
 @dataclass(frozen=True)
@@ -148,8 +144,7 @@ def open_system(mongo_uri: str, database_names: Mapping[str, str]) -> Iterator[S
         for service in SERVICES:
             stack.callback(system.db.of(service).client.close)
         stack.enter_context(patch("shared.ids.ObjectId", system.new_id))
-        for name in _CACHES:
-            stack.enter_context(patch(name, -1))
+        stack.enter_context(patch(_REVOCATION_DELAY, -1))
         stack.enter_context(patch("shared.observability.logs.configure"))
         stack.callback(structlog.configure, **structlog.get_config())
         structlog.configure(

@@ -4,14 +4,17 @@ A story in ``stories/`` is a shrunk history that once showed a fault. It also re
 outcome, so that it cannot pass by no longer applying.
 """
 
-from contextlib import ExitStack, nullcontext
+from contextlib import ExitStack
 
 import pytest
 
 from shared.contracts.catalogue import SERVICES
 from shared.replicas.volunteers import TypedReplica
+from shared.storage import cache_version
+from tests import query_cache
 from tests.databases import borrowed_database
 from tests.simulation.histories import STEPS, Simulator, Step
+from tests.simulation.laws import coverage
 from tests.simulation.story_files import FOLDER, load_story
 from tests.simulation.system import open_system
 from tests.suites import quick_first
@@ -41,12 +44,19 @@ def test_a_seeded_history_violates_no_property(simulator, seed):
     assert not history.violations, f"{command} shrinks this:\n{history}"
 
 
+def test_every_inverse_preview_and_export_has_a_law_or_a_reason(simulator):
+    operations = simulator.operations()
+    assert coverage.list_undeclared(operations) == []
+    assert (coverage.list_declared() | coverage.EXEMPT.keys()) - operations == set()
+    assert coverage.list_declared() & coverage.EXEMPT.keys() == set()
+
+
 @pytest.mark.system
-def test_a_seed_and_its_steps_both_repeat_the_history(simulator, monkeypatch):
+def test_a_seed_and_its_steps_both_repeat_the_history(simulator):
     history = simulator.explore(100, steps=40)
     assert simulator.explore(100, steps=40) == history
-    monkeypatch.setattr(simulator.query_cache, "enabled", nullcontext)  # it must change nothing
-    assert simulator.replay(history.steps, with_interim_checks=True) == history
+    with query_cache.paused():  # it must change nothing
+        assert simulator.replay(history.steps, with_interim_checks=True) == history
 
 
 @pytest.mark.system
@@ -64,3 +74,12 @@ def test_a_planted_fault_is_found_and_shrunk_to_its_cause(simulator, monkeypatch
     history = simulator.replay(steps)
     kind = next(kind for kind in history.violations if "differs in status" in kind)
     assert [step.action for step in simulator.shrink(history, kind).steps] == ["profiles.suspend"]
+
+
+@pytest.mark.system
+def test_a_write_that_leaves_the_cache_outdated_is_found(simulator, monkeypatch):
+    """The fault: writes do not replace their collection's token."""
+    monkeypatch.setattr(cache_version, "record_change", lambda *_: None)
+    # Whatever earlier tests left in the caches, the first renaming fills them for the second.
+    history = simulator.replay([Step(1, "organisations.rename"), Step(2, "organisations.rename")])
+    assert any(kind.endswith("caches outdated organisations") for kind in history.violations)

@@ -19,6 +19,14 @@ Property = Literal[
     "Copies agree",
     "As intended",
     "Own things",
+    "Cache agrees",
+    "Forgotten",
+    "Not her own witness",
+    "Undo restores",
+    "The preview is the effect",
+    "Only what was named",
+    "Round trip",
+    "One answer",
 ]
 
 

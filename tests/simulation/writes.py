@@ -2,24 +2,22 @@
 
 from collections import Counter
 
-from pymongo import monitoring
-
-Collection = tuple[str, str]
-"""A database's name and the name of one of its collections."""
-
-_WRITES = ("insert", "update", "delete", "findAndModify")
+from tests.collection_versions import WRITES, Collection, had_effect
+from tests.query_cache import UseListener
 
 
-class WriteListener(monitoring.CommandListener):
+class WriteListener(UseListener):
     """Collects changed collections in ``changed``. A transaction counts once it has committed.
 
-    ``used`` collects the names of all collections that a command addresses. A collection's entry
-    in ``versions`` rises whenever its documents may have changed.
+    ``used`` collects the names of all collections that a command addresses, and ``commands``
+    counts those commands. A collection's entry in ``versions`` rises whenever its documents may
+    have changed.
     """
 
     def __init__(self) -> None:
         self.changed: set[Collection] = set()
         self.used: set[str] = set()
+        self.commands: Counter[str] = Counter()
         self.versions: Counter[Collection] = Counter()
         self._running: dict[int, tuple[Collection, bool]] = {}
         self._uncommitted: set[Collection] = set()
@@ -29,12 +27,17 @@ class WriteListener(monitoring.CommandListener):
         changed, self.changed = self.changed, set()
         return changed
 
+    def reused(self, collection: str) -> None:
+        self.used.add(collection)
+        self.commands[collection] += 1
+
     def started(self, event):
         if isinstance(name := event.command[event.command_name], str):
             self.used.add(name)
+            self.commands[name] += 1
         if event.command.get("startTransaction"):
             self._uncommitted = set()
-        if event.command_name in _WRITES:
+        if event.command_name in WRITES:
             collection = (event.database_name, name)
             self._running[event.request_id] = (collection, "autocommit" in event.command)
 
@@ -42,15 +45,10 @@ class WriteListener(monitoring.CommandListener):
         if event.command_name == "commitTransaction":
             self.changed |= self._uncommitted
             self.versions.update(self._uncommitted)
-        if (write := self._running.pop(event.request_id, None)) and _had_effect(event.reply):
+        if (write := self._running.pop(event.request_id, None)) and had_effect(event.reply):
             collection, is_in_transaction = write
             (self._uncommitted if is_in_transaction else self.changed).add(collection)
             self.versions[collection] += 1
 
     def failed(self, event):
         self._running.pop(event.request_id, None)
-
-
-def _had_effect(reply) -> bool:
-    count = reply.get("lastErrorObject", reply).get("n")
-    return bool(reply.get("nModified", count) or reply.get("upserted"))

@@ -16,6 +16,7 @@ from services.activities.sign_ups.domain.roster_rows import (
     minutes_present,
     valid_intervals,
 )
+from services.activities.sign_ups.domain.witnesses import is_own_witness
 from services.activities.store import Store
 from shared.security.auth import Identity
 
@@ -26,6 +27,12 @@ class IntervalView(Interval):
     """An attendance interval with its length."""
 
     minutes: int
+
+
+class ManagedInterval(IntervalView):
+    """An interval as the page for correcting it shows it."""
+
+    is_own_witness: bool  # its hours are held until somebody else confirms it
 
 
 class AttendanceSummary(NamedTuple):
@@ -60,7 +67,7 @@ def summarise_attendance(row: SignUp) -> AttendanceSummary:
 
 def get_managed_interval(
     attendance_id: str, by: Identity, *, store: Store
-) -> tuple[SignUp, IntervalView]:
+) -> tuple[SignUp, ManagedInterval]:
     """Return a sign-up and one of its completed intervals, if the caller manages the activity.
 
     Raises NoSuchAttendance, OutOfScope.
@@ -70,7 +77,12 @@ def get_managed_interval(
         raise NoSuchAttendance
     get_managed_activity(row["activity_id"], by, store=store)
     interval = find_interval(row, attendance_id)
-    return row, {**interval, "minutes": interval_minutes(interval)}
+    profile_ids = store.people.profile_ids([row["volunteer_id"]])[row["volunteer_id"]]
+    return row, {
+        **interval,
+        "minutes": interval_minutes(interval),
+        "is_own_witness": is_own_witness(interval, profile_ids),
+    }
 
 
 def list_attendance_history(volunteer_id: str, *, store: Store) -> list[AttendedSignUp]:

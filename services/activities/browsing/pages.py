@@ -30,7 +30,7 @@ from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES
 from services.activities.sign_ups.operations.form import (
     can_name_children,
-    list_children,
+    list_serving_children,
     may_hide_children,
 )
 from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up
@@ -303,7 +303,7 @@ def activity_pages(context: Context) -> Pages:
             now,
             has_questions=has_form(stored),
             has_agreement=get_agreement(stored) is not None,
-            has_children=caller is not None and bool(list_children(caller, context)),
+            has_children=bool(list_serving_children(caller, stored, context)),
             can_name_children=can_name_children(caller, stored),
             lesson_counts=_lesson_counts_by_role(stored, own_by_shift, now),
             refusals={

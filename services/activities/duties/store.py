@@ -5,6 +5,7 @@ per duty or series, which every change writes first, so that changes are applied
 """
 
 import re
+from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
 from typing import cast
@@ -52,7 +53,7 @@ INDEXES = {
 }
 _SEAT_FIELDS = (
     *("shift_id", "role_id", "volunteer_id", "name", "name_key", "status", "signed_up_at"),
-    *("open", "opens_at", "intervals"),
+    *("open", "opens_at", "intervals", "ended", "bound_at", "stand_in_offer", "children_along"),
 )
 
 
@@ -106,6 +107,28 @@ class Duties:
     def add_month(self, duty_id: str, month: str, session: ClientSession) -> None:
         self.rows.update_one({"_id": duty_id}, {"$addToSet": {"months": month}}, session=session)
 
+    def note_calendar(self, duty_id: str, fingerprint: str, session: ClientSession) -> None:
+        self.rows.update_one({"_id": duty_id}, {"$set": {"calendar": fingerprint}}, session=session)
+
+    def set_own_keys(self, activity_id: str, keys: list[str], session: ClientSession) -> None:
+        self._writer.annotate({"_id": activity_id}, {"$set": {"own_keys": keys}}, session)
+
+    def ids_with_other_calendar(self, fingerprint: str, today: str) -> list[str]:
+        """Return the duties that have not ended, and whose days follow another calendar."""
+        query = {"calendar": {"$ne": fingerprint}, "ends_on": {"$not": {"$lt": today}}}
+        return [row["_id"] for row in self.rows.find(query, ["_id"])]
+
+    def list_with_days_on(
+        self, day: str, paths: Sequence[str]
+    ) -> list[tuple[Duty, list[Activity]]]:
+        """Return these subtrees' duties that have days for this date, each with those days."""
+        duties = self.list_within(paths)
+        query = {"duty_id": {"$in": [duty["_id"] for duty in duties]}, "duty_day": day}
+        by_duty: dict[str, list[Activity]] = defaultdict(list)
+        for row in self._days.find(query, {"outbox": 0}):
+            by_duty[row["duty_id"]].append(cast(Activity, row))
+        return [(duty, by_duty[duty["_id"]]) for duty in duties if duty["_id"] in by_duty]
+
     def hand_over(
         self, from_id: str, to_id: str, paths: Sequence[str], session: ClientSession
     ) -> None:
@@ -130,8 +153,9 @@ class Duties:
         return cast(list[Activity], list(rows))
 
     def list_day_settings(self, duty_id: str) -> list[Activity]:
-        """Return each day's agreement and form by date, as they were before a running edit."""
+        """Return each day's agreement, form and charge by date, as before a running edit."""
         fields = {"duty_day": 1, "status": 1, "sign_up_form": 1, "agreements": {"$slice": -1}}
+        fields |= dict.fromkeys(("person_in_charge_id", "charge_ended", "in_charge_since"), 1)
         rows = self._days.find({"duty_id": duty_id}, fields).sort("ends_at")
         return cast(list[Activity], list(rows))
 
@@ -205,18 +229,27 @@ class Duties:
         rows = self._days.find(query, {"outbox": 0, "search": 0}, limit=limit).sort("starts_at")
         return cast(list[Activity], list(rows.hint("coming_days")))
 
-    def list_series(self, paths: Sequence[str], now: datetime, limit: int) -> list[Document]:
-        """Return the next activity of each weekly series in these subtrees."""
-        query = {"status": "published", "ends_at": {"$gt": now}, "series": {"$type": "string"}}
-        first = {name: {"$first": f"${name}"} for name in ("title", "address", "starts_at")}
+    def list_series(self, paths: Sequence[str], now: datetime, limit: int) -> list[Activity]:
+        """Return the next activity of each weekly series in these subtrees, by title."""
+        coming = {"status": "published", "ends_at": {"$gt": now}}
+        coming |= in_subtrees("organisation_path", paths)
+        fields = ("title", "address", "starts_at", "shifts")
+        first = {name: {"$first": f"${name}"} for name in fields}
         pipeline: list[Document] = [
-            {"$match": {**query, "duty_id": None, **in_subtrees("organisation_path", paths)}},
+            {"$match": {**coming, "series": {"$type": "string"}, "duty_id": None}},
             {"$sort": {"starts_at": 1}},
             {"$group": {"_id": "$series", "activity_id": {"$first": "$_id"}, **first}},
             {"$sort": {"title": 1, "_id": 1}},
             {"$limit": limit},
         ]
-        return list(self._days.aggregate(pipeline))
+        next_by_series = {
+            row["_id"]: row | {"_id": row["activity_id"]} for row in self._days.aggregate(pipeline)
+        }
+        # A series has the id of its first activity, which does not name it in ``series``.
+        for original in self._days.find({"_id": {"$in": [*next_by_series]}, **coming}, fields):
+            if original["starts_at"] <= next_by_series[original["_id"]]["starts_at"]:
+                next_by_series[original["_id"]] = original
+        return cast(list[Activity], [*next_by_series.values()])
 
 
 class DutyEntries:
@@ -229,7 +262,7 @@ class DutyEntries:
         """Return the entries that can affect a month, oldest first."""
         lasting = {"kind": {"$in": ["member", "leave", "standing", "unnamed"]}}
         is_current = {"last_day": {"$not": {"$lt": month}}}
-        alternatives = [{"month": month}, {"stopped_in": month}, lasting | is_current]
+        alternatives = [{"month": month}, {"drafted_in": month}, lasting | is_current]
         rows = self.rows.find({"duty_id": duty_id, "$or": alternatives})
         return sorted(cast(Iterable[Entry], rows), key=lambda row: (row["at"], row["_id"]))
 
@@ -252,6 +285,16 @@ class DutyEntries:
         if ids := [entry["_id"] for entry in entries]:
             self.rows.delete_many({"_id": {"$in": ids}}, session=session)
 
+    def release_members(self, members: Iterable[Entry], session: ClientSession) -> None:
+        """Delete those who joined through a discarded draft, unless they have other entries."""
+        for member in members:
+            query = {"duty_id": member["duty_id"], "volunteer_id": member["volunteer_id"]}
+            other = self.rows.find_one(query | {"_id": {"$ne": member["_id"]}}, session=session)
+            if other:  # a draft of another month, which now decides whether she stays
+                self.put([member | {"month": other.get("month")}], session)
+            else:
+                self.delete([member], session)
+
     def delete_member(self, duty_id: str, volunteer_id: str, session: ClientSession) -> None:
         """Delete a person's entries, except those that concern the shifts she still has."""
         kinds = {"$nin": ["removal", "unnamed"]}
@@ -261,4 +304,4 @@ class DutyEntries:
     def delete_outdated(self, month: str) -> None:
         """Delete the drafts of earlier months, and leave and assignments that ended before."""
         drafts = {"kind": {"$in": ["addition", "removal"]}, "month": {"$lt": month}}
-        self.rows.delete_many({"$or": [drafts, {"last_day": {"$lt": month}, "stopped_in": None}]})
+        self.rows.delete_many({"$or": [drafts, {"last_day": {"$lt": month}}]})

@@ -13,10 +13,13 @@ from services.activities.programme.domain.case_links import to_coordinates
 from services.activities.programme.domain.role_credits import SERVICE, get_credit_type
 from services.activities.programme.views import describe_location
 from services.activities.sign_ups import views as sign_ups_views
-from services.activities.sign_ups.api.schemas import MineArgs
+from services.activities.sign_ups.api.schemas import ChildrenAlongInput, MineArgs
+from services.activities.sign_ups.domain import companions
 from services.activities.sign_ups.domain.questions import has_form
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.domain.roster_rows import UNMET_LABELS, roster_flags
+from services.activities.sign_ups.operations.companions import set_children_along
+from services.activities.sign_ups.operations.form import is_minor
 from services.activities.sign_ups.operations.series import has_later_dates
 from services.activities.sign_ups.operations.withdrawal import Withdraw, list_party, withdraw
 from services.activities.sign_ups.pages.labels import (
@@ -80,6 +83,20 @@ def pages(context: Context) -> Pages:
             return done(f"/my/shifts/{sign_up_id}", zh, en)
         return _render_sign_up(sign_up_id, form, context)
 
+    @routes.post("/<string:sign_up_id>/children-along")
+    @allow("volunteer")
+    def note_children_along(sign_up_id: str) -> Response:
+        form = Form()
+        sign_ups_views.get_own_sign_up(sign_up_id, current().volunteer_id, store=context.store)
+
+        def save() -> None:
+            count = form.load(ChildrenAlongInput())["count"]
+            set_children_along(sign_up_id, count, current(), context=context)
+
+        if form.attempt(save):
+            return done(f"/my/shifts/{sign_up_id}", "已登记。", "Noted.")
+        return _render_sign_up(sign_up_id, form, context)
+
     @routes.get("/<string:sign_up_id>/withdraw")
     @allow("volunteer")
     def redirect_to_sign_up(sign_up_id: str) -> Any:
@@ -111,6 +128,10 @@ def _render_sign_up(sign_up_id: str, form: Form, context: Context) -> Response:
         map_url=map_url(sign_up["address"], to_coordinates(sign_up["activity"]["point"])),
         phone=dial(sign_up["contact"]["phone"]) if sign_up["contact"] else "",
         family=family,
+        can_bring_children=companions.can_bring_children(sign_up, now)
+        and not is_minor(sign_up["volunteer_id"], context),
+        max_children=companions.MAX_CHILDREN_ALONG,
+        children_need_organiser=companions.needs_organiser(sign_up["activity"]),
         own_offer=describe_own_offer(sign_up, context, has_family=bool(family)),
         offered_places=[offer for offer in offers if offer.shift_id == sign_up["shift_id"]],
         now=now,

@@ -4,11 +4,12 @@ from flask import Response, request
 
 from services.activities.attendance import views as attendance_views
 from services.activities.context import Context
+from services.activities.office_fragments.operations import measure_closure, measure_dissolution
 from services.activities.office_fragments.views import get_team_overview
-from services.activities.publishing.domain.organisation_closure import is_recruiting
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain.enrolment import valid_passes
 from services.activities.sign_ups.pages.labels import state
+from shared.impacts.pages import describe_impact
 from shared.pages import Pages, fragment
 from shared.security.auth import OutOfScope
 from shared.storage.mongo import Document
@@ -24,13 +25,19 @@ def overview_pages(context: Context) -> Pages:
     @allow("administrator")
     def show_closure_effects() -> Response:
         """Render the activities that closing ``?organisation_id=`` would cancel."""
-        store, now = context.store, context.clock()
-        organisation = store.copies.organisation(request.args.get("organisation_id", ""))
-        if organisation is None or not current().reaches("administrator", organisation["path"]):
-            raise OutOfScope()
-        subtree = [unit["_id"] for unit in store.copies.within([organisation["path"]])]
-        rows = [row for row in store.activities.unfinished(now, subtree) if is_recruiting(row, now)]
-        return fragment("office_fragments/closure.html", rows=rows[:_MAX_ROWS], total=len(rows))
+        rows, impact = measure_closure(request.args.get("organisation_id", ""), current(), context)
+        return fragment(
+            "office_fragments/closure.html",
+            rows=rows[:_MAX_ROWS],
+            total=len(rows),
+            summary=describe_impact(impact, context.today),
+        )
+
+    @routes.get("/team-dissolution/<string:team_id>")
+    @allow("coordinator")
+    def show_dissolution_effects(team_id: str) -> Response:
+        impact = measure_dissolution(team_id, current(), context)
+        return fragment("impacts/summary.html", summary=describe_impact(impact, context.today))
 
     return routes
 

@@ -5,14 +5,16 @@ A subtree is an organisation with all those below it, identified by its path.
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
-from typing import cast
+from typing import NamedTuple, cast
 
 from pymongo import ASCENDING, DESCENDING
 
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store.activities import COLLECTION
 from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.domain.stand_ins import is_offered
 from services.activities.sign_ups.store import sign_ups
+from shared.storage import joint_reads
 from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
 
@@ -22,12 +24,17 @@ _APPLICATION_FIELDS = (
 )
 
 
+class Awaiting(NamedTuple):
+    applications: list[SignUp]
+    offered: list[SignUp]  # places whose volunteers seek a stand-in
+
+
 class Overview:
     """Activity queries by organisation path. An empty list of paths matches nothing."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
-        self._sign_ups = database[sign_ups.COLLECTION]
+        self._database = database
 
     def list_around_now(
         self, paths: Iterable[str], now: datetime, back: timedelta, ahead: timedelta, limit: int
@@ -47,15 +54,25 @@ class Overview:
         started = fetch({"$gte": now - back, "$lt": now}, DESCENDING, limit - len(upcoming))
         return [*reversed(upcoming), *started]
 
-    def list_applications(self, paths: Iterable[str], now: datetime, limit: int) -> list[SignUp]:
-        """Return the applications that can still be accepted, the earliest shift first."""
-        inside = in_subtrees("organisation_path", paths)
-        query = {"status": "applied", "start": {"$gt": now}, **inside}
-        rows = self._sign_ups.find(query, _APPLICATION_FIELDS, limit=limit, batch_size=limit)
-        return cast(list[SignUp], list(rows.sort("start")))
+    def list_awaiting(self, paths: Iterable[str], now: datetime, limit: int) -> Awaiting:
+        """Return the coming sign-ups that await an organiser, the earliest shift first."""
+        coming = {"start": {"$gt": now}, **in_subtrees("organisation_path", paths)}
+
+        def earliest(query: Document, projection: Document) -> joint_reads.Read:
+            return joint_reads.find(
+                sign_ups.COLLECTION, query | coming, projection, sort=[("start", 1)], limit=limit
+            )
+
+        reads = [
+            earliest({"status": "applied"}, dict.fromkeys(_APPLICATION_FIELDS, 1)),
+            earliest({"status": "accepted", **sign_ups.HAS_OFFER}, {"outbox": 0}),
+        ]
+        found = joint_reads.read_together(self._database, reads)
+        applications, offered = cast(list[list[SignUp]], found)
+        return Awaiting(applications, [row for row in offered if is_offered(row)])
 
     def list_without_person_in_charge(self, paths: Iterable[str], limit: int) -> list[Activity]:
-        """Return published activities whose person in charge has left or is suspended."""
+        """Return published activities whose person in charge has left or lost her role."""
         inside = in_subtrees("organisation_path", paths)
         query = {"in_charge_gone": True, "status": "published", **inside}
         rows = self._rows.find(query, ["title", "shifts", "person_in_charge_id"], limit=limit)

@@ -66,7 +66,6 @@ class Confirmation(NamedTuple):
     label: str
     question: str
     yes: str
-    reason: str | None = None
 
 
 class ActivityHeader(NamedTuple):
@@ -79,6 +78,7 @@ class ActivityHeader(NamedTuple):
     edit_url: str
     more: list[Action]
     confirmations: list[Confirmation]
+    cancellations: list[Action]
     tabs: list[Link]
 
 
@@ -173,6 +173,7 @@ def _build_header(activity: Activity, tab: str, context: Context) -> ActivityHea
         edit_url=f"{state.url}/edit" if is_editable else "",
         more=[action for action in _more_actions(state) if action != primary],
         confirmations=_confirmations(state) if state.manages else [],
+        cancellations=_cancellations(state),
         tabs=tabs,
     )
 
@@ -253,7 +254,7 @@ def _more_actions(state: _Situation) -> list[Action]:
 
 
 def _confirmations(state: _Situation) -> list[Confirmation]:
-    url, reason = state.url, t("原因（将通知报名者）", "Reason (shared with volunteers)")
+    url = state.url
     candidates = [
         (
             bool(state.activity.get("picture_id")),
@@ -279,36 +280,18 @@ def _confirmations(state: _Situation) -> list[Confirmation]:
                 t("确认删除草稿", "Delete draft"),
             ),
         ),
-        (
-            state.is_open,
-            Confirmation(
-                f"{url}/cancel",
-                t("取消活动", "Cancel the activity"),
-                t(
-                    "所有报名者会立即收到通知；已签到的人计时到此为止。一小时内可以撤销。",
-                    "Everyone signed up will be notified. Anyone checked in is credited up to "
-                    "now. You can undo this within an hour.",
-                ),
-                t("确认取消活动", "Cancel the activity"),
-                reason,
-            ),
-        ),
-        (
-            state.is_open and state.later_weeks > 0,
-            Confirmation(
-                f"{url}/series/cancel",
-                t("取消这一次和以后各次", "Cancel this and all later dates"),
-                t(
-                    f"本次和以后的 {state.later_weeks} 次都会取消，报名者会马上收到通知。",
-                    f"This date and {state.later_weeks} more will be cancelled. "
-                    "Everyone signed up will be notified.",
-                ),
-                t("确认全部取消", "Cancel all dates"),
-                reason,
-            ),
-        ),
     ]
     return [confirmation for is_offered, confirmation in candidates if is_offered]
+
+
+def _cancellations(state: _Situation) -> list[Action]:
+    if not (state.manages and state.is_open):
+        return []
+    actions = [Action(f"{state.url}/cancel", t("取消活动", "Cancel the activity"))]
+    if state.later_weeks:
+        label = t("取消这一次和以后各次", "Cancel this and all later dates")
+        actions.append(Action(f"{state.url}/series/cancel", label))
+    return actions
 
 
 def _tabs(state: _Situation, current_tab: str) -> list[Link]:

@@ -9,6 +9,7 @@ from typing import Any, TypedDict
 
 from services.activities.programme.domain import courses
 from services.activities.programme.domain.case_links import join_location, to_coordinates
+from services.activities.programme.domain.charge import charge_holder_id
 from services.activities.programme.domain.held_dates import DAY_PART_LABELS, get_held_dates
 from services.activities.programme.domain.location import Point
 from services.activities.programme.domain.not_found import NoSuchActivity
@@ -173,9 +174,14 @@ def _shift_with_counts(shift: Shift, counters: Mapping[str, Document]) -> ShiftV
 
 def _role_with_counts(shift: Shift, role: Role, counters: Mapping[str, Document]) -> RoleView:
     counter = counters.get(counter_id(shift["shift_id"], role["role_id"]), {})
-    taken, waiting, applied = (counter.get(name, 0) for name in ("taken", "waiting", "applied"))
-    free = max(0, role["places"] - taken)
-    return {**role, "taken": taken, "waiting": waiting, "applied": applied, "free": free}
+    taken = counter.get("taken", 0)
+    return {
+        **role,
+        "taken": taken,
+        "waiting": counter.get("waiting", 0),
+        "applied": counter.get("applied", 0),
+        "free": max(0, role["places"] - taken),
+    }
 
 
 def _may_manage(identity: Identity | None, row: Activity) -> bool:
@@ -190,7 +196,7 @@ def get_managed_activity(activity_id: str, identity: Identity, *, store: Store) 
     activity = store.activities.get(activity_id)
     if activity is None:
         raise NoSuchActivity()
-    if not identity.holds(activity["person_in_charge_id"]):
+    if not identity.holds(charge_holder_id(activity)):
         identity.must_reach("organiser", activity["organisation_path"])
     return activity
 

@@ -15,6 +15,7 @@ from services.activities.closing.operations.closing import (
     reopen_activity,
 )
 from services.activities.context import Context
+from services.activities.impacts.api import respond_with_preview
 from services.activities.programme import views as programme_views
 from services.activities.programme.api import (
     ActivitiesAnswer,
@@ -23,7 +24,6 @@ from services.activities.programme.api import (
     ActivityFields,
     EffectsAnswer,
     NewActivity,
-    Reason,
     created_response,
     required_revision,
 )
@@ -65,6 +65,8 @@ from services.activities.publishing.operations.series import (
     repeat_weekly,
 )
 from services.activities.store import Store
+from shared.impacts.domain import Consent
+from shared.impacts.schemas import ImpactResponse, ReasonAndConsent, take_consent
 from shared.imports.http import File, Routes
 from shared.json_types import JsonDict
 from shared.pictures import MAX_BYTES
@@ -180,14 +182,14 @@ def transition_blueprint(context: Context) -> Blueprint:
 
     @routes.post("/activities/<string:activity_id>/cancel")
     @allow("organiser")
-    @routes.arguments(Reason())
+    @routes.arguments(ReasonAndConsent())
     @routes.response(200, ActivityAnswer())
     def cancel(body: JsonDict, activity_id: str) -> Any:
         """Cancel an activity and notify everyone who signed up.
 
         An activity that was only logged afterwards is voided.
         """
-        message = CancelActivity(activity_id, body["reason"], current())
+        message = CancelActivity(activity_id, body["reason"], current(), take_consent(body))
         return _activity_response(cancel_activity(message, context=context), context.store)
 
     @routes.post("/activities/<string:activity_id>/close")
@@ -209,11 +211,11 @@ def transition_blueprint(context: Context) -> Blueprint:
 
     @routes.post("/shifts/<string:shift_id>/cancel")
     @allow("organiser")
-    @routes.arguments(Reason())
+    @routes.arguments(ReasonAndConsent())
     @routes.response(200, ActivityAnswer())
     def cancel_one_shift(body: JsonDict, shift_id: str) -> Any:
         """Cancel a shift. Cancelling the last one cancels the activity."""
-        message = CancelShift(shift_id, body["reason"], current())
+        message = CancelShift(shift_id, body["reason"], current(), take_consent(body))
         return _activity_response(cancel_shift(message, context=context), context.store)
 
     @routes.post("/activities/<string:activity_id>/take-back")
@@ -344,12 +346,51 @@ def series_blueprint(context: Context) -> Blueprint:
 
     @routes.post("/<string:activity_id>/series/cancel")
     @allow("organiser")
-    @routes.arguments(Reason())
+    @routes.arguments(ReasonAndConsent())
     @routes.response(200, WeeksAnswer())
     def cancel_remaining_weeks(body: JsonDict, activity_id: str) -> JsonDict:
         """Cancel this and all later activities in the series."""
-        message = CancelActivity(activity_id, body["reason"], current())
+        message = CancelActivity(activity_id, body["reason"], current(), take_consent(body))
         return _serialise_weeks(cancel_series(message, context=context))
+
+    return routes
+
+
+def preview_blueprint(context: Context) -> Blueprint:
+    routes = Blueprint("cancellation_previews", __name__, url_prefix="/api/v1")
+
+    @routes.post("/activities/<string:activity_id>/cancel/preview")
+    @allow("organiser")
+    @routes.response(200, ImpactResponse())
+    def preview_cancellation(activity_id: str) -> JsonDict:
+        """Preview whom cancelling an activity would affect."""
+
+        def run(consent: Consent) -> None:
+            cancel_activity(CancelActivity(activity_id, "-", current(), consent), context=context)
+
+        return respond_with_preview(run, context)
+
+    @routes.post("/activities/<string:activity_id>/series/cancel/preview")
+    @allow("organiser")
+    @routes.response(200, ImpactResponse())
+    def preview_series_cancellation(activity_id: str) -> JsonDict:
+        """Preview whom cancelling this and all later activities in the series would affect."""
+
+        def run(consent: Consent) -> None:
+            cancel_series(CancelActivity(activity_id, "-", current(), consent), context=context)
+
+        return respond_with_preview(run, context)
+
+    @routes.post("/shifts/<string:shift_id>/cancel/preview")
+    @allow("organiser")
+    @routes.response(200, ImpactResponse())
+    def preview_shift_cancellation(shift_id: str) -> JsonDict:
+        """Preview whom cancelling a shift would affect."""
+
+        def run(consent: Consent) -> None:
+            cancel_shift(CancelShift(shift_id, "-", current(), consent), context=context)
+
+        return respond_with_preview(run, context)
 
     return routes
 

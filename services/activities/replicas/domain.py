@@ -51,6 +51,8 @@ class VolunteerReplica(TypedDict, total=False):
     accepts_invitations: bool
     guardian_ids: list[str]  # absent if no guardian's account was ever linked
     claimant_ids: list[str]  # accounts that may be this listed person's; see pairs/
+    roles: list[dict[str, str]]  # {role, organisation_id}; only the access token grants anything
+    ended_roles: list[dict[str, str]]  # {id: the organisation's, until}
     closed: str | None  # "erased" or "deceased"
     died_on: str | None
     merged_into: str | None

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from services.activities.programme.domain.records import Activity, ShiftBase, ShiftView
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
@@ -12,8 +12,7 @@ from services.activities.programme.domain.staffing import Staffing, count_staffi
 State = Literal["draft", "cancelled", "not_open", "short", "staffed", "running", "over"]
 
 
-@dataclass(frozen=True, slots=True)
-class ScheduledShift:
+class ScheduledShift(NamedTuple):
     """A shift with its activity's details and its staffing."""
 
     shift_id: str

@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Sequence
 from datetime import datetime
-from operator import itemgetter
 from typing import NamedTuple
 
 from services.activities.agreements.operations.acceptance import flag_pending
@@ -69,9 +68,10 @@ def read_duty_names(
     caller: Identity,
     *,
     context: Context,
-) -> dict[str, dict[str, list[str]]]:
+) -> dict[str, dict[str, list[str | None]]]:
     """Return the accepted people's names by shift id and role. Raises SheetTooLong.
 
+    None stands for someone who may not be named, and comes last, since the order is by name.
     ``shifts`` are those that the caller may see. The read is logged for each of the subtrees at
     ``roots``, and for the organisation of any shift outside them.
     """
@@ -90,7 +90,12 @@ def read_duty_names(
         context.store.access_log.append(
             caller.volunteer_id, context.clock(), {**entry, "rows": count, "whole_phones": 0}
         )
-    names: dict[str, dict[str, list[str]]] = {}
-    for row in sorted(rows, key=itemgetter("role", "name_key")):
-        names.setdefault(row["shift_id"], {}).setdefault(row["role"], []).append(row["name"])
+    shown = context.store.people.shareable_names(
+        {row["volunteer_id"] for row in rows}, context.today
+    )
+    rows.sort(key=lambda row: (row["role"], row["volunteer_id"] not in shown, row["name_key"]))
+    names: dict[str, dict[str, list[str | None]]] = {}
+    for row in rows:
+        by_role = names.setdefault(row["shift_id"], {})
+        by_role.setdefault(row["role"], []).append(shown.get(row["volunteer_id"]))
     return names

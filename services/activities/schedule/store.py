@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import NamedTuple, cast
 
+from services.activities.programme.domain.charge import led_by
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store import places
 from services.activities.programme.store.activities import BY_SHIFT_START, COLLECTION
@@ -23,6 +24,7 @@ _FIELDS = (
     "organisation_id",
     "organisation_path",
     "person_in_charge_id",
+    "charge_ended",
     "team_ids",
     "opens_at",
     *(f"shifts.{name}" for name in ("shift_id", "start", "end", "cancelled")),
@@ -68,7 +70,7 @@ class Schedule:
         match: Document = {"shifts": {"$elemMatch": query.match_shift()}, "voided": None}
         match |= {"status": "published"} if query.is_published else {}
         if elsewhere := self.paths_led_elsewhere(query.in_charge_id or "", query.paths):
-            led = {"person_in_charge_id": query.in_charge_id}
+            led = led_by(query.in_charge_id)
             match["$or"] = [in_subtrees("organisation_path", query.paths), led]
         paths = [*query.paths, *elsewhere]
         return match | in_subtrees("organisation_path", paths) if paths else None
@@ -147,6 +149,6 @@ class Schedule:
     ) -> list[SignUp]:
         """Return the shifts' sign-ups, with only the fields that a duty sheet shows."""
         query = {"shift_id": {"$in": list(shift_ids)}, "status": {"$in": list(statuses)}}
-        fields = ["shift_id", "role", "name", "name_key"]
+        fields = ["shift_id", "role", "volunteer_id", "name_key"]
         rows = self._sign_ups.find(query, fields, limit=limit, batch_size=limit, hint=_BY_SHIFT)
         return cast(list[SignUp], list(rows))

@@ -10,6 +10,7 @@ from pymongo import ASCENDING, DESCENDING
 from pymongo.collection import Collection
 from pymongo.cursor import Cursor
 
+from services.activities.programme.domain.charge import led_by
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store.search import text_filter
 from services.activities.programme.store.search_index import COLLECTION, LISTED, scope_of
@@ -18,7 +19,7 @@ from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
 
 _FIELDS = (
-    *("title", "status", "address", "organisation_path", "person_in_charge_id"),
+    *("title", "status", "address", "organisation_path", "person_in_charge_id", "charge_ended"),
     *("starts_at", "ends_at", "shifts.shift_id", "held_in", "day_part"),
 )
 _MAX_PROBES = 6
@@ -76,7 +77,7 @@ def find_activities(
     ids = [key for word in words for key in _latest_ids(entries, word, others, paths, missing)]
     if holder_id:
         ids += _ids_led_elsewhere(rows, holder_id, others | text_filter(*words), paths, missing)
-    managed = [{"person_in_charge_id": holder_id or ""}, in_subtrees("organisation_path", paths)]
+    managed = [led_by(holder_id), in_subtrees("organisation_path", paths)]
     return activities + _load(rows, ids, others | {"$or": managed}, DESCENDING, missing)
 
 
@@ -110,7 +111,7 @@ def _ids_led_elsewhere(
     led_paths = rows.distinct("organisation_path", own)
     if not (elsewhere := [path for path in led_paths if not path.startswith(tuple(paths))]):
         return []
-    query = own | where | LISTED | {"organisation_path": {"$in": elsewhere}}
+    query = led_by(holder_id) | where | LISTED | {"organisation_path": {"$in": elsewhere}}
     matches = rows.find(query, ["_id"], hint="in_charge").sort("starts_at", DESCENDING)
     return [row["_id"] for row in matches.limit(limit)]
 

@@ -1,6 +1,7 @@
 """Describe the activities that match a search."""
 
 from services.activities.context import Context
+from services.activities.programme.domain.charge import charge_holder_id
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.views import describe_start
 from services.activities.search.store import find_activities
@@ -33,7 +34,7 @@ def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
 
 def _activity_hit(activity: Activity, user: Identity) -> Hit:
     """Link to the organiser's page, or to the public one if others manage the activity."""
-    is_in_charge = user.holds(activity["person_in_charge_id"])
+    is_in_charge = user.holds(charge_holder_id(activity))
     is_managed = is_in_charge or user.reaches("organiser", activity["organisation_path"])
     return hit(
         activity["title"],

@@ -32,8 +32,13 @@ def erase_shelter_locations(*, context: Context) -> None:
 
 def _erase_duty(key: str, place_id: str, context: Context, session: ClientSession) -> None:
     duty = context.store.duties.get(key, session)
-    if duty and duty.get("place_id") == place_id:
-        context.store.duties.save(key, {"address": WITHHELD_ADDRESS}, session)
+    if duty is None:
+        return
+    earlier = duty.get("earlier", [])
+    for settings in (duty, *(period["settings"] for period in earlier)):
+        if settings.get("place_id") == place_id:
+            settings["address"] = WITHHELD_ADDRESS
+    context.store.duties.save(key, {"address": duty["address"], "earlier": earlier}, session)
 
 
 def _erase_activity(key: str, place_id: str, context: Context, session: ClientSession) -> None:

@@ -7,7 +7,7 @@ from pymongo.client_session import ClientSession
 
 from services.activities.sign_ups.domain.records import SignUp
 from shared.contracts.activity_fields import WITHHELD_ADDRESS
-from shared.storage.mongo import Db
+from shared.storage.mongo import Db, Document
 
 _REVEALING = {"address": {"$ne": WITHHELD_ADDRESS}}
 _WITHHELD = {"address": WITHHELD_ADDRESS}
@@ -25,7 +25,10 @@ def shelter_ids(database: Db) -> list[str]:
 
 def revealing_ids(database: Db, collection: str, place_id: str) -> list[str]:
     """List a venue's activities or duties that have an address or a position."""
-    query = {"place_id": place_id, "$or": [_REVEALING, {"point": {"$ne": None}}]}
+    query: Document = {"place_id": place_id, "$or": [_REVEALING, {"point": {"$ne": None}}]}
+    if collection == "duties":
+        earlier = {"settings.place_id": place_id, "settings.address": _REVEALING["address"]}
+        query = {"$or": [query, {"earlier": {"$elemMatch": earlier}}]}
     return database[collection].distinct("_id", query)
 
 

@@ -42,6 +42,7 @@ from shared.storage.mongo import Document
 
 PAPER = "paper"
 MAX_SHEET_ROWS = 2000
+_NUMBER_DIGITS = 3
 _STATUSES = ("accepted", "no_show")
 
 MAX_ROWS = 100
@@ -50,7 +51,8 @@ MAX_ROWS = 100
 class SheetRow(TypedDict):
     sign_up_id: str
     at: int  # row number
-    name: str
+    name: str | None  # None on paper for someone who may not be named
+    number_ending: str  # of her volunteer number, by which she then finds her row
     tail: str  # last digits of the phone number
     open: bool  # currently checked in
     came: datetime | None  # latest check-in
@@ -77,7 +79,7 @@ def print_sheet(
 ) -> SignInSheet:
     """Return the shift's details and its volunteers, grouped by role.
 
-    ``printed`` logs the access as a printing rather than a page view.
+    A ``printed`` sheet follows the rule for shared names, and is logged as a printing.
 
     Raises NoSuchShift, OutOfScope, WrongStatus.
     """
@@ -89,7 +91,16 @@ def print_sheet(
     rows = context.store.on_site.list_for_print(shift_id, _STATUSES, MAX_SHEET_ROWS)
     form = PAPER if printed else "page"
     log_roster_access(criteria, access, identity, form, len(rows), 0, context)
+    shown = context.store.people.shareable_names(
+        [row["volunteer_id"] for row in rows], context.today
+    )
+    # The order is by name, so those who are not named come last. Both forms number rows alike.
+    rows.sort(key=lambda row: (row["role"], row["volunteer_id"] not in shown))
     people = [_sheet_row(row, row_number) for row_number, row in enumerate(rows, 1)]
+    for person, row in zip(people, rows, strict=True):
+        if printed and row["volunteer_id"] not in shown:
+            person["name"] = None
+            person["tail"] = ""
     organisation = context.store.copies.organisation(activity["organisation_id"]) or {"name": ""}
     return {
         "title": activity["title"],
@@ -113,6 +124,7 @@ def _sheet_row(row: SignUp, row_number: int) -> SheetRow:
         "sign_up_id": row["_id"],
         "at": row_number,
         "name": row["name"],
+        "number_ending": row["number"][-_NUMBER_DIGITS:],
         "tail": (row["phone"] or "")[-VISIBLE_PHONE_DIGITS:],
         "open": bool(row["open"]),
         "came": row["open"]["at"]

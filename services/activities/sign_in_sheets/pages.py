@@ -1,6 +1,7 @@
 """Pages to print a sign-in sheet and enter the completed sheet."""
 
 from datetime import datetime, timedelta
+from functools import partial
 from zoneinfo import ZoneInfo
 
 from flask import Response, request
@@ -17,7 +18,13 @@ from services.activities.sign_in_sheets.operations import (
     print_sheet,
     record_sign_in_sheet,
 )
-from services.activities.sign_in_sheets.views import BLANK_LINES, format_shift_times, sheet_pdf
+from services.activities.sign_in_sheets.views import (
+    BLANK_LINES,
+    format_shift_times,
+    printed_name,
+    sheet_pdf,
+    signature_note,
+)
 from services.activities.store import Store
 from shared.json_types import JsonDict
 from shared.pages import Form, Pages, show, t
@@ -65,6 +72,8 @@ def pages(context: Context) -> Pages:
             back=(f"/onsite/{shift_id}", t("现场", "On site")),
             sheet=sheet,
             times=format_shift_times(sheet, context.zone),
+            printed_name=partial(printed_name, language=language()),
+            signature_note=partial(signature_note, language=language()),
             blank=range(BLANK_LINES),
         )
 

@@ -75,12 +75,14 @@ def _draw_role_table(
     def cells(person: Mapping[str, Any]) -> list[list[TextLine]]:
         if not person:
             return [[] for _ in _WIDTHS]
-        lines, size = _fit_name(pdf, person["name"])
+        lines, size = _fit_name(pdf, printed_name(person, language))
         return [
             [TextLine(str(person["at"]), 10, GREY, drop=2.5)],
             [TextLine(line, size, drop=1 if lines[1:] else 2) for line in lines],
             [TextLine(person["tail"], 10, GREY, drop=2.5)],
-            *([] for _ in _WIDTHS[3:]),
+            [],  # arrival
+            [],  # departure
+            [TextLine(signature_note(person, language), 10, GREY, drop=2.5)],
         ]
 
     if y + 4 * _LINE > _BOTTOM:
@@ -91,6 +93,19 @@ def _draw_role_table(
     style = RowStyle(line_height=4, min_height=_LINE, rule_below="light")
     table = PdfTable(pdf, [*map(Column, _WIDTHS)], header, _BOTTOM, new_page)
     return table.draw([Row(cells(person), style) for person in people], y + 9) + 3
+
+
+def printed_name(person: Mapping[str, Any], language: str) -> str:
+    """Return a row's name, or "Volunteer …123" for someone who may not be named."""
+    anonymous = "志愿者" if language == "zh" else "Volunteer"
+    return str(person["name"] or f"{anonymous} …{person['number_ending']}")
+
+
+def signature_note(person: Mapping[str, Any], language: str) -> str:
+    """Return what a row's signature cell says. A signature would give her name away."""
+    if person["name"]:
+        return ""
+    return "打勾即可，不必签名" if language == "zh" else "Tick; do not sign"
 
 
 def _fit_name(pdf: Any, name: str) -> tuple[list[str], int]:

@@ -28,6 +28,7 @@ from services.activities.programme.store.places import Places
 from services.activities.programme.store.series import SeriesQueries
 from services.activities.replicas.store import people
 from services.activities.replicas.store.generations import Generations
+from services.activities.replicas.store.left_off_names import PublishedLeftOffNames
 from services.activities.replicas.store.organisations import Replicas
 from services.activities.replicas.store.people import People
 from services.activities.rosters.store import access_log
@@ -45,10 +46,11 @@ from services.activities.store.format import FORMAT
 from services.activities.store.inventory import INVENTORY
 from services.activities.turnout.store import Turnout
 from services.activities.voiding.store import Voiding
-from shared.replicas import api_keys, powers, usage
+from shared.replicas import api_keys, left_off_names, powers, usage
 from shared.replicas.counting_rules import CountingRulesReplica
 from shared.replicas.identity_rule import IdentityRule
 from shared.replicas.merges import Merges
+from shared.replicas.office_calendar import Calendar
 from shared.storage.batching import Batcher
 from shared.storage.format import migrate
 from shared.storage.kernel import DATA_REPLIES
@@ -68,6 +70,7 @@ OUTBOXES = (
     access_log.COLLECTION,
     powers.COLLECTION,
     usage.COLLECTION,
+    left_off_names.COLLECTION,
     DATA_REPLIES,
 )
 
@@ -94,8 +97,10 @@ class Store:
         self.identity_rule = IdentityRule(database)
         self.rosters = Rosters(database, clock)
         self.schedule = Schedule(database)
+        self.calendar = Calendar(database)
         self.duties = Duties(database)
         self.duty_entries = DutyEntries(database)
+        self.left_off_names = PublishedLeftOffNames(database)
         self.access_log = AccessLog(database)
         self.overview = Overview(database)
         self.roster_views = SavedViews(database, "roster_views", "roster view")

@@ -20,25 +20,29 @@ from services.activities.programme.domain.case_links import TASK, with_year
 from services.activities.programme.domain.payloads import activity_data
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store import activities, places, search_index, series
+from services.activities.programme.store.search_renewal import renew_redacted
 from services.activities.replicas.store import organisations, people
+from services.activities.replicas.store.left_off_names import PublishedLeftOffNames
 from services.activities.rosters.store import access_log, rosters
 from services.activities.shelters import store as shelters_store
 from services.activities.sign_ups.domain.payloads import organisation_fields
 from services.activities.sign_ups.store import agreements, organiser_queries, reminders, sign_ups
+from services.activities.store.duty_migration import record_causes
 from services.activities.store.inventory import INVENTORY
 from services.activities.store.migrations import repair_sign_ups, skip_reused_revisions
 from services.activities.turnout import store as turnout_store
 from shared.contracts.activities import ActivityClosed
 from shared.health import bus_store
 from shared.imports import jobs
-from shared.replicas import api_keys, powers, usage, volunteers
+from shared.privacy.past_erasures import past_erasures_migration
+from shared.replicas import api_keys, left_off_names, powers, usage, volunteers
 from shared.replicas.moves import catch_up_migration
 from shared.settings import DEFAULT_TIMEZONE
 from shared.storage import archives, attachments, kernel, saved_views
-from shared.storage.format import Format, Migration, Progress, rewrite
+from shared.storage.format import Format, Migration, Progress, cache_migration, rewrite
 from shared.storage.indexes import merge_indexes
 from shared.storage.mongo import Db
-from shared.storage.outbox import outbox_entry
+from shared.storage.outbox import outbox_entry, outbox_index
 from shared.time.clock import system_clock
 
 
@@ -82,6 +86,11 @@ def _count_turnout(database: Db, progress: Progress) -> None:
     turnout_store.Turnout(database).rebuild(zone, progress)
 
 
+def _publish_left_off_names(database: Db, _: Progress) -> None:
+    if latest := database["duty_entries"].find_one({"kind": "unnamed"}, sort=[("at", -1)]):
+        PublishedLeftOffNames(database).publish(latest["at"])
+
+
 STEPS = (
     Migration(2, "items of the plan have a year", _add_plan_item_years),
     Migration(3, "photos are attachments", closing_store.move_images_to_attachments),
@@ -92,11 +101,16 @@ STEPS = (
     Migration(8, "merged sign-ups never reuse a revision", skip_reused_revisions),
     Migration(9, "activities have a search index", search_index.index_missing),
     Migration(10, "keep running counts of turnout", _count_turnout),
+    cache_migration(11),
+    past_erasures_migration(12, renew_redacted),
+    Migration(13, "a name that is left off is left off everywhere", _publish_left_off_names),
+    Migration(14, "duty drafts and leave know what they changed", record_causes),
 )
 _COLLECTIONS = (activities, places, sign_ups, people, access_log, messages_store, closing_store)
 FORMAT = Format(
     merge_indexes(
         kernel.INDEXES,
+        {left_off_names.COLLECTION: [outbox_index()]},
         usage.INDEXES,
         powers.INDEXES,
         api_keys.INDEXES,

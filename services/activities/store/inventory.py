@@ -6,7 +6,9 @@ from typing import cast
 
 from pymongo.client_session import ClientSession
 
+from services.activities.programme.domain.charge import IN_FORCE
 from services.activities.programme.store import search_index
+from services.activities.programme.store.search_renewal import renew_search
 from services.activities.sign_ups.domain.authorship import without_guardians_responses
 from services.activities.sign_ups.domain.questions import FORM_FIELDS
 from services.activities.sign_ups.domain.records import SignUp
@@ -52,7 +54,7 @@ _POWERS = (
         "In charge of an activity",
         collection="activities",
         holder="person_in_charge_id",
-        in_force={"status": {"$in": _EDITABLE}},
+        in_force={"status": {"$in": _EDITABLE}, **IN_FORCE},
         page="/organise/in-charge/{holder_id}",
     ),
     Power(
@@ -61,7 +63,7 @@ _POWERS = (
         "Reads the rosters of finished activities",
         collection="activities",
         holder="person_in_charge_id",
-        in_force={"status": {"$nin": _EDITABLE}},
+        in_force={"status": {"$nin": _EDITABLE}, **IN_FORCE},
         page="",
     ),
 )
@@ -72,6 +74,7 @@ INVENTORY = Inventory(
         "agreement_acceptances.guardian_id",  # records who accepted
         "duties.person_in_charge_id",  # opens nothing; each day carries the power
         "places.cover.vacancy.recipient_id",  # records who was notified
+        "left_off_names.volunteer_ids",
         "roster_views.owner",
     ),
     personal=(
@@ -91,7 +94,7 @@ INVENTORY = Inventory(
             "Sign-ups and attendance",
             "retain",
             counts_if={"$or": [{"intervals.0": {"$exists": True}}, {"open": {"$ne": None}}]},
-            drop=("device", "distance", *FORM_FIELDS),
+            drop=("device", "distance", "children_along", *FORM_FIELDS),
             on_merge="custom",
             hidden=("pairs", "reassignments"),
         ),
@@ -139,6 +142,7 @@ INVENTORY = Inventory(
         derived("generations", "_id"),
         derived("activities", "person_in_charge_id"),
         derived("duties", "person_in_charge_id"),
+        derived("left_off_names", "volunteer_ids"),
         derived("merged_sign_ups"),
         derived("places", "cover.vacancy.recipient_id"),
         derived("teams", "leader_ids"),
@@ -146,6 +150,7 @@ INVENTORY = Inventory(
         derived("api_keys", "created_by"),
     ),
     erasure_steps=(_erase_reasons, _erase_guardians_responses),
+    rebuilds={"activities": renew_search},
     office=("cases", "kiosks", "looks", "news"),
     exempt=(
         *("series", "shift_turnout"),
@@ -170,7 +175,7 @@ INVENTORY = Inventory(
     ),
     move_steps=(search_index.move_entries,),
     unlocated=(
-        *("duty_entries", "duty_locks"),
+        *("duty_entries", "duty_locks", "left_off_names"),
         "identity_rule",
         *("generations", "kiosk_attempts", "kiosk_codes", "kiosks"),
         *("agreement_acceptances", "counting_rules"),
@@ -179,7 +184,7 @@ INVENTORY = Inventory(
     ),
     moved_out=("activities", "duties"),
     left_behind=(
-        "duty_entries",
+        *("duty_entries", "left_off_names"),
         *("series", "shift_turnout"),
         "counting_rules",
         "duty_locks",

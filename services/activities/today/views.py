@@ -2,12 +2,12 @@
 which knows its legal deadline.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from services.activities.context import Context
 from services.activities.duties.views.unconfirmed import Unconfirmed, list_unconfirmed
-from services.activities.programme.domain.records import Activity
+from services.activities.programme.domain.records import Activity, counter_id
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.propagation import FlaggedActivity
@@ -46,6 +46,12 @@ UNCONFIRMED_DUTY = TaskKind(
     "/office/schedule/duties",
     "calendar-week",
 )
+STAND_IN = TaskKind(
+    "stand_in",
+    Bilingual("正在找替班的人", "Requests for a stand-in"),
+    "/office/schedule",
+    "people",
+)
 IMPORT = TaskKind(
     "activity_import",
     Bilingual("活动导入", "Activity import"),
@@ -57,19 +63,24 @@ IMPORT = TaskKind(
 def list_tasks(by: Identity, *, context: Context, by_activity: bool = False) -> list[Task]:
     """List the tasks of the organisations where the caller is at least an organiser.
 
-    With ``by_activity``, the applications to one activity are the parts of one task.
+    With ``by_activity``, the applications to one activity are the parts of one task, and the
+    activities that one person has left are one task.
     """
     store, paths = context.store, by.paths("organiser")
-    applications = store.overview.list_applications(paths, now(), _MAX_COUNT)
+    awaiting = store.overview.list_awaiting(paths, now(), _MAX_COUNT)
     flagged = store.sign_up_sync.list_flagged_activities(paths, now(), _MAX_COUNT)
     leaderless = store.overview.list_without_person_in_charge(paths, _MAX_COUNT)
     return [
-        *_application_tasks(applications, by_activity),
+        *_application_tasks(awaiting.applications, by_activity),
         *INELIGIBLE.shorten(map(_ineligible_task, flagged), is_capped=len(flagged) == _MAX_COUNT),
         *LEADERLESS.shorten(
-            map(_leaderless_task, leaderless), is_capped=len(leaderless) == _MAX_COUNT
+            _successor_tasks(leaderless, context)
+            if by_activity
+            else map(_leaderless_task, leaderless),
+            is_capped=len(leaderless) == _MAX_COUNT,
         ),
         *UNCONFIRMED_DUTY.shorten(map(_duty_task, list_unconfirmed(by, context=context))),
+        *STAND_IN.shorten(_stand_in_tasks(awaiting.offered, context)),
         *list_import_tasks(IMPORT, "activities", by, store.database),
     ]
 
@@ -176,6 +187,48 @@ def _duty_task(duty: Unconfirmed) -> Task:
         href=f"{UNCONFIRMED_DUTY.href}/{duty.duty_id}?month={duty.start:%Y-%m}",
         due=duty.start,
     )
+
+
+def _stand_in_tasks(rows: Sequence[SignUp], context: Context) -> Iterator[Task]:
+    """A duty's or series' request leads to its month, with the people who could take over."""
+    ids = {row["activity_id"] for row in rows}
+    activities = context.store.activities.get_many(ids) if ids else {}
+    namesakes = Namesakes(rows)
+    for row in rows:
+        href = f"/organise/{row['activity_id']}?tab=people"
+        if series_id := activities[row["activity_id"]].get("series"):
+            month = f"{row['start'].astimezone(context.zone):%Y-%m}"
+            seat = (
+                f"cell={counter_id(row['shift_id'], row['role_id'])}&person={row['volunteer_id']}"
+            )
+            href = f"{UNCONFIRMED_DUTY.href}/{series_id}?month={month}&{seat}&mode=replace#editor"
+        name = namesakes.label(row)
+        title = row["activity_title"]
+        yield STAND_IN.task(
+            row["_id"],
+            t(f"{name} 正在为“{title}”找替班", f"{name} seeks a stand-in for {title}"),
+            when(row["start"]),
+            href=href,
+            due=row["start"],
+        )
+
+
+def _successor_tasks(activities: Sequence[Activity], context: Context) -> Iterator[Task]:
+    """Yield one task for each person's activities, because one page hands over all of them."""
+    by_person: dict[str, list[Activity]] = {}
+    for activity in activities:
+        by_person.setdefault(activity["person_in_charge_id"], []).append(activity)
+    people = context.store.people.get_many(by_person)
+    for person_id, own in by_person.items():
+        task = _leaderless_task(own[0])
+        if len(own) > 1 and person_id in people:
+            name = people[person_id]["name"]
+            title = t(
+                f"{name}负责的 {len(own)} 个活动需要新的负责人",
+                f"{len(own)} activities led by {name} need a new person in charge",
+            )
+            task = replace(task, title=title, href=f"/organise/in-charge/{person_id}")
+        yield task
 
 
 def _leaderless_task(activity: Activity) -> Task:

@@ -26,7 +26,7 @@ from shared.office.overview.series import (
 from shared.refusal import NotFound
 from shared.security.auth import Identity
 from shared.storage.mongo import Document, one_snapshot
-from shared.storage.read_cache import cacheable, cached_reads
+from shared.storage.read_cache import cacheable
 from shared.time.dates import year_in_review
 
 _TREND_WEEKS = 8
@@ -51,7 +51,7 @@ class TurnoutFigures:
     def overview(self, organisation_id: str | None, year: int | None, by: Identity) -> Overview:
         """Return a year's measures. Raises NotFound, OutOfScope, YearNotBegun."""
         home, today = self._authorise(organisation_id, by), self._context.today
-        with one_snapshot(self._context.store.database), cached_reads():
+        with one_snapshot(self._context.store.database):
             return self._overview(home, year or year_in_review(today))
 
     def week(self, organisation_id: str | None, by: Identity) -> WeekFilled:

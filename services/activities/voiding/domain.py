@@ -16,7 +16,12 @@ from services.activities.programme.domain.records import (
     VoidLogEntry,
     required,
 )
-from services.activities.sign_ups.domain.intervals import first_check_in_time, is_reversed, key_used
+from services.activities.sign_ups.domain.intervals import (
+    first_check_in_time,
+    is_reversed,
+    journal_number,
+    key_used,
+)
 from services.activities.sign_ups.domain.records import (
     BACK_ENTRY,
     Interval,
@@ -148,6 +153,12 @@ def _with_void(
     revised = revise_interval(
         interval, {**interval, "void": is_void}, interval["recorded_by"], decision["reason"], now
     )
+    trace = interval.get("ending")
+    if trace and trace["revision"] == interval["revision"]:
+        # A voiding corrects no times, so the ending can still be undone once it is taken back.
+        revised["ending"] = {**trace, "revision": revised["revision"]}
+        if is_void and not is_reversed(interval):
+            revised["ending"]["voiding_journal"] = journal_number(interval) + 1
     return {**revised, **key_used(interval.get("api_key"))}
 
 

@@ -11,11 +11,13 @@ from functools import partial
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
+from services.activities.impacts.operations import build_impact
 from services.activities.programme.domain import payloads
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.operations.permissions import get_activity_in_scope
 from services.activities.programme.operations.retries import retry_on_conflict
 from services.activities.programme.store.writer import Announcement
+from services.activities.sign_ups.domain.roster_rows import minutes_credited
 from services.activities.sign_ups.operations.rescheduling import BATCH_SIZE, recount
 from services.activities.sign_ups.store.changes import (
     Change,
@@ -23,6 +25,7 @@ from services.activities.sign_ups.store.changes import (
 from services.activities.voiding import domain as voiding_domain
 from shared.contracts.activities import ActivityCancelled, ActivityChanged
 from shared.contracts.envelope import Event
+from shared.impacts.domain import ANY_IMPACT, Consent, Impact, SeatImpact
 from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
 
@@ -35,6 +38,7 @@ class VoidActivity:
     reason: str
     by: Identity
     undo: bool = False
+    consent: Consent = ANY_IMPACT
 
 
 @retry_on_conflict
@@ -53,6 +57,7 @@ def void_activity(message: VoidActivity, *, context: Context) -> Activity:
     is_coordinator = message.by.reaches("coordinator", activity["organisation_path"])
     if not is_coordinator and store.voiding.count_attendees(key):
         raise voiding_domain.CoordinatorNeeded
+    message.consent.check(Impact if message.undo else partial(measure_voiding, activity, context))
     voided = {"voided": not message.undo}
     announcement = Announcement(ActivityChanged, {**voided, "changes": ["status"]})
     if changes["status"] == "cancelled":
@@ -60,6 +65,21 @@ def void_activity(message: VoidActivity, *, context: Context) -> Activity:
         details = {**voided, "reason": changes["reason"], "cancelled_at": since}
         announcement = Announcement(ActivityCancelled, details)
     return store.activities.apply(activity, changes, now, announcement)
+
+
+def measure_voiding(activity: Activity, context: Context) -> Impact:
+    """Return the attendance that voiding strikes out, with its credited minutes."""
+    seats = [
+        SeatImpact(
+            row["start"].astimezone(context.zone).date(),
+            row["shift_id"],
+            row["volunteer_id"],
+            "voided",
+            minutes_credited(row) or 0,
+        )
+        for row in context.store.voiding.list_attended(activity["_id"])
+    ]
+    return build_impact(seats, activity["organisation_path"], context)
 
 
 def apply_voiding(events: Sequence[Event], *, context: Context) -> None:

@@ -3,11 +3,12 @@
 from flask import Response, request
 
 from services.activities.context import Context
-from services.activities.programme.api import Reason
+from services.activities.impacts.pages import summarise
 from services.activities.programme.operations.permissions import get_activity_in_scope
 from services.activities.programme.views import describe_start
 from services.activities.voiding.domain import CoordinatorNeeded
-from services.activities.voiding.operations import VoidActivity, void_activity
+from services.activities.voiding.operations import VoidActivity, measure_voiding, void_activity
+from shared.impacts.schemas import ReasonAndConsent, take_consent
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
 
@@ -23,8 +24,9 @@ def pages(context: Context) -> Pages:
         undo, back = request.form.get("action") == "restore", f"/organise/{activity_id}"
 
         def submit() -> None:
-            reason = form.load(Reason())["reason"]
-            void_activity(VoidActivity(activity_id, reason, caller, undo), context=context)
+            body = form.load(ReasonAndConsent())
+            message = VoidActivity(activity_id, body["reason"], caller, undo, take_consent(body))
+            void_activity(message, context=context)
 
         if form.sent and form.attempt(submit):
             if undo:
@@ -39,6 +41,9 @@ def pages(context: Context) -> Pages:
         activity = get_activity_in_scope(activity_id, caller, store)
         attendees = store.voiding.count_attendees(activity_id)
         is_allowed = not attendees or caller.reaches("coordinator", activity["organisation_path"])
+        summary = None
+        if not activity.get("voided"):
+            summary = summarise(measure_voiding(activity, context), context)
         log = activity.get("void_log", [])
         title = (
             ("恢复活动", "Restore activity")
@@ -53,6 +58,7 @@ def pages(context: Context) -> Pages:
             form=form,
             activity=activity,
             attendees=attendees,
+            summary=summary,
             start=describe_start(activity),
             obstacle=None if is_allowed else t(CoordinatorNeeded.zh, CoordinatorNeeded.en),
             log=log,

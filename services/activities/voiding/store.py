@@ -14,6 +14,7 @@ from services.activities.sign_ups.store import sign_ups
 from shared.storage.mongo import Db, Document
 
 _CHECKED_IN = {"open": {"$ne": None}}
+_HAS_ATTENDANCE = {"$or": [{"intervals": {"$ne": []}}, _CHECKED_IN]}
 
 
 class Voiding:
@@ -41,8 +42,14 @@ class Voiding:
 
     def count_attendees(self, activity_id: str) -> int:
         """Count the people with any attendance record at an activity."""
-        query = {"activity_id": activity_id, "$or": [{"intervals": {"$ne": []}}, _CHECKED_IN]}
+        query = {"activity_id": activity_id, **_HAS_ATTENDANCE}
         return len(self._sign_ups.distinct("volunteer_id", query))
+
+    def list_attended(self, activity_id: str) -> list[SignUp]:
+        """Return the sign-ups with any attendance record, with their shift and intervals."""
+        query = {"activity_id": activity_id, **_HAS_ATTENDANCE}
+        fields = ["volunteer_id", "shift_id", "start", "intervals"]
+        return cast(list[SignUp], list(self._sign_ups.find(query, fields)))
 
     def ever_voided(self, activity_ids: Collection[str]) -> list[str]:
         """Return the ids of the activities that are voided or were restored."""

@@ -5,6 +5,7 @@ from typing import Any, NamedTuple
 
 from services.hours.access.views import COORDINATOR, log_read
 from services.hours.context import Context
+from services.hours.corrections.domain.back_entries import must_be_past_service
 from services.hours.corrections.domain.refusals import EitherLineOrShift, NoProof, NoSuchShift
 from services.hours.corrections.domain.submissions import STATEMENT, extension_for
 from services.hours.corrections.store import Submissions
@@ -157,6 +158,15 @@ def get_correction_subject(
         "check_in_at": times["start"],
         "check_out_at": times["end"],
     }
+
+
+def must_accept_hours(shift_id: str, *, context: Context) -> None:
+    """Refuse a shift for which nobody can add hours now, so that a form can say so at once.
+
+    An unknown shift passes. Raises as ``must_be_past_service`` does.
+    """
+    if activity := context.store.copies.activity_for_shift(shift_id):
+        must_be_past_service(activity, shift_id, context.clock())
 
 
 def read_credit(

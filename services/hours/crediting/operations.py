@@ -4,7 +4,8 @@ Crediting ``attendance_recorded`` and ``visit_hours_decided`` events is idempote
 each attendance's revision, so duplicates and older revisions are ignored.
 
 The attendances of someone without an ID number are held outside the ledger until a coordinator has
-put her on the office's list and, where the rule ``identity_required`` is on, her ID is added.
+put her on the office's list and, where the rule ``identity_required`` is on, her ID is added. An
+attendance that its own volunteer recorded is held until a revision names another witness.
 
 Voiding an activity reverses its back-entries and evaluations, and a restore reinstates them. Such a
 back-entry is flagged ``voided``, so a restore leaves other reversals alone. Checked-in hours need
@@ -21,16 +22,21 @@ from services.hours.anomalies.domain.evidence import extract_device_trace
 from services.hours.context import Context
 from services.hours.corrections.operations.back_entries import credit_back_entry
 from services.hours.crediting.domain import interacting_claims, newer_claims, next_entry_numbers
-from services.hours.held_hours.operations import held_attendance, list_hold_reasons
+from services.hours.held_hours.operations import (
+    explain_held_rows,
+    find_own_witnesses,
+    list_hold_reasons,
+)
 from services.hours.ledger.domain.claims import Claim, Impossible, build_claim
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import entry_number, unreversed_claims
 from services.hours.ledger.domain.merges import last_journals, origin_of, with_current_holders
 from services.hours.ledger.domain.visits import visit_attendance
+from services.hours.ledger.domain.witnesses import witness_ids
 from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
 from services.hours.ledger.operations.reversal import reverse_in_transaction
-from services.hours.profile_merges.operations import follow_merges
+from services.hours.profile_merges.operations import follow_merges, place_credits
 from services.hours.store import Store
 from shared.contracts.envelope import Event
 from shared.contracts.registers_visits import VisitHoursDecided
@@ -48,11 +54,12 @@ Credit = Callable[..., list[Outcome]]
 def credit_attendance(events: Sequence[Event], *, context: Context) -> list[Outcome]:
     """Credit a batch of attendances in one transaction, then store any device data.
 
-    Takes five round trips, up to three more if claims interact with earlier ones, and two more if a
-    day is over its limit. Learners and other participants earn no hours; whether a role earns hours
-    never changes.
+    Beside the check of the cached rules, takes five round trips, up to three more if claims
+    interact with earlier ones, and two more if a day is over its limit. Learners and other
+    participants earn no hours; whether a role earns hours never changes.
     """
-    days = DailyLimits(context.store.rules.book(), context.zone)
+    book = context.store.rules.book()
+    days = DailyLimits(book, context.zone)
     outcomes: list[Outcome] = []
     newest: dict[str, Claim] = {}
     requests: dict[str, str] = {}
@@ -80,7 +87,7 @@ def credit_attendance(events: Sequence[Event], *, context: Context) -> list[Outc
     def write(session: ClientSession) -> None:
         at = context.clock()
         entries = _allocate(list(newest.values()), requests, days, context.store, session)
-        post_journals(entries, context=context, session=session, at=at)
+        post_journals(entries, context=context, session=session, at=at, book=book)
 
     if newest:
         context.store.transaction(write)
@@ -153,26 +160,76 @@ def volunteer_ids_in(events: Iterable[Event]) -> set[str]:
 
 def credit_or_hold(events: Sequence[Event], credit: Credit, *, context: Context) -> list[Outcome]:
     """Credit the events whose hours need not wait and hold the rest. Returns one outcome each."""
-    flagged = [event for event in events if is_unidentified(event)]
-    if not flagged:
-        return credit(events)
-    store = context.store
-    reasons = list_hold_reasons([event["data"] for event in flagged], context)
+    doubtful = [event for event in events if _may_be_held(event)]
+    if not doubtful:
+        outcomes = credit(events)
+        # Undoing what staff recorded can leave a plain scan. Such a revision has a reason.
+        _drop_superseded([event for event in events if event["data"].get("reason")], [], context)
+        return outcomes
+    waiting_ids = _find_unidentified(doubtful, context)
+    own_witnessed = _find_own_witnessed(doubtful, context)
+    held = [
+        event in own_witnessed
+        or (is_unidentified(event) and event["data"]["attendance_id"] in waiting_ids)
+        for event in events
+    ]
+    to_hold = [event for event, is_held in zip(events, held, strict=True) if is_held]
+    to_credit = [event for event, is_held in zip(events, held, strict=True) if not is_held]
+    credit_outcomes = iter(credit(to_credit) if to_credit else [])
+    context.store.unidentified.save(to_hold)
+    _drop_superseded(to_credit, to_hold, context)
+
+    # Another worker may have stored a merge or a confirmation since the first reads.
+    own_witnessed = _find_own_witnessed(doubtful, context)
+    place_credits({origin_of(event["data"]) for event in own_witnessed}, context=context)
+    to_review = [*to_hold, *filter(is_unidentified, doubtful)]
+    if to_review:
+        credit_held({origin_of(event["data"]) for event in to_review}, credit, context=context)
+    return [Done() if is_held else next(credit_outcomes) for is_held in held]
+
+
+def _may_be_held(event: Event) -> bool:
+    return is_unidentified(event) or bool(witness_ids(event["data"]))
+
+
+def _find_unidentified(events: Sequence[Event], context: Context) -> set[str]:
+    """Return the ids of the attendances that wait for a confirmation or an ID number."""
+    attendances = [event["data"] for event in events if is_unidentified(event)]
+    reasons = list_hold_reasons(attendances, context)
     waiting = {
-        event["data"]["attendance_id"]
-        for event, reason in zip(flagged, reasons, strict=True)
+        attendance["attendance_id"]
+        for attendance, reason in zip(attendances, reasons, strict=True)
         if reason
     }
     if waiting:  # a credit from before the rule was switched on still follows its corrections
-        last = last_journals(store.journals.chains(waiting))
+        last = last_journals(context.store.journals.chains(waiting))
         waiting -= {key for key, journal in last.items() if journal["kind"] == "credit"}
-    held = [is_unidentified(e) and e["data"]["attendance_id"] in waiting for e in events]
-    rest = [event for event, is_held in zip(events, held, strict=True) if not is_held]
-    outcomes = iter(credit(rest) if rest else [])
-    store.unidentified.save([event for event, is_held in zip(events, held, strict=True) if is_held])
-    # In case of a merge, or of a confirmation between the reads.
-    credit_held({origin_of(event["data"]) for event in flagged}, credit, context=context)
-    return [Done() if is_held else next(outcomes) for is_held in held]
+    return waiting
+
+
+def _find_own_witnessed(events: Sequence[Event], context: Context) -> list[Event]:
+    """Return the events of hours that their own volunteer recorded. Learners earn none."""
+    witnessed = [
+        event
+        for event in events
+        if witness_ids(event["data"]) and event["data"].get("gives", "service") == "service"
+    ]
+    findings = find_own_witnesses([event["data"] for event in witnessed], context)
+    return [event for event, is_own in zip(witnessed, findings, strict=True) if is_own]
+
+
+def _drop_superseded(credited: Sequence[Event], held: Sequence[Event], context: Context) -> None:
+    """Stop holding what a later revision has settled, whichever of the two arrived first."""
+    revisions: dict[str, int] = {}
+    if held:
+        chains = context.store.journals.chains({event["data"]["attendance_id"] for event in held})
+        last = last_journals(chains)
+        revisions = {key: journal["attendance_revision"] for key, journal in last.items()}
+    for event in credited:
+        key = event["data"].get("attendance_id")  # a visit has none
+        if key and event["data"]["revision"] > revisions.get(key, 1):
+            revisions[key] = event["data"]["revision"]
+    context.store.unidentified.drop_superseded(revisions)
 
 
 def credit_held(volunteer_ids: Iterable[str], credit: Credit, *, context: Context) -> None:
@@ -180,11 +237,16 @@ def credit_held(volunteer_ids: Iterable[str], credit: Credit, *, context: Contex
 
     A duplicate is credited if the kept profile would be; the merge then moves the credit.
     """
-    rows = context.store.unidentified.list_for_volunteers(volunteer_ids)
-    reasons = list_hold_reasons(list(map(held_attendance, rows)), context)
+    store = context.store
+    rows = store.unidentified.list_for_volunteers(volunteer_ids)
+    reasons = explain_held_rows(rows, context)
+    store.unidentified.note_reasons(rows, reasons)
     if ready := [row for row, reason in zip(rows, reasons, strict=True) if not reason]:
         credit([row["event"] for row in ready])
-        context.store.unidentified.drop(ready)
+        # A credit that a merge had withheld is no new revision, and returns only this way.
+        withheld = {row["volunteer_id"] for row in ready if "is_own_witness" in row}
+        place_credits(withheld, context=context)
+        store.unidentified.drop(ready)
 
 
 def release_held_hours(*, context: Context) -> None:

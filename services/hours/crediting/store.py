@@ -1,12 +1,13 @@
-"""The ``unidentified`` collection: attendances held for a confirmation or an ID number.
+"""The ``unidentified`` collection: attendances that are held outside the ledger.
 
 _id            the attendance id
 volunteer_id
 minutes        time attended
 event          the event with the attendance's latest revision
+is_own_witness True while it waits because its volunteer recorded it herself
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import cast
 
@@ -16,13 +17,18 @@ from pymongo.client_session import ClientSession
 from services.hours.ledger.domain.merges import origin_of
 from shared.contracts.envelope import Event
 from shared.contracts.hours_people import IdentityRuleChanged
-from shared.replicas.identity_rule import RULE_ID, IdentityRule, RuleState
+from shared.replicas.identity_rule import RULE_ID, HoldReason, IdentityRule, RuleState
 from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.mongo import Db, Document, transaction
 from shared.storage.outbox import FIELD, outbox_entry
 
 COLLECTION = "unidentified"
-INDEXES = [IndexModel([("volunteer_id", ASCENDING)], name="volunteer_id")]
+OWN_WITNESS = {"is_own_witness": True}
+INDEXES = [
+    IndexModel([("volunteer_id", ASCENDING)], name="volunteer_id"),
+    IndexModel("is_own_witness", name="own_witness", partialFilterExpression=OWN_WITNESS),
+]
+_MAX_LISTED = 200
 
 
 class Unidentified:
@@ -45,9 +51,37 @@ class Unidentified:
         if writes:
             self._rows.bulk_write(writes, ordered=False, session=session)
 
-    def hold_again(self, data: Document, session: ClientSession) -> None:
-        """Hold an attendance whose credit was reversed when a merge was undone."""
+    def hold_again(
+        self, data: Document, session: ClientSession, *, is_own_witness: bool = False
+    ) -> None:
+        """Hold an attendance whose credit was reversed by a merge, or by its undoing."""
         self.save([cast(Event, {"data": data, "requestid": ""})], session)
+        if is_own_witness:
+            self._rows.update_one(
+                {"_id": data["attendance_id"]}, {"$set": OWN_WITNESS}, session=session
+            )
+
+    def note_reasons(self, rows: Sequence[Document], reasons: Sequence[HoldReason | None]) -> None:
+        """Keep ``is_own_witness`` of these rows true to the reasons for which they now wait."""
+        for row, reason in zip(rows, reasons, strict=True):
+            is_own_witness = reason == "own_witness"
+            if reason and is_own_witness != row.get("is_own_witness", False):
+                change = {"$set": {"is_own_witness": is_own_witness}}
+                self._rows.update_one({"_id": row["_id"]}, change)
+
+    def list_own_witness(self, host_ids: Sequence[str]) -> list[Document]:
+        """Return the attendances at these organisations that their own volunteer recorded."""
+        query = {**OWN_WITNESS, "event.data.organisation_id": {"$in": host_ids}}
+        return list(self._rows.find(query, limit=_MAX_LISTED, hint="own_witness"))
+
+    def drop_superseded(self, revisions: Mapping[str, int]) -> None:
+        """Delete the rows that are older than these revisions, by attendance id."""
+        older = [
+            {"_id": key, "event.data.revision": {"$lt": revision}}
+            for key, revision in revisions.items()
+        ]
+        if older:
+            self._rows.delete_many({"$or": older})
 
     def list_for_volunteers(self, volunteer_ids: Iterable[str]) -> list[Document]:
         """Return these volunteers' held attendances."""
@@ -62,9 +96,9 @@ class Unidentified:
         }
         return [row["_id"] for row in aggregate_in_memory(self._rows, [{"$group": {"_id": key}}])]
 
-    def minutes(self, volunteer_id: str) -> int:
-        """Return a volunteer's total held minutes."""
-        return sum(row["minutes"] for row in self.list_for_volunteers([volunteer_id]))
+    def minutes(self, *volunteer_ids: str) -> int:
+        """Return the total held minutes of these profiles."""
+        return sum(row["minutes"] for row in self.list_for_volunteers(volunteer_ids))
 
     def drop(self, rows: Iterable[Document]) -> None:
         """Delete rows that have been credited, unless a newer revision has arrived."""

@@ -3,12 +3,15 @@
 A reminder has the _id "<kind>:<about>:<stage>", so it is sent only once, and an ``outbox``.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
+from typing import NamedTuple
 
 from pymongo import ASCENDING
 from pymongo.errors import DuplicateKeyError
 
+from services.hours.corrections.store import BACK_ENTRIES, CORRECTIONS
+from shared.storage import joint_reads
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import outbox_index
 from shared.storage.subtrees import in_subtrees
@@ -16,6 +19,16 @@ from shared.storage.subtrees import in_subtrees
 COLLECTION = "reminders"
 INDEXES = [outbox_index()]
 OPEN_ACTIVITIES = ("published", "ended")
+
+
+class PendingDecisions(NamedTuple):
+    """The records that wait for a decision. ``long_days`` have extra hours to approve."""
+
+    back_entries: list[Document]
+    filed_corrections: list[Document]
+    checked_corrections: list[Document]
+    objections: list[Document]
+    long_days: list[Document]
 
 
 class PendingTasks:
@@ -38,25 +51,28 @@ class PendingTasks:
         )
         return list(rows.sort(["end", "organisation_path", "_id"]).hint("to_close"))
 
-    def submissions(
-        self, name: str, status: str, paths: Sequence[str], limit: int
-    ) -> list[Document]:
-        """Return back-entries or corrections with the given status."""
-        return self._list_oldest(
-            name, {"status": status, **in_subtrees("organisation_path", paths)}, "filed_at", limit
-        )
+    def decisions(self, paths: Sequence[str], limit: int) -> PendingDecisions:
+        """Return the first ``limit`` of each kind of decision."""
 
-    def objections(self, paths: Sequence[str], limit: int) -> list[Document]:
-        """Return open objections."""
-        return self._list_oldest(
-            "objections", {"status": "open", **in_subtrees("organisation_path", paths)}, "at", limit
-        )
+        def oldest(name: str, query: Document, order: str) -> joint_reads.Read:
+            sort = [(order, ASCENDING), ("_id", ASCENDING)]
+            return joint_reads.find(name, query, {"outbox": 0}, sort=sort, limit=limit)
 
-    def long_days(self, paths: Sequence[str], limit: int) -> list[Document]:
-        """Return days with extra hours pending approval."""
-        return self._list_oldest(
-            "approvals", {"waiting": True, **in_subtrees("path", paths)}, "date", limit
-        )
+        within = in_subtrees("organisation_path", paths)
+        reads = [
+            oldest(BACK_ENTRIES, {"status": "filed", **within}, "filed_at"),
+            oldest(CORRECTIONS, {"status": "filed", **within}, "filed_at"),
+            oldest(CORRECTIONS, {"status": "checked", **within}, "filed_at"),
+            oldest("objections", {"status": "open", **within}, "at"),
+            oldest("approvals", {"waiting": True, **in_subtrees("path", paths)}, "date"),
+        ]
+        return PendingDecisions(*joint_reads.read_together(self._database, reads))
+
+    def find_nonempty(self, queries: Mapping[str, Document]) -> set[str]:
+        """Return the names of the collections in which their query finds a document."""
+        reads = [joint_reads.exists(name, query) for name, query in queries.items()]
+        results = joint_reads.read_together(self._database, reads)
+        return {name for name, rows in zip(queries, results, strict=True) if rows}
 
     def remind(self, reminder: Document) -> bool:
         """Insert a reminder with its event; return False if it was already sent."""
@@ -70,7 +86,3 @@ class PendingTasks:
         """Return those of the reminder ids that were already sent."""
         rows = self._reminders.find({"_id": {"$in": list(keys)}}, {"_id": 1})
         return {row["_id"] for row in rows}
-
-    def _list_oldest(self, name: str, query: Document, order: str, limit: int) -> list[Document]:
-        rows = self._database[name].find(query, {"outbox": 0}, limit=limit)
-        return list(rows.sort([(order, ASCENDING), ("_id", ASCENDING)]))

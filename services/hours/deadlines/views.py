@@ -5,7 +5,6 @@ from datetime import datetime, timedelta, tzinfo
 from typing import Any
 
 from services.hours.context import Context
-from services.hours.corrections.store import BACK_ENTRIES, CORRECTIONS
 from services.hours.deadlines import domain as deadlines_domain
 from services.hours.deadlines.domain import DeadlineCalendar, Duty, build_duty
 from services.hours.store import Store
@@ -66,17 +65,16 @@ def pending_duties(
     limit = MAX_PER_KIND
     for row in store.pending_tasks.activities(paths, now, limit):
         yield build_duty(deadlines_domain.CLOSE, row, row["end"], calendar)
-    for name, status, kind in (
-        (BACK_ENTRIES, "filed", deadlines_domain.APPROVE),
-        (CORRECTIONS, "filed", deadlines_domain.CHECK),
-        (CORRECTIONS, "checked", deadlines_domain.DECIDE),
-    ):
-        for row in store.pending_tasks.submissions(name, status, paths, limit):
-            since = row["shift_end"] if name == BACK_ENTRIES else row["filed_at"]
-            yield build_duty(kind, row, since, calendar)
-    for row in store.pending_tasks.objections(paths, limit):
+    decisions = store.pending_tasks.decisions(paths, limit)
+    for row in decisions.back_entries:
+        yield build_duty(deadlines_domain.APPROVE, row, row["shift_end"], calendar)
+    for row in decisions.filed_corrections:
+        yield build_duty(deadlines_domain.CHECK, row, row["filed_at"], calendar)
+    for row in decisions.checked_corrections:
+        yield build_duty(deadlines_domain.DECIDE, row, row["filed_at"], calendar)
+    for row in decisions.objections:
         yield build_duty(deadlines_domain.OBJECTION, row, row["at"], calendar)
-    for row in store.pending_tasks.long_days(paths, limit):
+    for row in decisions.long_days:
         yield build_duty(
             deadlines_domain.LONG_DAY,
             _long_day_row(row),

@@ -1,1 +1,1 @@
-"""Decide whose hours wait for a coordinator's confirmation or for an ID number."""
+"""Decide whose hours wait for another witness, a coordinator's confirmation or an ID number."""

@@ -1,9 +1,10 @@
-"""Decide whose hours are held, by the replicas of people and the rule ``identity_required``."""
+"""Decide whose hours are held: by who recorded them, and by the rule ``identity_required``."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from services.hours.context import Context
+from services.hours.ledger.domain.witnesses import involved_ids, is_own_witness
 from shared.replicas.identity_rule import HoldReason, hold_reason
 from shared.storage.mongo import Document
 
@@ -36,16 +37,38 @@ def list_hold_reasons(records: Sequence[Document], context: Context) -> list[Hol
     ]
 
 
+def find_own_witnesses(records: Sequence[Document], context: Context) -> list[bool]:
+    """Return for each attendance whether its own volunteer recorded it. Scans cost no query."""
+    people = context.store.copies.people({key for row in records for key in involved_ids(row)})
+    return [is_own_witness(row, people) for row in records]
+
+
+def explain_held_rows(rows: Sequence[Document], context: Context) -> list[HoldReason | None]:
+    """Return why each held row still waits, or None if it can be credited."""
+    own_witnesses = find_own_witnesses([row["event"]["data"] for row in rows], context)
+    reasons = list_hold_reasons(list(map(held_attendance, rows)), context)
+    return [
+        "own_witness" if is_own else reason
+        for is_own, reason in zip(own_witnesses, reasons, strict=True)
+    ]
+
+
 def held_attendance(row: Document) -> Document:
     """Return a held row's attendance, as that of the volunteer it was first recorded for."""
     return {**row["event"]["data"], "volunteer_id": row["volunteer_id"]}
 
 
+def list_profile_ids(volunteer_id: str, context: Context) -> list[str]:
+    """Return her id and those of her duplicates, under which their attendances are held."""
+    person = context.store.copies.person(volunteer_id) or {}
+    return [volunteer_id, *person.get("merged_ids", ())]
+
+
 def sum_held_minutes(volunteer_id: str, context: Context) -> dict[HoldReason, int]:
     """Return a volunteer's held minutes by their reason."""
-    held = context.store.unidentified.list_for_volunteers([volunteer_id])
+    held = context.store.unidentified.list_for_volunteers(list_profile_ids(volunteer_id, context))
     rows = [row for row in held if row["minutes"]]
-    reasons = list_hold_reasons(list(map(held_attendance, rows)), context)
+    reasons = explain_held_rows(rows, context)
     totals: dict[HoldReason, int] = {}
     for row, reason in zip(rows, reasons, strict=True):
         if reason:

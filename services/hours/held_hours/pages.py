@@ -6,6 +6,12 @@ from services.hours.context import Context
 from services.hours.held_hours.operations import sum_held_minutes
 from shared.office.listed_people import CONFIRM_URL, HOLD_LABELS, ID_NUMBERS_URL
 
+_RELEASE_URLS = {
+    "unconfirmed": CONFIRM_URL,
+    "identity_required": ID_NUMBERS_URL,
+    "own_witness": "/office/hours?kind=own_witness",
+}
+
 
 class HoldNotice(NamedTuple):
     minutes: int
@@ -18,7 +24,7 @@ def list_hold_notices(volunteer_id: str, context: Context) -> list[HoldNotice]:
         HoldNotice(
             minutes,
             str(HOLD_LABELS[reason]),
-            CONFIRM_URL if reason == "unconfirmed" else ID_NUMBERS_URL,
+            _RELEASE_URLS[reason],
         )
         for reason, minutes in sum_held_minutes(volunteer_id, context).items()
     ]

@@ -19,6 +19,7 @@ from services.hours.ledger.domain.claims import Claim
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import claim_from_journal, unreversed_claims
+from services.hours.ledger.domain.witnesses import is_own_witness, witness_ids
 from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
 from services.hours.time_credits.domain.journals import (
     MERGE,
@@ -29,6 +30,7 @@ from services.hours.time_credits.operations import post_time_credits
 from shared.context import request_id
 from shared.ids import new_id
 from shared.language.stored_texts import MERGED, UNMERGED
+from shared.people.profiles import merged_profile_ids
 from shared.replicas.identity_rule import hold_reason
 from shared.replicas.merges import Merge
 
@@ -59,11 +61,25 @@ def move_leftovers(*, context: Context) -> int:
 def _follow(merge: Merge, context: Context) -> None:
     """Move one duplicate's attendance hours, imported hours, wallet balance and other records."""
     store = context.store
-    while store.transaction(partial(_move_credits, merge.origin, context)):
-        pass
+    place_credits({merge.origin, *_list_witnessed_origins(merge, context)}, context=context)
     store.transaction(partial(_move_imported, merge.origin, context))
     store.transaction(partial(_move_wallet, merge.origin, context))
     store.merges.move_rows(merge)
+
+
+def _list_witnessed_origins(merge: Merge, context: Context) -> set[str]:
+    """Return those of the holders' profiles whose hours the duplicate recorded or approved."""
+    holders = context.store.copies.people(merge.holders).values()
+    profile_ids = {key for person in holders for key in merged_profile_ids(person)}
+    journals = context.store.journals.list_witnessed_by(merge.origin, profile_ids)
+    return set(map(merges.origin_of, journals))
+
+
+def place_credits(origins: Iterable[str], *, context: Context) -> None:
+    """Give the credits that these profiles earned to their holders, or withhold them."""
+    for origin in sorted(origins):
+        while context.store.transaction(partial(_move_credits, origin, context)):
+            pass
 
 
 def _move_credits(origin: str, context: Context, session: ClientSession) -> bool:
@@ -75,7 +91,8 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
     merge = store.merges.lock(origin, session)
     journals = store.journals.list_for_volunteers(merge.holders, session)
     origins = set(map(merges.origin_of, journals))
-    people = store.copies.people({merge.holder, *origins}, session)
+    witnesses = {key for journal in journals for key in witness_ids(journal)}
+    people = store.copies.people({merge.holder, *origins, *witnesses}, session)
     if merge.holder not in people:  # the holder's own event resumes the merge
         return False
     kept = people[merge.holder]
@@ -87,7 +104,8 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
         is_id_required = last["organisation_id"] in requiring and not has_it
         return hold_reason(kept, is_id_required=is_id_required) is not None
 
-    moves = merges.plan_moves(journals, origin, merge.chain, is_held=is_held)[:BATCH_SIZE]
+    moves = merges.plan_moves(journals, origin, merge.chain, is_held=is_held, people=people)
+    moves = moves[:BATCH_SIZE]
     if not moves:
         return False
 
@@ -98,6 +116,9 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
             changes[journal["volunteer_id"]][key] = None
         if holder:
             changes[holder][key] = merges.reassign(claim_from_journal(journal), holder)
+        elif "evidence" not in journal and is_own_witness(journal, people):
+            data = merges.attendance_data(journal)
+            store.unidentified.hold_again(data, session, is_own_witness=True)
         elif is_held(journal):
             store.unidentified.hold_again(merges.attendance_data(journal), session)
     credited: defaultdict[str, dict[str, Claim]] = defaultdict(dict)
@@ -113,7 +134,9 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
         {key: [key, *people.get(key, {}).get("merge_chain", ())] for key in origins},
     )
     next_entries = {key: merges.next_credit_entry(journal) for key, journal in last.items()}
-    reason = MERGED if merge.chain else UNMERGED
+    # The kept profile, which has no chain, loses what her duplicate recorded for her.
+    is_merging = merge.chain or any(is_own_witness(journal, people) for journal, _ in moves)
+    reason = MERGED if is_merging else UNMERGED
     entries = [
         Entry(person, allocation, next_entries, request_id.get(), reason, fields)
         for person, allocation in allocations.items()

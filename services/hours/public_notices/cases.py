@@ -76,7 +76,11 @@ def _must_not_have_recorded(record: Record, by: Identity, context: Any) -> Waive
     if journal is None:
         return None
     approved_by = journal["evidence"]["approved_by"] if "evidence" in journal else None
-    if by.volunteer_id in (journal["recorded_by"], approved_by):
+    if by.volunteer_id in (
+        journal["recorded_by"],
+        *journal.get("also_recorded_by", ()),
+        approved_by,
+    ):
         path, subjects = context.store.copies.path_of(record), [record["volunteer_id"]]
         return waive(NeedsAnotherPerson(), by, path, context, excluding=subjects)
     return None

@@ -12,6 +12,7 @@ from services.hours.ledger.views.entries import FINAL, HELD, NOTICE, NoticeState
 from services.hours.public_notices.domain import NotInNotice, NotOfTheOrganisation, weighted_minutes
 from services.hours.replicas.domain import NoSuchOrganisation
 from services.hours.store import Store
+from shared.people.shared_names import ANONYMOUS_NAME, may_be_named
 from shared.security.auth import Identity
 from shared.storage import paging
 
@@ -66,9 +67,9 @@ def public_notice(
         for offset, line in enumerate(lines, len(batch["lines"]) - len(lines)):
             if len(items) == limit:
                 next_cursor = _LINES.cursor_at({"batch": batch["_id"], "offset": offset})
-                return {"items": _with_details(items, context), "next_cursor": next_cursor}
+                return {"items": _with_details(items, by, context), "next_cursor": next_cursor}
             items.append({**line, "batch": batch})
-    return {"items": _with_details(items, context), "next_cursor": None}
+    return {"items": _with_details(items, by, context), "next_cursor": None}
 
 
 def line_in_notice(journal_id: str, *, by: Identity, context: Context) -> NoticeEntry:
@@ -80,7 +81,7 @@ def line_in_notice(journal_id: str, *, by: Identity, context: Context) -> Notice
         for line in batch["lines"]
         if line["journal_id"] == journal_id
     ]
-    entries = _with_details(items[:1], context)
+    entries = _with_details(items[:1], by, context)
     if not entries:
         raise NotInNotice
     must_be_member_or_staff(items[0]["batch"], by, context.store)
@@ -114,20 +115,26 @@ def _authorised_path(organisation_id: str | None, by: Identity, store: Store) ->
     return path
 
 
-def _with_details(items: list[dict[str, Any]], context: Context) -> list[NoticeEntry]:
+def _with_details(items: list[dict[str, Any]], by: Identity, context: Context) -> list[NoticeEntry]:
     """Add journal and volunteer details to notice lines; two round trips."""
     keys = [item["journal_id"] for item in items]
     journals = {
         journal["_id"]: journal for journal in context.store.notices.journals_for_display(keys)
     }
     people = context.store.copies.people({item["volunteer_id"] for item in items})
-    return [
-        _serialise_entry(
-            item, journals[item["journal_id"]], people.get(item["volunteer_id"], {}), context.zone
-        )
-        for item in items
-        if item["journal_id"] in journals
-    ]
+    left_off_ids = context.store.left_off_names.ids()
+    entries = []
+    for item in items:
+        if item["journal_id"] not in journals:
+            continue
+        person = people.get(item["volunteer_id"])
+        entry = _serialise_entry(item, journals[item["journal_id"]], person or {}, context.zone)
+        is_own = item["volunteer_id"] == by.volunteer_id
+        if person and not is_own and not may_be_named(person, left_off_ids, context.today):
+            # Her number or id would identify her as well as her name does.
+            entry.update({"name": ANONYMOUS_NAME, "number": "", "volunteer_id": ""})
+        entries.append(entry)
+    return entries
 
 
 def _serialise_entry(

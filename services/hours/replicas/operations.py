@@ -9,9 +9,10 @@ from typing import Any
 
 from services.hours.store import Store
 from shared.contracts.envelope import Event
+from shared.language import stored_texts
 from shared.replicas.moves import with_current_paths
 
-_LAPSED_REASON = "考勤更正后未达到到课比例 · too few lessons after a correction"
+_LAPSED_REASON = stored_texts.TOO_FEW_LESSONS
 
 
 def replicate_volunteers(events: Sequence[Event], *, store: Store, zone: tzinfo) -> None:

@@ -47,6 +47,7 @@ from services.hours.time_credits.operations import post_time_credits
 from shared.conditions import Unmet, as_warnings, require, status_conditions
 from shared.contracts.hours_rewards import OfferFetched, OfferReserved, OfferReturned
 from shared.ids import command_id
+from shared.language import stored_texts
 from shared.refusal import NotYet
 from shared.replicas.conditions import kept_profile, membership_conditions
 from shared.security.auth import Identity
@@ -56,7 +57,7 @@ from shared.storage.outbox import FIELD, outbox_entry
 from shared.storage.repeats import is_retry
 
 _BATCH_SIZE = 200
-NOT_COLLECTED_REASON = "逾期未领取 · not fetched in time"
+NOT_COLLECTED_REASON = stored_texts.NOT_COLLECTED
 
 
 def create_offer(

@@ -44,8 +44,8 @@ RETENTION = timedelta(days=90)
 MAX_TRIAL_AGE_DAYS = 7
 _RULE_FIELDS = ("_id", "organisation_id", "path", "from", "to", "values")
 PROPAGATION_DELAY = timedelta(seconds=15)
-"""Time for every process to load the new row: three times the rule book's cache lifetime, and
-longer than an earlier transaction can keep retrying.
+"""Time for every batch that read the earlier rules to end: longer than a transaction can keep
+retrying.
 """
 
 JOURNALS_PER_STEP = 2_000
@@ -179,7 +179,7 @@ def _simulate_step(trial: Document, context: Context) -> None:
     """Simulate the next batch of volunteers and store a result for each who is affected."""
     people = context.store.recounts.people(trial["cursor"], JOURNALS_PER_STEP)
     trial_row = replace(to_rule_row(trial), at=_MAX_DATETIME)
-    book = context.store.rules.book(fresh=True).with_row(trial_row)
+    book = context.store.rules.book().with_row(trial_row)
     lines = []
     for person, claims in _load_claims(people, trial, context).items():
         line = _result_row(
@@ -239,7 +239,7 @@ def _result_row(trial: Document, person: str, allocation: Allocation) -> Documen
 def _apply_step(trial: Document, context: Context, at: datetime) -> None:
     """Apply one step and advance the cursor in the same transaction, so no step runs twice."""
     people = context.store.recounts.people(trial["cursor"], JOURNALS_PER_STEP)
-    days = DailyLimits(context.store.rules.book(fresh=True), context.zone)
+    days = DailyLimits(context.store.rules.book(), context.zone)
 
     def write(session: ClientSession) -> None:
         current = context.store.trials.find(trial["_id"], session) or trial

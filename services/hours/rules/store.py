@@ -16,7 +16,6 @@ the earlier release did, and ``kept`` is {by, at} once a coordinator has decided
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
-from time import monotonic
 from typing import Any
 
 from pymongo import ASCENDING, DESCENDING, IndexModel, ReturnDocument
@@ -30,6 +29,7 @@ from shared.storage import paging
 from shared.storage.format import Progress
 from shared.storage.mongo import Db, Document, transaction
 from shared.storage.outbox import FIELD, outbox_entry
+from shared.storage.read_cache import cacheable
 from shared.storage.subtrees import in_subtrees
 
 COLLECTION = "rules"
@@ -39,7 +39,6 @@ INDEXES = [
         name="organisation",
     )
 ]
-CACHE_SECONDS = 5.0
 _UPGRADE_ID = "upgrade"
 _EFFECTIVE_QUERY: Document = {
     "taken_back": None,
@@ -49,34 +48,30 @@ _HISTORY_ORDER = paging.Keyset(DESCENDING, {"from": str, "_id": str})
 
 
 class RuleRows:
-    """Repository of rule changes, with a cached rule book."""
+    """Repository of rule changes."""
 
     def __init__(self, database: Db, defaults: Rules) -> None:
         self._rows = database[COLLECTION]
         self._defaults = defaults
         self._book = RuleBook((), defaults)
-        self._read_at = float("-inf")
 
-    def book(self, *, fresh: bool = False) -> RuleBook:
-        """Return the rule book, cached for five seconds to save a round trip per batch.
-
-        Caching is safe because a change takes effect the next day at the earliest.
-        """
-        if fresh or monotonic() - self._read_at > CACHE_SECONDS:
-            read_at = monotonic()
-            documents = {row["_id"]: row for row in self._rows.find(_EFFECTIVE_QUERY)}
-            upgrade = documents.pop(_UPGRADE_ID, None)
-            defaults = replace(self._defaults, **upgrade["defaults"]) if upgrade else self._defaults
-            rows = [to_rule_row(document) for document in documents.values()]
-            if rows != list(self._book.rows) or defaults != self._book.defaults:
-                self._book = RuleBook(rows, defaults)
-            self._read_at = read_at
-        return self._book
+    @cacheable
+    def book(self) -> RuleBook:
+        """Return the rule book. While the rules stay the same, it keeps what it has resolved."""
+        documents = {row["_id"]: row for row in self._rows.find(_EFFECTIVE_QUERY)}
+        upgrade = documents.pop(_UPGRADE_ID, None)
+        defaults = replace(self._defaults, **upgrade["defaults"]) if upgrade else self._defaults
+        rows = [to_rule_row(document) for document in documents.values()]
+        book = self._book
+        if rows != list(book.rows) or defaults != book.defaults:
+            book = RuleBook(rows, defaults)
+            self._book = book
+        return book
 
     def publish_changes(self, at: datetime) -> None:
         """Publish the rules for counting minutes if they differ from the last published ones."""
         key, database = counting_rules.COLLECTION, self._rows.database
-        state = self.book(fresh=True).counting_state()
+        state = self.book().counting_state()
 
         def publish(session: ClientSession) -> None:
             last = database[key].find_one({"_id": key}, session=session) or {"revision": 0}
@@ -97,7 +92,6 @@ class RuleRows:
             return_document=ReturnDocument.AFTER,
             session=session,
         )
-        self._read_at = float("-inf")
         return stored or row
 
     def find(self, row_id: str) -> Document | None:
@@ -122,14 +116,12 @@ class RuleRows:
         self._rows.update_one(
             {"_id": row_id, "taken_back": None}, {"$set": {"taken_back": withdrawal}}
         )
-        self._read_at = float("-inf")
         return self._rows.find_one({"_id": row_id}) or {}
 
     def confirm(self, row_id: str, confirmation: Document) -> Document:
         """Record a confirmation ({by, at}) if the row is still pending, and return the row."""
         pending = {"_id": row_id, "confirmed": None, "taken_back": None}
         self._rows.update_one(pending, {"$set": {"confirmed": confirmation}})
-        self._read_at = float("-inf")
         return self._rows.find_one({"_id": row_id}) or {}
 
     def unconfirmed(self, paths: Sequence[str], today: str, limit: int) -> list[Document]:

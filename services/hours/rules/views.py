@@ -22,7 +22,8 @@ def rules_in_force(organisation_id: str, day: date, *, store: Store) -> dict[str
     NoSuchOrganisation.
     """
     organisation = store.copies.known_organisation(organisation_id)
-    path, book = organisation["path"], store.rules.book(fresh=True)
+    path = organisation["path"]
+    book = store.rules.book()
     names: dict[str, str | None] = {organisation_id: organisation["name"]}
 
     def source(row: Row) -> dict[str, Any]:

@@ -18,7 +18,6 @@ from services.hours.store import Store
 from shared.office.overview.series import Series
 from shared.security.auth import Identity
 from shared.storage.mongo import Document, one_snapshot
-from shared.storage.read_cache import cached_reads
 
 READER = "organiser"
 _SUMS = ("minutes", "back_minutes", "attendances")
@@ -139,7 +138,6 @@ def annual_statistics(
     return year_totals(organisation_id, year, by, store=context.store).statistics
 
 
-@cached_reads()
 def year_totals(organisation_id: str, year: int, by: Identity, *, store: Store) -> YearTotals:
     """Read a year from the running counts. Raises NoSuchOrganisation, OutOfScope."""
     home = get_authorised_organisation(organisation_id, READER, by, store=store)

@@ -46,6 +46,7 @@ from services.hours.time_credits import store as time_credits_store
 from services.hours.time_credits.store import TimeCreditJournals, Wallets
 from services.hours.working_days.store import Calendar
 from shared.replicas import api_keys, counting_rules, identity_rule, usage
+from shared.replicas.left_off_names import LeftOffNames
 from shared.replicas.merges import Merges
 from shared.replicas.office_calendar import PUBLISHED
 from shared.settings import Keys as MasterKeys
@@ -127,6 +128,7 @@ class Store:
         self.detector_queries = DetectorQueries(database)
         self.traces = Traces(database)
         self.unidentified = Unidentified(database)
+        self.left_off_names = LeftOffNames(database)
         self.identity_rule = PublishedIdentityRule(database)
         self.reads = access_log.Reads(database)
         self.pending_tasks = PendingTasks(database)

@@ -32,13 +32,14 @@ from services.hours.store.inventory import INVENTORY
 from services.hours.time_credits import store as time_credits_store
 from shared.health import bus_store
 from shared.imports import jobs
+from shared.privacy.past_erasures import past_erasures_migration
 from shared.replicas import api_keys, counting_rules, identity_rule, usage
 from shared.replicas.moves import catch_up_migration
 from shared.replicas.office_calendar import PUBLISHED
 from shared.settings import DEFAULT_TIMEZONE
 from shared.sole_decisions import store as sole_decisions_store
 from shared.storage import kernel
-from shared.storage.format import Format, Migration, Progress
+from shared.storage.format import Format, Migration, Progress, cache_migration
 from shared.storage.indexes import merge_indexes
 from shared.storage.mongo import Db
 from shared.storage.outbox import outbox_index
@@ -57,6 +58,8 @@ STEPS = (
     Migration(5, "certificates name merged profiles", certificates.record_merged_origins),
     Migration(6, "hours go on requiring an ID", rules_store.keep_requiring_identity),
     Migration(7, "keep running counts of hours and members", _count_totals),
+    cache_migration(8),
+    past_erasures_migration(9),
 )
 FORMAT = Format(
     merge_indexes(

@@ -25,6 +25,7 @@ INVENTORY = Inventory(
     not_powers=(
         "currency_journals.lines.purse",
         "findings.people",
+        "left_off_names.volunteer_ids",
     ),
     personal=(
         Personal("journals", "时长明细", "Hours", "retain", on_merge="custom", immutable=True),
@@ -95,6 +96,7 @@ INVENTORY = Inventory(
         derived("purses", "_id", prefix=_ACCOUNT),
         derived("findings", "people"),
         derived("notices", "lines.volunteer_id"),
+        derived("left_off_names", "volunteer_ids"),
         derived("trial_lines"),
         derived("counted_subjects"),
         derived("activities", "person_in_charge_id"),
@@ -137,7 +139,7 @@ INVENTORY = Inventory(
         *located("stay", "trial_lines", "unidentified"),
     ),
     unlocated=(
-        "counted_blocks",
+        *("counted_blocks", "left_off_names"),
         *("calendar", "followed", "knocks", "looks", "reads", "reminders", "seals", "traces"),
         *("proofs", "proofs.chunks", "proofs.files", "proofs.pending"),
         *(
@@ -151,6 +153,7 @@ INVENTORY = Inventory(
     move_steps=(reassign_approvals, _move_counts),
     moved_out=("honours", "journals", "trainings"),
     left_behind=(
+        "left_off_names",
         *("counted_blocks", "counted_subjects", "head_counts", "series"),
         *("accounts", "activities", "api_keys", "approvals", "back_entries", "calendar"),
         *("case_history", "certificate_prints", "certificates", "clock_confirmations"),

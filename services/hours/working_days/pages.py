@@ -8,6 +8,7 @@ from marshmallow import fields
 from services.hours.page_components.pages.office import OfficeContext
 from services.hours.working_days.api import DayArgs, DayBody, require_root_administrator
 from services.hours.working_days.views import calendar_for_year
+from shared.json_types import JsonDict
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.form_data import load_query
 from shared.pages.notices import Undo
@@ -40,6 +41,12 @@ def pages(context: OfficeContext) -> Pages:
         """Show a year's calendar, and save an exception."""
         selected_year = load_query(YearArgs())["year"] or context.today.year
         form = Form({"day": context.today, "working": "no"})
+        asks = form.sent and form.value("asks")
+        is_valid = asks and form.attempt(lambda: _load(form, ExceptionForm(), context))
+        if is_valid and form.result["day"] >= context.today:
+            working = "yes" if form.result["working"] else "no"
+            exception = {"working": working, "reason": form.result["reason"]}
+            return _ask(t("添加调整", "Add an exception"), form.result["day"], exception)
         if form.sent and form.attempt(lambda: _save_exception(form, context)):
             return done(f"{HREF}?year={form.result.year}", "已保存。", "Saved.")
         calendar = calendar_for_year(selected_year, store=context.store, language=language())
@@ -56,12 +63,33 @@ def pages(context: OfficeContext) -> Pages:
     @allow("administrator")
     def remove_exception() -> Response:
         form = Form()
+        asks = form.value("asks") and form.attempt(lambda: _load(form, DayArgs(), context))
+        if asks and form.result["day"] >= context.today:
+            return _ask(t("恢复默认", "Restore default"), form.result["day"], {})
         if form.attempt(lambda: _delete_exception(form, context)):
             day, undo = form.result
             return done(f"{HREF}?year={day.year}", "已恢复。", "Default restored.", undo=undo)
         return done(HREF, "没有改动。", "Nothing was changed.")
 
     return routes
+
+
+def _load(form: Form, schema: Input, context: OfficeContext) -> JsonDict:
+    require_root_administrator(context.store)
+    return form.load(schema)
+
+
+def _ask(title: str, day: date, exception: dict[str, str]) -> Response:
+    """Show what a day's exception, or deleting it, does to the activities service's duties."""
+    query = f"day={day}&working={exception['working']}" if exception else f"day={day}"
+    return show(
+        "working_days/confirm.html",
+        title=title,
+        back=(f"{HREF}?year={day.year}", t("工作日历", "Working days")),
+        day=day,
+        exception=exception,
+        impact_path=f"/activities/parts/calendar-change?{query}",
+    )
 
 
 def _save_exception(form: Form, context: OfficeContext) -> date:
@@ -80,4 +108,5 @@ def _delete_exception(form: Form, context: OfficeContext) -> tuple[date, Undo | 
     if (row := overrides.get(day.isoformat())) is None:
         return day, None
     working = "yes" if row["working"] else "no"
-    return day, Undo(HREF, {"day": row["_id"], "working": working, "reason": row["reason"]})
+    values = {"day": row["_id"], "working": working, "reason": row["reason"], "asks": "yes"}
+    return day, Undo(HREF, values)

@@ -31,11 +31,9 @@ class Calendar(office_calendar.Calendar):
         override = {"_id": day.isoformat(), "working": working, "by": by, "reason": reason}
         if self._rows.find_one(override) is None:
             self._rows.replace_one({"_id": override["_id"]}, {**override, "at": at}, upsert=True)
-        self._cached = None
 
     def delete_override(self, day: date) -> None:
         self._rows.delete_one({"_id": day.isoformat()})
-        self._cached = None
 
     def overrides(self, year: int) -> list[Document]:
         """Return a year's overrides in date order."""

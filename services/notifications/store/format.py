@@ -17,10 +17,10 @@ from services.notifications.inbox import store as inbox_store
 from services.notifications.webhooks import store as webhook_store
 from shared.health import bus_store
 from shared.storage import kernel
-from shared.storage.format import Format, Migration
+from shared.storage.format import Format, Migration, cache_migration
 from shared.storage.indexes import merge_indexes
 
-STEPS: tuple[Migration, ...] = ()
+STEPS: tuple[Migration, ...] = (cache_migration(2),)
 FORMAT = Format(
     merge_indexes(
         kernel.INDEXES,

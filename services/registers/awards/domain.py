@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from typing import Any, NamedTuple
 
+from shared.parsing.identity_numbers import has_identity_number
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound, Refusal
 from shared.time.births import age_range
 
@@ -286,7 +287,8 @@ def validate_round(award: Record) -> None:
 def check_public_text(nomination: Record) -> None:
     """Raise PrivateNumber if a field that the notice shows has a mobile or ID number."""
     for field in PUBLIC_FIELDS:
-        if _PRIVATE_NUMBER.search(unicodedata.normalize("NFKC", nomination[field] or "")):
+        text = unicodedata.normalize("NFKC", nomination[field] or "")
+        if _PRIVATE_NUMBER.search(text) or has_identity_number(text):
             raise PrivateNumber(field=field)
 
 

@@ -30,7 +30,6 @@ from shared.office.overview.series import (
 )
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
-from shared.storage.read_cache import cached_reads
 from shared.time.dates import year_in_review
 
 HOURS = Figure("sum:minutes", {"what": "presence"})
@@ -75,7 +74,6 @@ class OverviewFigures:
         home = resolve_organisation(organisation_id, by, context=context, role="organiser")
         return self._overview(home, year or year_in_review(today))
 
-    @cached_reads()
     def today(self, organisation: Document, by: Identity) -> TodayFigures:
         """Return Today's figures for an organisation that the caller may read."""
         context, today = self._context, self._context.today
@@ -102,7 +100,6 @@ class OverviewFigures:
             _plan_progress(organisation, by, context),
         )
 
-    @cached_reads()
     def _overview(self, organisation: Document, year: int) -> Overview:
         context, today = self._context, self._context.today
         scope = overview_scope(organisation, year, today, context.store.copies)

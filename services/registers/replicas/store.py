@@ -87,7 +87,6 @@ class Replicas(volunteers.Replicas):
             ids.append(key)
         return ids
 
-    @cacheable
     def closed_children(self, parent_ids: Sequence[str]) -> list[str]:
         """Return the organisations directly below these that were closed without a successor."""
         query = {"parent_id": {"$in": parent_ids}, "status": "closed", "successor_id": None}

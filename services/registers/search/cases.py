@@ -28,7 +28,6 @@ from shared.pages import t
 from shared.pages.example_texts import translate_lines
 from shared.security.auth import Identity
 from shared.storage.names import contains_any
-from shared.storage.read_cache import cached_reads
 
 NUMBERED = (
     *(CaseLink(entry.case_type, entry.url) for entry in REGISTERED.values()),
@@ -45,7 +44,6 @@ _TITLED = {
 }
 
 
-@cached_reads()
 def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
     groups: list[Group] = []
     if query.includes("cases") and (number := parse_case_number(query.word)):

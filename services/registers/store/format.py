@@ -7,6 +7,7 @@ from services.registers.case_catalogue import store as case_store
 from services.registers.case_forms.store import settings
 from services.registers.committee import store as committee_store
 from services.registers.custom_registers.store import registers as custom_registers
+from services.registers.custom_registers.store.erasure import renew_outdated_digests
 from services.registers.families import store as families_store
 from services.registers.figures.store import held, histories, indicators, rows, subjects
 from services.registers.figures.store.recount import (
@@ -32,11 +33,12 @@ from services.registers.work_reports import store as reports_store
 from shared.cases.indexes import SHARED_INDEXES
 from shared.health import bus_store
 from shared.imports import jobs
+from shared.privacy.past_erasures import past_erasures_migration
 from shared.replicas import powers, usage
 from shared.replicas.moves import catch_up_migration
 from shared.sole_decisions import store as sole_decisions_store
 from shared.storage import archives, data_keys, kernel
-from shared.storage.format import Format, Migration
+from shared.storage.format import Format, Migration, cache_migration
 from shared.storage.indexes import merge_indexes
 
 STEPS: tuple[Migration, ...] = (
@@ -48,6 +50,8 @@ STEPS: tuple[Migration, ...] = (
     Migration(7, "confirm the members of paired teams", confirm_present_members),
     Migration(8, "keep running counts of volunteers", build_series),
     Migration(9, "keep running sums of sessions", build_held_sums),
+    cache_migration(10),
+    past_erasures_migration(11, renew_outdated_digests),
 )
 FORMAT = Format(
     merge_indexes(

@@ -163,6 +163,7 @@ INVENTORY = Inventory(
         awards_store.erase_nominee,
         custom_erasure.erase_volunteer,
     ),
+    rebuilds={"custom_rows": custom_erasure.renew_digest},
     office=(
         "sole_decisions",
         "activities",
@@ -175,7 +176,7 @@ INVENTORY = Inventory(
         "expenses",
         "honours",
         "indicators",
-        "plans",
+        *("plans", "plan_drafts"),
         *("monitored_indicators", "venue_types"),
         "projects",
         "reported",
@@ -193,7 +194,6 @@ INVENTORY = Inventory(
         "incidents",  # likewise
         "layouts",
         "months",
-        "plan_drafts",  # deleted after a week, and linked to no account
         "series",
         "held_sums",
         "throttles",

@@ -23,7 +23,6 @@ from shared.office.task_routes import task_fragment
 from shared.office.tasks import Task, TaskKind
 from shared.pages import Bilingual, Pages, t
 from shared.security.auth import Identity
-from shared.storage.read_cache import cached_reads
 from shared.web import allow
 
 REPORT = TaskKind("work_report", Bilingual("工作总结", "Work report"), "/desk/report", "file-text")
@@ -44,8 +43,7 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
         list_figure_tasks,
         _list_report_tasks,
     )
-    with cached_reads():
-        return [task for source in sources for task in source(by, context=context)]
+    return [task for source in sources for task in source(by, context=context)]
 
 
 def pages(context: Context) -> Pages:

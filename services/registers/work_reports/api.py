@@ -36,7 +36,6 @@ from services.registers.work_reports.views.report import LANGUAGES, Report
 from shared.imports.http import File, Routes
 from shared.json_types import JsonDict
 from shared.precedence import giving_way
-from shared.storage.read_cache import cached_reads
 from shared.web import allow, current, sends
 from shared.web.files import FileName, serve_file
 from shared.web.middleware import MAX_UPLOAD_BODY_BYTES
@@ -342,7 +341,6 @@ def load_report(
 
 
 @giving_way()
-@cached_reads()
 def as_file(report: Report, kind: str) -> Response:
     """Return the report as an uncacheable download in the caller's language."""
     half = f"-{report.half}" if report.half else ""
@@ -356,7 +354,6 @@ def photo_response(report: Report, photo_id: str) -> Response:
     return Response(photo_of(report, photo_id), mimetype="image/jpeg", headers=headers)
 
 
-@cached_reads()
 def serialise_report(report: Report) -> JsonDict:
     """Serialise the report for the API."""
     sent, paper = report.record["sent"], paper_of(report, language())

@@ -56,7 +56,6 @@ from shared.language.english import agree
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.form_data import load_query
 from shared.pages.words import amount
-from shared.storage.read_cache import cached_reads
 from shared.time.dates import year_in_review
 from shared.web import allow, current
 from shared.web.problems import language
@@ -192,7 +191,6 @@ def report_url(organisation_id: str, year: int, half: int | None) -> str:
     return f"/desk/report/{year}?organisation_id={organisation_id}{half_param}"
 
 
-@cached_reads()
 def render_report_page(report: Report, form: Form, context: Context) -> Response:
     """Render the page; ``form`` is the submitted form, if any."""
     locale, sent = language(), report.record["sent"]

@@ -401,6 +401,9 @@ class SmsSignInAnswer(Schema):
     has_unnamed = fields.Boolean(
         metadata={"description": "Whether there is a profile that only `id_ending` opens."}
     )
+    needs_password = fields.Boolean(
+        metadata={"description": "Whether there is a profile that only its password opens."}
+    )
 
 
 def _add_sms_routes(routes: Blueprint, context: Context) -> None:
@@ -431,6 +434,7 @@ def _add_sms_routes(routes: Blueprint, context: Context) -> None:
             "choice_token": result.secret,
             "profiles": offer.people,
             "has_unnamed": offer.has_unnamed,
+            "needs_password": offer.needs_password,
         }
 
     @routes.post("/choice")

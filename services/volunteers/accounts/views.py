@@ -6,7 +6,7 @@ from typing import Any, TypedDict
 from services.volunteers.accounts.domain import device_name
 from services.volunteers.organisations.views import get_by_ids
 from services.volunteers.people.domain import evidence, roles
-from services.volunteers.records.domain.types import Volunteer
+from services.volunteers.records.domain.types import Organisation, Volunteer
 from services.volunteers.store import Store
 from shared.security.auth import Identity
 
@@ -70,6 +70,13 @@ def describe_confirmation(person: Volunteer, user: Identity, store: Store) -> Co
     }
 
 
+def _has_office_in(colleague: Volunteer, county: Organisation) -> bool:
+    return any(
+        grant["role"] != "organiser" and grant["organisation_path"].startswith(county["path"])
+        for grant in colleague["grants"]
+    )
+
+
 def _list_confirmers(person: Volunteer, store: Store) -> list[Confirmer]:
     """Return the nearest offices with the rank, preferring staff who took no part."""
     path, participants = person["organisation_path"], evidence.list_participants(person)
@@ -80,6 +87,10 @@ def _list_confirmers(person: Volunteer, store: Store) -> list[Confirmer]:
         and roles.can_manage(row, person)
         and not evidence.has_unconfirmed_password(row)
     ]
+    county = store.organisations.find_county(path)
+    has_powers = bool(store.powers.by_holder([person["_id"]]).get(person["_id"]))
+    if county and roles.is_confirmed_within_county(person, has_powers=has_powers):
+        staff = [row for row in staff if _has_office_in(row, county)] or staff
     uninvolved = [row for row in staff if row["_id"] not in participants]
     offices = {
         (-len(grant["organisation_path"]), grant["organisation_id"], grant["role"])

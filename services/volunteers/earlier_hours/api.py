@@ -12,7 +12,10 @@ from services.volunteers.earlier_hours.operations import decisions
 from services.volunteers.earlier_hours.operations.columns import MAX_SOURCE_LENGTH
 from services.volunteers.earlier_hours.operations.importer import HoursImporter
 from services.volunteers.earlier_hours.views import list_imports, rows_as_csv
+from shared.impacts.domain import Consent, preview
+from shared.impacts.schemas import ConsentInput, ImpactResponse, serialise_impact, take_consent
 from shared.imports import http, sheets
+from shared.json_types import JsonDict
 from shared.parsing.identity_numbers import redact
 from shared.web import allow, current, sends
 from shared.web.conditions import unmet_conditions_field
@@ -44,6 +47,10 @@ class HoursImportReason(Input):
     """The reason for a rejection or reversal. Volunteers see that of a reversal."""
 
     reason = Prose(required=True, min=2, max=500)
+
+
+class HoursImportReversal(HoursImportReason, ConsentInput):
+    """The reason, which volunteers see, and optionally the ``fingerprint`` of the preview."""
 
 
 class HoursSummary(Schema):
@@ -158,10 +165,26 @@ def blueprint(context: Context) -> Blueprint:
 
     @routes.post("/<import_id>/reverse")
     @allow("coordinator")
-    @routes.arguments(HoursImportReason())
+    @routes.arguments(HoursImportReversal())
     @routes.response(202, HoursApproval())
-    def reverse(body: dict[str, str], import_id: str) -> HoursImport:
+    def reverse(body: JsonDict, import_id: str) -> HoursImport:
         """Reverse all hours that an import credited."""
-        return decisions.reverse_import(import_id, body["reason"], current(), context=context)
+        consent = take_consent(body)
+        return decisions.reverse_import(
+            import_id, body["reason"], current(), consent, context=context
+        )
+
+    @routes.post("/<import_id>/reverse/preview")
+    @allow("coordinator")
+    @routes.response(200, ImpactResponse())
+    def preview_reversal(import_id: str) -> JsonDict:
+        """Preview whose hours reversing an import would take back."""
+
+        def run(consent: Consent) -> None:
+            decisions.reverse_import(import_id, "", current(), consent, context=context)
+
+        impact = preview(run)
+        decisions.log_names_read(impact, current(), context)
+        return serialise_impact(impact)
 
     return routes

@@ -5,7 +5,12 @@ from pathlib import PurePath
 from flask import Response, request
 
 from services.volunteers.context import Context
-from services.volunteers.earlier_hours.api import HoursImportReason, HoursImportTerms, HoursSource
+from services.volunteers.earlier_hours.api import (
+    HoursImportReason,
+    HoursImportReversal,
+    HoursImportTerms,
+    HoursSource,
+)
 from services.volunteers.earlier_hours.domain import HoursImport
 from services.volunteers.earlier_hours.operations import decisions
 from services.volunteers.earlier_hours.operations.columns import MAX_SOURCE_LENGTH
@@ -16,6 +21,8 @@ from services.volunteers.earlier_hours.views import (
     rows_as_csv,
 )
 from services.volunteers.people.pages.badges import Badge
+from shared.impacts.domain import Consent, Impact
+from shared.impacts.pages import Confirmable, Summary, describe_impact, serve_confirmation
 from shared.imports.http import file_response
 from shared.imports.jobs import list_edits
 from shared.imports.pages import Begin
@@ -117,7 +124,45 @@ def pages(context: Context) -> Pages:
             first_href=after and href,
         )
 
+    @routes.route("/<string:import_id>/reverse", methods=["GET", "POST"])
+    @allow("coordinator")
+    def reverse(import_id: str) -> Response:
+        return _confirm_reversal(
+            decisions.get_import(import_id, current(), context=context), context
+        )
+
     return routes
+
+
+def _confirm_reversal(record: HoursImport, context: Context) -> Response:
+    href = f"{_URL}/{record['_id']}"
+    if record["status"] in ("reversing", "reversed"):
+        return done(href, "这次导入已经冲销。", "This import has already been reversed.")
+
+    def run(reason: str, consent: Consent) -> Response:
+        decisions.reverse_import(record["_id"], reason, current(), consent, context=context)
+        return done(href, "已开始冲销。", "The reversal has started.")
+
+    def summarise(impact: Impact) -> Summary:
+        decisions.log_names_read(impact, current(), context)
+        return describe_impact(impact, context.today)
+
+    explanation = t(
+        "本次计入的时长将全部冲销（包括后来的表格中因重复而跳过的行），相关服务证明随之失效。"
+        "之后可重新上传正确的表格。",
+        "All hours from this import will be reversed, including rows that later files repeated, "
+        "and certificates that list them become invalid. You can then upload the correct file.",
+    )
+    action = Confirmable(
+        title=t("冲销整次导入", "Reverse import"),
+        back=(href, record["source"]),
+        explanation=explanation,
+        run=run,
+        subject=record["file_name"],
+        reason_label=t("原因（志愿者可见）", "Reason (shown to the volunteers)"),
+        schema=HoursImportReversal,
+    )
+    return serve_confirmation(action, summarise)
 
 
 def result_pages(context: Context) -> Pages:
@@ -159,7 +204,7 @@ def _decide(import_id: str, form: Form, context: Context) -> object:
         return decisions.approve_import(
             import_id, current(), context=context, **form.load(HoursImportTerms())
         )
-    decide = {"reject": decisions.reject_import, "reverse": decisions.reverse_import}.get(action)
-    if decide is None:
+    if action != "reject":
         raise Invalid
-    return decide(import_id, form.load(HoursImportReason())["reason"], current(), context=context)
+    reason = form.load(HoursImportReason())["reason"]
+    return decisions.reject_import(import_id, reason, current(), context=context)

@@ -37,9 +37,7 @@ def _collect(request: DataRequest, store: Store) -> Reply:
 def _erase(request: DataRequest, store: Store, amqp_uri: str) -> Reply:
     """Erase this service's data. It goes last, because its history holds the request itself."""
     data = ServiceData("volunteers", store.database, INVENTORY, OUTBOXES, amqp_uri)
-    retained = erase(
-        data, Redactor(request["record_ids"], request["contacts"], request["own_records_only"])
-    )
+    retained = erase(data, Redactor.for_request(request))
     records = [store.people.get(key) for key in request["record_ids"]]
     has_served = retained or any(reply["retained"] for reply in request["replies"].values())
     if not has_served and not any(record.get("role_history") for record in records):

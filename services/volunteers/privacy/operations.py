@@ -158,6 +158,7 @@ def _delete(
         "at": at,
         "received": received,
         "contacts": privacy_store.unshared_contacts(store.people, records, session),
+        "names": sorted({record["name"] for record in records}),
         # Anyone can register with any number, so only staff may erase it from others' text.
         "own_records_only": actor.volunteer_id == volunteer_id and not roles.history(person),
         "replies": {},
@@ -170,6 +171,7 @@ def _delete(
         "record_ids": request["record_ids"],
         "revision": erased[0]["revision"],
         "contacts": request["contacts"],
+        "names": request["names"],
         "own_records_only": request["own_records_only"],
     }
     event = outbox_entry(ErasureRequested, volunteer_id, data, at=at)

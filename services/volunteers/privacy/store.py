@@ -36,6 +36,7 @@ class DataRequest(TypedDict):
     replies: dict[str, Reply]  # by service
     completed_at: datetime | None
     contacts: NotRequired[list[str]]  # to erase; removed on completion
+    names: NotRequired[list[str]]  # likewise
     own_records_only: NotRequired[bool]  # see ErasureRequested
     received: NotRequired[str]  # how the request to erase reached the office
     private_key: NotRequired[bytes]  # of a download
@@ -73,7 +74,8 @@ class DataRequests:
 
     def complete(self, request_id: str, own_reply: Reply, at: datetime) -> None:
         changes = {"replies.volunteers": own_reply, "completed_at": at}
-        self._rows.update_one({"_id": request_id}, {"$set": changes, "$unset": {"contacts": ""}})
+        erased = {"contacts": "", "names": ""}
+        self._rows.update_one({"_id": request_id}, {"$set": changes, "$unset": erased})
 
 
 def with_duplicates(people: People, person: Volunteer, session: ClientSession) -> list[Volunteer]:

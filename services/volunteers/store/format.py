@@ -25,6 +25,7 @@ from services.volunteers.store.inventory import INVENTORY
 from services.volunteers.store.migrations import (
     index_pinyin_with_names,
     publish_closures,
+    publish_ended_roles_and_ages,
     publish_guardians,
     publish_listed,
     publish_past_ties,
@@ -34,10 +35,11 @@ from services.volunteers.store.migrations import (
 from services.volunteers.teams import store as teams_store
 from shared.health import bus_store
 from shared.imports import jobs
+from shared.privacy.past_erasures import past_erasures_migration
 from shared.replicas.moves import catch_up_migration
 from shared.sole_decisions import store as sole_decisions_store
 from shared.storage import kernel, saved_views
-from shared.storage.format import Format, Migration
+from shared.storage.format import Format, Migration, cache_migration
 from shared.storage.indexes import merge_indexes
 
 STEPS: tuple[Migration, ...] = (
@@ -49,6 +51,9 @@ STEPS: tuple[Migration, ...] = (
     Migration(7, "publish children's guardians", publish_guardians),
     Migration(8, "publish who is on the office's list", publish_listed),
     Migration(9, "one index finds names and their pinyin", index_pinyin_with_names),
+    cache_migration(10),
+    past_erasures_migration(11),
+    Migration(12, "publish ended roles and stated ages", publish_ended_roles_and_ages),
 )
 
 

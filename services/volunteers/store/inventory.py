@@ -1,6 +1,6 @@
 """The collections of the volunteers service, by the people and organisations they name."""
 
-from shared.storage.inventory import Inventory, Personal, derived, located
+from shared.storage.inventory import Inventory, Personal, Report, derived, located
 from shared.storage.powers import Power
 
 _SECRETS = (
@@ -133,6 +133,7 @@ INVENTORY = Inventory(
         "sole_decisions",
         "hour_imports",
     ),
+    reports=(Report("hour_imports", ("summary", "file_name")),),
     exempt=("data_requests", "generation_checks", "sending", "setup", "throttles", "trees"),
     located=(
         *located("lookup", "sole_decisions", "staff_invitations", "hour_imports", "saved_searches"),

@@ -133,6 +133,19 @@ def publish_listed(database: Db, progress: Progress) -> None:
         progress(done, len(people))
 
 
+def publish_ended_roles_and_ages(database: Db, progress: Progress) -> None:
+    """Publish the former staff, and the people whose age is known without a birth date."""
+    conditions: list[Document] = [
+        {"role_history.step": "taken"},
+        {"adult": {"$exists": True}},
+        {"stated_age": {"$exists": True}},
+    ]
+    people = _find(database, {"$or": conditions})
+    for done, person in enumerate(people, 1):
+        _republish(database, person, "ended roles and ages", person["created_at"])
+        progress(done, len(people))
+
+
 def _last_change(person: Volunteer) -> datetime:
     return max(
         [

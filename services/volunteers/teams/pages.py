@@ -21,6 +21,7 @@ from services.volunteers.records.pages.queries import parse_query
 from services.volunteers.store import Store
 from services.volunteers.teams import views as teams_views
 from services.volunteers.teams.api import NewTeamInput, TeamsArgs, VolunteersArgs
+from services.volunteers.teams.domain import TeamDissolved
 from services.volunteers.teams.operations import (
     NewTeam,
     change_team,
@@ -332,12 +333,24 @@ def _add_edit_routes(routes: Pages, context: Context) -> None:
             code=False,
         )
 
-    @routes.post("/<string:team_id>/dissolve")
+    @routes.route("/<string:team_id>/dissolve", methods=["GET", "POST"])
     @allow("coordinator")
     def dissolve(team_id: str) -> Response:
-        """Dissolve a team, keeping its record."""
-        change(team_id, {"status": "dissolved"})
-        return done("/office/teams", "服务队已解散。", "The team has been dissolved.")
+        """Say whom dissolving a team affects or, for a POST, dissolve it and keep its record."""
+        if request.method == "POST":
+            change(team_id, {"status": "dissolved"})
+            return done("/office/teams", "服务队已解散。", "The team has been dissolved.")
+        team = get_managed_team(team_id, context.store)
+        if team["status"] != "active":
+            raise TeamDissolved()
+        totals = context.store.people.totals_by_team([team_id], current().paths("coordinator"))
+        return show(
+            "teams/dissolve.html",
+            title=t("解散服务队", "Dissolve team"),
+            back=(f"/office/teams/{team_id}", team["name"]),
+            team=team,
+            totals=totals.get(team_id),
+        )
 
     @routes.post("/<string:team_id>/restore")
     @allow("coordinator")

@@ -12,12 +12,12 @@ from shared.imports.choices import ABOVE, EMPTY, KEEP, SKIP, Choices, digest
 from shared.imports.columns import Column, has_text
 from shared.imports.headings import is_serial_heading
 from shared.imports.layout import Heading, Layout
+from shared.imports.masking import mask_ids, mask_numbers
 from shared.imports.organisations import KnownPlaces
 from shared.imports.questions import Tick, Words, ask_to_choose
 from shared.imports.reading.meanings import read_caption, units_in_heading
 from shared.imports.reading.other_people import ANOTHERS
 from shared.imports.reading.proposals import offer_column
-from shared.imports.review.masking import mask_ids, mask_numbers
 from shared.imports.rows import HOME, Row
 
 _PLACES = ("organisation", "parent_id")

@@ -8,9 +8,9 @@ from shared.imports.choices import KEEP, SKIP, Choices, digest
 from shared.imports.columns import has_text
 from shared.imports.headings import is_serial_heading
 from shared.imports.layout import Heading, Layout
+from shared.imports.masking import mask_ids, mask_numbers
 from shared.imports.questions import Question, Tick, ask_with_ticks
 from shared.imports.reading.other_people import CONTACTS
-from shared.imports.review.masking import mask_ids, mask_numbers
 from shared.imports.rows import Row
 from shared.people.names import is_form_of_address, is_full_name
 from shared.refusal import Invalid

@@ -10,9 +10,9 @@ from shared.imports.choices import SKIP, Choices
 from shared.imports.columns import Column, has_text
 from shared.imports.layout import Layout
 from shared.imports.mapping import FieldMap
+from shared.imports.masking import mask_ids, mask_secret
 from shared.imports.questions import Option, Question, Tick, answer
 from shared.imports.quoting import OPENING, quote
-from shared.imports.review.masking import mask_ids, mask_secret
 from shared.imports.rows import Row, Share
 from shared.parsing.cells import split_list, strip_list_marker
 from shared.people.details import HAN

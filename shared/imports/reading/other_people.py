@@ -7,8 +7,8 @@ from shared.imports.choices import Choices
 from shared.imports.columns import Column, has_text
 from shared.imports.headings import normalise_heading
 from shared.imports.layout import Heading, Layout
+from shared.imports.masking import mask_ids
 from shared.imports.questions import Option, Question, Tick, ask_with_ticks
-from shared.imports.review.masking import mask_ids
 from shared.people.names import is_form_of_address, is_full_name
 
 _OTHER = "other"

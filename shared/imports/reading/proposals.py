@@ -12,12 +12,12 @@ from shared.imports.choices import Choices, digest
 from shared.imports.columns import Column, has_text
 from shared.imports.headings import is_declared
 from shared.imports.layout import Heading, Layout
+from shared.imports.masking import mask_ids, mask_secret
 from shared.imports.phone_notes import propose_noted_phones
 from shared.imports.questions import Option, Question, Tick, ask_with_ticks
 from shared.imports.reading.meanings import read_caption, units_in_heading
 from shared.imports.reading.name_lists import split_phone
 from shared.imports.reading.other_people import ANOTHERS, is_own_detail
-from shared.imports.review.masking import mask_ids, mask_secret
 from shared.imports.units import size_of, unit_options, with_unit
 from shared.people.names import is_full_name
 

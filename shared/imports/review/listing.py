@@ -7,9 +7,9 @@ from shared.imports.captions import CAPTIONS
 from shared.imports.choices import ABOVE, EACH, EMPTY, HEADER, KEEP, ONCE, SECTION, SKIP, Choices
 from shared.imports.columns import Column
 from shared.imports.extraction import ExtractedTable
+from shared.imports.masking import mask_secret
 from shared.imports.reading.facets import label_value
 from shared.imports.reading.proposals import UNUSUAL
-from shared.imports.review.masking import mask_secret
 from shared.imports.review.model import ListedChoice
 from shared.imports.review.open_questions import OpenQuestion
 from shared.imports.review.sheet import masked_text

@@ -5,8 +5,8 @@ from dataclasses import dataclass, field
 from typing import NotRequired, TypedDict, cast
 
 from shared.imports.choices import SKIP, Choices
+from shared.imports.masking import mask_ids
 from shared.imports.questions import Option, Question
-from shared.imports.review.masking import mask_ids
 from shared.imports.rows import Place, Row, format_ranges
 from shared.storage.mongo import Document
 

@@ -10,8 +10,8 @@ from shared.imports.columns import Column
 from shared.imports.extraction import ExtractedTable
 from shared.imports.review.model import PAGE_SIZE, Result, SheetRow, SheetTable, Text, page_name
 from shared.imports.review.sheet import SheetDescriber
-from shared.imports.review.store import pack, unpack
 from shared.imports.rows import Row
+from shared.imports.store.reviews import pack, unpack
 
 _MAX_PENDING_PAGES = 20
 _PRECEDENCE = ("refused", "new", "repeated", "skipped", "unchecked", "unread")

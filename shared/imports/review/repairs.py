@@ -15,11 +15,11 @@ from shared.imports.choices import Choices, Path
 from shared.imports.importer import Importer
 from shared.imports.layout import Layout
 from shared.imports.mapping import add_choices, read_rules
-from shared.imports.review import remembered, store
+from shared.imports.masking import is_masked, mask_ids
 from shared.imports.review.listing import label_answers
-from shared.imports.review.masking import is_masked, mask_ids
 from shared.imports.review.model import OVERVIEW, QUESTIONS, Overview, SheetRow, page_name
 from shared.imports.review.open_questions import OpenQuestion
+from shared.imports.store import remembered, reviews
 from shared.memory import release_free_memory
 from shared.refusal import Invalid
 from shared.storage.mongo import Db, Document, transaction
@@ -152,7 +152,7 @@ class Review:
         transaction(self.database, work)
         if (current := self._get(job["_id"])).get("replaced_by") != new_id:
             raise jobs.why_closed(current)
-        store.delete(self.database, job["_id"])
+        reviews.delete(self.database, job["_id"])
         return self._get(new_id)
 
     def _upload(self) -> jobs.Upload:
@@ -166,4 +166,4 @@ class Review:
         return jobs.get(self.database, self.importer.name, job_id)
 
     def _read(self, part: str) -> object:
-        return store.read(self.database, self.importer, self.job, part, self.now)
+        return reviews.read(self.database, self.importer, self.job, part, self.now)

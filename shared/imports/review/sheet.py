@@ -6,7 +6,7 @@ from shared.imports.captions import SECTION_TITLE
 from shared.imports.choices import SKIP
 from shared.imports.columns import Column
 from shared.imports.layout import Heading, Layout
-from shared.imports.review.masking import mask_ids, mask_numbers, mask_secret
+from shared.imports.masking import mask_ids, mask_numbers, mask_secret
 from shared.imports.review.model import Caption, Result, SheetColumn, SheetRow, SheetTable, Text
 from shared.imports.rows import Row
 from shared.refusal import Refusal

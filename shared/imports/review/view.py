@@ -8,7 +8,7 @@ from urllib.parse import urlencode
 
 from shared.imports.captions import CAPTIONS
 from shared.imports.columns import Column
-from shared.imports.review.masking import mask_ids
+from shared.imports.masking import mask_ids
 from shared.imports.review.model import (
     Caption,
     Overview,

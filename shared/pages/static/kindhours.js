@@ -86,7 +86,8 @@
   });
 })();
 
-/* Delete the expired rosters that the day's page saved on this device, unless they have unsent or refused taps. */
+/* Delete the rosters that the day's page saved on this device once they expire or any such page is forbidden,
+   unless they have unsent or refused taps. */
 (function () {
   "use strict";
   var store;
@@ -97,7 +98,9 @@
   function deleteExpired() {
     Object.keys(store).forEach(function (name) {
       var match = /^(onsite:([0-9a-f]{24}):)roster$/.exec(name), roster = match && read(name);
-      if (!roster || !(new Date(roster.phone_expires_at || roster.until) <= new Date())) { return; }
+      if (!roster) { return; }
+      var isForbidden = document.getElementById("forbidden") && location.pathname.indexOf("/onsite/") === 0;
+      if (!isForbidden && !(new Date(roster.phone_expires_at || roster.until) <= new Date())) { return; }
       var taps = Object.keys(store).filter(function (other) { return other.indexOf(match[1] + "tap:") === 0; });
       if (taps.some(function (tap) { return /^(waiting|conflict)$/.test(read(tap).state); })) { return; }
       taps.concat(name).forEach(function (other) { store.removeItem(other); });

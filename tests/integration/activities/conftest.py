@@ -1,7 +1,6 @@
 """Fixtures shared by the integration tests of the activities service."""
 
 from collections.abc import Callable, Iterator
-from dataclasses import replace
 
 import pytest
 from pymongo import MongoClient
@@ -33,16 +32,17 @@ def database_name(mongo_uri: str) -> Iterator[str]:
 
 
 @pytest.fixture(scope="session")
-def shared_app(
-    database_name: str, mongo_uri: str, token_keys: tuple[str, str]
-) -> Iterator[SharedApp]:
+def shared_settings(database_name: str, mongo_uri: str, token_keys: tuple[str, str]) -> Settings:
+    url = "http://kindhours.test"
+    return Settings("activities", mongo_uri, database_name, "", token_keys[1], url)
+
+
+@pytest.fixture(scope="session")
+def shared_app(shared_settings: Settings) -> Iterator[SharedApp]:
     """The web application for all tests of this service."""
-    settings = Settings(
-        "activities", mongo_uri, database_name, "", token_keys[1], "http://kindhours.test"
-    )
-    first = Store(connect(settings))
+    first = Store(connect(shared_settings))
     yield SharedApp(
-        wsgi, first, lambda clock: wsgi.create(settings, clock=clock, own=ACTIVITY_SETTINGS)
+        wsgi, first, lambda clock: wsgi.create(shared_settings, clock=clock, own=ACTIVITY_SETTINGS)
     )
     first.database.client.close()
 
@@ -50,15 +50,14 @@ def shared_app(
 @pytest.fixture
 def service(
     shared_app: SharedApp,
-    make_settings: Callable[..., Settings],
+    shared_settings: Settings,
     clock: SettableClock,
     bearer: Callable[..., dict[str, str]],
 ) -> Iterator[ActivitiesService]:
     """The service, with only the sample organisations and an organiser in its database."""
-    settings = replace(make_settings("activities"), mongo_database=shared_app.store.database.name)
     store = Store(shared_app.store.database)
     service = ActivitiesService(
-        settings, clock, bearer, store=store, app=shared_app.on(store, clock)
+        shared_settings, clock, bearer, store=store, app=shared_app.on(store, clock)
     )
     yield service
     clear_database(store.database)

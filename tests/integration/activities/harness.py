@@ -91,11 +91,10 @@ class ActivitiesService:
         Those that exist only for webhooks are left out; ``published`` collects all.
         """
         events: list[Event] = []
-        for collection in OUTBOXES:
+        for collection in outbox.list_pending_collections(self.store.database, OUTBOXES):
             records = outbox.pending(self.store.database, collection, 100_000)
-            if records:
-                outbox.archive_messages(self.store.database, outbox.build_messages(records))
-                outbox.clear(self.store.database, collection, records)
+            outbox.archive_messages(self.store.database, outbox.build_messages(records))
+            outbox.clear(self.store.database, collection, records)
             events += (
                 event for record in records for event in outbox.unpack_events(record["outbox"])
             )

@@ -6,11 +6,12 @@ record is hidden) and "-" must sign in (401). Other tests check what each comman
 
 import io
 from collections.abc import Callable
-from typing import Any
+from typing import Any, ClassVar
 
 import pytest
 
 from shared.ids import new_id
+from tests.databases import build_once
 from tests.integration.activities.commands import log_past_activity, start_now
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.kiosks.builders import VENUE, add_kiosk
@@ -165,21 +166,28 @@ PHOTO = "9f" * 12
 class Scene:
     """One activity with a sign-up and an attendance, one draft, and the callers."""
 
+    values: ClassVar[dict[str, str]] = {}
+
     def __init__(self, service: ActivitiesService) -> None:
         self.service = service
-        self.person = service.put_volunteer()
+        build_once(service.store.database, "access scene", self._add_records)
+        self.person = self.values["person"]
+
+    def _add_records(self) -> None:
+        service = self.service
+        person = service.put_volunteer()
         published = service.publish_activity()
         shift_id, _ = shift_and_role_ids(published)
-        self.values = {
+        Scene.values = {
             "published": published["activity_id"],
             "draft": service.create_draft()["activity_id"],
             "shift": shift_id,
-            "sign_up": service.sign_up(shift_id, self.person).json["sign_up_id"],
+            "sign_up": service.sign_up(shift_id, person).json["sign_up_id"],
             "attendance": self._attend(service),
             "job": self._import(service),
             "photo": PHOTO,
             "kiosk": add_kiosk(service)["kiosk_id"],
-            "person": self.person,
+            "person": person,
             "view": "9d" * 12,
         }
         service.store.photos.insert(

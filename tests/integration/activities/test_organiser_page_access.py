@@ -118,11 +118,9 @@ def test_an_unknown_activity_is_not_found(service: ActivitiesService) -> None:
 def test_cancellation_without_a_reason_is_refused(service: ActivitiesService) -> None:
     activity_id = service.publish_activity()["activity_id"]
     browser = organiser_browser(service)
-    page = browser.get(f"/organise/{activity_id}")
-    csrf = page.html.find("input", attrs={"name": "csrf"})["value"]
-    wrong = browser.post(
-        f"/organise/{activity_id}/cancel", {"csrf": csrf, "reason": "  "}, status=422
-    )
+    form = browser.get(f"/organise/{activity_id}/cancel").forms["confirm"]
+    form["reason"] = "  "
+    wrong = form.submit(status=422)
     assert wrong.html.find(id="trouble")
     assert service.store.activities.require(activity_id)["status"] == "published"
 

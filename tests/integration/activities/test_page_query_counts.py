@@ -93,7 +93,17 @@ def take_reads(service: ActivitiesService) -> Iterator[Any]:
     database.drop_collection("system.profile")
 
 
-def test_volunteer_pages_read_few_documents(crowd: ShiftScenario, take_reads: Any) -> None:
+def test_a_crowded_shift_is_read_sparingly(
+    crowd: ShiftScenario, take_reads: Any, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The checks share one crowd, as storing and deleting it takes far longer than they do."""
+    check_volunteer_pages(crowd, take_reads)
+    check_waitlist_is_counted_only_up_to_1000(crowd, take_reads)
+    check_large_counts_are_cached_briefly(crowd, take_reads)
+    check_organiser_pages(crowd, take_reads, monkeypatch)
+
+
+def check_volunteer_pages(crowd: ShiftScenario, take_reads: Any) -> None:
     code = crowd.code()["url"].removeprefix("http://kindhours.test")
     browser = browser_for(crowd.service, crowd.people[0])
     for path in PAGES:
@@ -111,7 +121,7 @@ def test_volunteer_pages_read_few_documents(crowd: ShiftScenario, take_reads: An
         assert sum(operation.get("docsExamined", 0) for operation in done) <= _MAX_DOCUMENTS, path
 
 
-def test_organiser_pages_read_few_documents(
+def check_organiser_pages(
     crowd: ShiftScenario, take_reads: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The first request fills the count cache, and the second is measured."""
@@ -166,9 +176,7 @@ def test_schedule_of_300_shifts_needs_no_more_reads_than_one(
     assert len(browser.get(f"/office/schedule/day{query}").html.select(".shift")) == 300
 
 
-def test_waitlist_position_is_counted_only_up_to_1000(
-    crowd: ShiftScenario, take_reads: Any
-) -> None:
+def check_waitlist_is_counted_only_up_to_1000(crowd: ShiftScenario, take_reads: Any) -> None:
     last = id_from("crowd", str(_MANY - 1))
     take_reads()
     page = browser_for(crowd.service, last).get("/my/shifts")
@@ -176,7 +184,7 @@ def test_waitlist_position_is_counted_only_up_to_1000(
     assert sum(operation.get("docsExamined", 0) for operation in take_reads()) <= 1100
 
 
-def test_large_counts_are_cached_briefly(crowd: ShiftScenario, take_reads: Any) -> None:
+def check_large_counts_are_cached_briefly(crowd: ShiftScenario, take_reads: Any) -> None:
     """Sign-ups are counted once per cache period, however many requests arrive."""
     moment = datetime(2026, 11, 22, tzinfo=UTC)
     store = Store(crowd.service.store.database, lambda: moment)

@@ -59,6 +59,7 @@ def test_every_metric_in_a_rule_is_declared_and_updated() -> None:
     assert {re.sub("_(count|bucket)$", "", name) for name in metrics} <= counted
 
 
+@pytest.mark.optional
 def test_each_rule_fires_on_its_fault(tmp_path: Path) -> None:
     if not shutil.which("promtool"):
         pytest.skip("promtool is not here (Debian: prometheus)")

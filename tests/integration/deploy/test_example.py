@@ -40,11 +40,13 @@ from deploy.verify.idle import verify_when_idle
 from deploy.verify.readers import open_databases
 from deploy.verify.verifier import Evidence
 from shared.contracts.catalogue import SERVICES
+from tests.integration.deploy.first_visit import check_first_visit
 from tests.integration.deploy.languages import check_languages
 from tests.integration.deploy.tour import Tourist, offers_tour, take_tour
-from tests.moments import AT_START, START
 
 pytestmark = pytest.mark.timeout(600)
+SPRING_FESTIVAL = date(2026, 2, 17)
+AT_START = f"--at={SPRING_FESTIVAL}T10:00"
 OURS = ("新桥村妇联", "黄素云")  # an organisation and a person that somebody adds
 Plain = dict[str, Any]
 
@@ -155,8 +157,8 @@ def test_the_example_is_complete_and_has_no_duplicates_although_workers_are_kill
                 item.kill()
         read_until(run, "Start the tour")
         activities = [*client.kindhours_activities.activities.find({"duty_id": None})]
-        logged = len(TALKS) + len(annual_events(START.date()))
-        listed = (*early_activities(START.date()), *programme.PAST, *programme.UPCOMING)
+        logged = len(TALKS) + len(annual_events(SPRING_FESTIVAL))
+        listed = (*early_activities(SPRING_FESTIVAL), *programme.PAST, *programme.UPCOMING)
         others = 7 + len(programme.REPEATED)  # two courses, two clubs, two duties and a draft
         assert len(activities) == len(listed) + logged + others
         assert client.kindhours_activities.duties.count_documents({}) == 1
@@ -165,6 +167,7 @@ def test_the_example_is_complete_and_has_no_duplicates_although_workers_are_kill
         people = client.kindhours_volunteers.people.count_documents({})
         assert people == len(county.RESIDENTS) + len(ACCOUNTS) + 2  # county.FORMER
     run_file = json.loads((folder / "run.json").read_text())
+    check_first_visit(run_file["url"], report_year=2025)
     for language in ("en", "zh") * 3:  # each tour needs a free slot for its shift
         take_tour(run_file["url"], folder / "clock.json", language)
     assert offers_tour(run_file["url"])

@@ -99,8 +99,14 @@ def test_initial_accounts_sign_in_and_are_created_once(stack: Stack) -> None:
 
 
 def test_memory_use_fits_a_small_machine(stack: Stack) -> None:
-    shared_out = sum(process.memory_full_info().pss for process in {*process_tree(stack)})
-    assert shared_out < MOST_MEGABYTES * MEGABYTE
+    def measure() -> int:
+        return sum(process.memory_full_info().pss for process in {*process_tree(stack)})
+
+    # The buffers of the sign-ins above are released three seconds after their use.
+    deadline = time.monotonic() + 20
+    while (used := measure()) >= MOST_MEGABYTES * MEGABYTE and time.monotonic() < deadline:
+        time.sleep(1)
+    assert used < MOST_MEGABYTES * MEGABYTE
 
 
 def test_a_service_cannot_use_another_services_database_or_exchange(stack: Stack) -> None:

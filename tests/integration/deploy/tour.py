@@ -6,6 +6,7 @@ import time
 import requests
 from bs4 import BeautifulSoup
 
+from deploy.county.waiting import wait_for
 from tests.pages import fields_of
 
 
@@ -19,6 +20,17 @@ class Tourist:
         assert response.status_code == 200, response.text
         self.path = response.url.removeprefix(self.url)
         self.page = BeautifulSoup(response.text, "html.parser")
+
+    def reload_until_whole(self):
+        """Reload as the page advises, if a busy machine made it leave a slow part out."""
+
+        def is_whole():
+            if "Reload in a moment" not in self.page.main.text:
+                return True
+            self.open(self.path)
+            return False
+
+        wait_for(is_whole, f"all parts of {self.path}", seconds=60)
 
     def switch_to(self, role):
         self.open("/about")

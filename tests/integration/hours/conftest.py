@@ -8,7 +8,6 @@ from flask import Flask
 from flask.testing import FlaskClient
 
 from services.hours import wsgi
-from services.hours.rules import store as rules_store
 from services.hours.store import Store
 from shared.ids import new_id
 from shared.settings import Settings
@@ -40,12 +39,6 @@ def service(hours_database: Db, clock: SettableClock) -> HoursService:
     """The hours service on an empty database."""
     clear_database(hours_database)
     return HoursService(hours_database, SETTINGS, clock)
-
-
-@pytest.fixture
-def fresh_rules(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Disable the rule cache, so that changes apply immediately."""
-    monkeypatch.setattr(rules_store, "CACHE_SECONDS", 0.0)
 
 
 @pytest.fixture(scope="session")
@@ -93,7 +86,6 @@ def office_api(
 @pytest.fixture
 def shop(
     service: HoursService,
-    fresh_rules: None,
     api: FlaskClient,
     bearer: Callable[..., dict[str, str]],
 ) -> Shop:

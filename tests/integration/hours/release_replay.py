@@ -27,6 +27,7 @@ from shared.ids import id_from
 from shared.pages import cookies
 from shared.storage.mongo import Db
 from shared.storage.outbox import unpack_events
+from tests.databases import Snapshot, restore, take_snapshot
 from tests.shared_apps import clear_database, find_everywhere
 
 Plain = dict[str, Any]
@@ -52,23 +53,25 @@ class ReleaseReplay:
         self.now = datetime.fromisoformat(subject["now"])
         self._subject, self._database = subject, database
         self._api, self._bearer = api, bearer
+        self._migrated: Snapshot = {}
 
     def differences(self) -> Iterator[str]:
         """Describe each response that differs. A GET that lacked arguments (422) may succeed."""
-        self.restore()
+        self.load()
         for who, method, path, body, *recording in self._subject["asked"]:
             actual = self.respond(who, method, path, body)
             enough = method == "GET" and (recording[0], actual[0]) == (422, 200)
             if not enough and not is_compatible(recording, actual):
                 yield f"{who}: {method} {path} {body or ''}\n   was {recording}\n   is  {actual}"
 
-    def restore(self) -> None:
+    def load(self) -> None:
         """Load the release's records and migrate them, as an upgrade does."""
         clear_database(self._database)
         for name, rows in self._subject["data"].items():
             self._database[name].insert_many(json_util.loads(json.dumps(rows)))
         for step in STEPS:
             step.work(self._database, lambda *_: None)
+        self._migrated = take_snapshot(self._database)
 
     def respond(self, who: str, method: str, path: str, body: Any) -> list[Any]:
         """Return [status, response, events], and restore the data afterwards."""
@@ -87,7 +90,7 @@ class ReleaseReplay:
         events = []
         if method != "GET":
             events = json.loads(json.dumps(sorted(_events(self._database), key=json.dumps)))
-            self.restore()
+            restore(self._database, self._migrated)
         return [response.status_code, response.json if response.is_json else response.text, events]
 
 

@@ -92,9 +92,7 @@ class HoursService:
 
 def web_store(database: Db) -> Store:
     """Return a new store, configured as in a web process."""
-    store = Store(database, SETTINGS.master_keys, partition="web", rules=SETTINGS.rules)
-    store.rules.book(fresh=True)
-    return store
+    return Store(database, SETTINGS.master_keys, partition="web", rules=SETTINGS.rules)
 
 
 def organisation(name: str, path: str, *, revision: int = 1, **more: Any) -> dict[str, Any]:

@@ -100,7 +100,6 @@ def journal(service: HoursService) -> str:
     return str(row["_id"])
 
 
-@pytest.mark.usefixtures("fresh_rules")
 @pytest.mark.usefixtures("check_openapi")
 @pytest.mark.sampled
 @pytest.mark.parametrize("route", sample(list(ROUTES), "access"))

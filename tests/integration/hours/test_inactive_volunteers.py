@@ -30,7 +30,6 @@ OFFICE = ("handing over", "deciding a transfer", "printing certificates")
 """Staff commands that complete those."""
 
 
-@pytest.mark.usefixtures("fresh_rules")
 @pytest.mark.parametrize("status", ["suspended", "left"])
 @pytest.mark.sampled
 @pytest.mark.parametrize("route", sample(GIVING + OFFICE, "inactive"))

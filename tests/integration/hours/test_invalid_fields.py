@@ -85,7 +85,6 @@ def prepared(route: str, town: HoursService) -> tuple[str, dict[str, Any] | None
     return ROUTES[route].filled(prepare(town) if prepare else own)
 
 
-@pytest.mark.usefixtures("fresh_rules")
 @pytest.mark.parametrize("route", [name for name, definition in ROUTES.items() if definition.body])
 def test_invalid_field_causes_no_server_error_or_partial_write(
     route: str, town: HoursService, api: FlaskClient, bearer: Callable[..., dict[str, str]]
@@ -120,7 +119,6 @@ def test_invalid_field_causes_no_server_error_or_partial_write(
     assert collection_digests(town) == before
 
 
-@pytest.mark.usefixtures("fresh_rules")
 @pytest.mark.parametrize(
     "route", [name for name, definition in ROUTES.items() if "?" in definition.path]
 )

@@ -179,7 +179,6 @@ def test_administrator_cannot_confirm_own_rule_change(
     response = api.post(f"/api/v1/rules/{row['row_id']}/confirm", headers=own_headers)
     assert problem_type(response) == "same-person-twice"
     town.clock.now = at("08:00", day=1)
-    town.store.rules.book(fresh=True)
     town.credit(
         attendance(volunteer_id=VOLUNTEER, organisation_id=TOWN, organisation_path=PATH, day=1)
     )

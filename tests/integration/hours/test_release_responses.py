@@ -82,7 +82,6 @@ def reword(value: Any) -> Any:
     return REWORDED.get(value, value)
 
 
-@pytest.mark.usefixtures("fresh_rules")
 @pytest.mark.parametrize("subject", load_recordings(DECISIONS))
 def test_responses_match_the_first_release(
     subject: str, service: HoursService, api: FlaskClient, bearer: Any
@@ -91,5 +90,4 @@ def test_responses_match_the_first_release(
     recorded["asked"] = [[*row[:5], *reword(row[5:])] for row in recorded["asked"]]
     recording = ReleaseReplay(recorded, service.database, api, bearer)
     service.clock.now = recording.now
-    recording.restore()
     assert "\n".join(recording.differences()) == ""

@@ -65,7 +65,6 @@ CASES = sample([(line, make) for line, (_, makes) in COMMANDS.items() for make i
 
 
 @pytest.mark.sampled
-@pytest.mark.usefixtures("fresh_rules")
 @pytest.mark.parametrize(("line", "make"), CASES, ids=[make.__name__ for _, make in CASES])
 def test_retry_returns_the_first_response(
     line: str,

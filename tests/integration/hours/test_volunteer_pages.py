@@ -48,9 +48,7 @@ def test_stars_page_shows_the_hours_each_star_needs(site: VolunteerSite) -> None
     assert not page.html.select("main form")
 
 
-def test_volunteer_applies_for_a_star_when_the_rules_require_it(
-    site: VolunteerSite, fresh_rules: None
-) -> None:
+def test_volunteer_applies_for_a_star_when_the_rules_require_it(site: VolunteerSite) -> None:
     set_rules(site.service, stars=[60, 600], stars_on_application=True)
     site.credit_attendance()
     assert "申请一星级" in site.open().get("/hours").text

@@ -17,7 +17,7 @@ from shared.ids import new_id
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.storage.mongo import connect
-from shared.storage.outbox import unpack_events
+from shared.storage.outbox import list_pending_collections, unpack_events
 from tests.contexts import make_context
 from tests.integration.hours.service import SETTINGS as HOURS
 from tests.integration.imports.conftest import ACTIVITY_SETTINGS, VOLUNTEER_SETTINGS
@@ -171,7 +171,8 @@ class Installation:
 
     def _drain_outboxes(self):
         for service in SETTINGS:
-            for name in import_module(f"services.{service}.store").OUTBOXES:
+            outboxes = import_module(f"services.{service}.store").OUTBOXES
+            for name in list_pending_collections(self.database(service), outboxes):
                 rows = self.database(service)[name]
                 for row in list(rows.find({"outbox.0": {"$exists": True}})):
                     rows.update_one({"_id": row["_id"]}, {"$set": {"outbox": []}})

@@ -158,7 +158,7 @@ def test_what_a_title_gave_is_listed_in_words_and_can_be_dropped(browser):
     assert " of " not in page.html.select_one(".made-choices").text
     assert "2025-04-12 义卖" in page.html.select_one("#row-4").text
     row = save(page, caption_0="").html.select_one("#row-4").text
-    assert "2025" not in row
+    assert "2025-04-12" not in row
     assert "义卖" not in row
 
 

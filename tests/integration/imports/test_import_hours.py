@@ -441,6 +441,41 @@ def test_reversal_delivered_before_its_approval_still_cancels_the_hours(services
     assert (services.balances(), services.faults()) == ([7_950, 180], set())
 
 
+def test_a_reversal_is_refused_if_more_was_credited_since_its_preview(services):
+    job = services.upload()
+    path = f"{services.imports.path}/{job['id']}/reverse"
+    post = partial(services.imports.client.post, headers=services.coordinator())
+    assert post(f"{path}/preview").status_code == 409
+    services.apply(job, by=services.people[0]["_id"])  # Shen may not approve her own rows
+    first = post(f"{path}/preview").json
+    assert (first["reversed_minutes"], first["people"][0]["name"]) == (180, "李梅")
+
+    services.apply(job)
+    refusal = post(path, json={"reason": "表格有误", "fingerprint": first["fingerprint"]})
+    assert refusal.json["type"] == "/problems/impact-not-confirmed"
+    second = post(f"{path}/preview").json
+    assert (second["reversed_minutes"], second["people_count"]) == (8_130, 2)
+    assert services.imports.get(f"{job['id']}/approval").json["status"] == "approved"
+
+    post(path, json={"reason": "表格有误", "fingerprint": second["fingerprint"]})
+    services.imports.work()
+    services.deliver()
+    assert (services.balances(), services.faults()) == ([0, 0], set())
+
+
+def test_a_reversals_preview_counts_merged_profiles_as_the_ledger_does(services):
+    job = services.upload(f"{HEADINGS}{SHEN},2018,,1\n{LI},2018,,1\n{LI},2019,,2\n{LI},2020,,4")
+    services.apply(job)
+    services.apply(services.upload(f"{HEADINGS}{SHEN},2019,,2"))
+    shen_id, li_id = (person["_id"] for person in services.people[:2])
+    people = services.imports.store.database["people"]
+    people.update_one({"_id": shen_id}, {"$set": {"merged_ids": [li_id]}})
+    people.update_one({"_id": li_id}, {"$set": {"merged_into": shen_id}})
+    path = f"{services.imports.path}/{job['id']}/reverse/preview"
+    preview = services.imports.client.post(path, headers=services.coordinator()).json
+    assert (preview["reversed_minutes"], preview["people_count"]) == (60 + 240, 1)
+
+
 def test_merged_records_count_a_shared_row_once(services):
     job = services.upload(f"{HEADINGS}{SHEN},2018,,1\n{LI},2018,,1\n{LI},2019,,2")
     services.apply(job)
@@ -531,13 +566,21 @@ def test_hours_are_uploaded_approved_and_reversed_in_the_browser(services):
     assert "通过并计入" not in uploader.get(url).click("查看审核情况").text
     for field, expected in (("decision", [7_950, 180]), ("reason", [0, 0])):
         page = approver.get("/office/people/import-hours/records").click("时长.csv")
-        form = form_with(page, field)
         if field == "reason":
+            question = page.click("冲销整次导入")
+            impact = " ".join(question.html.select_one("#impact").text.split())
+            assert (
+                "135小时30分。 涉及2人：沈桂香（132小时30分）、李梅（3小时） 将通知2人。" in impact
+            )
+            form = question.forms["confirm"]
             form["reason"] = "表格有误"
+        else:
+            form = form_with(page, field)
         assert "进度" in form.submit().follow().text
         imports.work()
         services.deliver()
         assert services.balances() == expected
+    assert "这次导入已经冲销" in form.submit().follow().text
     assert services.upload(page.click("下载全部明细").body)["summary"]["minutes"] == 8_130
 
 

@@ -13,7 +13,7 @@ import pytest
 
 from shared.imports import jobs, processing
 from shared.imports.choices import Choices
-from shared.imports.review import remembered
+from shared.imports.store import remembered
 from shared.refusal import NotFound
 from shared.storage.mongo import Db, Document
 from tests.integration.imports.fruit import FruitImporter, outcome

@@ -66,8 +66,11 @@ NOT_CARRIED = {
     # Publication, cancellation, voiding and edits
     " published_at ended_at reopened_at reason cancelled cancelled_at by_closure voided void_log"
     " before summary_revision results_revision in_charge_gone handed_over_from"
+    # The end of a person's charge with her role, and the office's choice to keep her
+    " charge_ended in_charge_since"
     # Endings by hand, and a day's link to its standing duty
-    " endings duty_id duty_day is_folded is_dropped staffed_shift_ids summarised_revision"
+    " endings duty_id duty_day is_folded is_dropped dropped_for own_keys"
+    " staffed_shift_ids summarised_revision"
     # Pictures, links to plans and projects, copies and weekly series
     " picture_id belongs_to copied_from series origin exceptions before_series_edit drafted_under",
 }

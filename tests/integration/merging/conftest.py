@@ -92,7 +92,8 @@ class System:
         """Move the outboxes to the history and the queue, as the relay does."""
         for name in self.contexts:
             database = self.db.of(name)
-            for collection in import_module(f"services.{name}.store").OUTBOXES:
+            outboxes = import_module(f"services.{name}.store").OUTBOXES
+            for collection in outbox.list_pending_collections(database, outboxes):
                 if records := outbox.pending(database, collection, 10_000):
                     outbox.archive_messages(database, outbox.build_messages(records))
                     outbox.clear(database, collection, records)

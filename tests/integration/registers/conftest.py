@@ -19,7 +19,11 @@ from shared.messaging.outcomes import Done
 from shared.settings import Settings
 from shared.storage.mongo import connect
 from tests.conftest import SettableClock
-from tests.contexts import make_context
+from tests.contexts import NOW, make_context
+from tests.integration.registers.desks import KEYS
+from tests.integration.registers.federation import FoundedFederation
+from tests.integration.registers.rights_desk.office import open_office
+from tests.integration.volunteers.conftest import start_service
 from tests.shared_apps import SharedApp, clear_database
 
 
@@ -38,6 +42,26 @@ def shared_app(settings: Settings) -> Iterator[SharedApp]:
     yield SharedApp(wsgi, first_store, lambda clock: wsgi.create(settings, clock=clock))
     first_store.database.client.drop_database(settings.mongo_database)
     first_store.database.client.close()
+
+
+@pytest.fixture(scope="session")
+def app_with_keys(settings: Settings, shared_app: SharedApp) -> SharedApp:
+    """The web application with the keys of confidential cases."""
+    own = RegistersSettings(case_keys=KEYS)
+    first_store = Store(shared_app.store.database, KEYS)
+    return SharedApp(wsgi, first_store, lambda clock: wsgi.create(settings, clock=clock, own=own))
+
+
+@pytest.fixture(scope="session")
+def founded_federation(
+    app_with_keys: SharedApp, mongo_uri: str, token_keys: tuple[str, str]
+) -> Iterator[FoundedFederation]:
+    """The starting point of the ``federation`` fixture, which takes many requests to build."""
+    database = app_with_keys.store.database
+    clear_database(database)
+    office = open_office(app_with_keys, database, SettableClock(NOW), token_keys[0])
+    for volunteers_service in start_service(mongo_uri, token_keys):
+        yield FoundedFederation(volunteers_service, office)
 
 
 @pytest.fixture

@@ -1,5 +1,6 @@
 """A county in the volunteers service, whose events a test delivers to the registers service."""
 
+from copy import copy
 from datetime import timedelta
 
 import pytest
@@ -12,8 +13,8 @@ from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
 from shared.security.auth import Grant, Identity
 from shared.storage.outbox import unpack_events
+from tests.databases import restore, take_snapshot
 from tests.integration.registers.rights_desk.office import REASON
-from tests.integration.volunteers.conftest import start_service
 from tests.unit.volunteers.samples import registration_body
 
 _REPLICATORS = {
@@ -38,6 +39,17 @@ class Federation:
         )
         self._clerk, self.head = self.add_coordinator(), None
         self.head = self.add_member()
+
+    def copy_for(self, office, now):
+        """Return a copy that works with another test's office, and set both services' clocks."""
+        other = copy(self)
+        other.office = office
+        other._clock = office.context.clock
+        other._handlers = handlers(office.context)
+        other._delivered = set(self._delivered)
+        other._clock.now = now
+        other.volunteers_app.clock.now = now
+        return other
 
     def tick(self):
         self._clock.now = self.volunteers_app.clock.now = self.volunteers_app.clock.now + timedelta(
@@ -168,16 +180,24 @@ def reversed_twice(events):
     return [*reversed(events), *reversed(events)]
 
 
-@pytest.fixture(scope="module")
-def volunteers_service(mongo_uri, token_keys):
-    yield from start_service(mongo_uri, token_keys)
+class FoundedFederation:
+    """A new federation and the records of both services, from which each test continues."""
+
+    def __init__(self, volunteers_app, office):
+        self._federation = Federation(volunteers_app, office, office.context.clock)
+        self._founded_at = volunteers_app.clock.now
+        self._snapshots = [
+            (database, take_snapshot(database))
+            for database in (volunteers_app.store.database, office.database)
+        ]
+
+    def restore(self, office):
+        """Reset both services, and return the federation as it was founded."""
+        for database, snapshot in self._snapshots:
+            restore(database, snapshot)
+        return self._federation.copy_for(office, self._founded_at)
 
 
 @pytest.fixture
-def federation(volunteers_service, office, clock):
-    volunteers_app = volunteers_service
-    founders = [person["_id"] for person in volunteers_app.bootstrap.people]
-    organisations = [row["_id"] for row in volunteers_app.bootstrap.organisations.values()]
-    volunteers_app.store.database.people.delete_many({"_id": {"$nin": founders}})
-    volunteers_app.store.database.organisations.delete_many({"_id": {"$nin": organisations}})
-    return Federation(volunteers_app, office, clock)
+def federation(founded_federation, office):
+    return founded_federation.restore(office)

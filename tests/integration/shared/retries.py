@@ -6,9 +6,12 @@ from typing import Any
 
 from flask import Flask
 
+from shared.storage import cache_version
+from shared.storage.format import COLLECTION as FORMAT
 from shared.storage.kernel import RESPONSES
 from shared.storage.mongo import Db, Document
 from tests.conftest import SettableClock
+from tests.databases import filled_collections
 from tests.moving import SHARED_ROUTES
 
 KEY = {"Idempotency-Key": "7d3c5a90-52a1-4a1c-9a53-0d6a3f1d2b10"}
@@ -62,9 +65,15 @@ def die_before_response(database: Db, clock: SettableClock, later: float = 70) -
 
 
 def state(database: Db, noted: Iterable[str] = ()) -> dict[str, list[Document]]:
-    """Return all documents with their outboxes, except stored responses and ``noted``."""
-    names = set(database.list_collection_names()) - {RESPONSES, *noted}
-    return {name: list(database[name].find().sort("_id", 1)) for name in names}
+    """Return all documents with their outboxes, except stored responses and ``noted``.
+
+    The cache's tokens are left out too: an upsert renews one even if it changes nothing.
+    """
+    names = set(database.list_collection_names()) - {RESPONSES, cache_version.COLLECTION, *noted}
+    filled = {FORMAT, *filled_collections(database)}
+    return {
+        name: list(database[name].find().sort("_id", 1)) if name in filled else [] for name in names
+    }
 
 
 def commands_of(app: Flask) -> set[str]:

@@ -126,7 +126,7 @@ class Factory:
         }
         job = self.service.call("POST", "/imports/hours", "root", data=form).get_json()
         import_hours(context=self.service.context)
-        if ending == "/reverse":
+        if ending.startswith("/reverse"):
             self.service.call("POST", f"/imports/hours/{job['id']}/approve", "administrator")
         return f"/imports/hours/{job['id']}{ending}"
 
@@ -514,6 +514,7 @@ ROUTES: dict[str, Entry] = {
     "POST /imports/hours/<import_id>/approve": on_hours("/approve"),
     "POST /imports/hours/<import_id>/reject": on_hours("/reject", reason="有误"),
     "POST /imports/hours/<import_id>/reverse": on_hours("/reverse", reason="有误"),
+    "POST /imports/hours/<import_id>/reverse/preview": on_hours("/reverse/preview"),
     "GET /grants": Entry(ANY_COORDINATOR, get("/grants"), hides=True),
     f"GET /grants/{VOLUNTEER}/uses": Entry(
         COORDINATORS, lambda s: (f"/grants/{s.organiser()}/uses", {})

@@ -23,7 +23,6 @@ from services.volunteers.store import Store
 from services.volunteers.wsgi import create
 from shared.baseline import Baseline
 from shared.contracts.envelope import Event
-from shared.ids import new_id
 from shared.settings import Settings
 from shared.storage.mongo import Document, connect
 from shared.storage.outbox import unpack_events
@@ -34,6 +33,8 @@ from tests.shared_apps import SharedApp, clear_database
 from tests.unit.volunteers.samples import PASSWORD, card, registration_body
 
 Response = Any
+AppWithSettings = tuple[SharedApp, VolunteerSettings]
+InitialRecords = tuple[BootstrapResult, Snapshot]
 
 TREE = {
     "name": "试点市",
@@ -218,26 +219,41 @@ def _initial_account(role: str, number: str) -> InitialAccount:
     return InitialAccount(fields, organisation, roles)
 
 
-@pytest.fixture(scope="session")
-def shared_app(mongo_uri: str, token_keys: tuple[str, str]) -> Iterator[tuple[SharedApp, Any]]:
-    """The web application that all users of ``service`` share, and its settings."""
-    settings, service_settings = _settings(mongo_uri, f"test_volunteers_{new_id()}", token_keys)
-    first_store = Store(connect(settings), service_settings)
-    first_store.prepare()
-    yield (
-        SharedApp(
+def _open_app(mongo_uri: str, token_keys: tuple[str, str]) -> Iterator[AppWithSettings]:
+    with borrowed_database(mongo_uri, "volunteers") as name:
+        settings, service_settings = _settings(mongo_uri, name, token_keys)
+        first_store = Store(connect(settings), service_settings)
+        first_store.prepare()
+        app = SharedApp(
             wsgi, first_store, lambda clock: create(settings, clock=clock, own=service_settings)
-        ),
-        service_settings,
-    )
-    first_store.database.client.drop_database(settings.mongo_database)
-    first_store.database.client.close()
+        )
+        yield app, service_settings
+        first_store.database.client.close()
+
+
+def _reset(shared_app: AppWithSettings, bootstrapped: InitialRecords) -> VolunteersService:
+    app, service_settings = shared_app
+    bootstrap, snapshot = bootstrapped
+    clock = _clock()
+    restore(app.store.database, snapshot)
+    store = Store(app.store.database, service_settings)
+    return _assemble(app.on(store, clock), store, service_settings, clock, deepcopy(bootstrap))
 
 
 @pytest.fixture(scope="session")
-def bootstrapped(
-    shared_app: tuple[SharedApp, VolunteerSettings],
-) -> tuple[BootstrapResult, Snapshot]:
+def shared_app(mongo_uri: str, token_keys: tuple[str, str]) -> Iterator[AppWithSettings]:
+    """The web application that all users of ``service`` share, and its settings."""
+    yield from _open_app(mongo_uri, token_keys)
+
+
+@pytest.fixture(scope="session")
+def second_app(mongo_uri: str, token_keys: tuple[str, str]) -> Iterator[AppWithSettings]:
+    """The application of ``shared_service``, on a database that ``service`` does not reset."""
+    yield from _open_app(mongo_uri, token_keys)
+
+
+@pytest.fixture(scope="session")
+def bootstrapped(shared_app: AppWithSettings) -> InitialRecords:
     """The records that every test starts with."""
     app, service_settings = shared_app
     clear_database(app.store.database)
@@ -246,18 +262,12 @@ def bootstrapped(
 
 
 @pytest.fixture
-def service(
-    shared_app: tuple[SharedApp, VolunteerSettings], bootstrapped: tuple[BootstrapResult, Snapshot]
-) -> VolunteersService:
+def service(shared_app: AppWithSettings, bootstrapped: InitialRecords) -> VolunteersService:
     """A service reset to its initial records, for tests that change data."""
-    (app, service_settings), clock = shared_app, _clock()
-    bootstrap, snapshot = bootstrapped
-    restore(app.store.database, snapshot)
-    store = Store(app.store.database, service_settings)
-    return _assemble(app.on(store, clock), store, service_settings, clock, deepcopy(bootstrap))
+    return _reset(shared_app, bootstrapped)
 
 
 @pytest.fixture(scope="module")
-def shared_service(mongo_uri: str, token_keys: tuple[str, str]) -> Iterator[VolunteersService]:
+def shared_service(second_app: AppWithSettings, bootstrapped: InitialRecords) -> VolunteersService:
     """A service shared by a module, for tests that only read or add data."""
-    yield from start_service(mongo_uri, token_keys)
+    return _reset(second_app, bootstrapped)

@@ -643,6 +643,7 @@ COMMANDS: dict[str, RetryCase] = {
     "POST /imports/hours/<import_id>/reverse": RetryCase(
         "mark", [on_hours("/reverse", reason="有误")]
     ),
+    "POST /imports/hours/<import_id>/reverse/preview": RetryCase("itself: it saves nothing", []),
     "POST /grants/keys": RetryCase("id", [create_key], new=("key",)),
     "DELETE /grants/keys/<api_key_id>": RetryCase(SAME_VALUES, [revoke_key]),
     "POST /grants/invitations": RetryCase("id", [invite_colleague]),

@@ -6,10 +6,11 @@ survives changes to its column. Private: an erased volunteer is in no row.
 
 from decimal import Decimal
 
-from tests.simulation.feature import Feature, Turn
+from tests.simulation.feature import Feature, NotApplicable, Turn
 from tests.simulation.features.field_values import today
 from tests.simulation.features.picking import pick_office
 from tests.simulation.features.uploads import Upload
+from tests.simulation.laws.round_trip import export_rows, import_again
 from tests.simulation.violations import Violation
 
 feature = Feature()
@@ -22,6 +23,16 @@ _COLUMNS = [
     {"name": "材料", "kind": "file"},
 ]
 _AREA, _PERSON, _NOTE = "c3", "c4", "c5"
+_NAMING_COLUMNS = {
+    "a text": {"name": "名称"},
+    "a volunteer": {"name": "名称", "kind": "volunteer"},
+    "nothing": {"name": "名称", "kind": "choice", "choices": ["普法", "家教"]},
+}
+_OTHER_COLUMNS = [
+    {"name": "日期", "kind": "counting_date"},
+    {"name": "人数", "kind": "number", "unit": "人"},
+    {"name": "场地", "kind": "choice", "choices": ["室内", "室外"]},
+]
 
 
 def _define(county, turn, actor, organisation):
@@ -128,6 +139,64 @@ def change_definition(county, turn):
         )
     if is_undone:
         county.call(actor, f"POST {path}/reopen")
+
+
+@feature.action()
+def import_export(county, turn):
+    register, actor = _pick_register(county, turn)
+    if not any(row.facts["register"] == register.id for row in county.things("register row")):
+        raise NotApplicable
+    turn.say(f"{actor} exports {register} and imports the file")
+    county.bus.settle()
+    home = county.organisation(county.current_organisation(register.facts["home"])["_id"])
+    if lines := export_rows(county, actor, register.id):
+        import_again(county, actor, home, register.id, lines, description="a register's export")
+
+
+@feature.action()
+def import_export_after_change(county, turn):
+    """Take one row round in a register of its own, whose shape the other actions need not know."""
+    actor = turn.pick("actor", county.staff("coordinator", county.organisations[0].id))
+    naming = turn.pick("named by", _NAMING_COLUMNS)
+    change = turn.pick("change", ("a correction", "a removed column", "an erasure", "an ending"))
+    person = turn.pick("person", county.volunteers)
+    is_typed = turn.chance("without row ids", 0.3) and change == "a removed column"
+    turn.say(f"{actor} imports the export of a register named by {naming}, after {change}")
+    home = county.organisations[0]
+    register_id = _define_small(county, actor, naming, "amount" if is_typed else "stock")
+    path = f"custom-registers/{register_id}"
+    values = {"c1": person.id if naming == "a volunteer" else "普法", "c3": "30", "c4": "室内"}
+    if change != "an ending":
+        values["c2"] = today(county, -3)
+    row = county.call(actor, f"POST {path}/rows", organisation_id=home.id, values=values)
+    row_path = f"{path}/rows/{row['custom_row_id']}"
+    [line] = export_rows(county, actor, register_id)
+    if is_typed:
+        line = {heading: cell for heading, cell in line.items() if "ID" not in heading}
+    if change == "a correction":
+        line["人数（人）"] = "35"
+    elif change == "a removed column":
+        settings = _small_settings(county, "amount" if is_typed else "stock")
+        column = {"key": "c4", **_OTHER_COLUMNS[-1], "is_hidden": True}
+        county.call(actor, f"PUT {path}", columns=[column], **settings)
+    elif change == "an erasure":
+        county.call(actor, f"POST {row_path}/erase", columns=["c1"])
+    else:
+        county.call(actor, f"POST {row_path}/end", day=today(county, -400))
+    import_again(county, actor, home, register_id, [line], description=f"an export after {change}")
+    county.call(actor, f"POST {path}/retire")
+
+
+def _small_settings(county, counting):
+    settings = {"title": f"讲座{county.step_number}", "unit": "场", "levels": ["town", "village"]}
+    return settings | {"counting": counting, "names_people": True}
+
+
+def _define_small(county, actor, naming, counting):
+    body = _small_settings(county, counting)
+    body["organisation_id"] = county.organisations[0].id
+    body["columns"] = [_NAMING_COLUMNS[naming], *_OTHER_COLUMNS]
+    return county.call(actor, "POST custom-registers", **body)["custom_register_id"]
 
 
 @feature.action(weight=3)

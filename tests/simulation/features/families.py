@@ -6,7 +6,9 @@ Only a family's own coordinators and its cleared visitors read it. Uploading aga
 from collections import defaultdict
 from dataclasses import replace
 from datetime import date
+from io import BytesIO
 from random import Random
+from zipfile import ZipFile
 
 from deploy.county.people import identity_number
 from services.registers.families.cases import families as family_cases
@@ -17,6 +19,7 @@ from tests.simulation.features.clearance import is_local, local_coordinators
 from tests.simulation.features.confidential import Confidential
 from tests.simulation.features.help_requests import INCIDENTS, REQUESTS
 from tests.simulation.features.uploads import Upload
+from tests.simulation.laws.round_trip import upload_export
 from tests.simulation.violations import Violation
 
 feature = Feature()
@@ -152,9 +155,15 @@ def export_register(county, turn):
 def export_families(county, turn):
     place, actor = _pick_place(county, turn)
     turn.say(f"{actor} exports the families of {place}")
-    county.send(
-        actor, f"POST families/export?organisation_id={place.id}", json={"reason": "更换系统"}
-    )
+    route = f"POST families/export?organisation_id={place.id}"
+    reply = county.send(actor, route, json={"reason": "更换系统"})
+    if not reply.ok:
+        return
+    with ZipFile(BytesIO(reply.data)) as archive:
+        for name in archive.namelist():
+            if name.endswith("families.xlsx"):
+                upload = Upload("families", place, [], archive.read(name))
+                upload_export(county, actor, upload, "the export of families")
 
 
 def _import(county, actor, upload, *, preview=False):

@@ -85,7 +85,7 @@ def _is_id_required(county, organisation_id):
 def hours_are_held_only_for_a_reason(county):
     people = county.db.volunteers["people"]
     unconfirmed = set(people.distinct("_id", _UNCONFIRMED))
-    for row in county.db.hours["unidentified"].find():
+    for row in county.db.hours["unidentified"].find({"is_own_witness": {"$ne": True}}):
         person = people.find_one({"_id": row["volunteer_id"]})
         holder = people.find_one({"_id": person.get("merged_into") or person["_id"]})
         host = row["event"]["data"]["organisation_id"]

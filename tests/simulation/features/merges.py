@@ -19,7 +19,7 @@ def _candidates(county, turn):
     return people_where(county, {"merged_into": None, **query})
 
 
-def _merge(county, turn, duplicate, survivor, manner=""):
+def merge(county, turn, duplicate, survivor, manner=""):
     coordinator = pick_coordinator(county, turn, duplicate, survivor)
     turn.say(f"{coordinator} merges {duplicate} into {survivor}{manner}")
     body = {"into": survivor.id, "reason": "当面核对过证件", "documents_checked": True}
@@ -39,7 +39,7 @@ def merge_duplicate(county, turn):
     women = [person.woman for person in people]
     duplicate = turn.pick("duplicate", [row for row in people[::-1] if women.count(row.woman) > 1])
     others = [row for row in people if row.woman == duplicate.woman and row is not duplicate]
-    _merge(county, turn, duplicate, turn.pick("survivor", others))
+    merge(county, turn, duplicate, turn.pick("survivor", others))
 
 
 @feature.action(weight=3)
@@ -51,7 +51,7 @@ def merge_by_mistake(county, turn):
     others = [row for row in others if not row.role]
     namesakes = [row for row in others if row.name == survivor.name]
     duplicate = turn.pick("duplicate", others if turn.chance("any name") else namesakes or others)
-    _merge(county, turn, duplicate, survivor, " by mistake")
+    merge(county, turn, duplicate, survivor, " by mistake")
 
 
 @feature.action(weight=6)

@@ -11,6 +11,7 @@ from tests.simulation.features.field_values import today
 from tests.simulation.features.picking import organisations_where, pick_office
 from tests.simulation.features.profiles import new_phone
 from tests.simulation.features.uploads import Upload, upload_again, upload_first
+from tests.simulation.laws.round_trip import upload_export
 from tests.simulation.violations import Violation
 
 feature = Feature()
@@ -147,3 +148,24 @@ def import_qualification(county, turn):
 @feature.action(weight=5)
 def upload_file_again(county, turn):
     upload_again(county, turn, "volunteers", "organisations", "teams")
+
+
+@feature.action()
+def import_directory_export(county, turn):
+    coordinator, organisation = pick_office(county, turn)
+    turn.say(f"{coordinator} exports the volunteers of {organisation} and imports the file")
+    route = f"GET volunteers/export?organisation_id={organisation.id}&format=xlsx"
+    upload = Upload("volunteers", organisation, [], county.call(coordinator, route))
+    upload_export(county, coordinator, upload, "the directory's export")
+
+
+@feature.action()
+def import_national_export(county, turn):
+    coordinator, organisation = pick_office(county, turn)
+    kind = turn.pick("as", ("volunteers", "hours"))
+    turn.say(f"{coordinator} exports the records of {organisation} and imports them as {kind}")
+    county.bus.settle()
+    period = f"from={today(county, -360)}&to={today(county)}"
+    route = f"GET records/export?organisation_id={organisation.id}&{period}&format=xlsx"
+    upload = Upload(kind, organisation, [], county.call(coordinator, route))
+    upload_export(county, coordinator, upload, "the export for the national system")

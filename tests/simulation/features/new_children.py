@@ -21,7 +21,9 @@ def bring_child(county, turn):
     """Name a child, sometimes with the name of one who has a profile."""
     person, shift = pick_volunteer(county, turn), turn.pick("shift", upcoming_shifts(county))
     name = turn.pick("name", ["王小禾", county.person("Fang's child").name])
-    age, form = turn.pick("age", [4, 8, 12]), Form(county, person, shift.activity, ())
+    age = turn.pick("age", [4, 8, 12])
+    label = f"Child {county.step_number}"
+    form = Form(county, person, shift.activity, new_child=label)
     texts = {topic: form.write(topic) for topic in form.topics}
     body = form.as_body(texts) | {"new_children": [{"name": name, "age": age}]}
     if (versions := shift.activity.get("agreements")) and versions[-1]:
@@ -34,7 +36,7 @@ def bring_child(county, turn):
         query = {"stated_age": {"$exists": True}, "_id": {"$nin": known}}
         created = county.db.activities["people"].find_one(query)
         if created:
-            label, home = f"Child {county.step_number}", county.label_of(created["organisation_id"])
+            home = county.label_of(created["organisation_id"])
             born = f"{county.now.year - age}-01-01"  # which the product is not given
             child = Person(label, name, born, home, guardian=person.label, id=created["_id"])
             county.people.append(child)

@@ -105,12 +105,13 @@ def _cover_fault(changes: list[str], rows: list, counted_on: int, places: int) -
 def nobody_is_notified_twice(county):
     """Require the messages that one change sends to one person to differ."""
     query = {"about.activity_id": {"$exists": True}, "merged_from": None}
-    sent = Counter(
-        (row["volunteer_id"], row["kind"], row["at"], *row["texts"]["en"].values())
-        for row in county.db.notifications["messages"].find(query)
-        if not row["kind"].startswith("hours_")  # one for each entry of the ledger
-    )
-    for (recipient, kind, _, _, body), count in sent.items():
+    sent = Counter()
+    for row in county.db.notifications["messages"].find(query):
+        if not row["kind"].startswith("hours_"):  # one for each entry of the ledger
+            # Two activities may have the same title and day.
+            occasion = (row["at"], row["about"]["activity_id"], row["texts"]["en"]["title"])
+            sent[row["volunteer_id"], row["kind"], occasion, row["texts"]["en"]["body"]] += 1
+    for (recipient, kind, _, body), count in sent.items():
         if count > 1:
             detail = f"{county.label_of(recipient)} has {count} of: {body}"
             yield Violation("Everyone notified", f"one change sends {kind} repeatedly", detail)

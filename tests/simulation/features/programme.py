@@ -3,10 +3,8 @@
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from bs4 import BeautifulSoup
-
 from shared.storage.mongo import Document
-from tests.pages import fields_of
+from tests.pages import fields_of, parse_html
 from tests.simulation.cast import Organisation, Person
 from tests.simulation.county import County, Refused, Reply
 from tests.simulation.feature import Turn
@@ -162,7 +160,7 @@ def repeat_weekly(county: County, organiser: Person, activity_id: str, **body) -
 
 def read_form(county: County, person: Person, path: str, form_id: str) -> dict[str, str]:
     """Return the fields that a page's untouched form submits. Raises Refused if it is not shown."""
-    form = BeautifulSoup(county.read_page(person, path), "html.parser").find("form", id=form_id)
+    form = parse_html(county.read_page(person, path)).find("form", id=form_id)
     if not form:
         raise Refused(path, Reply(404, {"type": "form-not-shown"}))
     return {name: value for name, value in fields_of(form) if name not in ("csrf", "command")}

@@ -54,6 +54,7 @@ class Form:
     author: Person
     activity: dict
     family: tuple[Person, ...] = ()
+    new_child: str = ""  # the label of a child whose profile this sign-up creates
 
     def __post_init__(self) -> None:
         form = self.activity.get("sign_up_form") or {"questions": [], "emergency_contact": "off"}
@@ -70,7 +71,7 @@ class Form:
         """Return one of the topic's options, or else a new private text."""
         if topic != CONTACT and (options := self.questions[topic]["options"]):
             return options[self.county.step_number % len(options)]
-        labels = [person.label for person in (self.author, *self.family)]
+        labels = [self.new_child, *(person.label for person in (self.author, *self.family))]
         may_read = partial(_may_read, topic, labels, self.activity["_id"])
         kind = "an emergency contact" if topic == CONTACT else "an answer"
         return self.county.private_text(kind, self.author, may_read)
@@ -94,7 +95,7 @@ class Form:
 
 def _may_read(topic, family_labels, activity_id, county, reader) -> bool:
     """Allow the family and the holders of its accounts, and the staff whom the manual names."""
-    for member in map(county.person, family_labels):
+    for member in (person for person in county.people if person.label in family_labels):
         if reader.woman == member.woman or reader is county.holder(member):
             return True
     (activity,) = find_activities(county, _id=activity_id)

@@ -35,3 +35,14 @@ def revoke(county, turn):
     county.call(actor, f"DELETE grants/{person.id}/{held['role']}/{held['organisation_id']}")
     if len(grants) == 1 and county.send(person, "GET volunteers").ok:
         county.report(Violation("Private", "the directory opens after the last role is revoked"))
+    if len(grants) == 1:
+        _check_former_charges(county, person, held["organisation_id"])
+
+
+def _check_former_charges(county, person, organisation_id: str) -> None:
+    path = county.current_organisation(organisation_id)["path"]
+    query = {"person_in_charge_id": person.id, "organisation_path": {"$regex": f"^{path}"}}
+    for activity in list(county.db.activities["activities"].find(query, ["_id"], limit=2)):
+        county.bus.settle()
+        if county.send(person, f"GET rosters?activity_id={activity['_id']}").ok:
+            county.report(Violation("Private", "a roster opens after the last role is revoked"))

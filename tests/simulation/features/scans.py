@@ -9,11 +9,9 @@ from datetime import datetime, timedelta
 from itertools import pairwise
 from urllib.parse import urlsplit
 
-from bs4 import BeautifulSoup
-
 from services.activities.offline_roll_call.operations.download import personal_codes
 from tests.moments import START
-from tests.pages import fields_of
+from tests.pages import fields_of, parse_html
 from tests.simulation.county import Refused
 from tests.simulation.feature import Feature, NotApplicable, Turn
 from tests.simulation.features.intentions import track
@@ -221,7 +219,7 @@ class _Scanner:
         county = self._county
         code = county.call(county.administrator, f"GET shifts/{row['shift_id']}/code")
         path = urlsplit(code["url"]).path
-        page = BeautifulSoup(county.read_page(self._person, path), "html.parser")
+        page = parse_html(county.read_page(self._person, path))
         forms = {}
         for form in page.select(f'form[action^="{path}/"]'):
             fields = {name: value for name, value in fields_of(form) if value and name != "csrf"}
@@ -259,6 +257,11 @@ def _check_minutes(county, person, stays: list[_Stay]) -> None:
     # A return in a shift's last minutes also checks her in to the next, whether or not she stays.
     if last.start >= last.row["end"] - _GRACE and rows[-1].id != last.row.id:
         credited = min(credited, served)
+    # A scan soon after the shift's end, without a check-out before it, counts as staying on.
+    for previous, stay in pairwise(stays):
+        away = stay.start - previous.end
+        if previous.departure == "forgets" and away <= _GRACE and credited > served:
+            credited = max(credited - away / _MINUTE, served)
     if abs(credited - served) > len(stays) + 1:
         kind = f"she is credited {'less' if credited < served else 'more'} than she served"
         detail = f"{person} has {credited} minutes for {served:.0f}: {', '.join(map(str, stays))}."

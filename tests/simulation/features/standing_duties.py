@@ -1,39 +1,75 @@
 """Standing duties: their settings, people and leave, and drafting and confirming a month."""
 
 from collections import Counter
-from datetime import timedelta
+from datetime import date, timedelta
 
+from shared.people.shared_names import is_left_off
 from tests.moments import START
-from tests.simulation.feature import Feature
+from tests.simulation.feature import Feature, NotApplicable
 from tests.simulation.features.intentions import track
-from tests.simulation.features.programme import label_activity, pick_host, pick_volunteer
+from tests.simulation.features.programme import (
+    find_sign_ups,
+    label_activity,
+    pick_host,
+    pick_volunteer,
+    send_edit,
+)
+from tests.simulation.laws import one_answer, snapshots
+from tests.simulation.laws.undo import require_same
 from tests.simulation.violations import Violation
 
 feature = Feature(needs=["sign_ups"])
 
+feature.check(one_answer.duty_days_agree)
+feature.check(one_answer.chinese_messages_are_chinese)
+
+_MAX_DUTIES = 2
+_WEDNESDAY = 2
+_SHIFT_NUMBERS = (0, 1, 2)
+_TIMES = {
+    "mornings": [{"start": "09:00", "end": "11:30"}],
+    "two shifts a day": [{"start": "08:30", "end": "12:00"}, {"start": "12:00", "end": "17:00"}],
+    "nights": [{"start": "22:00", "end": "06:00"}],
+}
 _EDITS = {
-    "the time": {"times": [{"start": "14:00", "end": "16:00"}]},
+    "the time": {"times": [{"start": "11:30", "end": "17:00"}]},
+    "the number of shifts": {"times": _TIMES["two shifts a day"]},
     "the weekday": {"weekdays": ["thu"]},
+    "the number of weekdays": {"weekdays": ["wed", "thu"]},
+    "the address": {"address": "社区服务站"},
     "the places": {"places": 1},
     "the qualifications": {"qualifications": ["急救"]},
 }
 
 
-def _next_month(county) -> str:
+def _month_ahead(county, count: int) -> str:
     first = county.now.astimezone(START.tzinfo).date().replace(day=1)
-    return f"{first + timedelta(days=31):%Y-%m}"
+    return f"{first + timedelta(days=31 * count):%Y-%m}"
 
 
 def _label_days(county) -> None:
-    days = county.db.activities["activities"].find({"duty_id": {"$exists": True}}, ["_id"])
+    query = {"duty_id": {"$exists": True}}
+    days = county.db.activities["activities"].find(query, ["shifts.shift_id"])
     for day in list(days.sort(["starts_at", "_id"])):
-        label_activity(county, day["_id"])
+        if any(shift["shift_id"] not in county.memory.labels for shift in day["shifts"]):
+            label_activity(county, day["_id"])
 
 
 def _pick_duty(county, turn):
     duty = turn.pick("duty", county.things("duty"))
     organiser = turn.pick("organiser", county.staff("organiser", duty.facts["organisation_id"]))
     return duty, organiser, f"schedule/duties/{duty.id}"
+
+
+def _pick_month(county, turn):
+    duty, organiser, path = _pick_duty(county, turn)
+    return duty, organiser, f"{path}/months/{turn.pick('month', duty.facts['months'])}"
+
+
+def _pick_seat(county, turn, duty, month_path: str, name: str = "sign-up"):
+    query = {"duty_id": duty.id, "duty_day": {"$regex": f"^{month_path[-7:]}"}}
+    day_ids = county.db.activities["activities"].distinct("_id", query)
+    return turn.pick(name, find_sign_ups(county, "accepted", activity_id={"$in": day_ids}))
 
 
 def _pick_member(county, turn, duty):
@@ -68,70 +104,170 @@ def _confirm(county, organiser, month_path: str) -> None:
         )
 
 
-@feature.action(weight=2)
+def _confirm_all(county, organiser, duty) -> None:
+    for month in duty.facts["months"]:
+        path = f"schedule/duties/{duty.id}/months/{month}"
+        if county.call(organiser, f"GET {path}")["has_draft"]:
+            _confirm(county, organiser, path)
+
+
+@feature.action(weight=1.5)
 def create(county, turn):
+    if len(county.things("duty")) >= _MAX_DUTIES:
+        raise NotApplicable  # so that actions collide, and each check stays quick
     organiser, organisation = pick_host(county, turn)
-    turn.say(f"{organiser} creates duty {county.step_number} for {organisation}")
+    times = turn.pick("times", _TIMES)
+    months = [_month_ahead(county, 1)]
+    if turn.chance("two months"):
+        months.append(_month_ahead(county, 2))
+    turn.say(
+        f"{organiser} creates duty {county.step_number} for {organisation} "
+        f"({times}, {' and '.join(months)})"
+    )
     body = {
         "title": f"妇女之家值班{county.step_number}",
         "address": "妇女之家",
         "risks": "无特殊风险",
         "organisation_id": organisation.id,
         "weekdays": ["wed"],
-        "times": [{"start": "09:00", "end": "11:30"}],
+        "times": _TIMES[times],
         "places": 2,
-        "starts_on": f"{_next_month(county)}-01",
-        "ends_on": f"{_next_month(county)}-28",
+        "starts_on": f"{months[0]}-01",
+        "ends_on": f"{months[-1]}-28",
     }
     duty = county.call(organiser, "POST schedule/duties", **body)
-    county.add("duty", duty["duty_id"], organisation_id=organisation.id, month=_next_month(county))
+    county.add("duty", duty["duty_id"], organisation_id=organisation.id, months=months)
+    _label_days(county)
+
+
+@feature.action(weight=3)
+def edit_or_end(county, turn):
+    duty, organiser, path = _pick_duty(county, turn)
+    edit = turn.pick("edit", [*_EDITS, "the end"])
+    body = dict(_EDITS.get(edit, {}))
+    if body and turn.chance("from a date"):
+        body["from_day"] = f"{turn.pick('month', duty.facts['months'])}-10"
+    since = f" from {body['from_day']}" if "from_day" in body else ""
+    turn.say(f"{organiser} changes {edit} of {duty}{since}")
+    county.call(organiser, f"PATCH {path}" if body else f"POST {path}/end", **body)
+    _label_days(county)
+
+
+@feature.action(weight=1.5)
+def edit_day(county, turn):
+    duty, organiser, path = _pick_month(county, turn)
+    number = turn.pick("shift", _SHIFT_NUMBERS)
+    edit = turn.pick("edit", ("address", "date", "places"))
+    turn.say(f"{organiser} changes the {edit} of one day of {duty}")
+    shift_id = _find_shift_id(county, organiser, path, number)
+    day = county.db.activities["activities"].find_one({"shifts.shift_id": shift_id})
+    if not day:
+        return
+    shifts = []
+    delay = timedelta(days=edit == "date")
+    for shift in (row for row in day["shifts"] if not row["cancelled"]):
+        roles = [
+            {key: role[key] for key in ("role_id", "name", "places")} for role in shift["roles"]
+        ]
+        if edit == "places":
+            roles[0]["places"] = 4
+        times = {key: (shift[key] + delay).isoformat() for key in ("start", "end")}
+        shifts.append({"shift_id": shift["shift_id"], "roles": roles, **times})
+    fields = {"address": "文化礼堂"} if edit == "address" else {"shifts": shifts}
+    send_edit(county, organiser, f"PATCH activities/{day['_id']}", **fields)
+
+
+@feature.action(weight=1.5)
+def close_or_reopen(county, turn):
+    duty, organiser, path = _pick_duty(county, turn)
+    month = turn.pick("month", duty.facts["months"])
+    if closure_id := duty.facts.get("closure_id"):
+        turn.say(f"{organiser} calls off the closure of {duty}")
+        county.call(organiser, f"DELETE {path}/closures/{closure_id}")
+        del duty.facts["closure_id"]
+    else:
+        turn.say(f"{organiser} closes {duty} for the first half of {month}")
+        period = {"first_day": f"{month}-01", "last_day": f"{month}-15"}
+        closure = county.call(organiser, f"POST {path}/closures", reason="装修", **period)
+        duty.facts["closure_id"] = closure["closure_id"]
     _label_days(county)
 
 
 @feature.action()
-def edit_or_end(county, turn):
-    duty, organiser, path = _pick_duty(county, turn)
-    edit = turn.pick("edit", [*_EDITS, "the end"])
-    turn.say(f"{organiser} changes {edit} of {duty}")
-    county.call(
-        organiser, f"PATCH {path}" if edit in _EDITS else f"POST {path}/end", **_EDITS.get(edit, {})
-    )
+def declare_holiday(county, turn):
+    duty = turn.pick("duty", county.things("duty"))
+    first = date.fromisoformat(f"{duty.facts['months'][0]}-08")
+    day = first + timedelta(days=(_WEDNESDAY - first.weekday()) % 7)
+    is_called_off = turn.chance("called off", 0.4)
+    turn.say(f"{day} is declared {'an ordinary day' if is_called_off else 'a holiday'}")
+    if is_called_off:
+        county.call(county.administrator, f"DELETE calendar/days?day={day}")
+    else:
+        body = {"day": str(day), "working": False, "reason": "政府通知"}
+        county.call(county.administrator, "PUT calendar/days", **body)
     _label_days(county)
 
 
-@feature.action(weight=6)
+@feature.action(weight=7)
 def assign(county, turn):
-    duty, organiser, path = _pick_duty(county, turn)
-    person, number = pick_volunteer(county, turn), turn.pick("week", (0, 1))
-    repeat, confirms = (
-        turn.pick("repeat", ("once", "weekly", "fortnightly")),
-        turn.chance("confirm"),
-    )
+    duty, organiser, path = _pick_month(county, turn)
+    person = pick_volunteer(county, turn)
+    number = turn.pick("shift", _SHIFT_NUMBERS)
+    repeat = turn.pick("repeat", ("once", "weekly", "fortnightly"))
+    confirms = turn.chance("confirm", 0.7)
     turn.say(f"{organiser} drafts {person} for {duty} ({repeat}){' and confirms' * confirms}")
-    path += f"/months/{duty.facts['month']}"
     seat = {"shift_id": _find_shift_id(county, organiser, path, number), "volunteer_id": person.id}
     county.call(organiser, f"POST {path}/assignments", **seat, repeat=repeat)
     if confirms:
-        _confirm(county, organiser, path)
+        _confirm_all(county, organiser, duty)
 
 
 @feature.action(weight=2)
 def unassign(county, turn):
-    duty, organiser, path = _pick_duty(county, turn)
-    person, number = _pick_member(county, turn, duty), turn.pick("week", (0, 1))
+    duty, organiser, path = _pick_month(county, turn)
+    row = _pick_seat(county, turn, duty, path)
     onwards = turn.chance("onwards")
-    turn.say(f"{organiser} takes {person} off a day of {duty}{' and later ones' * onwards}")
-    path += f"/months/{duty.facts['month']}"
-    seat = {"shift_id": _find_shift_id(county, organiser, path, number), "volunteer_id": person.id}
+    turn.say(f"{organiser} drafts the removal of {row}{' and later ones' * onwards}")
+    seat = {"shift_id": row["shift_id"], "volunteer_id": row["volunteer_id"]}
     county.call(organiser, f"POST {path}/removals", **seat, onwards=onwards)
+
+
+@feature.action(weight=2)
+def swap_or_replace(county, turn):
+    duty, organiser, path = _pick_month(county, turn)
+    row = _pick_seat(county, turn, duty, path)
+    body = {"shift_id": row["shift_id"], "volunteer_id": row["volunteer_id"]}
+    if turn.chance("swap"):
+        other = _pick_seat(county, turn, duty, path, "other sign-up")
+        turn.say(f"{organiser} swaps {row} with {other}")
+        body |= {"other_shift_id": other["shift_id"], "other_volunteer_id": other["volunteer_id"]}
+        county.call(organiser, f"POST {path}/swaps", **body)
+    else:
+        person = pick_volunteer(county, turn)
+        turn.say(f"{organiser} replaces {row} with {person}")
+        county.call(organiser, f"POST {path}/replacements", **body, replacement_id=person.id)
+
+
+@feature.action(weight=0.7)
+def bring_children(county, turn):
+    duty, _, path = _pick_month(county, turn)
+    row = _pick_seat(county, turn, duty, path)
+    count = turn.pick("children", (1, 0, 2))
+    turn.say(f"{row} brings {count} children along")
+    county.bus.settle()
+    before = snapshots.read_shifts(county, duty.id)
+    person = county.person(row["volunteer_id"])
+    county.call(person, f"POST sign-ups/{row.id}/children-along", count=count)
+    after = snapshots.read_shifts(county, duty.id)
+    for field, detail in snapshots.find_differences(before, after, ["children_along"]):
+        county.report(Violation("Only what was named", f"a child along changes {field}", detail))
 
 
 @feature.action(weight=4)
 def act_on_month(county, turn):
-    duty, organiser, path = _pick_duty(county, turn)
+    duty, organiser, path = _pick_month(county, turn)
     action = turn.pick("action", ("confirm", "copy", "fill", "discard"))
-    turn.say(f"{organiser} chooses {action} in the month of {duty}")
-    path += f"/months/{duty.facts['month']}"
+    turn.say(f"{organiser} chooses {action} in {path[-7:]} of {duty}")
     if action == "confirm":
         _confirm(county, organiser, path)
     else:
@@ -150,7 +286,7 @@ def limit_or_remove_member(county, turn):
     duty, organiser, path = _pick_duty(county, turn)
     person, removes = _pick_member(county, turn, duty), turn.chance("remove")
     turn.say(f"{organiser} {'removes' if removes else 'limits'} {person} in {duty}")
-    body = {} if removes else {"monthly_limit": 1}
+    body = {} if removes else {"monthly_limit": 1, "weekdays": ["wed"]}
     county.call(organiser, f"{'DELETE' if removes else 'PATCH'} {path}/people/{person.id}", **body)
 
 
@@ -159,10 +295,56 @@ def record_leave(county, turn):
     duty, organiser, path = _pick_duty(county, turn)
     person, cancels = _pick_member(county, turn, duty), turn.chance("cancel", 0.3)
     turn.say(f"{organiser} records leave for {person} in {duty}{' and cancels it' * cancels}")
-    days = {"first_day": f"{duty.facts['month']}-01", "last_day": f"{duty.facts['month']}-10"}
+    days = {
+        "first_day": f"{duty.facts['months'][0]}-01",
+        "last_day": f"{duty.facts['months'][0]}-10",
+    }
     leave = county.call(organiser, f"POST {path}/leave", volunteer_id=person.id, **days)
     if cancels:
         county.call(organiser, f"DELETE {path}/leave/{leave['leave_id']}")
+
+
+@feature.action()
+def call_off_confirmed_leave(county, turn):
+    duty, organiser, month_path = _pick_month(county, turn)
+    row = _pick_seat(county, turn, duty, month_path)
+    turn.say(f"{organiser} confirms leave for {row}, calls it off and confirms again")
+    _confirm_all(county, organiser, duty)
+    county.bus.settle()
+    before = snapshots.read_duty(county, duty.id)
+    path = f"schedule/duties/{duty.id}/leave"
+    day = str(row["start"].astimezone(START.tzinfo).date())
+    body = {"volunteer_id": row["volunteer_id"], "first_day": day, "last_day": day}
+    leave = county.call(organiser, f"POST {path}", **body)
+    _confirm_all(county, organiser, duty)
+    county.call(organiser, f"DELETE {path}/{leave['leave_id']}")
+    drafted = snapshots.read_shifts(county, duty.id).values()
+    is_hindered = any(seat["problem"] for shift in drafted for seat in shift["people"].values())
+    _confirm_all(county, organiser, duty)
+    if not (is_hindered or snapshots.list_drafts(before["shifts"])):
+        require_same(county, "confirmed leave", before, snapshots.read_duty(county, duty.id))
+
+
+@feature.action()
+def leave_name_off(county, turn):
+    duty, organiser, path = _pick_duty(county, turn)
+    person = _pick_member(county, turn, duty)
+    is_named = turn.chance("named again", 0.3)
+    turn.say(f"{organiser} {'names' if is_named else 'stops naming'} {person} on {duty}")
+    route = f"POST {path}/months/{duty.facts['months'][0]}/sheet-names"
+    county.call(organiser, route, volunteer_id=person.id, is_named=is_named)
+
+
+@feature.check
+def names_stay_off_in_every_service(county):
+    ids = county.db.activities["duty_entries"].distinct("volunteer_id", {"kind": "unnamed"})
+    for service in ("activities", "hours") if ids else ():
+        database = county.db.of(service)
+        published = database["left_off_names"].find_one() or {"volunteer_ids": []}
+        for person in database["people"].find({"_id": {"$in": ids}}):
+            if not is_left_off(person, set(published["volunteer_ids"])):
+                kind = f"the {service} service would name someone whose name was left off"
+                yield Violation("Private", kind, county.label_of(person["_id"]))
 
 
 @feature.check

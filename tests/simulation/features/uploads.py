@@ -21,22 +21,30 @@ _COLLECTIONS = {
 
 @dataclass(frozen=True)
 class Upload:
-    """A file for the import ``kind``. Each row maps headings to cells."""
+    """A file for the import ``kind``: a ``workbook``, or else ``rows`` of cells by heading."""
 
     kind: str
     organisation: Organisation
     rows: list[dict[str, str]]
+    workbook: bytes = b""
 
-    def start(self, county: County, actor: Person, **flags: bool) -> str:
-        """Upload the file, wait for its job, and return the job's path."""
+    def _file(self) -> tuple[BytesIO, str]:
+        if self.workbook:
+            return BytesIO(self.workbook), "list.xlsx"
         text = StringIO()
         writer = csv.DictWriter(text, self.rows[0])
         writer.writeheader()
         writer.writerows(self.rows)
+        return BytesIO(text.getvalue().encode()), "list.csv"
+
+    def start(self, county: County, actor: Person, **flags: bool) -> str:
+        """Upload the file, wait for its job, and return the job's path."""
         form = {"organisation_id": self.organisation.id} | {
             k: str(v).lower() for k, v in flags.items()
         }
-        form["file"] = (BytesIO(text.getvalue().encode()), "list.csv")
+        form["file"] = self._file()
+        if self.kind == "hours":
+            form["source"] = "导出的记录"
         route = f"POST imports/{self.kind}"
         if not (reply := county.send(actor, route, data=form)).ok:
             raise Refused(route, reply)
@@ -104,7 +112,7 @@ def upload_again(county: County, turn: Turn, *kinds: str) -> None:
     if added and not _is_edited(county, file):
         where = "" if home.id == first.organisation.id else " into a successor"
         kind = f"uploading {first.kind} again{where} adds a record"
-        county.report(Violation("Reversible", kind))
+        county.report(Violation("Round trip", kind))
 
 
 def _is_edited(county: County, file: Thing) -> bool:

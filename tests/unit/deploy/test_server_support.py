@@ -5,9 +5,10 @@ is the check behind `kindhours doctor`; it returns None if all is well, or (stat
 languages). run.json marks a folder as a local installation.
 """
 
+import re
 from datetime import date
 
-from deploy.health.support import examine, installed_versions
+from deploy.health.support import examine, find_remedy, installed_versions
 from deploy.local import programs
 
 
@@ -34,3 +35,15 @@ def test_only_the_servers_of_a_local_installation_are_examined(tmp_path):
     versions = installed_versions(tmp_path)
     assert "{}.{}".format(*versions["nginx"]) == programs.VERSIONS["nginx"]
     assert "rabbitmq-server" not in versions
+
+
+def test_doctor_knows_the_security_releases_of_mongodb():
+    today = date(2026, 8, 1)
+    assert "mongodb 8.0.31 lacks published" in examine({"mongodb": (8, 0, 31)}, today)[1].en
+    assert examine({"mongodb": (8, 0, 32)}, today) is None
+
+
+def test_a_clone_is_not_sent_to_the_upgrade_command_that_refuses_it():
+    remedy = find_remedy().en
+    assert "kindhours upgrade" not in remedy
+    assert programs.folder("nginx").is_relative_to(re.search(r"delete (\S+)", remedy)[1])

@@ -147,18 +147,23 @@ class RollInput(Input):
 
 
 class CorrectionInput(Input):
-    """A correction: new times or ``void``. An outdated ``revision`` returns 412."""
+    """A correction: new times, ``void`` or ``confirm``. An outdated ``revision`` returns 412.
+
+    ``confirm`` vouches for an attendance that is held because its volunteer recorded it herself.
+    """
 
     reason = Prose(required=True, min=2, max=500)
     check_in_at = Instant()
     check_out_at = Instant()
     void = YesNo()
+    confirm = YesNo()
     revision = WholeNumber(min=1)
 
     @validates_schema
     def _require_times_or_void(self, data: dict[str, Any], **_: Any) -> None:
         times = {"check_in_at", "check_out_at"} & set(data)
-        if data.get("void", False) == bool(times):
+        requested = [bool(times), data.get("void", False), data.get("confirm", False)]
+        if requested.count(True) != 1:
             raise NothingCorrected(field="check_out_at")
 
 

@@ -5,6 +5,7 @@ check-in window (see Order 67 of 2021, articles 12 and 13). Earlier revisions st
 ``history``.
 """
 
+from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Final
@@ -13,6 +14,12 @@ from zoneinfo import ZoneInfo
 from services.activities.sign_ups.domain.eligibility import format_local_time
 from services.activities.sign_ups.domain.intervals import check_not_own_attendance, key_used
 from services.activities.sign_ups.domain.records import BACK_ENTRY, Interval, SignUp
+from services.activities.sign_ups.domain.witnesses import (
+    arrival_recorders,
+    departure_recorders,
+    is_own_witness,
+    with_recorders,
+)
 from shared.refusal import Changed, Conflict, Invalid, NotFound
 
 _HISTORY_FIELDS: Final = (
@@ -76,15 +83,24 @@ class OverlapsAnother(Conflict):
     en = "The corrected times overlap another attendance record for this shift ({begin} to {end})."
 
 
+class NothingToConfirm(Conflict):
+    zh = "这条考勤不是志愿者本人登记的，或已有人核实，无需再核实。"
+    en = "This attendance needs no confirmation: somebody else recorded or has confirmed it."
+
+
 @dataclass(frozen=True, slots=True)
 class Correction:
-    """A requested correction. A ``void`` interval keeps its times but no longer counts."""
+    """A requested correction. A ``void`` interval keeps its times but no longer counts.
+
+    ``confirm`` changes no time: the caller vouches for those that the volunteer recorded herself.
+    """
 
     reason: str
     check_in_at: datetime | None = None
     check_out_at: datetime | None = None
     void: bool = False
     revision: int | None = None  # expected revision; None skips the check
+    confirm: bool = False
 
 
 def find_interval(row: SignUp, attendance_id: str) -> Interval:
@@ -125,7 +141,34 @@ def apply_correction(
     if not correction.void:
         _check_within_window(row, interval, begin, end, zone)
         _check_order_and_overlap(row, attendance_id, begin, end, now=now, zone=zone)
-    return revise_interval(interval, new, by, correction.reason, now)
+    revised = revise_interval(interval, new, by, correction.reason, now)
+    if interval["void"] and not correction.void:  # she states that the volunteer came after all
+        arrival = [*arrival_recorders(revised), by]
+        return with_recorders(revised, arrival, departure_recorders(revised))
+    return revised
+
+
+def confirm_interval(
+    row: SignUp,
+    attendance_id: str,
+    correction: Correction,
+    profile_ids: Collection[str],
+    *,
+    by: str,
+    now: datetime,
+) -> Interval:
+    """Make ``by`` the witness of an attendance that one of the volunteer's profiles recorded.
+
+    Raises NoSuchAttendance, OwnAttendance, NothingToConfirm, Changed.
+    """
+    interval = find_interval(row, attendance_id)
+    check_not_own_attendance(by, row["volunteer_id"])
+    if not is_own_witness(interval, profile_ids):
+        raise NothingToConfirm()
+    if correction.revision not in (None, interval["revision"]):
+        raise Changed()
+    revised = revise_interval(interval, interval, by, correction.reason, now)
+    return with_recorders(revised, [by], [by])
 
 
 def _check_within_window(
@@ -193,4 +236,6 @@ def revise_interval(
         "history": [*interval.get("history", []), before],
     }
     revised.pop("api_key", None)  # no key can revise an attendance
-    return revised
+    arrival = [by] if in_changed else arrival_recorders(interval)
+    departure = [by] if out_changed else departure_recorders(interval)
+    return with_recorders(revised, arrival, departure)

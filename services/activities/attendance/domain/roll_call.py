@@ -12,10 +12,11 @@ from services.activities.attendance.domain.corrections import revise_interval
 from services.activities.attendance.domain.records import OFFLINE, CheckInView
 from services.activities.sign_ups.domain.intervals import check_not_own_attendance, may_check_out
 from services.activities.sign_ups.domain.records import Interval, SignUp
+from shared.language import stored_texts
 from shared.refusal import Conflict, NotFound, Refusal
 
 ORGANISER_METHODS = ("roll_call", "walk_in", OFFLINE)
-REASON = "误点撤销 · tapped by mistake"
+REASON = stored_texts.TAPPED_BY_MISTAKE
 
 
 class NoSuchVolunteer(NotFound):

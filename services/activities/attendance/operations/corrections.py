@@ -12,12 +12,14 @@ from services.activities.attendance.domain.corrections import (
     Correction,
     NoSuchAttendance,
     apply_correction,
+    confirm_interval,
     find_interval,
 )
 from services.activities.attendance.domain.records import CheckOutView
 from services.activities.attendance.operations.check_out import serialise_interval
 from services.activities.context import Context
 from services.activities.programme.operations.permissions import require_activity_manager
+from services.activities.sign_ups.domain.records import Interval
 from services.activities.sign_ups.operations.lifetime import check_within_lifetime
 from shared.contracts.envelope import Event
 from shared.messaging.outcomes import Done, Hold, Outcome, Poison
@@ -45,7 +47,14 @@ def correct_attendance(
     if is_retry(row):
         return serialise_interval(row, find_interval(row, attendance_id))
     by = identity.volunteer_id
-    interval = apply_correction(row, attendance_id, correction, by=by, now=now, zone=context.zone)
+    interval: Interval | None
+    if correction.confirm:
+        profile_ids = context.store.people.profile_ids([row["volunteer_id"]])[row["volunteer_id"]]
+        interval = confirm_interval(row, attendance_id, correction, profile_ids, by=by, now=now)
+    else:
+        interval = apply_correction(
+            row, attendance_id, correction, by=by, now=now, zone=context.zone
+        )
     if interval is None:
         return serialise_interval(row, find_interval(row, attendance_id))
     if not interval["void"]:

@@ -39,6 +39,12 @@ def pages(context: Context) -> Pages:
             return correct_attendance(attendance_id, correction, current(), context=context)
 
         if form.sent and form.attempt(submit):
+            if request.form.get("confirm"):
+                return done(
+                    f"{HREF}/{attendance_id}",
+                    "已核实，时长将计入。",
+                    "Attendance confirmed. The hours will be credited.",
+                )
             return done(
                 f"{HREF}/{attendance_id}",
                 "已更正，时长将重新计算，本人会收到通知。",
@@ -75,7 +81,7 @@ def _parse_correction(form: Form, interval: Interval) -> Correction:
     values = form_to_json(schema := CorrectionInput(), request.form) | {
         "revision": interval["revision"]
     }
-    if values.get("void"):
+    if values.get("void") or values.get("confirm"):
         values = {name: value for name, value in values.items() if name not in _TIME_FIELDS}
     else:
         unchanged = [name for name in _TIME_FIELDS if request.form.get(name) == form.first[name]]

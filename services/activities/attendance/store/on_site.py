@@ -6,6 +6,7 @@ from typing import cast
 
 from pymongo.client_session import ClientSession
 
+from services.activities.sign_ups.domain.intervals import origins_after_reopening
 from services.activities.sign_ups.domain.records import Interval, OpenCheckIn, SignUp
 from services.activities.sign_ups.store.changes import (
     Change,
@@ -127,4 +128,6 @@ class OnSite:
         self, row: SignUp, void: Interval, opened: OpenCheckIn, now: datetime
     ) -> bool:
         """Void the last interval and reopen its check-in. Return False on a conflict."""
-        return self._writer.save(Change(row, {"open": opened}, now, revised_interval=void))
+        fields = origins_after_reopening(row, void["attendance_id"], opened["attendance_id"])
+        fields["open"] = opened
+        return self._writer.save(Change(row, fields, now, revised_interval=void))

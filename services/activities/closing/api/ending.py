@@ -95,7 +95,7 @@ class EndingLineAnswer(Schema):
     held = fields.String(
         required=True,
         allow_none=True,
-        metadata=_about("Why the minutes wait: unconfirmed or identity_required."),
+        metadata=_about("Why the minutes wait: unconfirmed, identity_required or own_witness."),
     )
     adjustments = fields.List(fields.Nested(AdjustmentAnswer()), required=True)
 

@@ -21,10 +21,23 @@ from services.activities.sign_ups.domain.intervals import (
     close_interval,
     first_check_in_time,
     is_reversed,
+    journal_number,
     new_check_in,
+    origins_after_reopening,
 )
-from services.activities.sign_ups.domain.records import BACK_ENTRY, Interval, OpenCheckIn, SignUp
+from services.activities.sign_ups.domain.records import (
+    BACK_ENTRY,
+    Interval,
+    OpenCheckIn,
+    SignUp,
+    SignUpChanges,
+)
 from services.activities.sign_ups.domain.terminations import close_interval_early
+from services.activities.sign_ups.domain.witnesses import (
+    arrival_recorders,
+    departure_recorders,
+    with_recorders,
+)
 from shared.language.stored_texts import ACTIVITY_ENDED, CHECKED_AT_ENDING, ENDING_UNDONE
 from shared.refusal import Conflict, Invalid
 
@@ -119,6 +132,8 @@ def complete_attendance(row: SignUp, times: Times | None, terms: Terms) -> Outco
             "before": _without_past(before),
             "opened": _without_device(required(row["open"])) if was[key] == "open" else None,
         }
+        if key in edited and "corrected" not in row["marks"]:
+            traced["ending"]["added_mark"] = True
         results.append(traced)
         written.append(traced)
     status = "accepted" if first_check_in_time(draft, results) else "no_show"
@@ -167,6 +182,9 @@ def _edit(row: SignUp, times: Times, terms: Terms) -> dict[str, Interval]:
         if revised := apply_correction(
             row, key, correction, by=terms.by, now=terms.now, zone=terms.zone
         ):
+            if not times.check_in_at:  # counting everyone from the start vouches for nobody
+                arrival = [*arrival_recorders(interval), *arrival_recorders(revised)]
+                revised = with_recorders(revised, arrival, departure_recorders(revised))
             edited[key] = revised
     return edited
 
@@ -217,6 +235,7 @@ def restore_attendance(row: SignUp, ending: Ending, terms: Terms) -> Outcome:
     """
     by, now = terms.by, terms.now
     opened, intervals, written = row["open"], [], []
+    origins: SignUpChanges = {}
     for interval in row["intervals"]:
         if not _is_as_ended(interval, ending):
             intervals.append(interval)
@@ -226,17 +245,27 @@ def restore_attendance(row: SignUp, ending: Ending, terms: Terms) -> Outcome:
             check_not_own_attendance(by, row["volunteer_id"])
         reopens = trace["was"] == "open" and opened is None
         if reopens:
-            opened = _reopen(
-                interval, terms.new_id(), is_capped=ending["by"] != by == row["volunteer_id"]
-            )
+            opened = _reopen(row, interval, ending, terms)
+            old_id = interval["attendance_id"]
+            origins = origins_after_reopening(row, old_id, opened["attendance_id"])
         restored = _restore(interval, by, now, void=reopens or trace["was"] == "missing")
         intervals.append(restored)
         written.append(restored)
-    after: SignUp = {**row, "open": opened, "intervals": intervals}
+    after: SignUp = {**row, **origins, "open": opened, "intervals": intervals}
     was_marked = "absence_notice_at" in row and row["shift_id"] in ending["planned_ends"]
     if row["status"] == "no_show" and (was_marked or first_check_in_time(after, intervals)):
         after["status"] = "accepted"
+    if _is_only_correction(row, ending):
+        after["marks"] = [mark for mark in row["marks"] if mark != "corrected"]
     return Outcome(row, after, written)
+
+
+def _is_only_correction(row: SignUp, ending: Ending) -> bool:
+    """Return whether the ending marked the sign-up as corrected, and nothing has been since."""
+    undone = [interval for interval in row["intervals"] if _is_as_ended(interval, ending)]
+    others = [interval for interval in row["intervals"] if interval not in undone]
+    is_marked = any(interval["ending"].get("added_mark") for interval in undone)
+    return is_marked and all(other["void"] or other["revision"] == 1 for other in others)
 
 
 def has_edits(row: SignUp, ending: Ending) -> bool:
@@ -249,7 +278,11 @@ def has_edits(row: SignUp, ending: Ending) -> bool:
 
 def _is_as_ended(interval: Interval, ending: Ending) -> bool:
     trace = interval.get("ending")
-    if not trace or (is_reversed(interval) and not interval["void"]):
+    if not trace:
+        return False
+    # Just after a restore, the voiding's own reversal is still the latest journal.
+    is_struck = is_reversed(interval) and journal_number(interval) != trace.get("voiding_journal")
+    if is_struck and not interval["void"]:
         return False
     return (trace["ending_id"], trace["revision"]) == (ending["ending_id"], interval["revision"])
 
@@ -265,15 +298,22 @@ def _restore(interval: Interval, by: str, now: datetime, *, void: bool) -> Inter
         restored["checked_in_by"] = before["checked_in_by"]
         restored["checked_out_by"] = before["checked_out_by"]
         restored["recorded_by"] = before["recorded_by"]
+        return with_recorders(restored, arrival_recorders(before), departure_recorders(before))
     return restored
 
 
-def _reopen(interval: Interval, key: str, *, is_capped: bool) -> OpenCheckIn:
+def _reopen(row: SignUp, interval: Interval, ending: Ending, terms: Terms) -> OpenCheckIn:
     """Reopen a check-in under a new id.
 
-    It is capped if the caller undoes a colleague's ending, which must not add to her own hours.
+    Undoing a colleague's ending must not add to the caller's own hours. Her own check-in is
+    therefore capped, and any other names her, in case it turns out to be hers.
     """
-    opened: OpenCheckIn = {**required(interval["ending"]["opened"]), "attendance_id": key}
-    if is_capped:
+    opened = required(interval["ending"]["opened"]).copy()
+    opened["attendance_id"] = terms.new_id()
+    if ending["by"] == terms.by:
+        return opened
+    if row["volunteer_id"] == terms.by:
         opened["until"] = interval["check_out_at"]
+    else:
+        opened["reopened_by"] = terms.by
     return opened

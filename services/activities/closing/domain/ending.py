@@ -12,7 +12,7 @@ from services.activities.programme.domain import lifecycle, validation
 from services.activities.programme.domain.courses import get_course_terms
 from services.activities.programme.domain.not_found import NoSuchShift
 from services.activities.programme.domain.records import Activity, ActivityChanges, Ending, Shift
-from shared.refusal import Conflict, Invalid
+from shared.refusal import Conflict, Invalid, NotYet
 
 UNDO_HOURS = 24
 UNDO_PERIOD = timedelta(hours=UNDO_HOURS)
@@ -58,10 +58,52 @@ class TooManyToEnd(Conflict):
 
 
 class NoEndingToUndo(Conflict):
-    """Raised when the activity was not ended by hand, or too long ago."""
+    """Raised when the ending was too long ago. Its subclasses have the same problem type."""
 
     zh = "只能在{hours}小时内撤销结束；此后请逐条更正考勤。"
     en = "You can only undo an ending within {hours} hours. After that, correct the attendance."
+
+
+class NotEndedByHand(NoEndingToUndo):
+    problem_type = NoEndingToUndo.problem_type
+    zh = "该活动不是手动结束的，或结束已被撤销。"
+    en = "Nobody ended this activity by hand, or the ending has already been undone."
+
+
+class VoidSinceEnding(NoEndingToUndo):
+    problem_type = NoEndingToUndo.problem_type
+    zh = "该活动已作废。请先恢复活动，再撤销结束。"
+    en = "This activity is void. Restore it before you undo the ending."
+
+
+class CancelledSinceEnding(NoEndingToUndo):
+    problem_type = NoEndingToUndo.problem_type
+    zh = "该活动已取消，不能撤销结束。"
+    en = "This activity has been cancelled, so its ending cannot be undone."
+
+
+class ClosedSinceEnding(NoEndingToUndo):
+    problem_type = NoEndingToUndo.problem_type
+    zh = "该活动已另行结项。请先撤销结项，再撤销结束。"
+    en = "This activity has been closed since. Reopen it before you undo the ending."
+
+
+class StillRestoring(NotYet):
+    zh = "正在恢复该活动的考勤，请稍后重试。"
+    en = "This activity's attendance is still being restored. Try again in a moment."
+
+
+def require_undoable_ending(activity: Activity, now: datetime) -> Ending:
+    """Return the last ending. Raises the NoEndingToUndo that names the obstacle."""
+    if ending := lifecycle.undoable_ending(activity, now):
+        return ending
+    if not activity.get("endings"):
+        raise NotEndedByHand()
+    if now > activity["endings"][-1]["undo_until"]:
+        raise NoEndingToUndo(hours=UNDO_HOURS)
+    if activity.get("voided"):
+        raise VoidSinceEnding()
+    raise CancelledSinceEnding() if activity["status"] == "cancelled" else ClosedSinceEnding()
 
 
 @dataclass(frozen=True, slots=True)

@@ -187,16 +187,16 @@ def end_activity(message: EndActivity, *, context: Context) -> Activity:
 def undo_ending(activity_id: str, by: Identity, *, context: Context) -> Activity:
     """Undo the activity's last ending and return the activity. Results and photos stay.
 
-    Raises NoSuchActivity, OutOfScope, NoEndingToUndo, OwnAttendance.
+    Raises NoSuchActivity, OutOfScope, NoEndingToUndo, StillRestoring, OwnAttendance.
     """
 
     def work(session: ClientSession) -> Activity:
         activity, now = _load(activity_id, by, context, session), context.clock()
         if is_retry(activity):
             return activity
-        ending = lifecycle.undoable_ending(activity, now)
-        if ending is None:
-            raise rules.NoEndingToUndo(hours=rules.UNDO_HOURS)
+        ending = rules.require_undoable_ending(activity, now)
+        if "void_log" in activity and context.store.voiding.list_outdated(activity, 1, session):
+            raise rules.StillRestoring()
         if ending["closed"]:
             by.must_reach("organiser", activity["organisation_path"])
         ended_ids = [
@@ -258,6 +258,8 @@ def _build_change(
     """Build the change that stores an outcome. A new no-show is notified at ``notice_at``."""
     after, status = outcome.after, outcome.after["status"]
     fields = end | {"status": status, "open": after["open"], "intervals": after["intervals"]}
+    if "attendance_origins" in after:
+        fields["attendance_origins"] = after["attendance_origins"]
     unset: tuple[str, ...] = ()
     if status != outcome.before["status"]:
         if status == "no_show" and notice_at:
@@ -267,6 +269,8 @@ def _build_change(
     traces = [interval["ending"] for interval in outcome.written if "ending" in interval]
     if any(trace["is_edited"] for trace in traces):
         fields["marks"] = [*dict.fromkeys([*after["marks"], "corrected"])]
+    elif after["marks"] != outcome.before["marks"]:
+        fields["marks"] = after["marks"]
     change = Change(outcome.before, fields, now, unset=unset)
     return change.with_first_check_in(first_check_in_time(after, after["intervals"]))
 

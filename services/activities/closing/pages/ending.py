@@ -26,6 +26,7 @@ from services.activities.context import Context
 from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.courses import get_course_terms
 from services.activities.programme.domain.records import Activity, required
+from services.activities.programme.operations.permissions import is_in_charge
 from services.activities.programme.views import get_managed_activity
 from services.activities.sign_ups.domain.intervals import first_check_in_time
 from services.activities.sign_ups.domain.questions import REMARK_ID, answers_to
@@ -325,6 +326,9 @@ def _show_hours(activity: Activity, form: Form, context: Context) -> Response:
     is_shown = ending and (
         ending["closed"] or any(shift["shift_id"] in ending["planned_ends"] for shift in shifts)
     )
+    is_listed = any(row["volunteer_id"] == caller.volunteer_id for row in stored)
+    is_course = get_course_terms(activity) is not None
+    may_have_served = is_in_charge(caller, activity) and not is_listed and not is_course
     can_undo = ending and is_shown and (not ending["closed"] or caller.reaches("organiser", path))
     return _show(
         "closing/ended.html",
@@ -341,7 +345,8 @@ def _show_hours(activity: Activity, form: Form, context: Context) -> Response:
         is_coordinator=caller.reaches("coordinator", path),
         correction_url=CORRECTION_URL,
         links=listed_people,
-        is_course=get_course_terms(activity) is not None,
+        is_course=is_course,
+        unlisted_shift_id=shifts[-1]["shift_id"] if may_have_served else None,
     )
 
 

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 
 from services.activities.closing.domain.attendance import Outcome
@@ -11,8 +11,9 @@ from services.activities.context import Context
 from services.activities.credited_minutes.views import hold_reasons
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.domain.role_credits import SERVICE, get_credit_type
-from services.activities.sign_ups.domain.intervals import UNANSWERED
+from services.activities.sign_ups.domain.intervals import UNANSWERED, interval_minutes
 from services.activities.sign_ups.domain.records import Interval, SignUp
+from services.activities.sign_ups.domain.witnesses import all_recorders
 from shared.hour_counting import DAY, CountingRules
 from shared.replicas.identity_rule import HoldReason
 
@@ -109,7 +110,39 @@ def load_hours(
     for own_rows in by_person.values():
         counts |= count_hours(own_rows, rules_for, context.zone)
     holds = hold_reasons(people, activity, context) if people else {}
-    return Hours([_build_line(outcome, counts, holds) for outcome in outcomes], book is not None)
+    own_witness_ids = _find_own_witnesses(outcomes, context)
+    lines = []
+    for outcome in outcomes:
+        line = _build_line(outcome, counts, holds)
+        if line.sign_up_id in own_witness_ids:
+            line = _held_as_own_witness(line, outcome.after)
+        lines.append(line)
+    return Hours(lines, book is not None)
+
+
+def _find_own_witnesses(outcomes: Sequence[Outcome], context: Context) -> set[str]:
+    """Return the ids of the sign-ups with hours that their own volunteer recorded."""
+    rows = [outcome.after for outcome in outcomes if _get_state(outcome) in ("due", "credited")]
+    recorder_ids = {
+        key for row in rows for interval in row["intervals"] for key in all_recorders(interval)
+    }
+    if not recorder_ids:
+        return set()
+    profiles = context.store.people.profile_ids(recorder_ids)  # recorders are few, volunteers many
+    return {
+        row["_id"]
+        for row in rows
+        for interval in _valid_intervals(row)
+        if any(row["volunteer_id"] in profiles[key] for key in all_recorders(interval))
+    }
+
+
+def _held_as_own_witness(line: Line, row: SignUp) -> Line:
+    """Mark a line as held. Hours that a merge has reversed are shown as attended."""
+    minutes = line.minutes
+    if line.state == "credited":
+        minutes = sum(map(interval_minutes, _valid_intervals(row)))
+    return replace(line, state="due", minutes=minutes, held="own_witness", explanations=[])
 
 
 def _valid_intervals(row: SignUp) -> list[Interval]:

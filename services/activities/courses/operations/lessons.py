@@ -161,7 +161,7 @@ def excuse_absence(sign_up_id: str, by: Identity, *, context: Context) -> SignUp
     row = get_absent_sign_up(sign_up_id, by, context=context)
     if is_retry(row):
         return row
-    fields = termination_fields(row, Termination("withdrawn", "organiser"))
+    fields = termination_fields(row, Termination("withdrawn", "organiser", cause="excuse"))
     return context.store.sign_ups.apply(Change(row, fields, context.clock()))
 
 

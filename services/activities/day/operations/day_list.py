@@ -81,6 +81,7 @@ class Person:
     undo: str | None
     flags: list[str]
     remark: str
+    children_along: int
     is_caller: bool
     needs_check: bool  # whether she is the same woman as on the office's list
     version: str = ""  # changes whenever the row does
@@ -212,6 +213,7 @@ def _build_person(
         undo=undoable_action(row, now, context.settings.undo_minutes),
         flags=roster_flags(row),
         remark=" ".join(answer["answer"] for answer in answers_to(REMARK_ID, row)),
+        children_along=row.get("children_along", 0),
         is_caller=row["volunteer_id"] == caller.volunteer_id,
         needs_check=is_paired and can_be_checked(row, caller, now),
     )

@@ -247,8 +247,9 @@ def _describe_arrivals(arrivals: Arrivals) -> tuple[str, str]:
         zh += f"{refused}人未能签到，点其姓名前的圆圈可查看原因。"
         en += f" Not checked in: {refused}. Tap a person's circle to see why."
     if arrivals.skipped_self:
-        zh += "不含您本人：请另一位负责人为您签到。"
-        en += " You were left out: ask another organiser to check you in."
+        zh += "不含您本人：请另一位负责人为您签到，或在结束后补录。"
+        en += " You were left out: ask another organiser to check you in,"
+        en += " or add your hours afterwards."
     return zh, en
 
 

@@ -19,6 +19,7 @@ from services.activities.day.operations.pasted_list import (
     add_pasted_list,
 )
 from services.activities.day.pages.day import MAX_SEARCH_LENGTH, day_url, render_day
+from services.activities.sign_ups.domain.intervals import OwnAttendance
 from services.activities.sign_ups.domain.roster_rows import format_phone
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.parsing.identity_numbers import redact
@@ -59,6 +60,7 @@ class Row:
     options: list[tuple[str, str]]
     notes: list[str]
     reason: str
+    is_caller: bool  # she is refused, because nobody records her own attendance
     can_confirm_adult: bool
     needs_age: bool  # she is, or may be chosen as, a new person without an age
 
@@ -182,6 +184,7 @@ def _build_row(index: int, line: PastedLine, context: Context) -> Row:
         options=[*options, (SKIP, t("跳过", "Skip"))] if options or is_question else [],
         notes=_list_notes(line, obstacle, context),
         reason=outcome.refusal.text(language()) if outcome.refusal else "",
+        is_caller=isinstance(outcome.refusal, OwnAttendance),
         can_confirm_adult=can_confirm_adult(outcome, context),
         needs_age=bool(
             may_be_new and details and not obstacle and not details.birth_date(context.today)

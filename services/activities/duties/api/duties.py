@@ -7,6 +7,7 @@ from services.activities.duties.api import schemas
 from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.records import Duty, Entry
 from services.activities.duties.operations import duties, members
+from shared.impacts.schemas import ConsentInput, take_consent
 from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
@@ -49,16 +50,24 @@ def duty_blueprint(context: Context) -> Blueprint:
     @routes.response(200, schemas.DutyResponse())
     @if_match(load)
     def update_duty(body: JsonDict, duty_id: str) -> Tagged:
-        """Edit a duty and its days that have not started. Each person affected gets one message."""
-        duty = duties.change_duty(duty_id, body, current(), context=context)
+        """Edit a duty from a day on. Each person affected gets one message.
+
+        A day that has started stays as it is, and so does whatever was set for one day alone.
+        """
+        consent = take_consent(body)
+        from_day = body.pop("from_day", None)
+        duty = duties.change_duty(
+            duty_id, body, current(), consent, from_day=from_day, context=context
+        )
         return duty, etag(duty)
 
     @routes.post("/<string:duty_id>/end")
     @allow("organiser")
+    @routes.arguments(ConsentInput(), location="query")
     @routes.response(200, schemas.DutyResponse())
-    def end_duty(duty_id: str) -> Duty:
+    def end_duty(query: JsonDict, duty_id: str) -> Duty:
         """Make today a duty's last day, and cancel its later shifts."""
-        return duties.end_duty(duty_id, current(), context=context)
+        return duties.end_duty(duty_id, current(), take_consent(query), context=context)
 
     return routes
 
@@ -141,7 +150,7 @@ def leave_blueprint(context: Context) -> Blueprint:
     @allow("organiser")
     @routes.response(204)
     def cancel_duty_leave(duty_id: str, leave_id: str) -> None:
-        """Cancel leave."""
+        """Call off leave, which drafts the person back into the shifts that it took."""
         members.cancel_leave(duty_id, leave_id, current(), context=context)
 
     return routes

@@ -1,5 +1,8 @@
 """API routes for a month of a duty or a weekly series. Each responds with the month."""
 
+from datetime import date
+from functools import partial
+
 from flask_smorest import Blueprint
 
 from services.activities.context import Context
@@ -8,19 +11,19 @@ from services.activities.duties.api.duties import PREFIX
 from services.activities.duties.domain.filling import Gap
 from services.activities.duties.domain.month import Cell, Month
 from services.activities.duties.domain.pattern import parse_month
-from services.activities.duties.operations import confirmation, draft, months
+from services.activities.duties.operations import confirmation, draft, exchanges, months
+from services.activities.duties.operations.discarding import discard_draft
+from shared.impacts.schemas import ConsentInput, take_consent
 from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.problems import language
 
+_PREFIX = f"{PREFIX}/<string:duty_id>/months/<string:month>"
+
 
 def blueprint(context: Context) -> Blueprint:
-    prefix = f"{PREFIX}/<string:duty_id>/months/<string:month>"
-    routes = Blueprint("duty_months", __name__, url_prefix=prefix)
-
-    def read(duty_id: str, month: str) -> JsonDict:
-        opened = months.open_month(duty_id, parse_month(month), current(), context=context)
-        return _serialise(opened, months.read_gaps(opened, current(), context))
+    routes = Blueprint("duty_months", __name__, url_prefix=_PREFIX)
+    read = partial(_read, context)
 
     @routes.get("")
     @allow("volunteer")
@@ -58,7 +61,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("organiser")
     @routes.response(200, schemas.DutyMonth())
     def copy_duty_month(duty_id: str, month: str) -> JsonDict:
-        """Draft the people of the month before, where they can come."""
+        """Draft the usual people of the month before, without its one-off cover."""
         draft.copy_last_month(duty_id, parse_month(month), current(), context=context)
         return read(duty_id, month)
 
@@ -75,10 +78,11 @@ def blueprint(context: Context) -> Blueprint:
 
     @routes.post("/discard")
     @allow("organiser")
+    @routes.arguments(ConsentInput(), location="query")
     @routes.response(200, schemas.DutyMonth())
-    def discard_duty_draft(duty_id: str, month: str) -> JsonDict:
-        """Discard the month's draft."""
-        draft.discard_draft(duty_id, parse_month(month), current(), context=context)
+    def discard_duty_draft(query: JsonDict, duty_id: str, month: str) -> JsonDict:
+        """Discard the month's draft, with what it has drafted in later months."""
+        discard_draft(duty_id, parse_month(month), current(), take_consent(query), context=context)
         return read(duty_id, month)
 
     @routes.post("/confirm")
@@ -92,6 +96,49 @@ def blueprint(context: Context) -> Blueprint:
         return read(duty_id, month)
 
     return routes
+
+
+def exchange_blueprint(context: Context) -> Blueprint:
+    routes = Blueprint("duty_exchanges", __name__, url_prefix=_PREFIX)
+
+    @routes.post("/replacements")
+    @allow("organiser")
+    @routes.arguments(schemas.DutyReplacementInput())
+    @routes.response(200, schemas.DutyMonth())
+    def draft_duty_replacement(body: JsonDict, duty_id: str, month: str) -> JsonDict:
+        """Draft another person for one volunteer's shift. Both changes are confirmed together."""
+        replacement_id = body.pop("replacement_id")
+        seat = draft.SeatRequest(duty_id, parse_month(month), by=current(), **body)
+        exchanges.replace_person(seat, replacement_id, context=context)
+        return _read(context, duty_id, month)
+
+    @routes.post("/swaps")
+    @allow("organiser")
+    @routes.arguments(schemas.DutySwapInput())
+    @routes.response(200, schemas.DutyMonth())
+    def draft_duty_swap(body: JsonDict, duty_id: str, month: str) -> JsonDict:
+        """Draft two people into each other's shift, or one into a free place instead of hers."""
+        swap(duty_id, parse_month(month), body, context)
+        return _read(context, duty_id, month)
+
+    return routes
+
+
+def swap(duty_id: str, first: date, body: JsonDict, context: Context) -> None:
+    """Draft the caller's swap, given as a loaded DutySwapInput."""
+    seat = draft.SeatRequest(
+        duty_id, first, body["shift_id"], body["role_id"], body["volunteer_id"], current()
+    )
+    other = exchanges.OtherPlace(
+        body["other_shift_id"], body["other_role_id"], body["other_volunteer_id"]
+    )
+    exchanges.swap_places(seat, other, context=context)
+
+
+def _read(context: Context, duty_id: str, month: str) -> JsonDict:
+    opened = months.open_month(duty_id, parse_month(month), current(), context=context)
+    body = _serialise(opened, months.read_gaps(opened, current(), context))
+    return body | {"lacks_holiday_schedule": months.lacks_holiday_schedule(opened, context)}
 
 
 def _serialise(month: Month, gaps: list[Gap]) -> JsonDict:
@@ -114,8 +161,11 @@ def _serialise_cell(cell: Cell) -> JsonDict:
             "state": seat.state,
             "sign_up_id": seat.sign_up_id,
             "is_standing": seat.is_standing,
+            "seeks_stand_in": seat.seeks_stand_in,
+            "children_along": seat.children_along,
             "problem": seat.problem and seat.problem.text(language()),
         }
         for seat in cell.seats
     ]
-    return {name: getattr(cell, name) for name in names} | {"people": people}
+    fields = {name: getattr(cell, name) for name in names}
+    return fields | {"address": cell.activity["address"], "people": people}

@@ -8,10 +8,11 @@ from marshmallow import Schema, fields, validate
 from services.activities.duties.domain.filling import MAX_PEOPLE, Obstacle
 from services.activities.duties.domain.pattern import MAX_PLACES, MAX_TIMES
 from shared.contracts.volunteer_fields import WEEKDAYS
+from shared.impacts.schemas import ConsentInput
 from shared.web.schemas import Id, Input, Instant, Prose, Text, WholeNumber, YesNo
 
 _MAX_MONTHLY_LIMIT = 31 * MAX_TIMES
-_DATE_RANGE = validate.Range(min=date(2000, 1, 1), max=date(2199, 12, 31))
+DATE_RANGE = validate.Range(min=date(2000, 1, 1), max=date(2199, 12, 31))
 
 
 def _time() -> Text:
@@ -45,8 +46,8 @@ class DutyInput(Input):
     )
     places = WholeNumber(required=True, min=1, max=MAX_PLACES)
     on_holidays = YesNo()
-    starts_on = fields.Date(validate=_DATE_RANGE)
-    ends_on = fields.Date(allow_none=True, validate=_DATE_RANGE)
+    starts_on = fields.Date(validate=DATE_RANGE)
+    ends_on = fields.Date(allow_none=True, validate=DATE_RANGE)
     monthly_limit = WholeNumber(allow_none=True, min=1, max=_MAX_MONTHLY_LIMIT)
     kind = Text(max=50)
     description = Prose(min=0, max=5000)
@@ -58,8 +59,14 @@ class NewDuty(DutyInput):
     organisation_id = Id(required=True)
 
 
-class DutyChanges(DutyInput):
-    """The settings to change. ``times`` replaces the whole list."""
+class DutyChanges(DutyInput, ConsentInput):
+    """The settings to change. ``times`` replaces the whole list.
+
+    They apply from ``from_day``, by default today, also where a later change is already set. The
+    days before it stay as they are. ``starts_on`` and ``ends_on`` have no such day.
+    """
+
+    from_day = fields.Date(validate=DATE_RANGE)
 
     def __init__(self, **options: Any) -> None:
         super().__init__(**options)
@@ -83,14 +90,27 @@ class DutyMemberInput(Input):
 
 
 class DutyLeavePeriod(Input):
-    first_day = fields.Date(required=True, validate=_DATE_RANGE)
-    last_day = fields.Date(load_default=None, validate=_DATE_RANGE)
+    first_day = fields.Date(required=True, validate=DATE_RANGE)
+    last_day = fields.Date(load_default=None, validate=DATE_RANGE)
 
 
 class DutyLeaveInput(DutyLeavePeriod):
     """Without ``last_day`` the leave lasts one day."""
 
     volunteer_id = Id(required=True)
+
+
+class DutyClosureInput(DutyLeavePeriod, ConsentInput):
+    """Without ``last_day`` the closure lasts one day. Volunteers can read the ``reason``."""
+
+    reason = Prose(min=0, max=100, load_default="")
+
+
+class CalendarChangeArgs(Input):
+    """Without ``working``, the day's exception is deleted."""
+
+    day = fields.Date(required=True, validate=DATE_RANGE)
+    working = fields.Boolean(load_default=None)
 
 
 class DutySeatInput(Input):
@@ -111,6 +131,20 @@ class DutyRemovalInput(DutySeatInput):
     onwards = YesNo(load_default=False)
 
 
+class DutyReplacementInput(DutySeatInput):
+    """``replacement_id`` takes the volunteer's place on this shift only."""
+
+    replacement_id = Id(required=True)
+
+
+class DutySwapInput(DutySeatInput):
+    """The other shift is of the same month. Without its volunteer, she moves to a free place."""
+
+    other_shift_id = Id(required=True)
+    other_role_id = Id(load_default=None)
+    other_volunteer_id = Id(load_default=None)
+
+
 class DutyConfirmationInput(Input):
     """With the month's ``version``, a draft that has changed since is refused."""
 
@@ -122,10 +156,9 @@ class DutyTimeResponse(Schema):
     end = fields.String(required=True)
 
 
-class DutyResponse(Schema):
-    duty_id = fields.String(required=True, attribute="_id")
-    organisation_id = fields.String(required=True)
-    person_in_charge_id = fields.String(required=True)
+class DutyDatedSettings(Schema):
+    """The settings that an edit changes from a day on."""
+
     title = fields.String(required=True)
     address = fields.String(required=True)
     place_id = fields.String(required=True, allow_none=True, dump_default=None)
@@ -137,9 +170,31 @@ class DutyResponse(Schema):
     times = fields.List(fields.Nested(DutyTimeResponse()), required=True)
     places = fields.Integer(required=True)
     on_holidays = fields.Boolean(required=True)
+    monthly_limit = fields.Integer(required=True, allow_none=True)
+
+
+class DutyPeriod(Schema):
+    last_day = fields.String(required=True)
+    settings = fields.Nested(DutyDatedSettings(), required=True)
+
+
+class DutyClosure(Schema):
+    closure_id = fields.String(required=True)
+    first_day = fields.String(required=True)
+    last_day = fields.String(required=True)
+    reason = fields.String(required=True)
+
+
+class DutyResponse(DutyDatedSettings):
+    """A duty with its latest settings. ``earlier`` has those before a change, the oldest first."""
+
+    duty_id = fields.String(required=True, attribute="_id")
+    organisation_id = fields.String(required=True)
+    person_in_charge_id = fields.String(required=True)
     starts_on = fields.String(required=True)
     ends_on = fields.String(required=True, allow_none=True)
-    monthly_limit = fields.Integer(required=True, allow_none=True)
+    earlier = fields.List(fields.Nested(DutyPeriod()), required=True, dump_default=list)
+    closures = fields.List(fields.Nested(DutyClosure()), required=True, dump_default=list)
     revision = fields.Integer(required=True)
 
 
@@ -175,6 +230,8 @@ class DutySeat(Schema):
     )
     sign_up_id = fields.String(required=True, allow_none=True)
     is_standing = fields.Boolean(required=True)
+    seeks_stand_in = fields.Boolean(required=True)
+    children_along = fields.Integer(required=True)
     problem = fields.String(required=True, allow_none=True)
 
 
@@ -187,6 +244,7 @@ class DutyMonthShift(Schema):
     role = fields.String(required=True)
     start = Instant(required=True)
     end = Instant(required=True)
+    address = fields.String(required=True)
     places = fields.Integer(required=True)
     missing = fields.Integer(required=True)
     gap = fields.String(
@@ -200,4 +258,8 @@ class DutyMonth(Schema):
     month = fields.String(required=True)
     version = fields.String(required=True)
     has_draft = fields.Boolean(required=True)
+    lacks_holiday_schedule = fields.Boolean(
+        required=True,
+        metadata={"description": "Only statutory holidays and entered days off are skipped."},
+    )
     shifts = fields.List(fields.Nested(DutyMonthShift()), required=True)

@@ -8,7 +8,7 @@ from services.activities.duties.domain.month import Cell
 from services.activities.invitations.domain import weekly_slots
 from services.activities.programme.domain.lifecycle import get_planned_end
 from services.activities.programme.domain.records import Activity
-from services.activities.sign_ups.domain.edit_effects import get_cancellation
+from services.activities.sign_ups.domain.edit_effects import is_held
 from services.activities.sign_ups.domain.eligibility import Requirements
 
 
@@ -20,9 +20,9 @@ def build_cells(
     is_open = can_edit and activity["status"] == "published" and not activity.get("course")
     for shift in activity["shifts"]:
         start, end = shift["start"].astimezone(zone), shift["end"].astimezone(zone)
-        cancellation = get_cancellation(activity, shift)
-        is_held = not cancellation or (cancellation[1] is not None and end <= cancellation[1])
-        for role in shift["roles"] if is_held and not activity.get("voided") else ():
+        if activity.get("voided") or not is_held(activity, shift):
+            continue
+        for role in shift["roles"]:
             by_time = f"{pattern.weekday_key(start)} {start:%H:%M} {role['name']}"
             yield Cell(
                 activity_id=activity["_id"],

@@ -3,16 +3,20 @@
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from typing import Literal
 
 from services.activities.duties.domain.filling import Gap, Obstacle
-from services.activities.duties.domain.pattern import month_key, weekday_key
+from services.activities.duties.domain.members import combine_members
+from services.activities.duties.domain.pattern import add_months, month_key, weekday_key
+from services.activities.duties.domain.periods import settings_on
 from services.activities.duties.domain.records import Duty, Entry, EntryKind
-from services.activities.programme.domain.records import Shift, counter_id
+from services.activities.programme.domain.records import Activity, Shift, counter_id
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain import eligibility, rules
-from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.domain.records import EndingCause, SignUp
+from services.activities.sign_ups.domain.stand_ins import is_offered
+from services.activities.sign_ups.domain.terminations import ending_cause
 from shared.refusal import Conflict, Refusal
 
 SeatState = Literal["confirmed", "drafted", "removing"]
@@ -46,6 +50,11 @@ class ChildAlone(Conflict):
     en = "A child must come with a guardian. Add them together on that day's list."
 
 
+class ExchangeBlocked(Conflict):
+    zh = "对调的另一人不能排入，两人都暂不变动。"
+    en = "The other person of this swap cannot take her shift, so neither changes."
+
+
 @dataclass(slots=True)
 class Seat:
     """A person in a cell. A drafted seat with a ``problem`` takes no place and is not confirmed."""
@@ -57,6 +66,9 @@ class Seat:
     is_standing: bool = False
     is_absent: bool = False
     problem: Refusal | None = None
+    cause: EndingCause | None = None  # of a removal
+    seeks_stand_in: bool = False
+    children_along: int = 0
 
     @property
     def takes_place(self) -> bool:
@@ -94,9 +106,24 @@ class Cell:
         return self.start.date()
 
     @property
+    def last_day(self) -> date:
+        """The day after ``day`` for a night shift, unless it ends at midnight."""
+        return (self.end - timedelta(microseconds=1)).date()
+
+    @property
+    def activity(self) -> Activity:
+        return self.requirements.activity
+
+    @property
     def confirmed(self) -> list[Seat]:
         """The people who have been notified of this shift, whatever the draft holds."""
         return [seat for seat in self.seats if seat.state != "drafted"]
+
+    @property
+    def surplus(self) -> int:
+        """The people beyond its places, who stayed when their number was lowered."""
+        taken = sum(seat.takes_place for seat in self.seats)
+        return max(0, taken - self.places) if self.is_open else 0
 
     @property
     def missing(self) -> int:
@@ -112,10 +139,15 @@ def basis_of(row: SignUp | None) -> str:
     return f"{row['status']} {row['signed_up_at']:%Y%m%d%H%M%S}" if row else ""
 
 
+def last_day_of(standing: Entry) -> str:
+    """Return the day on which a standing assignment ends, once the drafts are confirmed."""
+    return min([standing["last_day"] or "9999", *standing.get("stops", {}).values()])
+
+
 def applies_to(standing: Entry, cell: Cell) -> bool:
     """Return whether a standing assignment covers the cell."""
     days = (cell.day - date.fromisoformat(standing["first_day"])).days
-    is_in_period = days >= 0 and cell.day.isoformat() <= (standing["last_day"] or "9999")
+    is_in_period = days >= 0 and cell.day.isoformat() <= last_day_of(standing)
     return standing["slot"] == cell.slot and is_in_period and days // 7 % standing["weeks"] == 0
 
 
@@ -134,40 +166,74 @@ class Month:
         closed_days: Mapping[date, str],
         can_edit: bool,
         accompanied_below: int,
+        has_all_cells: bool = True,
     ) -> None:
+        self._has_all_cells = has_all_cells
         self.duty, self.first, self.cells, self.people = duty, first, cells, people
         self.key = month_key(first)
         self.closed_days, self.can_edit = closed_days, can_edit
         self._accompanied_below = accompanied_below
         self.sign_ups = {(row["shift_id"], row["volunteer_id"]): row for row in sign_ups}
-        self.entries = [entry for entry in entries if entry["volunteer_id"] in people]
-        self.members = {
-            entry["volunteer_id"]: entry
-            for entry in self.entries
-            if entry["kind"] == "member" and people[entry["volunteer_id"]]["status"] != "left"
-        }
         self.cells_by_id = {cell.id: cell for cell in cells}
         self._shift_ids = {cell.shift_id for cell in cells}
-        self._seat_all()
+        self._settings = settings_on(duty, add_months(first, 1) - timedelta(days=1))
+        self.reseat(entries)
 
-    def _seat_all(self) -> None:
+    def reseat(self, entries: Sequence[Entry]) -> None:
+        """Seat everybody according to these entries."""
+        self.entries = [entry for entry in entries if entry["volunteer_id"] in self.people]
         self._entries: dict[tuple[str, str], list[Entry]] = defaultdict(list)
         for entry in self.entries:
             self._entries[entry["kind"], entry["volunteer_id"]].append(entry)
+        self.members = {
+            volunteer_id: combine_members(own)
+            for (kind, volunteer_id), own in self._entries.items()
+            if kind == "member" and self.people[volunteer_id]["status"] != "left"
+        }
+        self.blocked_exchanges: set[str] = set()
+        self._seat_all()
+        # An exchange that is held back frees no place, which can block another.
+        while blocked := self._find_blocked_exchanges() - self.blocked_exchanges:
+            self.blocked_exchanges |= blocked
+            self._seat_all()
+
+    def _seat_all(self) -> None:
+        for cell in self.cells:
+            cell.seats.clear()
         self._taken: dict[str, list[Cell]] = defaultdict(list)
         self._seat_confirmed()
         self._seat_draft()
+
+    def _find_blocked_exchanges(self) -> set[str]:
+        """Return the exchanges in which somebody cannot take her new shift."""
+        blocked = set()
+        for entry in self.entries:
+            if entry["kind"] == "addition" and "exchange_id" in entry:
+                cell = self.cells_by_id.get(entry["cell_id"])
+                seat = cell.find_seat(entry["volunteer_id"]) if cell else None
+                is_known = cell is not None or self._has_all_cells
+                if is_known and (seat is None or seat.problem):
+                    blocked.add(entry["exchange_id"])
+        return blocked
+
+    @property
+    def title(self) -> str:
+        """The duty's title in this month."""
+        return self._settings["title"]
 
     def entries_of(self, kind: EntryKind, volunteer_id: str) -> list[Entry]:
         return self._entries.get((kind, volunteer_id), [])
 
     def count(self, volunteer_id: str) -> int:
         """Count the person's shifts in this month, as they will be once the draft is confirmed."""
-        return len(self._taken.get(volunteer_id, ()))
+        return len(self.list_cells_of(volunteer_id))
+
+    def list_cells_of(self, volunteer_id: str) -> list[Cell]:
+        return self._taken.get(volunteer_id, [])
 
     def limit(self, volunteer_id: str) -> int | None:
         own = self.members.get(volunteer_id, {}).get("monthly_limit")
-        return self.duty.get("monthly_limit") if own is None else own
+        return self._settings.get("monthly_limit") if own is None else own
 
     def changes(self) -> list[tuple[Cell, Seat]]:
         """Return the draft: the seats to add, with or without a problem, and those to remove."""
@@ -177,7 +243,7 @@ class Month:
     def has_draft(self) -> bool:
         """Return whether there is anything to confirm."""
         is_rule_drafted = any(
-            entry["kind"] == "standing" and self.key in (entry["month"], entry["stopped_in"])
+            entry["kind"] == "standing" and self.key in (entry["month"], *entry.get("stops", ()))
             for entry in self.entries
         )
         return is_rule_drafted or any(not seat.problem for _, seat in self.changes())
@@ -190,18 +256,31 @@ class Month:
         """Seat everybody again without the proposals, and return those."""
         dropped = self.list_proposals()
         if dropped:
-            self.entries = [entry for entry in self.entries if not entry.get("is_proposed")]
-            for cell in self.cells:
-                cell.seats.clear()
-            self._seat_all()
+            self.reseat([entry for entry in self.entries if not entry.get("is_proposed")])
         return dropped
 
     def basis(self, volunteer_id: str, cell: Cell) -> str:
         return basis_of(self.sign_ups.get((cell.shift_id, volunteer_id)))
 
-    def find_leave(self, volunteer_id: str, day: date) -> Entry | None:
-        leave = self.entries_of("leave", volunteer_id)
-        return next((row for row in leave if _covers(row, day)), None)
+    def find_leave(self, volunteer_id: str, cell: Cell) -> Entry | None:
+        """Return leave on any day of the shift: 22:00 to 06:00 also lies in the next day's."""
+        first_day = cell.day.isoformat()
+        last_day = cell.last_day.isoformat()
+        for leave in self.entries_of("leave", volunteer_id):
+            if leave["first_day"] <= last_day and first_day <= (leave["last_day"] or ""):
+                return leave
+        return None
+
+    def find_absence(self, volunteer_id: str, cell: Cell) -> Refusal | None:
+        return OnLeave() if self.find_leave(volunteer_id, cell) else None
+
+    def has_standing(self, volunteer_id: str, slot: str) -> bool:
+        """Return whether a standing assignment decides on which weeks she has this slot."""
+        month_end = add_months(self.first, 1).isoformat()
+        return any(
+            entry["slot"] == slot and entry["first_day"] < month_end
+            for entry in self.entries_of("standing", volunteer_id)
+        )
 
     def find_standing(self, volunteer_id: str, cell: Cell) -> Entry | None:
         standing = self.entries_of("standing", volunteer_id)
@@ -227,17 +306,17 @@ class Month:
 
     def find_refusal(self, volunteer_id: str, cell: Cell) -> Refusal | None:
         """Return why nobody may put the person into the cell, if there is a reason."""
-        if refusal := self.find_bar(volunteer_id, cell):
+        if refusal := self.find_bar(volunteer_id, cell) or self.find_absence(volunteer_id, cell):
             return refusal
-        if self.find_leave(volunteer_id, cell.day):
-            return OnLeave()
         return NotFreeThen() if self._is_busy(volunteer_id, cell) else None
 
     def has_left(self, volunteer_id: str, cell: Cell) -> bool:
-        """Return whether the person gave up this shift or was taken off it."""
+        """Return whether the person gave up this shift or was taken off it, except for leave."""
         row = self.sign_ups.get((cell.shift_id, volunteer_id))
         has_ended = row is not None and row["status"] not in rules.ACTIVE_STATUSES
-        return has_ended or self._find_change("removal", volunteer_id, cell) is not None
+        if row and has_ended and ending_cause(row) != "leave":
+            return True
+        return self.find_removal(volunteer_id, cell) is not None
 
     def is_available(self, volunteer_id: str, cell: Cell) -> bool:
         """Return whether the shift may be proposed to the person. Staff may still choose her."""
@@ -254,7 +333,7 @@ class Month:
             return Obstacle.UNQUALIFIED
         if not self.is_available(volunteer_id, cell):
             return Obstacle.UNAVAILABLE
-        if self.find_leave(volunteer_id, cell.day):
+        if self.find_leave(volunteer_id, cell):
             return Obstacle.ON_LEAVE
         if self._is_busy(volunteer_id, cell):
             return Obstacle.BUSY
@@ -277,9 +356,13 @@ class Month:
                 obstacles[obstacle] = (*obstacles.get(obstacle, ()), volunteer_id)
         return Gap(cell.id, cell.missing, obstacles)
 
-    def draft(self, volunteer_id: str, cell: Cell) -> None:
+    def draft(self, volunteer_id: str, cell: Cell, *, is_blocked: bool = False) -> None:
         """Seat a drafted person, with the problem that would stop her confirmation."""
-        problem = self.find_refusal(volunteer_id, cell) or (None if cell.missing else CellFull())
+        problem = self.find_refusal(volunteer_id, cell)
+        if problem is None and is_blocked:
+            problem = ExchangeBlocked()
+        elif problem is None and not cell.missing:
+            problem = CellFull()
         name = self.people[volunteer_id]["name"]
         self._seat(cell, Seat(volunteer_id, name, "drafted", problem=problem))
 
@@ -294,37 +377,50 @@ class Month:
         times = (*here, *self.commitments(volunteer_id))
         return any(start < cell.end and cell.start < end for start, end in times)
 
-    def _find_change(self, kind: EntryKind, volunteer_id: str, cell: Cell) -> Entry | None:
-        for entry in self.entries_of(kind, volunteer_id):
-            if entry["cell_id"] == cell.id and entry["basis"] == self.basis(volunteer_id, cell):
-                return entry
-        return None
+    def list_drafted(self, kind: EntryKind, volunteer_id: str, cell: Cell) -> list[Entry]:
+        """Return the draft's additions or removals of the person in the cell."""
+        entries = self.entries_of(kind, volunteer_id)
+        return [row for row in entries if row["cell_id"] == cell.id and not row.get("is_settled")]
+
+    def find_removal(self, volunteer_id: str, cell: Cell) -> Entry | None:
+        """Return the removal that is in force, a drafted one before a settled one."""
+        removals = [
+            entry
+            for entry in self.entries_of("removal", volunteer_id)
+            if entry["cell_id"] == cell.id
+            and entry["basis"] == self.basis(volunteer_id, cell)
+            and entry.get("exchange_id") not in self.blocked_exchanges
+        ]
+        return min(removals, key=lambda entry: entry.get("is_settled", False), default=None)
 
     def _seat_confirmed(self) -> None:
         for row in sorted(self.sign_ups.values(), key=lambda row: (row["name_key"], row["_id"])):
             cell = self.cells_by_id.get(counter_id(row["shift_id"], row["role_id"]))
             if cell and row["status"] in _HOLDING:
-                state: SeatState = "removing" if self._is_leaving(row, cell) else "confirmed"
-                is_absent = row["status"] == "no_show"
-                seat = Seat(
-                    row["volunteer_id"], row["name"], state, row["_id"], is_absent=is_absent
-                )
+                seat = Seat(row["volunteer_id"], row["name"], "confirmed", row["_id"])
+                seat.is_absent = row["status"] == "no_show"
+                seat.seeks_stand_in = cell.is_open and is_offered(row)
+                seat.children_along = row.get("children_along", 0)
+                if cell.is_open and rules.may_be_released(row):
+                    self._mark_if_leaving(seat, row, cell)
                 self._seat(cell, seat)
 
-    def _is_leaving(self, row: SignUp, cell: Cell) -> bool:
-        """Return whether the draft removes the sign-up: by hand, or by leave recorded since."""
-        if not (cell.is_open and rules.may_be_released(row)):
-            return False
-        leave = self.find_leave(row["volunteer_id"], cell.day)
-        is_on_leave = leave is not None and leave["at"] >= row["signed_up_at"]
-        return is_on_leave or self._find_change("removal", row["volunteer_id"], cell) is not None
+    def _mark_if_leaving(self, seat: Seat, row: SignUp, cell: Cell) -> None:
+        """Mark a seat that the draft removes: by hand, or by leave recorded since its sign-up."""
+        leave = self.find_leave(seat.volunteer_id, cell)
+        if removal := self.find_removal(seat.volunteer_id, cell):
+            seat.state = "removing"
+            seat.cause = "cover" if "exchange_id" in removal else None
+        elif leave and leave["at"] >= row["signed_up_at"]:
+            seat.state = "removing"
+            seat.cause = "leave"
 
     def _seat_draft(self) -> None:
         """Seat what was drafted by hand, and then the standing assignments where there is room."""
         for entry in (row for row in self.entries if row["kind"] == "addition"):
             key, cell = entry["volunteer_id"], self.cells_by_id.get(entry["cell_id"])
-            if cell and self._can_appear(key, cell) and entry["basis"] == self.basis(key, cell):
-                self.draft(key, cell)
+            if cell and self._can_appear(key, cell) and self._is_in_force(entry, cell):
+                self.draft(key, cell, is_blocked=entry.get("exchange_id") in self.blocked_exchanges)
         for entry in (row for row in self.entries if row["kind"] == "standing"):
             key = entry["volunteer_id"]
             for cell in self.cells if self.people[key]["status"] == "active" else ():
@@ -332,12 +428,14 @@ class Month:
                 if is_due and self._can_appear(key, cell):
                     self.draft(key, cell)
 
+    def _is_in_force(self, addition: Entry, cell: Cell) -> bool:
+        """A drafted removal hides an addition, which comes back if that removal is discarded."""
+        key = addition["volunteer_id"]
+        removal = self.find_removal(key, cell)
+        is_hidden = removal is not None and not removal.get("is_settled")
+        return addition["basis"] == self.basis(key, cell) and not is_hidden
+
     def _can_appear(self, volunteer_id: str, cell: Cell) -> bool:
-        is_away = self.people[volunteer_id]["status"] == "left" or self.find_leave(
-            volunteer_id, cell.day
-        )
+        has_gone = self.people[volunteer_id]["status"] == "left"
+        is_away = has_gone or self.find_leave(volunteer_id, cell)
         return cell.is_open and not is_away and cell.find_seat(volunteer_id) is None
-
-
-def _covers(leave: Entry, day: date) -> bool:
-    return leave["first_day"] <= day.isoformat() <= (leave["last_day"] or "")

@@ -1,11 +1,11 @@
 """The days and shifts that a duty's weekdays and times describe."""
 
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping
 from datetime import date, datetime, time, timedelta, tzinfo
 from itertools import pairwise
 
-from services.activities.duties.domain.records import Duty, DutyTime
+from services.activities.duties.domain.records import Duty
 from shared.contracts.volunteer_fields import WEEKDAYS
 from shared.refusal import Invalid, NotFound
 
@@ -44,6 +44,16 @@ class DutyStartsLate(Invalid):
     en = "The first day must be within {months} months."
 
 
+class ChangeDayInvalid(Invalid):
+    zh = "生效日期须是今天或以后，且在{months}个月以内。"
+    en = "A change must take effect today or later, and within {months} months."
+
+
+class ChangeAfterEnd(Invalid):
+    zh = "值班到{last}为止，这个日期以后没有班次。"
+    en = "The duty ends on {last}, so it has no shifts from that day."
+
+
 def add_months(first: date, months: int) -> date:
     """Return the first day of the month that lies ``months`` after this date's."""
     year, month = divmod(first.year * 12 + first.month - 1 + months, 12)
@@ -69,10 +79,8 @@ def weekday_key(day: date) -> str:
     return _WEEKDAY_KEYS[day.weekday()]
 
 
-def falls_on(duty: Duty, day: date) -> bool:
-    """Return whether the day is one of the duty's weekdays within its period, holiday or not."""
-    is_in_period = duty["starts_on"] <= day.isoformat() <= (duty["ends_on"] or "9999")
-    return is_in_period and weekday_key(day) in duty["weekdays"]
+def is_in_period(duty: Duty, day: date) -> bool:
+    return duty["starts_on"] <= day.isoformat() <= (duty["ends_on"] or "9999")
 
 
 def period_on(day: date, shift: Mapping[str, object], zone: tzinfo) -> tuple[datetime, datetime]:
@@ -100,33 +108,15 @@ def check_pattern(duty: Duty, today: date, longest_hours: int, zone: tzinfo) -> 
         raise DutyStartsLate(field="starts_on", months=MONTHS_AHEAD)
 
 
+def check_change_day(duty: Duty, day: date, today: date) -> None:
+    """Raises ChangeDayInvalid, ChangeAfterEnd."""
+    if not today <= day < add_months(today, MONTHS_AHEAD + 1):
+        raise ChangeDayInvalid(field="from_day", months=MONTHS_AHEAD)
+    if day > today and day.isoformat() > (duty["ends_on"] or "9999"):
+        raise ChangeAfterEnd(field="from_day", last=duty["ends_on"])
+
+
 def check_last_day(duty: Duty, today: date) -> None:
     """Raises DutyEndsEarly."""
     if duty["ends_on"] and duty["ends_on"] < max(duty["starts_on"], today.isoformat()):
         raise DutyEndsEarly(field="ends_on")
-
-
-def identify_times(
-    sent: Sequence[Mapping[str, str]], before: Sequence[DutyTime], new_id: Callable[[], str]
-) -> list[DutyTime]:
-    """Give each time the id of the earlier one that it overlaps, so that its people stay on it.
-
-    A duty's only time keeps its id wherever it moves.
-    """
-    unused, times = list(before), []
-    for shift in sorted(sent, key=lambda shift: shift["start"]):
-        is_only = len(sent) == len(before) == 1
-        match = next((old for old in unused if is_only or _overlap(old, shift)), None)
-        unused = [old for old in unused if old is not match]
-        time_id = match["time_id"] if match else new_id()
-        times.append(DutyTime(time_id=time_id, start=shift["start"], end=shift["end"]))
-    return times
-
-
-def _overlap(old: DutyTime, new: Mapping[str, str]) -> bool:
-    def end(start: str, end: str) -> str:
-        return end if end > start else "24:00"
-
-    return old["start"] < end(new["start"], new["end"]) and new["start"] < end(
-        old["start"], old["end"]
-    )

@@ -5,26 +5,33 @@ from datetime import date
 
 from services.activities.duties.domain import filling
 from services.activities.duties.domain.month import Cell, Month
+from services.activities.duties.domain.usual_people import list_usual_people
 
+_WEEKS_OF_A_PATTERN = 3
 Proposed = list[tuple[str, str]]
 """Pairs of a cell's id and a volunteer's id."""
 
 
 def copy_month(earlier: Month, month: Month) -> Proposed:
-    """Give the first Monday the people of the earlier month's first Monday, and so on.
+    """Give the first Monday the usual people of the earlier month's first Monday, and so on.
 
-    A cell whose counterpart does not exist, such as a fifth Monday, gets nobody.
+    A cell without a counterpart, such as a fifth Monday, gets those who had every Monday.
     """
-    people: dict[tuple[str, int], list[str]] = defaultdict(list)
-    for cell in earlier.cells:
-        people[cell.slot, _week(cell.day)] += (
-            seat.volunteer_id for seat in cell.seats if seat.takes_place
-        )
-    return [
-        (cell.id, volunteer_id)
-        for cell in month.cells
-        for volunteer_id in people[cell.slot, _week(cell.day)]
-    ]
+    by_slot: dict[str, dict[int, list[str]]] = defaultdict(dict)
+    for cell, people in list_usual_people(earlier).items():
+        by_slot[cell.slot][_week(cell.day)] = people
+    proposed = []
+    for cell in month.cells:
+        weeks = by_slot[cell.slot]
+        people = weeks.get(_week(cell.day), _list_weekly_people([*weeks.values()]))
+        proposed += [(cell.id, key) for key in people if not month.has_standing(key, cell.slot)]
+    return proposed
+
+
+def _list_weekly_people(weeks: list[list[str]]) -> list[str]:
+    if len(weeks) < _WEEKS_OF_A_PATTERN:
+        return []
+    return [key for key in weeks[0] if all(key in people for people in weeks)]
 
 
 def _week(day: date) -> int:
@@ -48,7 +55,7 @@ def _describe_person(key: str, month: Month) -> filling.Person:
     return filling.Person(
         key,
         unavailable=frozenset(cell.id for cell in cells if not month.is_available(key, cell)),
-        on_leave=frozenset(cell.id for cell in cells if month.find_leave(key, cell.day)),
+        on_leave=frozenset(cell.id for cell in cells if month.find_leave(key, cell)),
         unqualified=frozenset(cell.id for cell in cells if month.find_bar(key, cell)),
         commitments=tuple(month.commitments(key)),
         limit=month.limit(key),

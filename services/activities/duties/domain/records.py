@@ -29,6 +29,22 @@ class DutyTime(TypedDict):
     end: str
 
 
+class Period(TypedDict):
+    """Settings that a later edit replaced; see periods.py."""
+
+    last_day: str
+    settings: "Duty"
+
+
+class Closure(TypedDict):
+    """Days on which the duty is not held."""
+
+    closure_id: str
+    first_day: str
+    last_day: str
+    reason: str  # shown to the volunteers; may be empty
+
+
 class Duty(TypedDict, total=False):
     """A document of the ``duties`` collection. A weekly series has only the first group of keys."""
 
@@ -57,6 +73,12 @@ class Duty(TypedDict, total=False):
     revision: int
     commands: list[str]
 
+    # Optional: absent until first set, or in documents from release 0.5.
+    earlier: list[Period]  # oldest first
+    former_times: list[DutyTime]  # see shift_times.py
+    closures: list[Closure]
+    calendar: str  # the fingerprint of the calendar that its days follow
+
 
 class Entry(TypedDict, total=False):
     """A document of the ``duty_entries`` collection: one fact about one person in one duty."""
@@ -72,6 +94,7 @@ class Entry(TypedDict, total=False):
     # A member.
     weekdays: list[str]  # when she is available; empty: as in her profile
     monthly_limit: int | None  # None: the duty's
+    replaces: list[str]  # after a merge: her other entries, whose settings an edit has replaced
 
     # Leave, and a standing assignment.
     first_day: str
@@ -80,14 +103,19 @@ class Entry(TypedDict, total=False):
     # A standing assignment.
     slot: str  # see Cell.slot
     weeks: int  # 1 or 2
-    stopped_in: str | None  # the month whose draft sets ``last_day``
+    stops: dict[str, str]  # the last day that a month's draft would give it, by that month
 
-    # A standing assignment while it is a draft, an addition and a removal.
+    # An addition and a removal; a standing assignment or a member while it is only a draft.
     month: str | None
 
     # An addition and a removal.
     cell_id: str
     basis: str  # the state of her sign-up when it was drafted; see month.basis_of
+    exchange_id: str  # see operations/exchanges.py
+
+    # A removal.
+    drafted_in: str | None  # an earlier month, whose draft takes her off all later weeks
+    is_settled: bool  # confirmed, and kept so that nothing drafts her into the cell again
 
     # An addition.
     is_proposed: bool  # by automatic filling, which plans it afresh the next time

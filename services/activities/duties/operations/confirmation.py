@@ -12,6 +12,7 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.duties.domain.month import Cell, Month, Seat
 from services.activities.duties.domain.records import Entry
+from services.activities.duties.operations.members import settle_members
 from services.activities.duties.operations.months import change_month
 from services.activities.duties.operations.notices import Notices
 from services.activities.programme.domain.records import required
@@ -28,10 +29,10 @@ from services.activities.sign_ups.operations.transaction import TransactionConte
 from services.activities.sign_ups.operations.waitlist import promote_next
 from services.activities.sign_ups.store.bookings import Bookings
 from shared.ids import id_from
+from shared.language.stored_texts import DUTY_ROTA
 from shared.refusal import Conflict, Forbidden
 from shared.security.auth import Identity
 
-_HOW_CONFIRMED = "值班表 · duty rota"
 Changes = list[tuple[Cell, Seat]]
 
 
@@ -96,9 +97,11 @@ def _remove(
         row = store.sign_ups.get(required(seat.sign_up_id), session)
         if row and rules.may_be_released(row):
             for member in filter(rules.may_be_released, withdrawal.list_party(row, store, session)):
-                ending = Termination("withdrawn", "organiser", name=name, is_summarised=True)
+                ending = Termination(
+                    "withdrawn", "organiser", name=name, is_summarised=True, cause=seat.cause
+                )
                 withdrawal.release_one(member, ending, 1, transaction)
-                notices.add("removed", member, cell.start, cell.end)
+                notices.add("removed", member, cell.activity, cell.shift)
 
 
 def _add(
@@ -108,7 +111,7 @@ def _add(
     bookings.list_sign_ups([id_from(cell.shift_id, seat.volunteer_id) for cell, seat in joining])
     for cell, seat in joining:
         request = SignUpRequest(
-            cell.shift_id, seat.volunteer_id, cell.role_id, organiser=by, entered=_HOW_CONFIRMED
+            cell.shift_id, seat.volunteer_id, cell.role_id, organiser=by, entered=DUTY_ROTA
         )
         try:
             [pending] = prepare_sign_ups(request, context, bookings)
@@ -116,22 +119,51 @@ def _add(
             texts = {language: refusal.word_for_staff().text(language) for language in ("zh", "en")}
             raise SeatRefused(field=None, name=seat.name, day=cell.day, **texts) from refusal
         pending.extra["summarised"] = True
-        notices.add("added", save_prepared(pending, 1, context, bookings), cell.start, cell.end)
+        row = save_prepared(pending, 1, context, bookings)
+        notices.add("added", row, cell.activity, cell.shift)
     bookings.flush()
 
 
 def _clear_draft(month: Month, context: Context, session: ClientSession) -> None:
-    """Keep the seats with a problem, and the removals that hold off a standing assignment."""
+    """Keep the seats with a problem, with their exchanges, and settle what lasts."""
     waiting = {(cell.id, seat.volunteer_id) for cell, seat in month.changes() if seat.problem}
+    kept = [
+        entry
+        for entry in month.entries
+        if entry["kind"] == "addition" and (entry["cell_id"], entry["volunteer_id"]) in waiting
+    ]
+    kept_exchanges = {entry["exchange_id"] for entry in kept if "exchange_id" in entry}
     done: list[Entry] = []
     settled: list[Entry] = []
     for entry in month.entries:
-        if entry["kind"] == "standing" and month.key in (entry["month"], entry["stopped_in"]):
-            stopped_in = None if entry["stopped_in"] == month.key else entry["stopped_in"]
-            settled.append(entry | {"month": None, "stopped_in": stopped_in})
-        elif entry["kind"] == "addition":
-            done += [] if (entry["cell_id"], entry["volunteer_id"]) in waiting else [entry]
-        elif entry["kind"] == "removal" and entry["basis"]:
+        if entry in kept or entry.get("exchange_id") in kept_exchanges:
+            continue
+        if entry["kind"] == "standing":
+            if month.key in (entry["month"], *entry.get("stops", ())):
+                settled.append(_settle_standing(entry, month.key))
+        elif entry.get("drafted_in") == month.key:  # from now on a draft of its own month
+            settled.append(entry | {"drafted_in": None})
+        elif entry["kind"] == "removal" and _holds_off(entry, month):
+            settled.append(entry | {"is_settled": True, "drafted_in": None})
+        elif entry["kind"] in ("addition", "removal") and entry["cell_id"] in month.cells_by_id:
             done.append(entry)
+    assigned_ids = [seat.volunteer_id for cell in month.cells for seat in cell.seats]
+    settled += settle_members(assigned_ids, month)
     context.store.duty_entries.delete(done, session)
     context.store.duty_entries.put(settled, session)
+
+
+def _settle_standing(standing: Entry, key: str) -> Entry:
+    stops = dict(standing.get("stops", {}))
+    last_day = min(filter(None, (standing["last_day"], stops.pop(key, None))), default=None)
+    month = None if standing["month"] == key else standing["month"]
+    return standing | {"month": month, "last_day": last_day, "stops": stops}
+
+
+def _holds_off(removal: Entry, month: Month) -> bool:
+    """Return whether a removal ended no sign-up, so that only it keeps her from being drafted."""
+    cell = month.cells_by_id.get(removal["cell_id"])
+    if cell is None:  # its day is dropped, and may come back with its draft
+        return False
+    key = removal["volunteer_id"]
+    return cell.find_seat(key) is None and month.find_removal(key, cell) is not None

@@ -1,34 +1,43 @@
 """Create a duty's days ahead, record which were staffed, and close them."""
 
 from collections.abc import Iterable, Sequence
-from datetime import UTC, date, datetime, time, timedelta
+from datetime import date, datetime, time, timedelta
 from functools import partial
 
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.duties.domain import pattern
-from services.activities.duties.domain.records import Duty, DutyTime
+from services.activities.duties.domain.day_edits import (
+    build_shift,
+    copied_fields,
+    overlaps,
+    shift_origin,
+)
+from services.activities.duties.domain.days_off import find_day_off
+from services.activities.duties.domain.periods import settings_on
+from services.activities.duties.domain.records import Duty
 from services.activities.programme.domain import validation
+from services.activities.programme.domain.charge import inherited_charge
 from services.activities.programme.domain.records import (
     Activity,
     ActivityChanges,
     Shift,
-    select_fields,
+    required,
 )
 from services.activities.programme.store.search import title_search_keys
 from services.activities.programme.store.writer import Announcement
 from services.activities.sign_ups.domain import agreements
 from shared.contracts.activities import ActivityClosed, ActivityPublished
 from shared.contracts.activity_fields import with_defaults
-from shared.ids import id_from, new_id
+from shared.ids import new_id
+from shared.json_types import JsonDict
 from shared.refusal import Changed
-from shared.replicas.office_calendar import holiday_on
+from shared.time.public_holidays import official_calendar
+from shared.time.working_days import WorkingDays
 
 CLOSE_AFTER = timedelta(days=3)
 _ATTEMPTS = 5
-ROLE = "志愿者"
-COPIED_FIELDS = ("title", "kind", "description", "risks", "address", "place_id", "qualifications")
 
 
 def keep_duties(*, context: Context) -> None:
@@ -59,7 +68,7 @@ def ensure_month(duty_id: str, first: date, context: Context) -> None:
 def create_days(
     duty: Duty, months: Iterable[date], context: Context, session: ClientSession
 ) -> None:
-    """Create the months' missing days. A day that staff cancelled is not missing.
+    """Create the months' missing days. A day that is cancelled or can come back is not missing.
 
     A closed organisation gets none until it is reopened, and a merged one's go to its successor.
     """
@@ -77,17 +86,34 @@ def create_days(
         common["handed_over_from"] = duty["organisation_id"]
     today = datetime.combine(context.today, time(), context.zone)
     days = store.duties.list_days(duty["_id"], today, session)
-    existing = {day["duty_day"] for day in days if not day.get("is_dropped")}
+    existing = {
+        day["duty_day"] for day in days if day.get("dropped_for") or not day.get("is_dropped")
+    }
+    held = [shift for day in days if day["status"] == "published" for shift in day["shifts"]]
+    calendar = store.calendar.days()
     models = store.duties.list_day_settings(duty["_id"])
+    if models:
+        common |= inherited_charge(models[-1], duty["person_in_charge_id"])
     for first in months:
         for day in pattern.days_of_month(first):
-            if is_duty_day(duty, day) and day.isoformat() not in existing:
-                shifts = [build_shift(duty, day, shift, context) for shift in duty["times"]]
-                if coming := [shift for shift in shifts if shift["end"] > now]:
-                    new = _build_day(duty, day, coming, context) | common
-                    _publish(new | _inherit_settings(day, models), context, session)
+            if day.isoformat() in existing or not is_duty_day(duty, day, calendar):
+                continue
+            settings = settings_on(duty, day)
+            if shifts := _build_shifts(settings, day, held, context):
+                new = _build_day(settings, day, shifts, context) | common
+                _publish(new | _inherit_settings(day, models), context, session)
         store.duties.add_month(duty["_id"], pattern.month_key(first), session)
     store.duties.choose_lead(duty["_id"], now, session)
+
+
+def create_days_before(duty: Duty, day: date, context: Context, session: ClientSession) -> Duty:
+    """Create the coming months that begin before this day, and return the duty with them."""
+    firsts = (pattern.add_months(context.today, ahead) for ahead in range(pattern.MONTHS_AHEAD + 1))
+    missing = [
+        first for first in firsts if first < day and pattern.month_key(first) not in duty["months"]
+    ]
+    create_days(duty, missing, context, session)
+    return required(context.store.duties.get(duty["_id"], session))
 
 
 def _inherit_settings(day: date, models: Sequence[Activity]) -> Activity:
@@ -103,44 +129,29 @@ def _inherit_settings(day: date, models: Sequence[Activity]) -> Activity:
     return settings
 
 
-def is_duty_day(duty: Duty, day: date) -> bool:
-    return pattern.falls_on(duty, day) and (duty["on_holidays"] or not holiday_on(day))
+def is_duty_day(duty: Duty, day: date, calendar: WorkingDays | None = None) -> bool:
+    """Return whether the duty is held on this day, by default under the official calendar."""
+    return find_day_off(duty, day, calendar or official_calendar()) is None
 
 
-def shift_origin(duty: Duty, day: date, time_id: str) -> str:
-    """Return the id that a shift shares with those at the same time in other weeks."""
-    return id_from(duty["_id"], pattern.weekday_key(day), time_id)
-
-
-def build_shift(duty: Duty, day: date, shift: DutyTime, context: Context) -> Shift:
-    start, end = pattern.period_on(day, shift, context.zone)
-    origin = shift_origin(duty, day, shift["time_id"])
-    return {
-        "shift_id": new_id(),
-        "start": start.astimezone(UTC),
-        "end": end.astimezone(UTC),
-        "cancelled": None,
-        "origin": origin,
-        "roles": [
-            {
-                "role_id": new_id(),
-                "name": ROLE,
-                "places": duty["places"],
-                "origin": id_from(origin, "role"),
-            }
-        ],
-    }
-
-
-def copied_fields(duty: Duty) -> ActivityChanges:
-    """Return the fields that each day takes from its duty."""
-    fields = select_fields(duty, (*COPIED_FIELDS, "person_in_charge_id"))  # type: ignore[arg-type]
-    fields["description"] = duty["description"] or duty["title"]
-    return fields | {"search": title_search_keys(duty["title"])}
+def _build_shifts(settings: Duty, day: date, held: list[Shift], context: Context) -> list[Shift]:
+    """Build the day's shifts that are not over, and onto which no other day has been moved."""
+    shifts = [
+        build_shift(settings, shift_origin(settings, day, time["time_id"]), day, time, context.zone)
+        for time in settings["times"]
+    ]
+    return [
+        shift
+        for shift in shifts
+        if shift["end"] > context.clock()
+        and not any(other["cancelled"] is None and overlaps(shift, other) for other in held)
+    ]
 
 
 def _build_day(duty: Duty, day: date, shifts: list[Shift], context: Context) -> Activity:
-    fields = {"withdrawal_minutes": context.settings.withdrawal_minutes, "shifts": shifts}
+    fields: JsonDict = {"withdrawal_minutes": context.settings.withdrawal_minutes, "shifts": shifts}
+    fields |= {"search": title_search_keys(duty["title"])}
+    fields |= {"person_in_charge_id": duty["person_in_charge_id"]}
     activity = validation.normalise_activity(
         with_defaults({**copied_fields(duty), **fields}), new_id
     )

@@ -13,9 +13,16 @@ from services.activities.duties.domain.month import (
     CellOver,
     Month,
     NotFreeThen,
+    Seat,
+    last_day_of,
 )
-from services.activities.duties.domain.records import Entry, EntryKind, Repeat
-from services.activities.duties.operations.members import build_entry, enrol, require_in_scope
+from services.activities.duties.domain.records import Entry, Repeat
+from services.activities.duties.operations.members import (
+    build_change,
+    build_entry,
+    enrol,
+    require_in_scope,
+)
 from services.activities.duties.operations.months import (
     change_month,
     load_editable,
@@ -96,22 +103,30 @@ def assign(request: SeatRequest, repeat: Repeat, *, context: Context) -> None:
         seat = cell.find_seat(key)
         if key not in month.members and not seat:
             require_in_scope(month.people.get(key), by, "volunteer_id")
+        removals = month.list_drafted("removal", key, cell)
+        undone = _with_their_exchanges(removals, month)
         if not (seat and seat.takes_place):
+            month.reseat(
+                [entry for entry in month.entries if entry not in undone or entry in removals]
+            )
             refusal = month.find_refusal(key, cell)
             if refusal and not isinstance(refusal, NotFreeThen):
                 raise refusal
             if not cell.missing:
                 raise CellFull()
             log_availability([key], month, by, context)
-        new = enrol([key], month, context)
-        entries.delete(_changes_in(month, key, [cell]), session)
-        is_covered = repeat != "once" and not month.basis(key, cell)
-        if not (is_covered or (seat and seat.sign_up_id)):
-            new.append(_build_change("addition", month, key, cell, context))
+        new = enrol([key], month, context, is_drafted=True)
+        additions = month.list_drafted("addition", key, cell)
+        cover = [entry for entry in additions if "exchange_id" in entry]
+        entries.delete([*undone, *(entry for entry in additions if entry not in cover)], session)
+        month.reseat([entry for entry in month.entries if entry not in undone])
+        is_covered = repeat != "once" and not month.has_left(key, cell)
+        if not (is_covered or cover or (seat and seat.sign_up_id)):
+            new.append(build_change("addition", month, key, cell, context))
         if repeat != "once":
             new += _stop_standing(month, key, cell, context, session)
             rule = {"slot": cell.slot, "weeks": _WEEKS[repeat], "first_day": cell.day.isoformat()}
-            rule |= {"last_day": None, "stopped_in": None, "month": month.key}
+            rule |= {"last_day": None, "month": month.key}
             new.append(build_entry("standing", month, key, context, **rule))
         entries.put(new, session)
 
@@ -127,26 +142,42 @@ def unassign(request: SeatRequest, *, onwards: bool, context: Context) -> None:
 
     def change(month: Month, session: ClientSession) -> None:
         cell = find_cell(month, request.shift_id, request.role_id)
-        seat = cell.find_seat(key)
-        if seat is None:
-            raise NotInCell()
-        if seat.sign_up_id:
-            rules.check_releasable(month.sign_ups[cell.shift_id, key])
-        new = _stop_standing(month, key, cell, context, session) if onwards else []
-        for part in [month, *(_later_months(month, request.by, context) if onwards else ())]:
-            cells = (
-                [other for other in part.cells if other.slot == cell.slot] if onwards else [cell]
-            )
-            cells = [other for other in cells if other.start >= cell.start and other.find_seat(key)]
-            entries.delete(_changes_in(part, key, cells), session)
-            new += (
-                _build_change("removal", part, key, other, context)
-                for other in cells
-                if not onwards or part.basis(key, other)
-            )
+        require_removable_seat(month, key, cell)
+        cover = [row for row in month.list_drafted("addition", key, cell) if "exchange_id" in row]
+        entries.delete(_with_their_exchanges(cover, month), session)
+        if not onwards:
+            if not (cover or month.list_drafted("removal", key, cell)):
+                entries.put([build_change("removal", month, key, cell, context)], session)
+            return
+        new = _stop_standing(month, key, cell, context, session)
+        for part in [month, *_later_months(month, request.by, context)]:
+            for other in part.cells:
+                is_later = other.slot == cell.slot and other.start >= cell.start
+                if is_later and _needs_removal(part, key, other):
+                    removal = build_change("removal", part, key, other, context)
+                    new.append(removal | {"drafted_in": None if part is month else month.key})
         entries.put(new, session)
 
     change_month(request.duty_id, request.first, request.by, change, context)
+
+
+def require_removable_seat(month: Month, volunteer_id: str, cell: Cell) -> Seat:
+    """Raises NotInCell, HasAttendance."""
+    seat = cell.find_seat(volunteer_id)
+    if seat is None:
+        raise NotInCell()
+    if seat.sign_up_id:
+        rules.check_releasable(month.sign_ups[cell.shift_id, volunteer_id])
+    return seat
+
+
+def _needs_removal(month: Month, volunteer_id: str, cell: Cell) -> bool:
+    """Return whether she would still have the cell once her standing assignment has stopped."""
+    seat = cell.find_seat(volunteer_id)
+    if seat is None or month.list_drafted("removal", volunteer_id, cell):
+        return False
+    additions = month.list_drafted("addition", volunteer_id, cell)
+    return bool(seat.sign_up_id) or any("exchange_id" not in entry for entry in additions)
 
 
 def _later_months(month: Month, by: Identity, context: Context) -> list[Month]:
@@ -160,32 +191,23 @@ def _stop_standing(
     """Return the person's standing assignments to the cell's slot, ended before its day."""
     day, stopped = cell.day.isoformat(), []
     for entry in month.entries_of("standing", volunteer_id):
-        if entry["slot"] == cell.slot and (entry["last_day"] or day) >= day:
+        if entry["slot"] == cell.slot and last_day_of(entry) >= day:
             last_day = (cell.day - timedelta(days=1)).isoformat()
-            if entry["month"] and entry["first_day"] >= day:
+            if entry["month"] == month.key and entry["first_day"] >= day:
                 context.store.duty_entries.delete([entry], session)
             else:
-                stopped.append(entry | {"last_day": last_day, "stopped_in": month.key})
+                stopped.append(entry | {"stops": {**entry.get("stops", {}), month.key: last_day}})
     return stopped
 
 
-def _changes_in(month: Month, volunteer_id: str, cells: list[Cell]) -> list[Entry]:
-    ids = {cell.id for cell in cells}
-    drafted = month.entries_of("addition", volunteer_id) + month.entries_of("removal", volunteer_id)
-    return [entry for entry in drafted if entry["cell_id"] in ids]
-
-
-def _build_change(
-    kind: EntryKind, month: Month, volunteer_id: str, cell: Cell, context: Context
-) -> Entry:
-    basis = month.basis(volunteer_id, cell)
-    return build_entry(
-        kind, month, volunteer_id, context, month=month.key, cell_id=cell.id, basis=basis
-    )
+def _with_their_exchanges(entries: list[Entry], month: Month) -> list[Entry]:
+    """Add the other entries of any exchange: taking back one half takes back the whole."""
+    exchange_ids = {entry["exchange_id"] for entry in entries if "exchange_id" in entry}
+    return entries + [row for row in month.entries if row.get("exchange_id") in exchange_ids]
 
 
 def copy_last_month(duty_id: str, first: date, by: Identity, *, context: Context) -> int:
-    """Draft the duty's people as in the month before, where they can come. Return how many."""
+    """Draft the usual people of the month before, where they can come. Return how many."""
     month = load_editable(duty_id, first, by, context)
     earlier = load_month(month.duty, pattern.add_months(first, -1), by, context)
     return _propose(month, proposals.copy_month(earlier, month), by, context).added
@@ -229,7 +251,7 @@ def _propose(
                 continue
             if month.find_obstacle(key, cell) is None:
                 month.draft(key, cell)
-                entry = _build_change("addition", month, key, cell, context)
+                entry = build_change("addition", month, key, cell, context)
                 entries.append(entry | {"is_proposed": is_filling})
         context.store.duty_entries.put(entries, session)
         return Drafted(len(entries), sum(cell.missing for cell in month.cells))
@@ -238,19 +260,3 @@ def _propose(
     if drafted is not None:
         log_availability(seen.members, seen, by, context)
     return drafted or Drafted(0, 0)
-
-
-def discard_draft(duty_id: str, first: date, by: Identity, *, context: Context) -> None:
-    """Delete the month's draft. Leave and confirmed standing assignments draft theirs again."""
-
-    def change(month: Month, session: ClientSession) -> None:
-        drafted = [entry for entry in month.entries if entry.get("month") == month.key]
-        resumed: list[Entry] = [
-            entry | {"last_day": None, "stopped_in": None}
-            for entry in month.entries
-            if entry.get("stopped_in") == month.key and entry not in drafted
-        ]
-        context.store.duty_entries.delete(drafted, session)
-        context.store.duty_entries.put(resumed, session)
-
-    change_month(duty_id, first, by, change, context)

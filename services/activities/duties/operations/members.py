@@ -2,18 +2,25 @@
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, timedelta
 from typing import Any, cast
 
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.duties.domain.filling import MAX_PEOPLE
-from services.activities.duties.domain.month import Month
+from services.activities.duties.domain.month import Cell, Month
+from services.activities.duties.domain.pattern import add_months
 from services.activities.duties.domain.records import Duty, Entry, EntryKind
-from services.activities.duties.operations.months import change_month, get_editable, load_month
+from services.activities.duties.operations.months import (
+    Result,
+    change_month,
+    get_editable,
+    load_month,
+)
 from services.activities.publishing.operations.drafts import UnknownPerson, UnknownTeam
 from services.activities.replicas.domain import VolunteerReplica
+from services.activities.sign_ups.domain.terminations import ending_cause
 from shared.ids import command_id, new_id
 from shared.refusal import Conflict, Invalid, NotFound
 from shared.security.auth import Identity
@@ -52,11 +59,29 @@ class AddMembers:
     everyone: bool = False
 
 
+@dataclass(slots=True)
+class Returned:
+    """The shifts that leave had taken: those drafted again, and those that others now have."""
+
+    drafted: int = 0
+    covered: int = 0
+
+
 def build_entry(
     kind: EntryKind, month: Month, volunteer_id: str, context: Context, /, **fields: Any
 ) -> Entry:
     common = {"_id": new_id(), "duty_id": month.duty["_id"], "at": context.clock()}
     return cast(Entry, {**common, "kind": kind, "volunteer_id": volunteer_id, **fields})
+
+
+def build_change(
+    kind: EntryKind, month: Month, volunteer_id: str, cell: Cell, context: Context
+) -> Entry:
+    """Build an addition or a removal."""
+    basis = month.basis(volunteer_id, cell)
+    return build_entry(
+        kind, month, volunteer_id, context, month=month.key, cell_id=cell.id, basis=basis
+    )
 
 
 def require_in_scope(person: VolunteerReplica | None, by: Identity, field: str) -> None:
@@ -66,15 +91,30 @@ def require_in_scope(person: VolunteerReplica | None, by: Identity, field: str) 
         raise UnknownPerson(field=field)
 
 
-def enrol(volunteer_ids: Iterable[str], month: Month, context: Context) -> list[Entry]:
-    """Return member entries for those who have none. Raises TooManyMembers."""
+def enrol(
+    volunteer_ids: Iterable[str], month: Month, context: Context, *, is_drafted: bool = False
+) -> list[Entry]:
+    """Return the member entries to save. Raises TooManyMembers.
+
+    Someone who joins only through the month's draft leaves again if that is discarded.
+    """
+    volunteer_ids = list(volunteer_ids)
     new_ids = [key for key in dict.fromkeys(volunteer_ids) if key not in month.members]
     if new_ids and len(month.members) + len(new_ids) > MAX_PEOPLE:
         raise TooManyMembers(limit=MAX_PEOPLE)
-    return [
-        build_entry("member", month, key, context, weekdays=[], monthly_limit=None)
-        for key in new_ids
-    ]
+    fields: Entry = {
+        "weekdays": [],
+        "monthly_limit": None,
+        "month": month.key if is_drafted else None,
+    }
+    new = [build_entry("member", month, key, context, **fields) for key in new_ids]
+    return new if is_drafted else new + settle_members(volunteer_ids, month)
+
+
+def settle_members(volunteer_ids: Iterable[str], month: Month) -> list[Entry]:
+    """Return the entries of those who had joined through a draft, as lasting ones."""
+    entries = (entry for key in set(volunteer_ids) for entry in month.entries_of("member", key))
+    return [entry | {"month": None} for entry in entries if entry.get("month")]
 
 
 def list_everyone(duty: Duty, by: Identity, context: Context) -> list[str]:
@@ -109,9 +149,8 @@ def add_members(message: AddMembers, *, context: Context) -> int:
         ids += list_everyone(duty, by, context)
 
     def change(month: Month, session: ClientSession) -> int:
-        entries = enrol(ids, month, context)
-        store.duty_entries.put(entries, session)
-        return len(entries)
+        store.duty_entries.put(enrol(ids, month, context), session)
+        return len(set(ids) - month.members.keys())
 
     return _change(message.duty_id, by, change, context) or 0
 
@@ -122,7 +161,11 @@ def change_member(
     """Set a member's ``weekdays`` and ``monthly_limit``. Raises NotAMember."""
 
     def change(month: Month, session: ClientSession) -> None:
-        context.store.duty_entries.put([require_member(month, volunteer_id) | fields], session)
+        member = require_member(month, volunteer_id) | fields | {"month": None}
+        entries = month.entries_of("member", volunteer_id)
+        if other_ids := [entry["_id"] for entry in entries if entry["_id"] != member["_id"]]:
+            member["replaces"] = other_ids
+        context.store.duty_entries.put([member], session)
 
     _change(duty_id, by, change, context)
 
@@ -158,13 +201,48 @@ def record_leave(
     return _require_leave(duty_id, leave_id, context)
 
 
-def cancel_leave(duty_id: str, leave_id: str, by: Identity, *, context: Context) -> None:
-    """Raises NoSuchLeave."""
+def cancel_leave(duty_id: str, leave_id: str, by: Identity, *, context: Context) -> Returned:
+    """Delete the leave, and draft her back into the shifts that it took. Raises NoSuchLeave."""
 
-    def change(_: Month, session: ClientSession) -> None:
-        context.store.duty_entries.delete([_require_leave(duty_id, leave_id, context)], session)
+    def change(this_month: Month, session: ClientSession) -> Returned:
+        leave = _require_leave(duty_id, leave_id, context)
+        returned = Returned()
+        eve = date.fromisoformat(leave["first_day"]) - timedelta(days=1)  # of a night shift
+        first = max(eve, context.today).replace(day=1)
+        while first.isoformat() <= (leave["last_day"] or ""):
+            month = load_month(this_month.duty, first, by, context)
+            context.store.duty_entries.put(_give_back(leave, month, returned, context), session)
+            first = add_months(first, 1)
+        context.store.duty_entries.delete([leave], session)
+        return returned
 
-    _change(duty_id, by, change, context)
+    return _change(duty_id, by, change, context) or Returned()
+
+
+def _give_back(leave: Entry, month: Month, returned: Returned, context: Context) -> list[Entry]:
+    """Return the additions for the month's shifts that this leave took, and count them."""
+    key = leave["volunteer_id"]
+    taken = [
+        cell
+        for cell in month.cells
+        if (row := month.sign_ups.get((cell.shift_id, key)))
+        and (row["role_id"], ending_cause(row)) == (cell.role_id, "leave")
+        and cell.is_open
+        and month.find_leave(key, cell)
+    ]
+    month.reseat([entry for entry in month.entries if entry["_id"] != leave["_id"]])
+    additions = []
+    for cell in taken:
+        if month.find_leave(key, cell):  # other leave covers it too
+            continue
+        if cell.find_seat(key):  # by her standing assignment
+            returned.drafted += 1
+        elif cell.missing:
+            additions.append(build_change("addition", month, key, cell, context))
+            returned.drafted += 1
+        else:
+            returned.covered += 1
+    return additions
 
 
 def load_members(duty_id: str, by: Identity, context: Context) -> Month:
@@ -189,7 +267,7 @@ def _require_leave(duty_id: str, leave_id: str, context: Context) -> Entry:
 def _change(
     duty_id: str,
     by: Identity,
-    change: Callable[[Month, ClientSession], int | None],
+    change: Callable[[Month, ClientSession], Result],
     context: Context,
-) -> int | None:
+) -> Result | None:
     return change_month(duty_id, context.today.replace(day=1), by, change, context)

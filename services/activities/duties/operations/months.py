@@ -9,8 +9,10 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.duties.domain import pattern
 from services.activities.duties.domain.cells import build_cells
+from services.activities.duties.domain.days_off import find_day_off
 from services.activities.duties.domain.filling import Gap, Obstacle
 from services.activities.duties.domain.month import Cell, Month, NotFreeThen
+from services.activities.duties.domain.periods import settings_on
 from services.activities.duties.domain.records import Duty, NoSuchDuty, is_series
 from services.activities.duties.operations.days import ensure_month
 from services.activities.programme.domain.records import Activity
@@ -18,9 +20,9 @@ from services.activities.programme.operations.permissions import can_manage_acti
 from services.activities.sign_ups.operations.requirements import load_requirements
 from services.activities.sign_ups.operations.whereabouts import log_look_up
 from shared.refusal import Conflict
-from shared.replicas.office_calendar import holiday_on
 from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
+from shared.time.public_holidays import holiday_on
 
 Result = TypeVar("Result")
 MAX_SEATS = 5_000
@@ -59,17 +61,24 @@ def open_month(duty_id: str, first: date, by: Identity, *, context: Context) -> 
     elif not context.store.series.has_in_charge(duty_id, by.holder_id):
         by.must_reach("organiser", duty["organisation_path"])
     month = load_month(duty, first, by, context)
+    people_count = len({seat.volunteer_id for cell in month.cells for seat in cell.seats})
+    _log_read(month, people_count, by, context)
+    return month
+
+
+def _log_read(month: Month, people_count: int, by: Identity, context: Context) -> None:
+    """Log that the caller sees who is on duty in the month."""
+    duty = month.duty
     entry = {
         "number": by.number,
         "scope": duty["organisation_path"],
-        "filter": {"duty_id": duty_id, "month": month.key},
+        "filter": {"duty_id": duty["_id"], "month": month.key},
         "form": "page",
-        "rows": len({seat.volunteer_id for cell in month.cells for seat in cell.seats}),
+        "rows": people_count,
         "whole_phones": 0,
         **({"api_key": by.key_name} if by.key else {}),
     }
     context.store.access_log.append(by.volunteer_id, context.clock(), entry)
-    return month
 
 
 def get_editable(duty_id: str, by: Identity, context: Context) -> Duty:
@@ -110,9 +119,13 @@ def change_month(
     return context.store.transaction(work, lock_key=duty_id)
 
 
+def is_too_far_ahead(first: date, context: Context) -> bool:
+    """Return whether a duty has no shifts yet in the month that starts on this day."""
+    return first > pattern.add_months(context.today, pattern.MONTHS_AHEAD)
+
+
 def _create_days(duty: Duty, first: date, context: Context) -> None:
-    horizon = pattern.add_months(context.today, pattern.MONTHS_AHEAD)
-    is_coming = context.today.replace(day=1) <= first <= horizon
+    is_coming = context.today.replace(day=1) <= first and not is_too_far_ahead(first, context)
     if is_coming and not is_series(duty) and pattern.month_key(first) not in duty["months"]:
         ensure_month(duty["_id"], first, context)
 
@@ -161,16 +174,30 @@ def load_month(
 def _find_closed_days(
     duty: Duty, first: date, activities: Iterable[Activity], cells: list[Cell], context: Context
 ) -> dict[date, str]:
-    """Return why there is no shift on a usual day: a holiday's name, or a cancellation's reason."""
-    days, reasons = pattern.days_of_month(first), {}
-    if not is_series(duty) and not duty["on_holidays"]:
-        reasons = {day: holiday_on(day) for day in days if pattern.falls_on(duty, day)}
+    """Return why there is no shift on a usual day: a holiday's name, or the reason given for it."""
+    days = pattern.days_of_month(first)
+    calendar = context.store.calendar.days()
+    reasons = {}
+    has_usual_days = not (is_series(duty) or is_too_far_ahead(first, context))
+    usual_days = days if has_usual_days else ()
+    for day in usual_days:
+        off = find_day_off(duty, day, calendar)
+        if off and off.cause != "settings":
+            reasons[day] = holiday_on(day, calendar) if off.cause == "holiday" else off.reason
     for activity in activities:
         if activity["status"] == "cancelled" and not activity.get("is_dropped"):
             for shift in activity["shifts"]:
                 reasons[shift["start"].astimezone(context.zone).date()] = activity["reason"] or ""
     free_days = {*days} - {cell.day for cell in cells}
     return {day: reason for day, reason in reasons.items() if reason and day in free_days}
+
+
+def lacks_holiday_schedule(month: Month, context: Context) -> bool:
+    """Return whether the duty skips holidays in a year whose schedule is not installed."""
+    if is_series(month.duty) or month.first.year in context.store.calendar.days().years:
+        return False
+    days = pattern.days_of_month(month.first)
+    return not all(settings_on(month.duty, day)["on_holidays"] for day in days)
 
 
 def log_availability(

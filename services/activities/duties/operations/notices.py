@@ -1,19 +1,29 @@
 """Send each person one message about all of her shifts that a command changes."""
 
 from collections import defaultdict
-from datetime import datetime
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.duties.domain.records import Duty
 from services.activities.programme.domain.payloads import format_timestamp
+from services.activities.programme.domain.records import Activity, Shift
+from services.activities.sign_ups.domain.edit_effects import get_cancellation
 from services.activities.sign_ups.domain.records import SignUp
 from shared.contracts.activities_sign_ups import DutyRosterChanged
+from shared.json_types import JsonDict
+from shared.language.stored_texts import DUTY_CHANGED
 from shared.storage.outbox import outbox_entry
 
 Effect = Literal["added", "removed", "changed", "clashing", "ineligible"]
+
+
+class _Item(NamedTuple):
+    effect: Effect
+    sign_up_id: str
+    day: Activity
+    shift: Shift
 
 
 class Notices:
@@ -21,28 +31,48 @@ class Notices:
 
     def __init__(self, duty: Duty) -> None:
         self._duty = duty
-        self._sign_up_ids: dict[str, str] = {}
-        self._shifts: dict[str, dict[Effect, list[dict[str, str]]]] = {}
+        self._items: dict[str, list[_Item]] = defaultdict(list)
 
     def __len__(self) -> int:
-        return len(self._shifts)
+        return len(self._items)
 
-    def add(self, effect: Effect, row: SignUp, start: datetime, end: datetime) -> None:
-        self._sign_up_ids.setdefault(row["volunteer_id"], row["_id"])
-        shifts = self._shifts.setdefault(row["volunteer_id"], defaultdict(list))
-        period = {"start": format_timestamp(start), "end": format_timestamp(end)}
-        shifts[effect].append({"sign_up_id": row["_id"], **period})
+    def add(self, effect: Effect, row: SignUp, day: Activity, shift: Shift) -> None:
+        self._items[row["volunteer_id"]].append(_Item(effect, row["_id"], day, shift))
 
     def publish(self, context: Context, session: ClientSession) -> None:
         events = []
-        for volunteer_id, shifts in self._shifts.items():
-            data: dict[str, object] = {
-                "duty_id": self._duty["_id"],
-                "activity_title": self._duty["title"],
-                "address": self._duty["address"],
-                "volunteer_id": volunteer_id,
-                **{str(effect): times for effect, times in shifts.items()},
-            }
-            key = self._sign_up_ids[volunteer_id]
+        for volunteer_id, items in self._items.items():
+            key = items[0].sign_up_id
+            data = {"duty_id": self._duty["_id"], "volunteer_id": volunteer_id}
+            data |= self._describe(items)
             events.append((key, outbox_entry(DutyRosterChanged, key, data, at=context.clock())))
         context.store.sign_ups.push_events(events, session)
+
+    def _describe(self, items: list[_Item]) -> JsonDict:
+        """State each day's own address and title. The duty's stand in only where those differ."""
+        going = [item for item in items if item.effect != "removed"]
+        addresses = {item.day["address"] for item in going}
+        titles = {item.day["title"] for item in items}
+        data: JsonDict = {
+            "activity_title": min(titles) if len(titles) == 1 else self._duty["title"],
+            "address": min(addresses) if len(addresses) == 1 else self._duty["address"],
+        }
+        for item in items:
+            shift = {
+                "sign_up_id": item.sign_up_id,
+                "start": format_timestamp(item.shift["start"]),
+                "end": format_timestamp(item.shift["end"]),
+            }
+            if len(addresses) > 1 and item.effect != "removed":
+                shift["address"] = item.day["address"]
+            data.setdefault(item.effect, []).append(shift)
+        reasons = {_find_reason(item) for item in items}
+        if len(reasons) == 1 and (reason := reasons.pop()):
+            data["reason"] = reason
+        return data
+
+
+def _find_reason(item: _Item) -> str | None:
+    """Return why a shift was cancelled, unless that says no more than the message does."""
+    cancellation = get_cancellation(item.day, item.shift)
+    return cancellation[0] if cancellation and cancellation[0] != DUTY_CHANGED else None

@@ -1,4 +1,4 @@
-"""Open a month for its duty sheet, and leave a person's name off the duty's sheets."""
+"""Open a month for its duty sheet, and leave a person's name off everything that is shared."""
 
 from datetime import date
 
@@ -12,10 +12,7 @@ from shared.security.auth import Identity
 
 
 def open_sheet(duty_id: str, first: date, by: Identity, *, context: Context) -> Month:
-    """Return the month and log the read. Raises the errors of get_editable and open_month.
-
-    Only an organiser's month holds the entries that keep names off the sheet.
-    """
+    """Return the month and log the read. Raises the errors of get_editable and open_month."""
     get_editable(duty_id, by, context)
     return open_month(duty_id, first, by, context=context)
 
@@ -23,7 +20,7 @@ def open_sheet(duty_id: str, first: date, by: Identity, *, context: Context) -> 
 def set_named(
     duty_id: str, first: date, volunteer_id: str, by: Identity, *, is_named: bool, context: Context
 ) -> None:
-    """Decide whether the duty's sheets name somebody, in all months. Raises NotAMember."""
+    """Make or take back this duty's choice to leave a name off. Raises NotAMember."""
 
     def change(month: Month, session: ClientSession) -> None:
         if volunteer_id not in month.people:
@@ -34,5 +31,6 @@ def set_named(
         elif not entries:
             entry = build_entry("unnamed", month, volunteer_id, context)
             context.store.duty_entries.put([entry], session)
+        context.store.left_off_names.publish(context.clock(), session)
 
     change_month(duty_id, first, by, change, context)

@@ -1,6 +1,6 @@
 """The list of duties, and the form that creates or edits one."""
 
-from datetime import date
+from datetime import date, datetime
 from typing import Any
 
 from flask import Response
@@ -9,10 +9,20 @@ from werkzeug.datastructures import MultiDict
 from services.activities.context import Context
 from services.activities.duties.api import schemas
 from services.activities.duties.domain import pattern
+from services.activities.duties.domain.periods import settings_on
 from services.activities.duties.domain.records import Duty
 from services.activities.duties.operations import duties
 from services.activities.duties.pages import labels
+from services.activities.duties.pages.edit_form import (
+    ChangeDayForm,
+    list_change_days,
+    read_change_day,
+    select_changes,
+)
+from services.activities.impacts.pages import save_or_ask
+from services.activities.programme.domain.records import Activity
 from services.activities.publishing.pages.form import list_venues, organisation_options
+from shared.impacts.domain import Consent
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.form_data import form_to_json
 from shared.people.directory import Directory
@@ -30,14 +40,20 @@ def pages(context: Context) -> Pages:
     @allow("organiser")
     def list_duties() -> Response:
         store, paths, today = context.store.duties, current().paths("organiser"), context.today
-        rows = [(duty, labels.describe_duty(duty, today)) for duty in store.list_within(paths)]
+        rows = [
+            (settings_on(duty, today), _describe_for_list(duty, today))
+            for duty in store.list_within(paths)
+        ]
         ended = [row for row in rows if (row[0]["ends_on"] or "9999") < today.isoformat()]
         return show(
             "duties/list.html",
             title=t("值班", "Standing duties"),
             duties=[row for row in rows if row not in ended],
             ended=ended,
-            series=store.list_series(paths, context.clock(), _MAX_SERIES),
+            series=[
+                (activity, _find_next_start(activity, context.clock()))
+                for activity in store.list_series(paths, context.clock(), _MAX_SERIES)
+            ],
         )
 
     @routes.route("/new", methods=["GET", "POST"])
@@ -65,29 +81,56 @@ def pages(context: Context) -> Pages:
     def edit_duty(duty_id: str) -> Response:
         lock_for_edit(duty_id)
         duty = duties.get_duty(duty_id, current(), context)
+        month = labels.chosen_month(context)
+        shown_day = max(month, context.today)
+        shown = settings_on(duty, shown_day)
         person = context.store.people.get(duty["person_in_charge_id"])
         in_charge = f"{person['name']} {person['number']}" if person else ""
-        form = EditForm({**duty, "person_in_charge_id": in_charge}, record=duty)
+        form = EditForm({**shown, "person_in_charge_id": in_charge}, record=duty)
+        # These are questions and no stored values, so they take no part in a conflict of edits.
+        timing = Form({"applies": month.isoformat() if month > context.today else ""})
+        timing.errors = form.errors
 
-        def submit() -> None:
-            fields = _load(form, schemas.DutyInput(), context, unchanged=in_charge)
-            duties.change_duty(duty_id, fields, current(), context=context)
+        def read_from_day() -> date:
+            return read_change_day(form.load(ChangeDayForm()), context.today)
 
-        if form.sent and form.attempt(submit):
-            return done(f"{labels.PREFIX}/{duty_id}", "值班已保存。", "The duty has been saved.")
-        return _show_form(form, t("修改值班", "Edit duty"), duty, [], context)
+        def save(consent: Consent) -> None:
+            loaded = _load(form, schemas.DutyInput(), context, unchanged=in_charge)
+            from_day = read_from_day()
+            # An unchanged form with another day brings its settings forward to that day.
+            seen_day = shown_day if select_changes(loaded, shown) else from_day
+            changes = select_changes(loaded, settings_on(duty, seen_day))
+            days = {"from_day": from_day, "seen_day": seen_day}
+            duties.change_duty(duty_id, changes, current(), consent, context=context, **days)
 
-    @routes.post("/<string:duty_id>/end")
-    @allow("organiser")
-    def end_duty(duty_id: str) -> Response:
-        duties.end_duty(duty_id, current(), context=context)
-        zh, en = (
-            "值班到今天为止，以后的班次已取消。",
-            "The duty ends today. Later shifts are cancelled.",
+        url = labels.month_url(duty_id, month)
+        is_saved, summary = save_or_ask(form, save, context)
+        if is_saved:
+            return done(url, "值班已保存。", "The duty has been saved.")
+        return _show_form(
+            form,
+            t("修改值班", "Edit duty"),
+            shown,
+            [],
+            context,
+            back=(url, shown["title"]),
+            summary=summary,
+            from_day=read_from_day() if summary else None,
+            timing=timing,
+            change_days=list_change_days(month, context.today),
+            later_changes=labels.describe_changes(duty, shown_day, context.today),
         )
-        return done(f"{labels.PREFIX}/{duty_id}", zh, en)
 
     return routes
+
+
+def _describe_for_list(duty: Duty, today: date) -> list[str]:
+    return labels.describe_duty(duty, today, today) + labels.describe_changes(duty, today, today)
+
+
+def _find_next_start(activity: Activity, now: datetime) -> datetime:
+    held = (shift for shift in activity["shifts"] if shift["cancelled"] is None)
+    return min(shift["start"] for shift in held if shift["end"] > now)
 
 
 def _month_to_plan(duty: Duty, today: date) -> date:
@@ -120,17 +163,18 @@ def _show_form(
     duty: Duty | None,
     organisations: list[tuple[str, str]],
     context: Context,
+    **more: Any,
 ) -> Response:
     venues = list_venues(current(), (duty or {}).get("place_id") or "", context.store)
     return show(
         "duties/form.html",
         title=title,
         status=form.status,
-        back=(f"{labels.PREFIX}/{duty['_id']}", duty["title"]) if duty else None,
         form=form,
         duty=duty,
         organisations=organisations,
         venues=[(venue["_id"], venue["title"]) for venue in venues],
         weekdays=labels.weekday_options(),
         max_times=pattern.MAX_TIMES,
+        **more,
     )

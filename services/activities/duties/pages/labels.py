@@ -8,7 +8,8 @@ from flask import request
 from services.activities.context import Context
 from services.activities.duties.domain.filling import Gap, Obstacle
 from services.activities.duties.domain.pattern import month_key, parse_month
-from services.activities.duties.domain.records import Duty, Entry, is_series
+from services.activities.duties.domain.periods import list_changes_after, settings_on
+from services.activities.duties.domain.records import Closure, Duty, Entry, is_series
 from services.activities.replicas.domain import VolunteerReplica
 from shared.contracts.volunteer_fields import WEEKDAYS
 from shared.pages import t
@@ -57,33 +58,62 @@ def list_weekdays(keys: Iterable[str]) -> str:
 def local_text(text: str) -> str:
     """Return the user's half of a stored "中文 · English" text, such as a holiday's name."""
     zh, _, en = text.partition(" · ")
-    return t(zh, en or zh)
+    return t(zh, en) if en and en.isascii() else text
 
 
-def describe_duty(duty: Duty, today: date) -> list[str]:
-    """Return the parts of the line under a duty's title."""
+def describe_duty(duty: Duty, day: date, today: date) -> list[str]:
+    """Return the parts of the line under a duty's title, with the settings of this day."""
     if is_series(duty):
         return [duty["address"], t("每周重复的活动", "Weekly series")]
-    times = t("、", ", ").join(f"{time['start']}–{time['end']}" for time in duty["times"])
+    settings = _describe_settings(settings_on(duty, day))
     first, period = date.fromisoformat(duty["starts_on"]), t("长期", "No end date")
     if duty["ends_on"]:
         last = short_date(date.fromisoformat(duty["ends_on"]), today)
         period = t(f"至{last}", f"Until {last}")
     start = short_date(first, today)
     return [
-        duty["address"],
-        f"{t('每', '')}{list_weekdays(duty['weekdays'])} {times}",
-        t(f"每班{duty['places']}人", f"{duty['places']} per shift"),
+        settings["address"],
+        settings["times"],
+        settings["places"],
         *([t(f"{start}起", f"From {start}")] if first > today else []),
         period,
-        t("节假日照常", "Also on holidays")
-        if duty["on_holidays"]
-        else t("节假日不值班", "Not on holidays"),
+        settings["holidays"],
     ]
 
 
-def describe_leave(leave: Entry, today: date) -> str:
-    days = dict.fromkeys((leave["first_day"], leave["last_day"] or leave["first_day"]))
+def describe_changes(duty: Duty, day: date, today: date) -> list[str]:
+    """Return a sentence for each later day on which the duty's settings change."""
+    sentences = []
+    for first, before, after in list_changes_after(duty, day):
+        old = _describe_settings(before)
+        parts = [text for name, text in _describe_settings(after).items() if text != old[name]]
+        text = " · ".join(parts) or t("说明或要求有变", "other details")
+        start = short_date(first, today)
+        sentences.append(t(f"{start}起：{text}", f"From {start}: {text}"))
+    return sentences
+
+
+def _describe_settings(duty: Duty) -> dict[str, str]:
+    times = t("、", ", ").join(f"{time['start']}–{time['end']}" for time in duty["times"])
+    holidays = t("节假日不值班", "Not on holidays")
+    if duty["on_holidays"]:
+        holidays = t("节假日照常", "Also on holidays")
+    limit = t("每月次数不限", "No monthly limit")
+    if count := duty["monthly_limit"]:
+        limit = t(f"每人每月最多{count}次", f"At most {count} a month each")
+    return {
+        "title": duty["title"],
+        "address": duty["address"],
+        "times": f"{t('每', '')}{list_weekdays(duty['weekdays'])} {times}",
+        "places": t(f"每班{duty['places']}人", f"{duty['places']} per shift"),
+        "holidays": holidays,
+        "limit": limit,
+    }
+
+
+def describe_days(period: Entry | Closure, today: date) -> str:
+    """Return the days of leave or of a closure."""
+    days = dict.fromkeys((period["first_day"], period["last_day"] or period["first_day"]))
     return "–".join(short_date(date.fromisoformat(day), today) for day in days)
 
 

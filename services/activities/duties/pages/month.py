@@ -3,35 +3,27 @@
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import date
-from typing import Any
 from urllib.parse import quote
 
 from flask import Response, abort, make_response, redirect, request
 
 from services.activities.context import Context
 from services.activities.duties.api import schemas
+from services.activities.duties.api.months import swap
 from services.activities.duties.domain.filling import MAX_PEOPLE
-from services.activities.duties.domain.month import Month
-from services.activities.duties.operations import confirmation, draft, members, months
-from services.activities.duties.operations.choices import list_choices
+from services.activities.duties.domain.pattern import MONTHS_AHEAD
+from services.activities.duties.operations import confirmation, draft, exchanges, members, months
+from services.activities.duties.operations.discarding import discard_draft
 from services.activities.duties.pages import labels
-from services.activities.duties.pages.month_view import build_options, build_view
+from services.activities.duties.pages.editor import EditorArgs, build_editor
+from services.activities.duties.pages.month_view import build_view
 from services.activities.programme.operations.permissions import require_managed_activity
+from services.activities.sign_ups.api.schemas import ChildrenAlongInput
+from services.activities.sign_ups.operations.companions import set_children_along
 from shared.office.listed_people import ADULTS_URL
 from shared.pages import Form, Pages, done, fragment, show, t
-from shared.pages.form_data import load_query
-from shared.pages.words import weekday_name
+from shared.pages.form_data import form_to_json, load_query
 from shared.web import allow, current
-from shared.web.schemas import Id, Input, Text
-
-
-class EditorArgs(Input):
-    """The cell whose editor is open: for one of its people, or else to add somebody."""
-
-    cell = Text(max=60, load_default="")
-    person = Id(load_default="")
-    q = Text(min=0, max=50, load_default="")
-    part = Text(load_default="")
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,9 +80,11 @@ def rota_pages(context: Context) -> Pages:
 
 
 def _show(duty_id: str, form: Form, context: Context) -> Response:
-    caller, args = current(), load_query(EditorArgs())
+    caller = current()
+    args = load_query(EditorArgs())
     month = months.open_month(duty_id, labels.chosen_month(context), caller, context=context)
-    editor, url = _build_editor(month, args, context), labels.month_url(duty_id, month.first)
+    editor = build_editor(month, args, context)
+    url = labels.month_url(duty_id, month.first)
     if args["part"] and editor:
         return fragment("duties/editor.html", month=month, editor=editor, url=url)
     view = build_view(month, months.read_gaps(month, caller, context), context.today)
@@ -100,7 +94,7 @@ def _show(duty_id: str, form: Form, context: Context) -> Response:
     is_coordinator = caller.reaches("coordinator", month.duty["organisation_path"])
     return show(
         "duties/month.html",
-        title=month.duty["title"],
+        title=month.title,
         status=form.status,
         back=None if month.can_edit else ("/organise", t("我负责的活动", "My activities")),
         form=form,
@@ -108,29 +102,12 @@ def _show(duty_id: str, form: Form, context: Context) -> Response:
         view=view,
         url=url,
         editor=editor,
+        lacks_schedule=months.lacks_holiday_schedule(month, context),
+        months_ahead=MONTHS_AHEAD if months.is_too_far_ahead(month.first, context) else None,
         version=confirmation.draft_version(month),
         everyone=everyone if everyone <= MAX_PEOPLE else 0,
         adults_url=f"{ADULTS_URL}?then={quote(url, safe='')}" if is_coordinator else "",
     )
-
-
-def _build_editor(month: Month, args: dict[str, Any], context: Context) -> dict[str, Any] | None:
-    cell = month.cells_by_id.get(args["cell"])
-    if cell is None or not cell.is_open:
-        return None
-    seat, day = cell.find_seat(args["person"]), weekday_name(cell.day)
-    choices = [] if seat else list_choices(month, cell, args["q"], current(), context=context)
-    return {
-        "cell": cell,
-        "seat": seat,
-        "text": args["q"],
-        "options": build_options(month, choices),
-        "repeats": [
-            ("once", t("仅这一天", "This day")),
-            ("weekly", t(f"每{day}", f"Every {day}")),
-            ("fortnightly", t(f"隔{day}", f"Every other {day}")),
-        ],
-    }
 
 
 def _assign(edit: _Edit) -> Response:
@@ -147,6 +124,34 @@ def _remove(edit: _Edit) -> Response:
     seat = draft.SeatRequest(edit.duty_id, edit.first, by=current(), **body)
     draft.unassign(seat, onwards=onwards, context=edit.context)
     return edit.done("已移出，尚未通知。", "Removed. Nobody is notified yet.", seat.shift_id)
+
+
+def _replace(edit: _Edit) -> Response:
+    body = edit.form.load(schemas.DutyReplacementInput())
+    replacement_id = body.pop("replacement_id")
+    seat = draft.SeatRequest(edit.duty_id, edit.first, by=current(), **body)
+    exchanges.replace_person(seat, replacement_id, context=edit.context)
+    return edit.done("已换人，尚未通知。", "Replaced. Nobody is notified yet.", seat.shift_id)
+
+
+def _swap(edit: _Edit) -> Response:
+    """``other`` is the value of the chosen button: "<shift id>:<role id> <volunteer id>"."""
+    schema = schemas.DutySwapInput()
+    cell_id, _, volunteer_id = edit.form.value("other").partition(" ")
+    shift_id, _, role_id = cell_id.partition(":")
+    values = form_to_json(schema, edit.form.submitted)
+    values |= {"other_shift_id": shift_id, "other_role_id": role_id}
+    body = schema.load(values | {"other_volunteer_id": volunteer_id or None})
+    swap(edit.duty_id, edit.first, body, edit.context)
+    if volunteer_id:
+        return edit.done("已对调，尚未通知。", "Swapped. Nobody is notified yet.", shift_id)
+    return edit.done("已调班，尚未通知。", "Moved. Nobody is notified yet.", shift_id)
+
+
+def _note_children(edit: _Edit) -> Response:
+    count = edit.form.load(ChildrenAlongInput())["count"]
+    row = set_children_along(edit.form.value("sign_up_id"), count, current(), context=edit.context)
+    return edit.done("已登记。", "Noted.", row["shift_id"])
 
 
 def _copy(edit: _Edit) -> Response:
@@ -170,7 +175,7 @@ def _fill(edit: _Edit) -> Response:
 
 
 def _discard(edit: _Edit) -> Response:
-    draft.discard_draft(edit.duty_id, edit.first, current(), context=edit.context)
+    discard_draft(edit.duty_id, edit.first, current(), context=edit.context)
     return edit.done("已放弃未确认的改动。", "The draft has been discarded.")
 
 
@@ -201,6 +206,9 @@ def _add_everyone(edit: _Edit) -> Response:
 _ACTIONS: dict[str, Callable[[_Edit], Response]] = {
     "assign": _assign,
     "remove": _remove,
+    "replace": _replace,
+    "swap": _swap,
+    "children": _note_children,
     "copy": _copy,
     "fill": _fill,
     "discard": _discard,

@@ -8,8 +8,10 @@ from typing import NamedTuple
 from services.activities.duties.domain import pattern
 from services.activities.duties.domain.filling import Gap, Obstacle
 from services.activities.duties.domain.month import Cell, Month
+from services.activities.duties.domain.periods import settings_on
 from services.activities.duties.domain.records import is_series
 from services.activities.duties.operations.choices import Choice
+from services.activities.duties.operations.closures import list_coming_closures
 from services.activities.duties.pages import labels
 from services.activities.sign_ups.domain.eligibility import AgeUnknown
 from shared.pages import t
@@ -59,13 +61,18 @@ class MonthView:
     can_end: bool
     unknown_ages: int
     gaps: list[str]
+    usual_address: str
+    changes: list[str]
+    closures: list[tuple[str, str]]  # the address that reopens each, and its days and reason
 
 
 def build_view(month: Month, gaps: list[Gap], today: date) -> MonthView:
     duty_id, changes = month.duty["_id"], [seat for _, seat in month.changes()]
     names = labels.distinct_names(month.people.values())
     columns, weeks = _build_weeks(month, names)
-    usual = [(time["start"], time["end"]) for time in month.duty.get("times", ())]
+    shown_day = today if pattern.month_key(today) == month.key else month.first
+    settings = settings_on(month.duty, shown_day)
+    usual = [(time["start"], time["end"]) for time in settings.get("times", ())]
     times = {(f"{cell.start:%H:%M}", f"{cell.planned_end:%H:%M}") for cell in month.cells}
     first_open = next((cell for cell in month.cells if cell.is_open), None)
     bars = {key: month.find_bar(key, first_open) for key in month.members} if first_open else {}
@@ -74,7 +81,7 @@ def build_view(month: Month, gaps: list[Gap], today: date) -> MonthView:
         name=labels.month_name(month.first),
         previous_url=labels.month_url(duty_id, pattern.add_months(month.first, -1)),
         next_url=labels.month_url(duty_id, pattern.add_months(month.first, 1)),
-        subtitle=" · ".join(filter(None, labels.describe_duty(month.duty, today))),
+        subtitle=" · ".join(filter(None, labels.describe_duty(month.duty, shown_day, today))),
         is_series=is_series(month.duty),
         weekdays={day.weekday(): weekday_name(day) for day in columns},
         weeks=weeks,
@@ -88,7 +95,20 @@ def build_view(month: Month, gaps: list[Gap], today: date) -> MonthView:
         can_end=month.can_edit and bool(usual) and (month.duty["ends_on"] or "9") > str(today),
         unknown_ages=sum(isinstance(bar, AgeUnknown) for bar in bars.values()),
         gaps=_describe_gaps(month, gaps),
+        usual_address=settings["address"],
+        changes=labels.describe_changes(month.duty, shown_day, today),
+        closures=_describe_closures(month, today),
     )
+
+
+def _describe_closures(month: Month, today: date) -> list[tuple[str, str]]:
+    closures = []
+    for closure in list_coming_closures(month.duty, max(today, month.first)):
+        days = labels.describe_days(closure, today)
+        text = " · ".join(filter(None, (t(f"{days}暂停值班", f"Closed {days}"), closure["reason"])))
+        path = f"{labels.PREFIX}/{month.duty['_id']}/closures/{closure['closure_id']}"
+        closures.append((f"{path}/reopen?month={month.key}", text))
+    return closures
 
 
 def _build_weeks(month: Month, names: dict[str, str]) -> tuple[list[date], list[list[Day | None]]]:
@@ -102,7 +122,11 @@ def _build_weeks(month: Month, names: dict[str, str]) -> tuple[list[date], list[
             day,
             cells.get(day, []),
             labels.local_text(month.closed_days.get(day, "")),
-            [names[key] for key in away if day in cells and month.find_leave(key, day)],
+            [
+                names[key]
+                for key in away
+                if any(month.find_leave(key, cell) for cell in cells.get(day, ()))
+            ],
         )
         for day in {*cells, *month.closed_days}
     }
@@ -139,7 +163,7 @@ def _describe_member(month: Month, key: str, today: date) -> list[str]:
         notes.append(t(f"{listed}有空", f"Free {listed}"))
     for leave in month.entries_of("leave", key):
         if leave["first_day"] < pattern.add_months(month.first, 1).isoformat():
-            period = labels.describe_leave(leave, today)
+            period = labels.describe_days(leave, today)
             notes.append(t(f"{period}请假", f"Leave {period}"))
     return list(dict.fromkeys(notes))
 

@@ -105,7 +105,7 @@ def person_pages(context: Context) -> Pages:
             query=url[url.index("?") :],
             weekdays=labels.weekday_options(),
             periods=[
-                (entry["_id"], labels.describe_leave(entry, context.today))
+                (entry["_id"], labels.describe_days(entry, context.today))
                 for entry in month.entries_of("leave", volunteer_id)
             ],
         )
@@ -123,8 +123,17 @@ def person_pages(context: Context) -> Pages:
     @allow("organiser")
     def cancel_leave(duty_id: str, volunteer_id: str) -> Response:
         url = _month_url(duty_id, context)
-        members.cancel_leave(duty_id, request.form.get("leave_id", ""), current(), context=context)
-        return done(url, "已销假。", "The leave has been cancelled.")
+        leave_id = request.form.get("leave_id", "")
+        returned = members.cancel_leave(duty_id, leave_id, current(), context=context)
+        zh = "已销假。"
+        en = "The leave has been cancelled."
+        if returned.drafted:
+            zh += f"因请假取消的{returned.drafted}个班次已重新排入，请确认并通知。"
+            en += f" Shifts drafted for her again: {returned.drafted}. Confirm them to notify her."
+        if returned.covered:
+            zh += f"有{returned.covered}个班次已由别人顶上，未作改动。"
+            en += f" Shifts that stay with whoever covers them: {returned.covered}."
+        return done(url, zh, en)
 
     return routes
 

@@ -7,9 +7,10 @@ from services.activities.duties.api.sheets import DutySheetNameInput, picture_re
 from services.activities.duties.domain.month import Month
 from services.activities.duties.operations.sheets import open_sheet, set_named
 from services.activities.duties.pages import labels
-from services.activities.duties.views.sheet import build_sheet, is_named
+from services.activities.duties.views.sheet import build_sheet
 from services.activities.duties.views.sheet_picture import SheetTooLongToDraw, check_length
 from shared.pages import Form, Pages, done, show, t
+from shared.people.shared_names import is_left_off, may_be_named
 from shared.web import allow, current
 from shared.web.problems import language
 
@@ -64,6 +65,7 @@ def _show(duty_id: str, form: Form, context: Context) -> Response:
         picture = ""
         warnings.append(refusal.text(language()))
     people = _list_people(month)
+    left_off_ids = context.store.left_off_names.ids()
     return show(
         "duties/sheet.html",
         title=t("值班表", "Duty sheet"),
@@ -75,8 +77,16 @@ def _show(duty_id: str, form: Form, context: Context) -> Response:
         file_name=t(f"值班表-{month.key}.png", f"duty-sheet-{month.key}.png"),
         warnings=warnings,
         action=f"{url}?month={month.key}",
-        named=[row for row in people if is_named(row[0], month, context.today)],
-        unnamed=[row for row in people if month.entries_of("unnamed", row[0])],
+        named=[
+            (key, name)
+            for key, name in people
+            if may_be_named(month.people[key], left_off_ids, context.today)
+        ],
+        unnamed=[
+            (key, name, bool(month.entries_of("unnamed", key)))
+            for key, name in people
+            if is_left_off(month.people[key], left_off_ids)
+        ],
     )
 
 

@@ -63,20 +63,31 @@
     if (opener) { opener.focus(); }
   }
 
-  document.addEventListener("click", function (event) {
-    var seat = event.target.closest("a.seat");
-    if (event.target.closest("#editor [data-close]")) { dismiss(event); return; }
-    if (event.target.closest("#editor") || event.ctrlKey || event.metaKey) { return; }
-    close();
-    if (!seat) { return; }
-    event.preventDefault();
-    opener = seat;
-    load(seat.href, function (editor) {
-      seat.parentNode.appendChild(editor);
+  function open(href, cell) {
+    load(href, function (editor) {
+      close();
+      cell.appendChild(editor);
       enhance(editor);
       editor.querySelector("[name=q], .duty-option").focus({preventScroll: true});
       editor.scrollIntoView({block: "nearest"});
     });
+  }
+
+  document.addEventListener("click", function (event) {
+    var seat = event.target.closest("a.seat");
+    var step = event.target.closest("#editor [data-step]");
+    if (event.target.closest("#editor [data-close]")) { dismiss(event); return; }
+    if (event.ctrlKey || event.metaKey) { return; }
+    if (step) {
+      event.preventDefault();
+      open(step.href, step.closest(".duty-cell"));
+    }
+    if (event.target.closest("#editor")) { return; }
+    close();
+    if (!seat) { return; }
+    event.preventDefault();
+    opener = seat;
+    open(seat.href, seat.parentNode);
   });
 
   document.addEventListener("keydown", function (event) {

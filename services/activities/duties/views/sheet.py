@@ -1,8 +1,7 @@
 """Collect what a month's duty sheet (值班表) shows, in the request's language.
 
 The sheet leaves the office and may be forwarded. So it holds days, times and confirmed names, but
-no address, phone, leave, absence, draft or link. It names no minor, and nobody whose name
-was left off.
+no address, phone, leave, absence, draft or link. It follows the rule for shared names.
 """
 
 from collections import Counter, defaultdict
@@ -12,11 +11,10 @@ from datetime import date, timedelta
 from services.activities.context import Context
 from services.activities.duties.domain.month import Cell, Month
 from shared.pages.words import t, weekday_name
+from shared.people.shared_names import may_be_named
 from shared.replicas.branches import branch_id_of
-from shared.replicas.office_calendar import holiday_on
 from shared.replicas.site import load_site
-from shared.time.births import age_of
-from shared.time.dates import ADULT_AGE
+from shared.time.public_holidays import holiday_on
 
 _DEFAULT_ROLE = "志愿者"
 
@@ -51,7 +49,8 @@ class Sheet:
 def build_sheet(month: Month, context: Context) -> Sheet:
     times = {_format_times(cell) for cell in month.cells}
     has_roles = len({cell.role for cell in month.cells}) > 1
-    shown, anonymous = _list_names(month, context.today), t("志愿者", "A volunteer")
+    shown = _list_names(month, context)
+    anonymous = t("志愿者", "A volunteer")
     lines: dict[date, list[SheetLine]] = defaultdict(list)
     for cell in month.cells:
         role = t(_DEFAULT_ROLE, "Volunteer") if cell.role == _DEFAULT_ROLE else cell.role
@@ -62,13 +61,13 @@ def build_sheet(month: Month, context: Context) -> Sheet:
         names += (anonymous,) * (len(cell.confirmed) - len(names))  # last, as the order is by name
         lines[cell.day].append(SheetLine(label.strip(), names, _describe_vacancies(cell)))
     for day in month.closed_days:  # a cancellation's reason was written for those signed up
-        lines[day].append(SheetLine("", (), _describe_closure(day)))
+        lines[day].append(SheetLine("", (), _describe_closure(day, context)))
     days, first, today = sorted(lines), month.first, context.today
     heading = t(f"{first.year}年{first.month}月值班表", f"Duty sheet, {first:%B} {first.year}")
     host = context.store.copies.final_successor(month.duty["organisation_id"])
     branch_id = branch_id_of(host["path"]) if host else ""
     return Sheet(
-        title=month.duty["title"],
+        title=month.title,
         subtitle=" · ".join([heading, *times]) if len(times) == 1 else heading,
         host=host["name"] if host else "",
         days=tuple(
@@ -88,17 +87,14 @@ def build_sheet(month: Month, context: Context) -> Sheet:
     )
 
 
-def is_named(volunteer_id: str, month: Month, today: date) -> bool:
-    person = month.people.get(volunteer_id)
-    is_adult = person is not None and not age_of(person, today).may_be_under(ADULT_AGE)
-    return is_adult and not month.entries_of("unnamed", volunteer_id)
-
-
-def _list_names(month: Month, today: date) -> dict[str, str]:
+def _list_names(month: Month, context: Context) -> dict[str, str]:
     """Return the names that may be shown, by id. Namesakes have the end of their numbers."""
-    seats = (seat for cell in month.cells for seat in cell.confirmed)
+    left_off_ids = context.store.left_off_names.ids()
     names = {
-        row.volunteer_id: row.name for row in seats if is_named(row.volunteer_id, month, today)
+        seat.volunteer_id: seat.name
+        for cell in month.cells
+        for seat in cell.confirmed
+        if may_be_named(month.people.get(seat.volunteer_id), left_off_ids, context.today)
     }
     counts = Counter(names.values())
     return {
@@ -107,8 +103,8 @@ def _list_names(month: Month, today: date) -> dict[str, str]:
     }
 
 
-def _describe_closure(day: date) -> str:
-    zh, _, en = holiday_on(day).partition(" · ")
+def _describe_closure(day: date, context: Context) -> str:
+    zh, _, en = holiday_on(day, context.store.calendar.days()).partition(" · ")
     return t(f"{zh}，不值班", f"{en or zh}: no duty") if zh else t("不值班", "No duty")
 
 

@@ -55,6 +55,7 @@ def list_unconfirmed(by: Identity, *, context: Context) -> list[Unconfirmed]:
             closed_days={},
             can_edit=True,
             accompanied_below=context.settings.accompanied_below_age,
+            has_all_cells=False,
         )
         if starts := [cell.start for cell, seat in period.changes() if not seat.problem]:
             found.append(Unconfirmed(duty_id, titles[duty_id], min(starts), len(starts)))

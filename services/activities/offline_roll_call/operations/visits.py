@@ -40,9 +40,10 @@ from services.activities.sign_ups.store.changes import (
 from services.activities.store import Store
 from shared.context import command_key
 from shared.ids import id_from
+from shared.language import stored_texts
 from shared.refusal import Refusal
 
-_REASON = "离线点名签退 · checked out by offline roll call"
+_REASON = stored_texts.OFFLINE_CHECK_OUT
 
 
 class RowChanged(Exception):

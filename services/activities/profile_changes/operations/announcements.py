@@ -1,5 +1,6 @@
 """Notify volunteers of their sign-ups' present status, where earlier messages may be outdated."""
 
+from collections.abc import Collection
 from typing import Any
 
 from pymongo.client_session import ClientSession
@@ -43,9 +44,9 @@ def has_missed_messages(person: VolunteerReplica) -> bool:
 
 
 def announce_after_undone_death(
-    volunteer_id: str, context: Context, session: ClientSession
+    volunteer_id: str, restored_ids: Collection[str], context: Context, session: ClientSession
 ) -> None:
-    """Notify the volunteer once of each upcoming sign-up, which the death has usually ended."""
+    """Notify the volunteer once of each upcoming sign-up. A restored one has its own message."""
     store = context.store
     transaction = TransactionContext(store, context.settings, context.clock(), session)
     person = store.people.require(volunteer_id, session)
@@ -53,6 +54,10 @@ def announce_after_undone_death(
         return
     store.people.mark_reopened(person, session)
     for row in store.merged_sign_ups.list_for_people([volunteer_id], session):
-        if row["end"] > transaction.now and not row.get("voided"):
+        if (
+            row["end"] > transaction.now
+            and not row.get("voided")
+            and row["_id"] not in restored_ids
+        ):
             activity = store.activities.require(row["activity_id"], session)
             announce_status(row, activity, transaction, reopened_revision=person["revision"])

@@ -8,8 +8,9 @@ from services.activities.sign_ups.domain.intervals import first_check_in_time
 from services.activities.sign_ups.domain.terminations import close_interval_early
 from services.activities.sign_ups.store.changes import Change
 from shared.conditions import DatedAfterDeath, lifetime_conditions
+from shared.language import stored_texts
 
-_REASON = "签到日期在去世之后 · checked in after the date of death"
+_REASON = stored_texts.AFTER_DEATH
 
 
 def void_check_ins_after_death(

@@ -1,7 +1,7 @@
 """Replicate volunteers and apply their changes to sign-ups.
 
-A volunteer who is suspended or leaves is withdrawn from their shifts. Lifting a suspension restores
-the sign-ups where places are still free. Leaving is final, even for someone who returns.
+A volunteer who is suspended or leaves is withdrawn from their shifts. Lifting a suspension, or
+taking back a recorded death, restores the sign-ups. Leaving is final, even for someone who returns.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -18,6 +18,7 @@ from services.activities.profile_changes.operations.announcements import (
     has_missed_messages,
 )
 from services.activities.profile_changes.operations.deaths import void_check_ins_after_death
+from services.activities.profile_changes.operations.former_staff import follow_roles
 from services.activities.profile_changes.operations.merges import follow_merges
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.sign_ups.domain import payloads, rules
@@ -54,6 +55,7 @@ def replicate_volunteers(states: Sequence[Mapping[str, Any]], *, context: Contex
     existing_ids |= follow_merges(existing_ids, context=context)
     people = _copy_to_sign_ups(existing_ids, context)
     active = {key for key, person in people.items() if person["status"] == "active"}
+    follow_roles(people.values(), context)
     context.store.activities.flag_inactive_in_charge(sorted(set(people) - active), sorted(active))
     reasons = {(state["volunteer_id"], state["revision"]): state.get("reason") for state in states}
     for key, person in people.items():
@@ -61,13 +63,20 @@ def replicate_volunteers(states: Sequence[Mapping[str, Any]], *, context: Contex
             context.store.transaction(partial(void_check_ins_after_death, person, context))
         if person["status"] != "active" and not person.get("merged_into"):
             reason = reasons.get((key, person["revision"]))
-            termination = Termination("withdrawn", _CAUSES[person["status"]], reason)
+            is_deceased = person.get("closed") == "deceased"
+            termination = Termination(
+                "withdrawn",
+                _CAUSES[person["status"]],
+                reason,
+                cause="death" if is_deceased else None,
+            )
             _withdraw_from_shifts(person, termination, context)
-            if person["status"] == "left":
+            if person["status"] == "left" and not is_deceased:
                 context.store.transaction(partial(_give_up_shifts, key, context))
-    _restore_after_suspension(people.values(), context)
+    restored_ids = _restore_sign_ups(people.values(), context)
     for person in filter(has_missed_messages, people.values()):
-        context.store.transaction(partial(announce_after_undone_death, person["_id"], context))
+        announce = partial(announce_after_undone_death, person["_id"], restored_ids, context)
+        context.store.transaction(announce)
     recheck_people(active, context=context)
     follow_profiles(existing_ids, context=context)
 
@@ -111,17 +120,19 @@ def _give_up_shifts(volunteer_id: str, context: Context, session: ClientSession)
     give_up(upcoming, LEAVING, transaction)
 
 
-def _restore_after_suspension(people: Iterable[VolunteerReplica], context: Context) -> None:
-    """Restore active volunteers' sign-ups that a suspension ended."""
+def _restore_sign_ups(people: Iterable[VolunteerReplica], context: Context) -> set[str]:
+    """Restore active volunteers' sign-ups that their earlier status ended, and return their ids."""
     active = [person["_id"] for person in people if person["status"] == "active"]
 
-    def work(sign_up_ids: list[str], session: ClientSession) -> None:
+    def work(sign_up_ids: list[str], session: ClientSession) -> list[str]:
         transaction = TransactionContext(context.store, context.settings, context.clock(), session)
-        restore_sign_ups(sign_up_ids, SUSPENSION, transaction)
+        return restore_sign_ups(sign_up_ids, transaction)
 
-    ended = context.store.sign_ups.list_ended_by(SUSPENSION, active, context.clock())
+    ended = context.store.sign_ups.list_ended_by_status(active, context.clock())
+    restored_ids: set[str] = set()
     for sign_up_ids in group_by_series(ended, context.store):
-        context.store.transaction(partial(work, sign_up_ids))
+        restored_ids.update(context.store.transaction(partial(work, sign_up_ids)))
     for activity_id in {row["activity_id"] for row in ended}:
         reschedule_sign_ups(activity_id, context=context)  # it may have changed meanwhile
         join_added_lessons(activity_id, context=context)
+    return restored_ids

@@ -15,6 +15,7 @@ from services.activities.programme.domain.records import (
     required,
     select_fields,
 )
+from shared.language import stored_texts
 from shared.refusal import Conflict, Invalid
 
 REQUIRED_FIELDS = ("title", "kind", "description", "risks", "address")
@@ -40,7 +41,7 @@ _FIELD_LABELS = {
     "address": ("活动地点", "a location"),
 }
 
-_ADDED_SHIFT_REASON = "增加的场次已撤回 · the shift was added by mistake"
+_ADDED_SHIFT_REASON = stored_texts.SHIFT_ADDED_BY_MISTAKE
 
 
 class WrongStatus(Conflict):

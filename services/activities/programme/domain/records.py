@@ -6,13 +6,14 @@ changed ones. A stored document has every key that is not listed as optional.
 
 from collections.abc import Iterable, Mapping
 from datetime import datetime
-from typing import Any, Generic, NotRequired, TypedDict, TypeVar, cast
+from typing import Any, Generic, Literal, NotRequired, TypedDict, TypeVar, cast
 
 from shared.contracts.activity_fields import with_defaults
 
 T = TypeVar("T")
 Record = Mapping[str, Any]
 """A document or input without a named type."""
+DropCause = Literal["settings", "closure", "holiday"]
 
 
 class Role(TypedDict):
@@ -166,7 +167,9 @@ class ActivityBase(TypedDict, total=False):
     place_id: str | None  # the venue
     belongs_to: list[str]  # plan items and projects
     course: dict[str, Any] | None  # see courses.DEFAULT_TERMS
-    in_charge_gone: bool  # the person in charge has left or is suspended
+    in_charge_gone: bool  # the person in charge has left, is suspended or has lost her role
+    charge_ended: bool  # she lost the role through which she was in charge; see charge.py
+    in_charge_since: datetime  # when she was appointed or kept, if not at its creation
     cancelled_at: datetime | None
     handed_over_from: str | None  # its organisation before a merger
     by_closure: bool  # cancelled because its organisation closed
@@ -181,7 +184,9 @@ class ActivityBase(TypedDict, total=False):
     duty_id: str  # of a duty's day; also its ``series``
     duty_day: str  # the ISO date that it was created for
     is_folded: bool  # a duty's day for which another stands in activity lists
-    is_dropped: bool  # a duty's day that an edit of the duty cancelled
+    is_dropped: bool  # a duty's day that its duty cancelled
+    dropped_for: DropCause | None  # the dropped day comes back once this cause has gone
+    own_keys: list[str]  # a duty's day's own values that equal the usual ones; see day_edits.py
     staffed_shift_ids: list[str]  # of a duty's day: the shifts that somebody attended
     summarised_revision: int  # made by an edit of its duty, which sent its own messages
     exceptions: list[str]  # values edited in this week alone; see weekly_series.py

@@ -1,14 +1,13 @@
 """The numbers of people that a role or shift has, needs and admits, and their one wording."""
 
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from services.activities.programme.domain.records import RoleView
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 
 
-@dataclass(frozen=True, slots=True)
-class Staffing:
+class Staffing(NamedTuple):
     """A shift's numbers. ``filled`` leaves out those ``accepted`` beyond their role's need."""
 
     needed: int
@@ -52,15 +51,13 @@ def count_missing(role: RoleView) -> int:
 
 
 def count_staffing(roles: Iterable[RoleView]) -> Staffing:
-    rows = [
-        (
-            needed := count_needed(role),
-            min(needed, role["taken"]),
-            role["taken"],
-            role["places"],
-            role["applied"],
-            role["waiting"],
-        )
-        for role in roles
-    ]
-    return Staffing(*map(sum, zip((0, 0, 0, 0, 0, 0), *rows, strict=True)))
+    needed = filled = accepted = places = applied = waiting = 0
+    for role in roles:
+        role_needs = count_needed(role)
+        needed += role_needs
+        filled += min(role_needs, role["taken"])
+        accepted += role["taken"]
+        places += role["places"]
+        applied += role["applied"]
+        waiting += role["waiting"]
+    return Staffing(needed, filled, accepted, places, applied, waiting)

@@ -2,6 +2,7 @@
 
 from pymongo.client_session import ClientSession
 
+from services.activities.programme.domain.charge import charge_holder_id
 from services.activities.programme.domain.not_found import NoSuchActivity, NoSuchShift
 from services.activities.programme.domain.records import Activity
 from services.activities.store import Store
@@ -10,7 +11,7 @@ from shared.security.auth import Identity, name_with_key
 
 def is_in_charge(identity: Identity, activity: Activity) -> bool:
     """Return whether the caller is the person in charge, in a session that opens powers."""
-    return identity.holds(activity["person_in_charge_id"])
+    return identity.holds(charge_holder_id(activity))
 
 
 def can_manage_activity(identity: Identity, activity: Activity) -> bool:

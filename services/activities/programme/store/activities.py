@@ -7,6 +7,7 @@ from typing import cast
 from pymongo import ASCENDING, GEOSPHERE, IndexModel
 from pymongo.client_session import ClientSession
 
+from services.activities.programme.domain.charge import IN_FORCE, led_by
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store.search import ActivityQuery
 from services.activities.programme.store.writer import COLLECTION as COLLECTION
@@ -16,6 +17,7 @@ from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry, outbox_index
 from shared.storage.repeats import push_command_id
 from shared.storage.scans import scan
+from shared.storage.subtrees import in_subtrees
 
 _UPCOMING_STATUSES = ("draft", "published")
 _HOST_FIELDS = ("organisation_id", "team_ids", "by_closure")
@@ -31,7 +33,9 @@ INDEXES = [
         name="status_1_ends_at_1_kind_1_organisation_id_1",
     ),
     IndexModel(["shifts.start", "organisation_path"], name=BY_SHIFT_START),
-    IndexModel(["status", "person_in_charge_id", "organisation_id"], name="powers"),  # covers them
+    IndexModel(  # covers them
+        ["status", "person_in_charge_id", "organisation_id", "charge_ended"], name="powers"
+    ),
     IndexModel([("point", GEOSPHERE)]),
     IndexModel(
         ["in_charge_gone", "organisation_path"],
@@ -146,7 +150,41 @@ class Activities(ActivityWriter):
             self.annotate(to_flag, {"$set": {"in_charge_gone": True}})
         if active_ids:
             to_clear = {"in_charge_gone": True, "person_in_charge_id": {"$in": list(active_ids)}}
-            self.annotate(to_clear, {"$set": {"in_charge_gone": False}})
+            self.annotate(to_clear | IN_FORCE, {"$set": {"in_charge_gone": False}})
+
+    def end_charges(
+        self, person_id: str, lost_paths: Sequence[str], held_paths: Sequence[str], at: datetime
+    ) -> None:
+        """End the charges that a person had through a role that she lost ``at`` this time.
+
+        These are the activities in its subtrees, and those that she created wherever they are
+        now. A role that she still holds keeps its subtrees, and a later appointment stands.
+        """
+        through_role = [in_subtrees("organisation_path", lost_paths), {"created_by": person_id}]
+        from_before: list[Document] = [
+            {"in_charge_since": {"$lte": at}},
+            {"in_charge_since": None, "created_at": {"$lte": at}},
+        ]
+        led = led_by(person_id) | {"$nor": [in_subtrees("organisation_path", held_paths)]}
+        query = led | {"$and": [{"$or": through_role}, {"$or": from_before}]}
+        # A duty goes on creating days in her name, which are no new appointment.
+        series_ids = self.rows.distinct("series", query)
+        later_days = led | {"series": {"$in": series_ids}, "in_charge_since": None}
+        ended: Document = {"$or": [later_days, query]}
+        upcoming = {"status": {"$in": [*_UPCOMING_STATUSES]}}
+        self.annotate(ended | upcoming, {"$set": {"in_charge_gone": True}})
+        self.annotate(ended, {"$set": {"charge_ended": True}})
+
+    def renew_charges(self, person_id: str, held_paths: Sequence[str]) -> None:
+        """Put a person in charge again wherever she has a role again."""
+        query = {"person_in_charge_id": person_id, "charge_ended": True}
+        within = in_subtrees("organisation_path", held_paths)
+        self.annotate(query | within, {"$set": {"charge_ended": False}})
+
+    def keep_in_charge(self, activity_ids: Sequence[str], at: datetime) -> None:
+        """Record the office's choice that the person in charge goes on without her role."""
+        kept = {"charge_ended": False, "in_charge_gone": False, "in_charge_since": at}
+        self.annotate({"_id": {"$in": list(activity_ids)}}, {"$set": kept})
 
     def unfinished(
         self, now: datetime, organisation_ids: Iterable[str] | None = None, *, brief: bool = False

@@ -10,6 +10,7 @@ from typing import Any, cast
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
+from services.activities.programme.domain.charge import led_by
 from services.activities.programme.domain.records import Activity, ActivityBase, SignUpForm
 from services.activities.programme.store.writer import ActivityWriter
 from shared.storage.mongo import Db, Document
@@ -83,7 +84,7 @@ class SeriesQueries:
 
     def has_in_charge(self, series: str, holder_id: str | None) -> bool:
         """Return whether this person is in charge of any of the series' activities."""
-        match = self._members_filter(series) | {"person_in_charge_id": holder_id or ""}
+        match = self._members_filter(series) | led_by(holder_id)
         return self._rows.find_one(match, {"_id": 1}) is not None
 
     def set_sign_up_form(

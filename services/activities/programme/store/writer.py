@@ -99,6 +99,8 @@ class ActivityWriter:
     ) -> Activity | None:
         """Return the updated activity, or None on a revision conflict."""
         fields: ActivityChanges = {**changes, "revision": activity["revision"] + 1}
+        if changes.get("person_in_charge_id") not in (None, activity["person_in_charge_id"]):
+            fields |= {"charge_ended": False, "in_charge_gone": False, "in_charge_since": at}
         after: Activity = {**activity, **fields}
         if self._withhold_locations([after]):
             fields.update(withheld_location())

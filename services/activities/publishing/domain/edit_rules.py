@@ -122,7 +122,10 @@ def check_change(
 
     Raises NotComplete, NoShifts, Fixed, ShiftInUse, InThePast, PlacesTaken.
     """
-    check_complete(new)
+    # An activity that was started on site may lack a description, and can still get a successor.
+    changed = {name for name, value in new.items() if old.get(name) != value}
+    if changed - {"exceptions"} != {"person_in_charge_id"}:
+        check_complete(new)
     for name in ("mode", "organisation_id"):
         if old[name] != new[name]:
             raise Fixed(field=name)

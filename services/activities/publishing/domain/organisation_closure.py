@@ -4,8 +4,9 @@ from datetime import datetime
 
 from services.activities.programme.domain.records import Activity, ActivityChanges, Shift, required
 from services.activities.programme.domain.validation import span
+from shared.language import stored_texts
 
-REASON = "主办单位已停用 · the organisation was closed"
+REASON = stored_texts.ORGANISATION_CLOSED
 
 
 def is_recruiting(activity: Activity, now: datetime) -> bool:

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
+from services.activities.impacts.operations import Edit, measure_edits
 from services.activities.programme.domain import lifecycle, validation
 from services.activities.programme.domain.not_found import NoSuchShift
 from services.activities.programme.domain.records import Activity, ActivityChanges
@@ -12,6 +13,7 @@ from services.activities.programme.operations.permissions import get_activity_in
 from services.activities.programme.store.writer import Announcement
 from services.activities.voiding.operations import VoidActivity, void_activity
 from shared.contracts.activities import ActivityCancelled
+from shared.impacts.domain import ANY_IMPACT, Consent
 from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
 
@@ -21,6 +23,7 @@ class CancelActivity:
     activity_id: str
     reason: str
     by: Identity
+    consent: Consent = ANY_IMPACT
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,30 +31,37 @@ class CancelShift:
     shift_id: str
     reason: str
     by: Identity
+    consent: Consent = ANY_IMPACT
 
 
 def cancel_activity(message: CancelActivity, *, context: Context) -> Activity:
     """Return the cancelled activity. One that was only logged afterwards is voided.
 
-    Raises NoSuchActivity, OutOfScope, WrongStatus, AlreadyOver, CoordinatorNeeded.
+    Raises NoSuchActivity, OutOfScope, WrongStatus, AlreadyOver, CoordinatorNeeded,
+    ImpactNotConfirmed.
     """
-    if (
-        get_activity_in_scope(message.activity_id, message.by, context.store)["published_at"]
-        is None
-    ):
-        request = VoidActivity(message.activity_id, message.reason, message.by)
+    activity = get_activity_in_scope(message.activity_id, message.by, context.store)
+    if activity["published_at"] is None:
+        request = VoidActivity(activity["_id"], message.reason, message.by, consent=message.consent)
         return void_activity(request, context=context)
-    return context.store.transaction(lambda session: apply_cancellation(message, context, session))
+
+    def work(session: ClientSession) -> Activity:
+        edit = apply_cancellation(message, context, session)
+        message.consent.check(lambda: measure_edits([edit], context))
+        return edit.after
+
+    return context.store.transaction(work)
 
 
-def apply_cancellation(
-    message: CancelActivity, context: Context, session: ClientSession
-) -> Activity:
-    """Cancel a published activity in an open transaction. Refusals are raised before any write."""
+def apply_cancellation(message: CancelActivity, context: Context, session: ClientSession) -> Edit:
+    """Cancel a published activity in an open transaction. The caller checks the consent.
+
+    Refusals are raised before any write.
+    """
     now = context.clock()
     activity = get_activity_in_scope(message.activity_id, message.by, context.store, session)
     if is_retry(activity):
-        return activity
+        return Edit(activity, activity)
     lifecycle.check_cancellable(activity, now)
     changes: ActivityChanges = {
         "status": "cancelled",
@@ -62,13 +72,13 @@ def apply_cancellation(
     announcement = Announcement(ActivityCancelled, {"reason": message.reason})
     cancelled = context.store.activities.apply(activity, changes, now, announcement, session)
     context.store.places.set_places(cancelled, cancelled["revision"], session)
-    return cancelled
+    return Edit(activity, cancelled)
 
 
 def cancel_shift(message: CancelShift, *, context: Context) -> Activity:
     """Cancel a shift and return the activity. Cancelling the last shift cancels the activity.
 
-    Raises NoSuchShift, OutOfScope, WrongStatus, AlreadyOver.
+    Raises NoSuchShift, OutOfScope, WrongStatus, AlreadyOver, ImpactNotConfirmed.
     """
 
     def work(session: ClientSession) -> Activity | None:
@@ -90,11 +100,12 @@ def cancel_shift(message: CancelShift, *, context: Context) -> Activity:
         announcement = Announcement.of_changes("shifts")
         changed = context.store.activities.apply(activity, changes, now, announcement, session)
         context.store.places.set_places(changed, changed["revision"], session)
+        message.consent.check(lambda: measure_edits([Edit(activity, changed)], context))
         return changed
 
     updated = context.store.transaction(work)
     if updated is not None:
         return updated
     activity = context.store.activities.get_by_shift(message.shift_id) or {}
-    command = CancelActivity(activity["_id"], message.reason, message.by)
+    command = CancelActivity(activity["_id"], message.reason, message.by, message.consent)
     return cancel_activity(command, context=context)

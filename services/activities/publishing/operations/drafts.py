@@ -12,6 +12,7 @@ from pymongo.errors import DuplicateKeyError
 
 from services.activities.context import Context
 from services.activities.programme.domain import case_links, lifecycle, validation
+from services.activities.programme.domain.charge import inherited_charge
 from services.activities.programme.domain.not_found import NoSuchActivity
 from services.activities.programme.domain.records import Activity, GeoPoint
 from services.activities.programme.operations.permissions import get_activity_in_scope
@@ -137,6 +138,8 @@ def build_draft(message: DraftActivity, context: Context) -> Activity:
     }
     if message.key:
         activity["drafted_under"] = command_key.get()
+    if copied:
+        activity |= inherited_charge(copied, activity["person_in_charge_id"])
     if copied and "sign_up_form" in copied:
         activity["sign_up_form"] = copied["sign_up_form"]
     if copied and (agreement := get_agreement(copied)):

@@ -101,8 +101,6 @@ def merge_edit(old: Activity, message: ChangeActivity, store: Store) -> Activity
         fields |= {"organisation_path": path, "handed_over_from": None}
     if "title" in fields:
         fields["search"] = title_search_keys(fields["title"])
-    if fields.get("person_in_charge_id", old["person_in_charge_id"]) != old["person_in_charge_id"]:
-        fields["in_charge_gone"] = False
     new = edit_rules.merge(old, fields, new_id)
     if {"person_in_charge_id", "team_ids", "belongs_to", "place_id"} & set(fields):
         check_references(new, message.by, store, before=old)

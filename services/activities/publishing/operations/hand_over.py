@@ -4,6 +4,7 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity
+from services.activities.publishing.operations.drafts import UnknownPerson
 from services.activities.publishing.operations.editing import ChangeActivity, apply_change
 from shared.security.auth import Identity
 
@@ -17,8 +18,14 @@ def list_in_charge(volunteer_id: str, by: Identity, *, context: Context) -> list
 
 
 def hand_over_activities(from_id: str, to_id: str, by: Identity, *, context: Context) -> None:
-    """Edit the activities of ``list_in_charge``, all or none. Raises the errors of an edit."""
+    """Edit the activities of ``list_in_charge``, all or none. Raises the errors of an edit.
+
+    Handing them to the same person keeps her in charge after the end of her role.
+    """
     activities = list_in_charge(from_id, by, context=context)
+    if to_id == from_id:
+        _keep_in_charge(from_id, activities, context)
+        return
 
     def work(session: ClientSession) -> None:
         for row in activities:
@@ -28,3 +35,12 @@ def hand_over_activities(from_id: str, to_id: str, by: Identity, *, context: Con
             context.store.duties.hand_over(from_id, to_id, by.paths("organiser"), session)
 
     context.store.transaction(work)
+
+
+def _keep_in_charge(person_id: str, activities: list[Activity], context: Context) -> None:
+    """Raises UnknownPerson if she has left or is suspended."""
+    person = context.store.people.get(person_id)
+    if person is None or person["status"] != "active":
+        raise UnknownPerson(field="person_in_charge_id")
+    ended_ids = [activity["_id"] for activity in activities if activity.get("charge_ended")]
+    context.store.activities.keep_in_charge(ended_ids, context.clock())

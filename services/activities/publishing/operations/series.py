@@ -5,13 +5,14 @@ lessons in later weeks.
 """
 
 from collections.abc import Collection
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any
 
 from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
+from services.activities.impacts.operations import measure_edits
 from services.activities.programme.domain import validation, weekly_series
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.operations.permissions import get_activity_in_scope
@@ -32,6 +33,7 @@ from services.activities.publishing.operations.publication import PublishActivit
 from services.activities.settings import ActivitySettings
 from shared.context import command_key
 from shared.ids import id_from
+from shared.impacts.domain import ANY_IMPACT, preview
 from shared.refusal import Conflict, Refusal
 from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
@@ -211,21 +213,28 @@ def cancel_series(message: CancelActivity, *, context: Context) -> list[WeekOutc
     """
     old = get_activity_in_scope(message.activity_id, message.by, context.store)
     later = [week for week in list_later_weeks(old, context.store) if week["status"] != "draft"]
-    voided = cancel_activity(message, context=context) if old["published_at"] is None else None
+    is_logged = old["published_at"] is None  # it is voided, which is no part of the transaction
+    if is_logged:
+        preview(lambda consent: cancel_activity(replace(message, consent=consent), context=context))
 
     def work(session: ClientSession) -> list[WeekOutcome]:
-        first = voided or apply_cancellation(message, context, session)
-        outcomes = [WeekOutcome(first["starts_at"], "done", first)]
+        edits = [] if is_logged else [apply_cancellation(message, context, session)]
+        outcomes = [WeekOutcome(edit.after["starts_at"], "done", edit.after) for edit in edits]
         for week in later:
             request = CancelActivity(week["_id"], message.reason, message.by)
             try:
-                cancelled = apply_cancellation(request, context, session)
-                outcomes.append(WeekOutcome(cancelled["starts_at"], "done", cancelled))
+                edits.append(apply_cancellation(request, context, session))
+                outcomes.append(WeekOutcome(week["starts_at"], "done", edits[-1].after))
             except Refusal as refusal:
                 outcomes.append(WeekOutcome(week["starts_at"], "refused", week, refusal))
+        message.consent.check(lambda: measure_edits(edits, context))
         return outcomes
 
-    return context.store.transaction(work)
+    outcomes = context.store.transaction(work)
+    if is_logged:
+        voided = cancel_activity(replace(message, consent=ANY_IMPACT), context=context)
+        outcomes.insert(0, WeekOutcome(voided["starts_at"], "done", voided))
+    return outcomes
 
 
 class LessonsThere(Conflict):

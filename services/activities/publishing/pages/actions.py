@@ -1,11 +1,17 @@
 """The buttons of an activity's page: publish, delete, cancel, take over, undo and so on."""
 
+from collections.abc import Callable
 from typing import Any
+
+from flask import Response
 
 from services.activities.applicants import pages as applicants_pages
 from services.activities.context import Context
-from services.activities.programme.api import Reason
+from services.activities.impacts.pages import confirm
+from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.not_found import NoSuchActivity, NoSuchShift
+from services.activities.programme.domain.records import Activity
+from services.activities.programme.operations.permissions import get_activity_in_scope
 from services.activities.programme.views import get_managed_activity
 from services.activities.publishing.operations.cancellation import (
     CancelActivity,
@@ -22,7 +28,10 @@ from services.activities.publishing.operations.editing import (
 )
 from services.activities.publishing.operations.pictures import ChangePicture, change_picture
 from services.activities.publishing.operations.publication import PublishActivity, publish_activity
-from shared.pages import Form, Pages, done
+from shared.impacts.domain import Consent
+from shared.impacts.pages import Confirmable
+from shared.pages import Form, Pages, done, t
+from shared.pages.words import minutes, when
 from shared.web import allow, current
 
 
@@ -34,43 +43,69 @@ def pages(context: Context) -> Pages:
     return routes
 
 
+def confirm_cancellation(
+    title: str,
+    activity: Activity,
+    run: Callable[[str, Consent], Response],
+    context: Context,
+    *,
+    subject: str = "",
+) -> Response:
+    """Serve the confirmation page of a cancellation. ``subject`` says which part is cancelled."""
+    window = minutes(context.settings.take_back_minutes)
+    explanation = t(
+        f"已签到的人计时到此为止。{window}内可以撤销。",
+        f"Anyone checked in is credited up to now. You can undo this within {window}.",
+    )
+    action = Confirmable(
+        title=title,
+        back=(f"/organise/{activity['_id']}", activity["title"]),
+        explanation=explanation,
+        run=run,
+        subject=subject,
+        reason_label=t("原因（将通知报名者）", "Reason (shared with volunteers)"),
+    )
+    return confirm(action, context)
+
+
 def _add_cancellation_routes(routes: Pages, context: Context) -> None:
-    @routes.post("/<string:activity_id>/cancel")
+    @routes.route("/<string:activity_id>/cancel", methods=["GET", "POST"])
     @allow("organiser")
-    def cancel(activity_id: str) -> Any:
+    def cancel(activity_id: str) -> Response:
         """Cancel the whole activity."""
-        form = Form()
+        activity = get_activity_in_scope(activity_id, current(), context.store)
 
-        def submit() -> Any:
-            message = CancelActivity(activity_id, form.load(Reason())["reason"], current())
-            return cancel_activity(message, context=context)
+        def run(reason: str, consent: Consent) -> Response:
+            message = CancelActivity(activity_id, reason, current(), consent)
+            cancel_activity(message, context=context)
+            return done(
+                f"/organise/{activity_id}",
+                "活动已取消，报名者会收到通知。",
+                "Activity cancelled. Everyone who signed up will be notified.",
+            )
 
-        if not form.attempt(submit):
-            return applicants_pages.render_page(activity_id, form, context)
-        return done(
-            f"/organise/{activity_id}",
-            "活动已取消，报名者会收到通知。",
-            "Activity cancelled. Everyone who signed up will be notified.",
-        )
+        title = t("取消活动", "Cancel the activity")
+        return confirm_cancellation(title, activity, run, context)
 
-    @routes.post("/shifts/<string:shift_id>/cancel")
+    @routes.route("/shifts/<string:shift_id>/cancel", methods=["GET", "POST"])
     @allow("organiser")
-    def cancel_one_shift(shift_id: str) -> Any:
-        activity, form = context.store.activities.get_by_shift(shift_id), Form()
+    def cancel_one_shift(shift_id: str) -> Response:
+        activity = context.store.activities.get_by_shift(shift_id)
         if activity is None:
             raise NoSuchShift()
+        current().must_reach("organiser", activity["organisation_path"])
 
-        def submit() -> Any:
-            message = CancelShift(shift_id, form.load(Reason())["reason"], current())
-            return cancel_shift(message, context=context)
+        def run(reason: str, consent: Consent) -> Response:
+            cancel_shift(CancelShift(shift_id, reason, current(), consent), context=context)
+            return done(
+                f"/organise/{activity['_id']}",
+                "场次已取消，报名者会收到通知。",
+                "Shift cancelled. Everyone who signed up will be notified.",
+            )
 
-        if not form.attempt(submit):
-            return applicants_pages.render_page(activity["_id"], form, context)
-        return done(
-            f"/organise/{activity['_id']}",
-            "场次已取消，报名者会收到通知。",
-            "Shift cancelled. Everyone who signed up will be notified.",
-        )
+        start = when(find_shift(activity, shift_id)["start"])
+        title = t("取消本场", "Cancel this shift")
+        return confirm_cancellation(title, activity, run, context, subject=start)
 
     @routes.post("/<string:activity_id>/take-back")
     @allow("organiser")

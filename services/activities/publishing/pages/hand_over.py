@@ -29,13 +29,21 @@ def pages(context: Context) -> Pages:
         kept = people.get(person.get("merged_into") or "") if person else None
         form = Form({"person_in_charge_id": kept["number"] if kept else ""})
 
+        is_active = person is not None and person["status"] == "active"
+        is_keeping = "keep" in request.form
+
         def submit() -> None:
+            if is_keeping:
+                hand_over_activities(volunteer_id, volunteer_id, caller, context=context)
+                return
             text = form.load(Successor())["person_in_charge_id"]
             directory = Directory(people.rows, caller.paths("organiser"), context.today)
             successor = directory.require(text, "person_in_charge_id")
             hand_over_activities(volunteer_id, successor["_id"], caller, context=context)
 
         if form.sent and form.attempt(submit):
+            if is_keeping:
+                return done(request.path, "已保留其负责人身份。", "She stays in charge.")
             return done(request.path, "活动已移交。", "The activities have been handed over.")
         return show(
             "publishing/hand_over.html",
@@ -46,6 +54,7 @@ def pages(context: Context) -> Pages:
             person=person,
             is_merged=kept is not None,
             activities=activities,
+            has_lost_role=is_active and any(row.get("charge_ended") for row in activities),
         )
 
     return routes

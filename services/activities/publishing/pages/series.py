@@ -5,11 +5,11 @@ from typing import Any
 
 from flask import Response, request
 
-from services.activities.applicants import pages as applicants_pages
 from services.activities.context import Context
-from services.activities.programme.api import Reason
 from services.activities.programme.domain.courses import get_course_terms
 from services.activities.programme.domain.weekly_series import MAX_WEEKS
+from services.activities.programme.operations.permissions import get_activity_in_scope
+from services.activities.programme.operations.series import list_later_weeks
 from services.activities.programme.pages import STATUS_BADGES
 from services.activities.programme.views import get_managed_activity
 from services.activities.publishing.api import RepeatInput
@@ -22,6 +22,8 @@ from services.activities.publishing.operations.series import (
     repeat_weekly,
     weeks_ahead,
 )
+from services.activities.publishing.pages.actions import confirm_cancellation
+from shared.impacts.domain import Consent
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.web import allow, current
 from shared.web.problems import language
@@ -79,23 +81,24 @@ def pages(context: Context) -> Pages:
             summary=summarise_weeks(form.result or []),
         )
 
-    @routes.post("/<string:activity_id>/series/cancel")
+    @routes.route("/<string:activity_id>/series/cancel", methods=["GET", "POST"])
     @allow("organiser")
-    def cancel_remaining_weeks(activity_id: str) -> Any:
-        form = Form()
+    def cancel_remaining_weeks(activity_id: str) -> Response:
+        activity = get_activity_in_scope(activity_id, current(), context.store)
 
-        def submit() -> Any:
-            message = CancelActivity(activity_id, form.load(Reason())["reason"], current())
-            return cancel_series(message, context=context)
+        def run(reason: str, consent: Consent) -> Response:
+            message = CancelActivity(activity_id, reason, current(), consent)
+            zh, en = summarise_weeks(cancel_series(message, context=context))
+            return done(
+                f"/organise/{activity_id}",
+                f"已取消{zh}，报名者会收到通知。",
+                f"Cancelled: {en}. Everyone who signed up will be notified.",
+            )
 
-        if not form.attempt(submit):
-            return applicants_pages.render_page(activity_id, form, context)
-        zh, en = summarise_weeks(form.result)
-        return done(
-            f"/organise/{activity_id}",
-            f"已取消{zh}，报名者会收到通知。",
-            f"Cancelled: {en}. Everyone who signed up will be notified.",
-        )
+        later = len(list_later_weeks(activity, context.store))
+        subject = t(f"本次和以后的 {later} 次", f"This date and {later} more")
+        title = t("取消这一次和以后各次", "Cancel this and all later dates")
+        return confirm_cancellation(title, activity, run, context, subject=subject)
 
     return routes
 

@@ -4,7 +4,8 @@ The document is also a per-person lock. Every transaction that signs up, promote
 volunteer writes it, so they are serialised and accepted shifts cannot overlap.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from datetime import date
 from typing import Any, cast
 
 from pymongo import ASCENDING, IndexModel, UpdateOne
@@ -14,6 +15,9 @@ from services.activities.programme.domain.records import Activity
 from services.activities.replicas.domain import BusyTime, CalendarFetch, VolunteerReplica
 from shared.context import command_key
 from shared.contracts.volunteer_fields import MERGE_FIELDS, ON_ROSTER
+from shared.people.profiles import merged_profile_ids
+from shared.people.shared_names import is_left_off, may_be_named
+from shared.replicas.left_off_names import LeftOffNames
 from shared.replicas.volunteers import TypedReplica
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import OutboxEntry
@@ -55,6 +59,8 @@ _FIELDS = (
     "claimant_ids",
     "closed",
     "died_on",
+    "roles",
+    "ended_roles",
     *MERGE_FIELDS,
     *(field.name for field in ON_ROSTER),
 )
@@ -67,6 +73,7 @@ class People(TypedReplica[VolunteerReplica]):
 
     def __init__(self, database: Db) -> None:
         super().__init__(database, COLLECTION, "volunteer_id", _FIELDS, _LOCAL_DEFAULTS)
+        self._left_off_names = LeftOffNames(database)
 
     def require(self, volunteer_id: str, session: ClientSession | None = None) -> VolunteerReplica:
         """Return a person who must exist. Raises LookupError if the reference is broken."""
@@ -74,6 +81,20 @@ class People(TypedReplica[VolunteerReplica]):
         if person is None:
             raise LookupError(f"no person {volunteer_id}")
         return person
+
+    def profile_ids(self, volunteer_ids: Collection[str]) -> dict[str, set[str]]:
+        """Return for each person her own id and those of the profiles merged with hers."""
+        people = self.get_many(volunteer_ids)
+        return {key: merged_profile_ids(people.get(key, {"_id": key})) for key in volunteer_ids}
+
+    def shareable_names(self, volunteer_ids: Iterable[str], today: date) -> dict[str, str]:
+        """Return the names that a shared list may show, by id. The other people are left out."""
+        left_off_ids = self._left_off_names.ids()
+        return {
+            key: person["name"]
+            for key, person in self.get_many(volunteer_ids).items()
+            if may_be_named(person, left_off_ids, today)
+        }
 
     def find_kept_ids(self, search: Document) -> list[str]:
         """Return the profiles into which the duplicates that match ``search`` are merged."""
@@ -151,14 +172,17 @@ class People(TypedReplica[VolunteerReplica]):
     def contacts_by_activity(self, activities: Iterable[Activity]) -> dict[str, dict[str, str]]:
         """Return the name and phone of each activity's person in charge, by activity id.
 
-        The name and personal phone of someone who has left or is suspended are withheld.
+        The name and personal phone are withheld if she has left, is suspended, is in charge no
+        longer, or has her name left off shared lists.
         """
         rows, contacts = list(activities), {}
         people = self.get_many({row["person_in_charge_id"] for row in rows})
+        left_off_ids = self._left_off_names.ids() if rows else frozenset()
         for row in rows:
             person = people.get(row["person_in_charge_id"], {"name": "", "phone": None})
             name, phone = person["name"], row["contact"] or person["phone"]
-            if person.get("status", "active") != "active":
+            is_gone = person.get("status", "active") != "active" or row.get("charge_ended")
+            if is_gone or ("_id" in person and is_left_off(person, left_off_ids)):
                 is_personal = _normalise_phone(row["contact"]) == _normalise_phone(person["phone"])
                 name, phone = "", None if is_personal else row["contact"]
             contacts[row["_id"]] = {"name": name, "phone": phone or "—"}

@@ -18,9 +18,9 @@ from services.activities.schedule.pages.scope import Scope, load_scope
 from services.activities.schedule.pages.selection import PATHS, Selection, Span, read_selection
 from services.activities.schedule.views import MAX_SHIFTS, list_shifts, list_short_shifts
 from shared.pages import Bilingual, Form, Pages, show, t
-from shared.replicas.office_calendar import official_calendar
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
+from shared.time.public_holidays import official_calendar
 from shared.web import allow, current
 
 _MAX_COMING = 6
@@ -149,7 +149,9 @@ def _build_board(selection: Selection, shift_id: str, caller: Identity, context:
         team_ids | ({shift_filter.team_id} if shift_filter.team_id else set())
     )
     cards = build_cards(shift_filter.apply(shifts), selection, shift_id, context.zone)
-    days, rows, notes = grid.build_days(cards, selection, today), [], []
+    days = grid.build_days(cards, selection, today, context.store.calendar.days())
+    rows = []
+    notes = []
     is_filtered = any((shift_filter.team_id, shift_filter.kind, shift_filter.only_short))
     if selection.span != "month" and selection.filters.get("rows") == "team":
         rows = grid.build_team_rows(cards, selection, teams)

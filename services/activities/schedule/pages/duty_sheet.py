@@ -29,7 +29,7 @@ class Duty(NamedTuple):
     shift: ScheduledShift
     hours: str
     in_charge: str
-    names: dict[str, list[str]]  # by role
+    names: dict[str, list[str | None]]  # by role; None for someone who may not be named
 
 
 class DutySheet(NamedTuple):
@@ -72,7 +72,8 @@ def _build_sheet(selection: Selection, caller: Identity, context: Context) -> Du
     scope = load_scope(caller, selection.organisation_id, store)
     names = read_duty_names(shifts, period, scope.roots, caller, context=context)
     people = store.people.get_many({shift.person_in_charge_id for shift in shifts})
-    in_charge = {key: row["name"] for key, row in people.items() if row["status"] == "active"}
+    active_ids = [key for key, row in people.items() if row["status"] == "active"]
+    in_charge = store.people.shareable_names(active_ids, context.today)
     cards = build_cards(shifts, selection, "", context.zone)
     duties = {
         day: [
@@ -97,7 +98,7 @@ def _build_sheet(selection: Selection, caller: Identity, context: Context) -> Du
         filters=[text for text in filters if text],
         days=[
             (day, duties[day.day])
-            for day in build_days([], selection, context.today)
+            for day in build_days([], selection, context.today, context.store.calendar.days())
             if day.day in duties
         ],
     )

@@ -11,8 +11,8 @@ from services.activities.schedule.pages.selection import Selection
 from services.activities.store import Store
 from shared.pages import t
 from shared.pages.words import on_day, weekday_name
-from shared.replicas.office_calendar import official_calendar
 from shared.storage.mongo import Document
+from shared.time.working_days import WorkingDays
 
 _PER_CELL = {"day": None, "week": 4, "month": 3}
 _PER_DAY = {"day": None, "week": 12, "month": 3}
@@ -45,11 +45,15 @@ class Row(NamedTuple):
     cells: list[Cell]
 
 
-def build_days(cards: Sequence[Card], selection: Selection, today: date) -> list[Day]:
-    calendar, by_day, days = official_calendar(), _group_by_day(cards), []
+def build_days(
+    cards: Sequence[Card], selection: Selection, today: date, calendar: WorkingDays
+) -> list[Day]:
+    by_day = _group_by_day(cards)
+    days = []
     for day in selection.days:
-        is_holiday = day in calendar.free
-        mark = t("休", "Holiday") if is_holiday else t("班", "Workday") * (day in calendar.worked)
+        is_exception = day in calendar.free or day in calendar.worked or day in calendar.overrides
+        is_holiday = is_exception and not calendar.is_working_day(day)
+        mark = t("休", "Holiday") if is_holiday else t("班", "Workday") * is_exception
         href = selection.url("day", date=day.isoformat())
         cell = _build_cell(by_day[day], _PER_DAY[selection.span], href)
         days.append(

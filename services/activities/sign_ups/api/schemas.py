@@ -7,6 +7,7 @@ from marshmallow import Schema, fields, post_load, validate
 from services.activities.context import Context
 from services.activities.programme.api import OptionalReason
 from services.activities.sign_ups.domain import questions
+from services.activities.sign_ups.domain.companions import MAX_CHILDREN_ALONG
 from services.activities.sign_ups.domain.families import MAX_CHILDREN
 from services.activities.sign_ups.domain.roster_rows import EXTRA_FIELDS, STATUS_LABELS
 from services.activities.sign_ups.operations.form import choose_children, read_new_children
@@ -162,6 +163,12 @@ class DeclineInput(OptionalReason):
     again = YesNo(load_default=None, allow_none=True)
 
 
+class ChildrenAlongInput(Input):
+    """The number of children who come along. They take no place and earn no hours."""
+
+    count = WholeNumber(required=True, min=0, max=MAX_CHILDREN_ALONG)
+
+
 class MoveInput(Input):
     """The target of a move within an activity. ``shift_id`` defaults to the current shift."""
 
@@ -215,6 +222,7 @@ class SignUpAnswer(Schema):
     contact = fields.Nested(ContactAnswer(), required=True, allow_none=True)
     signed_up_at = Instant(required=True)
     overlaps = fields.Nested(OverlapAnswer(), required=True, allow_none=True)
+    children_along = fields.Integer(required=True, dump_default=0)
 
 
 class SignUpsAnswer(Schema):
@@ -260,6 +268,7 @@ class RosterLine(Schema):
     guardian = fields.String(
         required=True, allow_none=True, metadata={"description": "The name, in a family sign-up."}
     )
+    children_along = fields.Integer(required=True, dump_default=0)
     signed_up_at = Instant(required=True)
     present = fields.Boolean(required=True, metadata={"description": "Currently checked in."})
     check_in_at = Instant(required=True, allow_none=True)

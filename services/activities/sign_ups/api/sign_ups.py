@@ -21,6 +21,7 @@ from services.activities.sign_ups.api.schemas import (
 )
 from services.activities.sign_ups.domain.questions import get_form, get_responses
 from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.operations.companions import set_children_along
 from services.activities.sign_ups.operations.decisions import Accept, Decline, accept, decline
 from services.activities.sign_ups.operations.emergency_contacts import list_emergency_contacts
 from services.activities.sign_ups.operations.form import list_children, save_form, save_responses
@@ -118,6 +119,21 @@ def sign_up_blueprint(context: Context) -> Blueprint:
         """
         message = MoveSignUp(sign_up_id, current(), **body)
         row = move_sign_up(message, context=context)
+        return _serialise_for_caller(row, context)
+
+    return routes
+
+
+def companion_blueprint(context: Context) -> Blueprint:
+    routes = Blueprint("children_along", __name__, url_prefix="/api/v1/sign-ups")
+
+    @routes.post("/<string:sign_up_id>/children-along")
+    @allow("volunteer")
+    @routes.arguments(schemas.ChildrenAlongInput())
+    @routes.response(200, SignUpAnswer())
+    def note_children_along(body: JsonDict, sign_up_id: str) -> sign_ups_views.SignUpView:
+        """Set how many children come along, as the volunteer or as her organiser."""
+        row = set_children_along(sign_up_id, body["count"], current(), context=context)
         return _serialise_for_caller(row, context)
 
     return routes

@@ -12,12 +12,14 @@ from services.activities.programme.domain.records import Activity, Shift
 from services.activities.replicas.domain import BusyTime, VolunteerReplica
 from services.activities.sign_ups.domain import rules
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
+from services.activities.sign_ups.domain.terminations import status_unless_cancelled
 from shared.contracts.activity_fields import ON_ROSTER
 from shared.fields import field_values
+from shared.language import stored_texts
 
 UPDATED, CANCELLED, RESTORED, RETRY_LATER = "follows", "cancelled", "restored", "later"
 _TYPO_SIMILARITY = 0.75
-POSTPONED_REASON = "活动改期 · the shift was postponed"
+POSTPONED_REASON = stored_texts.POSTPONED
 
 _NOTIFIED_FIELDS = {
     "activity_title": "title",
@@ -93,6 +95,24 @@ def get_cancellation(activity: Activity, shift: Shift) -> tuple[str | None, date
     return None
 
 
+def is_held(activity: Activity, shift: Shift) -> bool:
+    """Return whether the shift is going ahead, or was over before its cancellation."""
+    cancellation = get_cancellation(activity, shift)
+    if cancellation is None:
+        return True
+    since = cancellation[1]
+    return since is not None and shift["end"] <= since
+
+
+def has_own_restoration_notice(row: SignUp) -> bool:
+    """Return whether a duty's one message could not state this restored sign-up truthfully.
+
+    That message says "you are on duty", which is false for the waitlist, and uncertain for a
+    family, whose places come back together or not at all.
+    """
+    return status_unless_cancelled(row) != "accepted" or bool(row.get("guardian_id"))
+
+
 def active_shift_ids(activity: Activity) -> list[str]:
     """Return the ids of the shifts that are not cancelled."""
     return [
@@ -114,10 +134,8 @@ def decide_outcome(
     shift = next(
         candidate for candidate in activity["shifts"] if candidate["shift_id"] == row["shift_id"]
     )
-    cancellation = get_cancellation(activity, shift)
-    if cancellation:
-        since = cancellation[1]
-        return UPDATED if since and shift["end"] <= since else CANCELLED
+    if get_cancellation(activity, shift):
+        return UPDATED if is_held(activity, shift) else CANCELLED
     if row["status"] == "cancelled":
         return RESTORED
     if row["status"] != "accepted" or person is None:

@@ -7,7 +7,18 @@ from typing import Any, Final
 from services.activities.programme.domain.payloads import format_timestamp
 from services.activities.programme.domain.records import required
 from services.activities.programme.domain.role_credits import get_credit_type
-from services.activities.sign_ups.domain.records import Interval, KeyUsed, OpenCheckIn, SignUp
+from services.activities.sign_ups.domain.records import (
+    Interval,
+    KeyUsed,
+    OpenCheckIn,
+    SignUp,
+    SignUpChanges,
+)
+from services.activities.sign_ups.domain.witnesses import (
+    all_recorders,
+    arrival_recorders,
+    with_recorders,
+)
 from shared.refusal import Conflict, Forbidden
 
 FORGOTTEN = "forgotten_check_out"
@@ -44,8 +55,11 @@ class CheckOutForgotten(Conflict):
 class OwnAttendance(Forbidden):
     """Raised when an organiser tries to record their own attendance."""
 
-    zh = "不能为自己登记考勤，请由另一位负责人操作。"
-    en = "You cannot record your own attendance. Ask another organiser to do it."
+    zh = "不能为自己登记考勤，请由另一位负责人操作，或在结束后申请补录本人时长。"
+    en = (
+        "You cannot record your own attendance. Ask another organiser to do it, or request your "
+        "hours once the activity has ended."
+    )
 
 
 def check_not_own_attendance(recorder: str, volunteer_id: str) -> None:
@@ -81,8 +95,17 @@ def new_check_in(
 def check_in_from_interval(interval: Interval) -> OpenCheckIn:
     """Rebuild the open check-in from which a closed interval was made."""
     at, by = interval["check_in_at"], interval["checked_in_by"]
-    recorder, key_name = interval["recorded_by"], interval.get("api_key")
+    recorder = next(iter(arrival_recorders(interval)), None)
+    key_name = interval.get("api_key") if recorder == interval["recorded_by"] else None
     return new_check_in(interval["attendance_id"], at, by, recorder, key_name)
+
+
+def origins_after_reopening(row: SignUp, old_id: str, new_id: str) -> SignUpChanges:
+    """Return the change that keeps a reopened check-in with the profile that it was made for."""
+    origins = row.get("attendance_origins", {})
+    if old_id not in origins:
+        return {}
+    return {"attendance_origins": origins | {new_id: origins[old_id]}}
 
 
 def check_can_still_check_out(row: SignUp, at: datetime) -> None:
@@ -130,7 +153,9 @@ def close_interval(
     }
     if name := key_name if recorder else opened.get("api_key"):
         interval["api_key"] = name
-    return interval
+    # Whoever undid the ending is the reason why the system closes it this late.
+    departure_recorder = opened.get("reopened_by") if by == "system" else recorder
+    return with_recorders(interval, [opened["recorded_by"]], [departure_recorder])
 
 
 def auto_close_interval(row: SignUp) -> Interval:
@@ -155,9 +180,14 @@ def is_closed_by_ending(interval: Interval) -> bool:
     )
 
 
+def journal_number(interval: Interval) -> int:
+    """Return the number of the latest journal: even for a credit, and odd for its reversal."""
+    return int(interval.get("journal_id", "0").rpartition("-")[2])
+
+
 def is_reversed(interval: Interval) -> bool:
     """Return whether a coordinator reversed the credit; see ``journal_id`` in the hours events."""
-    return int(interval.get("journal_id", "0").rpartition("-")[2]) % 2 == 1
+    return journal_number(interval) % 2 == 1
 
 
 def first_check_in_time(row: SignUp, intervals: Iterable[Interval]) -> datetime | None:
@@ -214,6 +244,8 @@ def attendance_data(row: SignUp, interval: Interval) -> dict[str, Any]:
         "gives": get_credit_type(row),
         "team_ids": row["team_ids"],
     }
+    if others := [key for key in all_recorders(interval) if key != interval["recorded_by"]]:
+        data["also_recorded_by"] = others
     if row.get("identified") is False:
         data["identified"] = False
     if origin := row.get("attendance_origins", {}).get(interval["attendance_id"]):

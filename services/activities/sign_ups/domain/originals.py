@@ -24,7 +24,7 @@ Originals = dict[str, SignUp]
 """Places and responses by the id of the profile that each belongs to."""
 
 _STATE_FIELDS = ("status", "queue", "reason", "ended", "marks", "role_id", "role", "gives")
-PLACE_FIELDS = (*_STATE_FIELDS, "signed_up_by", "left_course", "guardian_id")
+PLACE_FIELDS = (*_STATE_FIELDS, "signed_up_by", "left_course", "guardian_id", "children_along")
 OWN_FIELDS = (
     *PLACE_FIELDS,
     *questions.FORM_FIELDS,
@@ -155,7 +155,7 @@ def _follow(original: SignUp, current: SignUp, best: SignUp, origins: Collection
         if current["status"] in ACTIVE_STATUSES:
             part["ended_for"] = None
     if origin == holder:
-        part |= pick(current, ["left_course"])
+        part |= pick(current, ["left_course"]) | _edited_children(current, best)
     has_ended = current["status"] in ("withdrawn", "cancelled") and current.get("ended")
     if not has_ended or pick(current, ("status", "ended")) == pick(best, ("status", "ended")):
         return part
@@ -170,6 +170,11 @@ def _follow(original: SignUp, current: SignUp, best: SignUp, origins: Collection
     if terminations.is_ended_by_person(current) and origin != holder:
         part["ended_for"] = holder
     return part
+
+
+def _edited_children(current: SignUp, best: SignUp) -> SignUpChanges:
+    is_edited = current.get("children_along", 0) != best.get("children_along", 0)
+    return pick(current, ["children_along"]) if is_edited else {}
 
 
 def succession_fields(

@@ -16,6 +16,7 @@ from services.activities.sign_ups.domain.records import (
     SignUp,
     SignUpChanges,
 )
+from shared.language.stored_texts import REMARK
 from shared.refusal import Invalid
 
 MAX_QUESTIONS = 10
@@ -112,7 +113,7 @@ def answers_to(question_id: str, row: SignUp) -> list[Answer]:
 def with_remark(row: SignUp, text: str) -> SignUpChanges:
     """Return the sign-up's answers with ``text`` in place of any earlier remark."""
     others = [answer for answer in row.get("answers", ()) if answer["question_id"] != REMARK_ID]
-    remark: Answer = {"question_id": REMARK_ID, "question": "备注 · Remark", "answer": text}
+    remark: Answer = {"question_id": REMARK_ID, "question": REMARK, "answer": text}
     return {"answers": [*others, remark]}
 
 

@@ -5,10 +5,18 @@ changed ones. A stored document has every key that is not listed as optional.
 """
 
 from datetime import datetime
-from typing import NotRequired, TypedDict
+from typing import Literal, NotRequired, TypedDict
 
 BACK_ENTRY = "back_entry"
 """The check-in and check-out method of a back-entry."""
+
+
+EndingCause = Literal["leave", "cover", "death", "excuse"]
+"""Why a sign-up ended, where something later depends on that.
+
+Leave that is called off and a death that is taken back restore it. After one-off cover, copying a
+duty's month gives the shift back to its usual person. An excused absence leaves no child alone.
+"""
 
 
 class Answer(TypedDict):
@@ -51,6 +59,7 @@ class OpenCheckIn(DeviceData, KeyUsed):
     held_at: NotRequired[datetime]  # when an ordinary check-in became a bridge
     held_by: NotRequired[str]  # the method of that scan
     counts_from: NotRequired[datetime]  # the end of the bridge that leads to this check-in
+    reopened_by: NotRequired[str]  # who undid a colleague's ending of it
 
 
 class EndingTrace(TypedDict):
@@ -60,8 +69,10 @@ class EndingTrace(TypedDict):
     revision: int  # as the ending left it; an undo keeps a later correction
     was: str  # open | closed | missing
     is_edited: bool  # the organiser changed its times
+    added_mark: NotRequired[bool]  # that edit gave the sign-up its mark "corrected"
     before: "Interval"
     opened: OpenCheckIn | None
+    voiding_journal: NotRequired[int]  # the number of the reversal that a voiding caused
 
 
 class Interval(KeyUsed):
@@ -72,7 +83,9 @@ class Interval(KeyUsed):
     check_out_at: datetime
     checked_in_by: str  # the method
     checked_out_by: str
-    recorded_by: str | None
+    recorded_by: str | None  # the organiser who last changed it
+    arrival_recorded_by: NotRequired[list[str]]  # see witnesses.py
+    departure_recorded_by: NotRequired[list[str]]
     reason: str | None  # for a correction or an early automatic check-out
     revision: int
     void: bool
@@ -94,6 +107,7 @@ class TerminationDetails(TypedDict):
     was: str  # previous status
     queue: int | None  # previous waitlist number
     handed_over: NotRequired[bool]  # a stand-in took the place
+    cause: NotRequired[EndingCause]
 
 
 class StandInOffer(TypedDict):
@@ -185,6 +199,7 @@ class SignUp(TypedDict, total=False):
     own_response_keys: list[str]  # those that the child changed last; see authorship.py
     answers: list[Answer]
     emergency_contact: EmergencyContact | None  # for the person in charge only
+    children_along: int  # children who come with her, and take no place and earn no hours
     left_course: bool  # a lesson that was too late to cancel when the learner left the course
     team_waived: bool  # admitted from outside the activity's teams
     unmet: list[str]  # requirements that the volunteer no longer meets

@@ -119,6 +119,7 @@ class RosterRow(TypedDict):
     signed_up_at: datetime
     answers: list[Answer]
     guardian: str | None  # the guardian's name, for a family sign-up
+    children_along: int
     marks: list[str]
     removed: bool
     present: bool
@@ -188,6 +189,7 @@ def serialise_roster_row(row: SignUp, whole_phone: bool, guardian: str | None = 
         "signed_up_at": row["signed_up_at"],
         "answers": row.get("answers", []) if whole_phone else [],
         "guardian": guardian if whole_phone else None,
+        "children_along": row.get("children_along", 0),
         "sign_up_id": row["_id"],
         "gives": get_credit_type(row),
         "marks": roster_flags(row),

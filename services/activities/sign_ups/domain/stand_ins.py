@@ -2,7 +2,8 @@
 
 The offer is stored on the giver's sign-up, and holds only while that is the place which was
 offered. A check-in, an end, a move, a notified change or a merge into another profile therefore
-closes it without writing to it. So does a new generation of the giver's account.
+closes it without writing to it. So does a new generation of the giver's account. Only a
+cancellation that is taken back renews it.
 """
 
 from collections.abc import Sequence
@@ -10,7 +11,7 @@ from datetime import datetime, timedelta
 
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.sign_ups.domain import rules
-from services.activities.sign_ups.domain.records import SignUp, StandInOffer
+from services.activities.sign_ups.domain.records import SignUp, SignUpChanges, StandInOffer
 from shared.refusal import Conflict
 
 STAND_IN = "stand_in"
@@ -64,6 +65,18 @@ def is_offered(row: SignUp) -> bool:
         and row["status"] == "accepted"
         and not rules.has_attendance(row)
     )
+
+
+def renewed_offer(row: SignUp, restored: SignUpChanges) -> SignUpChanges:
+    """Return the update that keeps a cancelled sign-up's offer, if it returns at the same time.
+
+    Otherwise the shift would look covered by a volunteer who has said that she cannot come.
+    """
+    after: SignUp = {**row, **restored}
+    was_offered = is_offered({**after, "bound_at": _bound_at(row)})
+    if not was_offered or (after["start"], after["end"]) != (row["start"], row["end"]):
+        return {}
+    return {"stand_in_offer": {**row["stand_in_offer"], "bound_at": after["bound_at"]}}
 
 
 def is_open(row: SignUp, now: datetime, generation: int) -> bool:

@@ -8,11 +8,13 @@ from services.activities.programme.domain.payloads import format_timestamp
 from services.activities.programme.domain.records import required
 from services.activities.sign_ups.domain.intervals import auto_close_interval, close_interval
 from services.activities.sign_ups.domain.records import (
+    EndingCause,
     Interval,
     SignUp,
     SignUpChanges,
     TerminationDetails,
 )
+from shared.language import stored_texts
 
 ACTIVITY, SUSPENSION, LEAVING = "activity", "suspension", "leaving"
 """System causes. Sign-ups are restored when a cancellation or suspension is undone."""
@@ -21,7 +23,7 @@ FAMILY = "family"
 
 VOLUNTEER = "volunteer"
 
-MOVED_REASON = "调到其他场次 · moved to another shift"
+MOVED_REASON = stored_texts.MOVED
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,6 +43,7 @@ class Termination:
     dates: int = 1
     handed_over: bool = False  # to a stand-in
     is_summarised: bool = False  # a duty's one message covers it
+    cause: EndingCause | None = None
 
 
 def termination_fields(row: SignUp, termination: Termination) -> SignUpChanges:
@@ -54,6 +57,8 @@ def termination_fields(row: SignUp, termination: Termination) -> SignUpChanges:
     }
     if termination.handed_over:
         details["handed_over"] = True
+    if termination.cause:
+        details["cause"] = termination.cause
     return {
         "status": termination.status,
         "queue": None,
@@ -68,6 +73,11 @@ def ended_by(row: SignUp) -> str | None:
     return ended["by"] if ended else None
 
 
+def ending_cause(row: SignUp) -> EndingCause | None:
+    ended = row.get("ended")
+    return ended.get("cause") if ended else None
+
+
 def is_ended_by_person(row: SignUp) -> bool:
     """Return whether the volunteer's own wish or status ended the sign-up."""
     return (
@@ -78,10 +88,10 @@ def is_ended_by_person(row: SignUp) -> bool:
 
 
 def is_restorable(row: SignUp) -> bool:
-    """Return whether undoing a cancellation, suspension or decision would bring it back."""
+    """Return whether undoing a cancellation, suspension, death or decision would bring it back."""
     if row["status"] == "declined":
         return ended_by(row) not in (VOLUNTEER, LEAVING, FAMILY)
-    return ended_by(row) in (ACTIVITY, SUSPENSION)
+    return ended_by(row) in (ACTIVITY, SUSPENSION) or ending_cause(row) == "death"
 
 
 def final_fields(row: SignUp, by: str) -> SignUpChanges:
@@ -93,7 +103,9 @@ def final_fields(row: SignUp, by: str) -> SignUpChanges:
         "was": "applied",
         "queue": None,
     }
-    return {"ended": {**ended, "by": by}}
+    final: TerminationDetails = {**ended, "by": by}
+    final.pop("cause", None)
+    return {"ended": final}
 
 
 def restored_fields(row: SignUp) -> SignUpChanges:

@@ -6,6 +6,7 @@ records, so events may repeat or arrive in any order.
 """
 
 from collections.abc import Collection, Iterable
+from dataclasses import replace
 from datetime import datetime
 from functools import partial
 from itertools import islice
@@ -48,9 +49,36 @@ def recheck_activity(activity_id: str, *, context: Context) -> None:
 
 def recheck_teams(team_ids: Collection[str], *, context: Context) -> None:
     """Recheck the activities for these teams, which may have been dissolved or restored."""
-    for activity in context.store.activities.unfinished(context.clock(), brief=True):
-        if any(team_id in team_ids for team_id in activity["team_ids"]):
-            recheck_activity(activity["_id"], context=context)
+    for activity_id in _list_activities_for(team_ids, context):
+        recheck_activity(activity_id, context=context)
+
+
+def list_flagged_without_team(team_id: str, context: Context) -> list[SignUp]:
+    """Return the sign-ups that ``recheck_teams`` would flag if this team were dissolved."""
+    store = context.store
+    activities = store.activities.get_many(set(_list_activities_for([team_id], context)))
+    rows = list(store.sign_up_sync.list_live_for_activities([*activities]))
+    people = store.people.get_many({row["volunteer_id"] for row in rows})
+    requirements = {}
+    for activity_id, activity in activities.items():
+        present = load_requirements(activity, context)
+        dissolved = present.dissolved_teams | {team_id}
+        requirements[activity_id] = replace(present, dissolved_teams=dissolved)
+    return [
+        row
+        for row in rows
+        if (person := people.get(row["volunteer_id"]))
+        and "unmet" in _corrections(row, person, requirements[row["activity_id"]], context)
+    ]
+
+
+def _list_activities_for(team_ids: Collection[str], context: Context) -> list[str]:
+    """Return the ids of the unfinished activities that are open to one of these teams."""
+    return [
+        activity["_id"]
+        for activity in context.store.activities.unfinished(context.clock(), brief=True)
+        if any(team_id in team_ids for team_id in activity["team_ids"])
+    ]
 
 
 def recheck_everyone(*, context: Context) -> None:

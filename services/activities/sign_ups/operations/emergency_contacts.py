@@ -1,6 +1,7 @@
 """Show emergency contacts to the person in charge, and delete them after the shift."""
 
 from services.activities.context import Context
+from services.activities.programme.domain.charge import charge_holder_id
 from services.activities.programme.operations.permissions import require_managed_activity
 from services.activities.sign_ups.domain.originals import list_contacts
 from services.activities.sign_ups.domain.questions import CONTACT_RETENTION
@@ -26,7 +27,7 @@ def list_emergency_contacts(activity_id: str, by: Identity, *, context: Context)
     Raises NoSuchActivity, OutOfScope, NotInCharge.
     """
     activity = require_managed_activity(activity_id, by, store=context.store)
-    if not by.holds(activity["person_in_charge_id"]):
+    if not by.holds(charge_holder_id(activity)):
         raise NotInCharge()
     criteria = Criteria(activity_id=activity_id)
     access = authorise_roster(criteria, by, context=context)

@@ -198,7 +198,18 @@ def list_children(caller: Identity, context: Context) -> list[Child]:
 
 
 def admits_children(activity: Activity) -> bool:
+    """Return whether pages offer children a place of their own. At a duty they only come along."""
+    if activity.get("duty_id") and activity.get("minimum_age") is None:
+        return False
     return (activity.get("minimum_age") or 0) < ADULT_AGE and not activity.get("course")
+
+
+def list_serving_children(
+    caller: Identity | None, activity: Activity, context: Context
+) -> list[Child]:
+    """Return the caller's children whom the activity's pages offer to sign up with her."""
+    is_adults_duty = activity.get("duty_id") and not admits_children(activity)
+    return [] if caller is None or is_adults_duty else list_children(caller, context)
 
 
 def may_hide_children(caller: Identity | None, activity: Activity) -> bool:

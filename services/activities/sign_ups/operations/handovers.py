@@ -33,6 +33,8 @@ def notify_organiser(
     giver: SignUp, activity: Activity, change: str, transaction: TransactionContext
 ) -> None:
     """Report a step of an offer. ``report_cover`` follows up on whatever outdates the message."""
+    if activity.get("charge_ended"):
+        return
     reported: ReportedOffer = {"change": change, "recipient_id": activity["person_in_charge_id"]}
     transaction.store.places.note_offer(
         counter_id(giver["shift_id"], giver["role_id"]),

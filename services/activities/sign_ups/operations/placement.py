@@ -146,5 +146,6 @@ def carried_fields(source: SignUp) -> SignUpChanges:
         "guardian_origin": source.get("guardian_origin"),
         "answered_by": source.get("answered_by"),
         "own_response_keys": source.get("own_response_keys", []),
+        "children_along": source.get("children_along", 0),
         **questions.get_responses(source),
     }

@@ -19,6 +19,7 @@ from services.activities.replicas.domain import VolunteerReplica
 from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.domain import edit_effects, enrolment, families, payloads, rules
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
+from services.activities.sign_ups.domain.stand_ins import renewed_offer
 from services.activities.sign_ups.domain.terminations import (
     ACTIVITY,
     FAMILY,
@@ -251,6 +252,7 @@ def _restore_rows(
             continue
         previous_status = required(row["ended"])["was"]
         fields: SignUpChanges = {**target, **restored_fields(row), "bound_at": now}
+        fields |= renewed_offer(row, fields)
         after: SignUp = {**row, **fields}
         extra: dict[str, Any] = {
             "restored": True,
@@ -258,6 +260,8 @@ def _restore_rows(
         }
         if previous_status == "waitlisted":
             extra["position"] = context.store.sign_up_sync.waitlist_position(after)
+        if _is_summarised(activity) and not edit_effects.has_own_restoration_notice(row):
+            extra["summarised"] = True
         lesson_count = lessons[row["_id"]]
         extra |= {"lessons": lesson_count} if lesson_count > 1 else {}
         notice = placement_notice(

@@ -1,7 +1,7 @@
-"""Restore sign-ups when a suspension is lifted, waitlisting the volunteer if the role is full.
+"""Restore the sign-ups that a suspension or a recorded death ended, once that is taken back.
 
-Suspending a volunteer ends their sign-ups. A placement is the status that a sign-up gets back:
-accepted, waitlisted (with a position) or pending.
+A placement is the status that a sign-up gets back: accepted, pending, or waitlisted with a position
+if the role has filled up meanwhile.
 """
 
 from collections.abc import Iterable
@@ -13,7 +13,7 @@ from services.activities.programme.domain.records import required
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.sign_ups.domain import eligibility, enrolment, families, rules
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
-from services.activities.sign_ups.domain.terminations import ended_by
+from services.activities.sign_ups.domain.terminations import SUSPENSION, ended_by, ending_cause
 from services.activities.sign_ups.operations.guardians import find_guardian
 from services.activities.sign_ups.operations.placement import Placement
 from services.activities.sign_ups.operations.requirements import load_requirements
@@ -26,12 +26,11 @@ from services.activities.sign_ups.store.changes import Change
 from shared.refusal import Refusal
 
 
-def restore_sign_ups(
-    sign_up_ids: Iterable[str], cause: str, transaction: TransactionContext
-) -> None:
-    """Restore a volunteer's sign-ups for one course or series, with one notification.
+def restore_sign_ups(sign_up_ids: Iterable[str], transaction: TransactionContext) -> list[str]:
+    """Restore a volunteer's sign-ups for one course or series, and return the restored ids.
 
-    Shifts that have started or now clash are skipped, as are those where a child would be alone.
+    She gets one notification. Shifts that have started or now clash are skipped, as are those where
+    a child would be alone.
     """
     rows = transaction.store.sign_ups.list_by_ids(sign_up_ids, transaction.session)
     bookings = Bookings(transaction.store, transaction.session)
@@ -52,7 +51,6 @@ def restore_sign_ups(
         if (
             placement := _try_restore(
                 row,
-                cause,
                 transaction,
                 allow_accept=course_free or get_credit_type(row) != TRAINING,
             )
@@ -66,6 +64,9 @@ def restore_sign_ups(
         lesson_count, position = lessons[row["_id"]], placement.position
         extra: dict[str, Any] = {"restored": True} | ({"position": position} if position else {})
         extra |= {"lessons": lesson_count} if lesson_count > 1 else {}
+        if ending_cause(row) == "death":  # the inbox may not know yet that her account is open
+            person = transaction.store.people.require(row["volunteer_id"], transaction.session)
+            extra["reopened_revision"] = person["revision"]
         fields: SignUpChanges = {
             **families.guardian_fields(row),
             "status": placement.status,
@@ -81,14 +82,15 @@ def restore_sign_ups(
         changes.append(Change(row, fields, transaction.now, notice if lesson_count else None))
     for change in combine_notices(changes):
         transaction.store.sign_ups.apply(change, transaction.session)
+    return [change.row["_id"] for change in changes]
 
 
 def _try_restore(
-    row: SignUp, cause: str, transaction: TransactionContext, *, allow_accept: bool
+    row: SignUp, transaction: TransactionContext, *, allow_accept: bool
 ) -> Placement | None:
     """Return the sign-up's restored placement, or None if it cannot be restored."""
     store, session, now = transaction.store, transaction.session, transaction.now
-    if ended_by(row) != cause:
+    if ended_by(row) != SUSPENSION and ending_cause(row) != "death":
         return None
     activity = store.activities.require(row["activity_id"], session)
     person = store.people.require(row["volunteer_id"], session)

@@ -184,8 +184,9 @@ def release(
     for_relatives = termination if termination.by == "organiser" else for_family
     endings: dict[str, tuple[SignUp, Termination]] = {}
     for row in rows:
-        # Lifting a suspension must not bring back one member of a family alone.
-        is_final = row.get("guardian_id") and termination.by == SUSPENSION
+        # Undoing a suspension or a death must not bring back one member of a family alone.
+        can_be_undone = termination.by == SUSPENSION or termination.cause == "death"
+        is_final = row.get("guardian_id") and can_be_undone
         endings[row["_id"]] = row, for_family if is_final else termination
     for row in rows:
         for member in filter(rules.may_be_released, list_party(row, store, session)[1:]):

@@ -16,7 +16,7 @@ from services.activities.sign_ups.operations import series
 from services.activities.sign_ups.operations.form import (
     can_name_children,
     is_minor,
-    list_children,
+    list_serving_children,
     may_hide_children,
     save_responses,
 )
@@ -80,7 +80,7 @@ def pages(context: Context) -> Pages:
             roles=roles,
             dates=dates,
             booked=booked,
-            children=[] if is_course else list_children(current(), context),
+            children=[] if is_course else list_serving_children(current(), activity, context),
             may_hide_children=not is_course and may_hide_children(current(), activity),
             sign_up_form=questions.get_form(activity),
             agreement=agreements.get_agreement(activity),

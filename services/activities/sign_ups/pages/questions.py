@@ -6,6 +6,7 @@ from flask import Response
 from marshmallow import ValidationError
 
 from services.activities.context import Context
+from services.activities.programme.domain.charge import charge_holder_id
 from services.activities.programme.pages import show_activity_tab
 from services.activities.programme.views import get_managed_activity
 from services.activities.sign_ups.api.schemas import QuestionInput, SignUpFormInput
@@ -47,7 +48,7 @@ def pages(context: Context) -> Pages:
     def show_emergency_contacts(activity_id: str) -> Response:
         caller = current()
         activity = get_managed_activity(activity_id, caller, store=context.store)
-        is_in_charge = caller.holds(activity["person_in_charge_id"])
+        is_in_charge = caller.holds(charge_holder_id(activity))
         rows = list_emergency_contacts(activity_id, caller, context=context) if is_in_charge else []
         return show_activity_tab(
             "sign_ups/emergency_contacts.html",

@@ -30,7 +30,7 @@ _SIGNATURE = itemgetter("activity_id", "volunteer_id", "version", "method", "gua
 _HAS_AGREEMENT: Document = {"agreements": {"$exists": True}}
 _ACTIVITY_FIELDS = (
     *("agreements", "title", "status", "ends_at", "series", "copied_from", "drafted_under"),
-    *("duty_id", "person_in_charge_id"),
+    *("duty_id", "person_in_charge_id", "charge_ended"),
 )
 
 

@@ -8,7 +8,7 @@ from pymongo.client_session import ClientSession
 
 from services.activities.sign_ups.domain.families import ACCOMPANIED, GUARDIAN_STATUSES
 from services.activities.sign_ups.domain.records import SignUp
-from services.activities.sign_ups.domain.terminations import status_unless_cancelled
+from services.activities.sign_ups.domain.terminations import ending_cause, status_unless_cancelled
 from services.activities.sign_ups.store.sign_ups import COLLECTION, LIVE
 from shared.ids import id_from
 from shared.storage.mongo import Db, Document
@@ -44,6 +44,8 @@ class Families:
         }
         for child in self._rows.find(query, {"outbox": 0}):
             guardian = self._rows.find_one(id_from(child["shift_id"], child["guardian_id"]))
+            if guardian and ending_cause(cast(SignUp, guardian)) == "excuse":
+                continue  # the lesson was over before her absence was excused
             status = guardian and status_unless_cancelled(cast(SignUp, guardian))
             if status not in GUARDIAN_STATUSES["accepted"]:
                 yield cast(SignUp, child)

@@ -6,6 +6,7 @@ from typing import Any, Literal, NamedTuple, cast
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
 
+from services.activities.programme.domain.charge import led_by
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store.activities import BY_STATUS
 from services.activities.programme.store.search import text_filter
@@ -109,7 +110,8 @@ class OrganiserQueries:
         """
         if paths is not None:
             return in_subtrees("organisation_path", paths)
-        return {"$or": [{name: holder_id or ""} for name in ("person_in_charge_id", "created_by")]}
+        created = {"created_by": holder_id or "", "person_in_charge_id": {"$ne": holder_id}}
+        return {"$or": [led_by(holder_id), created]}
 
     def list_in_charge(self, volunteer_id: str, paths: Sequence[str], limit: int) -> list[Activity]:
         """Return the person's drafts and published activities in these subtrees, soonest first."""

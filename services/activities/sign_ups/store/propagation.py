@@ -81,6 +81,15 @@ class SignUpSync:
         query = {"activity_id": {"$in": activity_ids}, "status": {"$in": list(sign_ups.LIVE)}}
         return cast(Iterator[SignUp], self.rows.find(query, {"outbox": 0}, session=session))
 
+    def list_following(self, activity_ids: Sequence[str]) -> list[SignUp]:
+        """Return the sign-ups that follow their shifts: live ones, and those cancelled with one."""
+        states = [
+            {"status": {"$in": list(sign_ups.LIVE)}},
+            {"status": "cancelled", "ended.by": ACTIVITY, "voided": None},
+        ]
+        query = {"activity_id": {"$in": activity_ids}, "$or": states}
+        return cast(list[SignUp], list(self.rows.find(query, {"outbox": 0}).sort("start")))
+
     def list_live_for_people(self, volunteer_ids: Iterable[str], now: datetime) -> Iterator[SignUp]:
         """Return these people's live sign-ups for shifts that are not over."""
         query = {"volunteer_id": {"$in": [*volunteer_ids]}, **_live_filter(now)}

@@ -13,6 +13,7 @@ from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
 from services.activities.sign_ups.domain.records import Decision, SignUp
+from services.activities.sign_ups.domain.terminations import SUSPENSION
 from services.activities.sign_ups.store.writer import COLLECTION as COLLECTION
 from services.activities.sign_ups.store.writer import SignUpWriter
 from shared.context import command_key
@@ -26,7 +27,7 @@ LIVE = ("applied", "accepted", "waitlisted")
 MAX_WAITLIST_COUNT = 1000
 FLAGGED: Document = {"unmet": {"$type": "string"}}
 _IN_FAMILY: Document = {"guardian_id": {"$gt": ""}}
-_HAS_OFFER: Document = {"stand_in_offer": {"$exists": True}}
+HAS_OFFER: Document = {"stand_in_offer": {"$exists": True}}
 _HAS_CONTACT: Document = {"emergency_contact.phone": {"$exists": True}}
 
 
@@ -47,6 +48,11 @@ INDEXES = [
         name="applications",
         partialFilterExpression={"status": "applied"},
     ),
+    IndexModel(
+        [("start", ASCENDING), ("status", ASCENDING)],
+        name="coming_offers",
+        partialFilterExpression=HAS_OFFER,
+    ),
     IndexModel(["end", "organisation_path"], name="flagged", partialFilterExpression=FLAGGED),
     IndexModel(
         [("guardian_id", ASCENDING), ("shift_id", ASCENDING)],
@@ -58,7 +64,7 @@ INDEXES = [
     IndexModel(
         [("activity_id", ASCENDING), ("start", DESCENDING)],
         name="offers",
-        partialFilterExpression=_HAS_OFFER,
+        partialFilterExpression=HAS_OFFER,
     ),
     IndexModel(
         [("end", DESCENDING), ("_id", ASCENDING)],
@@ -103,7 +109,7 @@ class SignUps(SignUpWriter):
         applied = {"status": "applied", "stands_in_for": {"$exists": True}}
         query = {
             "shift_id": {"$in": [*shift_ids]},
-            "$or": [{"status": "accepted", **_HAS_OFFER}, applied],
+            "$or": [{"status": "accepted", **HAS_OFFER}, applied],
         }
         return cast(list[SignUp], list(self.rows.find(query, {"outbox": 0}, session=session)))
 
@@ -111,7 +117,7 @@ class SignUps(SignUpWriter):
         self, activity_id: str, now: datetime, session: ClientSession | None = None
     ) -> list[SignUp]:
         """Return the activity's upcoming sign-ups that have been offered, oldest offer first."""
-        query = {"activity_id": activity_id, "start": {"$gt": now}, **_HAS_OFFER}
+        query = {"activity_id": activity_id, "start": {"$gt": now}, **HAS_OFFER}
         rows = cast(Iterable[SignUp], self.rows.find(query, {"outbox": 0}, session=session))
         return sorted(rows, key=lambda row: row["stand_in_offer"]["offered_at"])
 
@@ -196,17 +202,16 @@ class SignUps(SignUpWriter):
         fields = ["volunteer_id", "activity_id", "shift_id"]
         return cast(list[SignUp], list(self.rows.find(query, fields)))
 
-    def list_ended_by(
-        self, cause: str, volunteer_ids: Sequence[str], now: datetime
-    ) -> list[SignUp]:
-        """Return these volunteers' future sign-ups that ``cause`` ended, with only id fields."""
+    def list_ended_by_status(self, volunteer_ids: Sequence[str], now: datetime) -> list[SignUp]:
+        """Return the ids of the future sign-ups that a suspension or a recorded death ended."""
         if not volunteer_ids:
             return []
-        query = {"volunteer_id": {"$in": list(volunteer_ids)}, "start": {"$gt": now}}
-        return cast(
-            list[SignUp],
-            list(self.rows.find({**query, "ended.by": cause}, ["volunteer_id", "activity_id"])),
-        )
+        query = {
+            "volunteer_id": {"$in": list(volunteer_ids)},
+            "start": {"$gt": now},
+            "$or": [{"ended.by": SUSPENSION}, {"ended.cause": "death"}],
+        }
+        return cast(list[SignUp], list(self.rows.find(query, ["volunteer_id", "activity_id"])))
 
 
 class OwnSignUps:

@@ -42,10 +42,10 @@ class LearningEarnsNone(Conflict):
 
 
 class NotEndedYet(Conflict):
-    """Raised when the activity has not ended, so volunteers should check in instead."""
+    """Raised when the activity has not ended, so that its attendance can still be recorded."""
 
-    zh = "活动尚未结束，不能补录；请现场签到。"
-    en = "The activity has not ended yet. Volunteers should check in on site."
+    zh = "活动尚未结束。无法现场签到的，请在活动结束后再来补录。"
+    en = "The activity has not ended yet. If checking in is not possible, add the hours afterwards."
 
 
 class TooLongAgo(Conflict):

@@ -81,6 +81,18 @@ def file_back_entry(presence: Presence, reason: str, *, by: Identity, context: C
     return context.store.back_entries.add({**row, **decide_alone(waiver, "back_entry", row["_id"])})
 
 
+def may_file_own(shift_id: str, by: Identity, *, context: Context) -> bool:
+    """Return whether the caller may enter her own hours for a shift, as an office of one may."""
+    activity = context.store.copies.activity_for_shift(shift_id)
+    if activity is None:
+        return False
+    try:
+        waive(OwnHours(), by, context.store.copies.path_of(activity), context)
+    except OwnHours:
+        return False
+    return True
+
+
 def _authorise_filing(
     presence: Presence, by: Identity, context: Context
 ) -> tuple[Document, Waiver | None]:

@@ -182,7 +182,9 @@ def _submission_events(request: Document, store: Store, at: datetime) -> list[Ou
     ]
     activity = store.copies.activity(request["activity_id"])
     in_charge_id = activity and activity["person_in_charge_id"]
-    if in_charge_id and in_charge_id != volunteer_id:
+    in_charge = store.copies.person(in_charge_id) if in_charge_id else None
+    is_former_staff = in_charge and in_charge.get("ended_roles") and not in_charge.get("roles")
+    if in_charge_id and in_charge_id != volunteer_id and not is_former_staff:
         events.append(
             outbox_entry(
                 CorrectionRequested, key, correction_event_data(request, in_charge_id), at=at

@@ -2,8 +2,9 @@
 
 from datetime import datetime, timedelta
 from typing import Any
+from urllib.parse import urlencode
 
-from flask import Response, request
+from flask import Response, make_response, redirect, request
 from marshmallow import fields, validate
 
 from services.hours.corrections.api.schemas import ApproveBody, DeclineBody
@@ -12,9 +13,11 @@ from services.hours.corrections.operations.back_entries import (
     approve_back_entry,
     decline_back_entry,
     file_back_entry,
+    may_file_own,
 )
 from services.hours.corrections.operations.conditions import must_be_uninvolved, with_conditions
 from services.hours.corrections.operations.submissions import withdraw_submission
+from services.hours.corrections.pages.my_requests import explain_obstacle
 from services.hours.corrections.pages.proofs import add_proof_pages
 from services.hours.corrections.views import SubmissionFilter, list_submissions, read_submission
 from services.hours.page_components.pages.office import (
@@ -167,6 +170,13 @@ def _add_create_route(routes: Pages, context: OfficeContext) -> None:
     @routes.route("/new", methods=["GET", "POST"])
     @allow("organiser")
     def add_back_entry() -> Response:
+        shift_id = request.args.get("shift_id", "")
+        is_own = bool(shift_id) and request.args.get("number") == current().number
+        if is_own and not may_file_own(shift_id, current(), context=context):
+            # With colleagues, she requests her hours as any volunteer does.
+            return make_response(
+                redirect(f"/my/corrections/new?{urlencode({'shift_id': shift_id})}", 303)
+            )
         shifts = _shift_choices(context)
         form = Form(_initial_values(shifts))
         if form.sent and form.attempt(lambda: _submit_back_entry(form, context)):
@@ -182,6 +192,7 @@ def _add_create_route(routes: Pages, context: OfficeContext) -> None:
             status=form.status,
             form=form,
             shifts=options,
+            obstacle=explain_obstacle(shift_id, context),
             back=(HREF, t("补录", "Back-entries")),
         )
 

@@ -19,10 +19,12 @@ from services.hours.corrections.operations.submissions import (
 from services.hours.corrections.views import (
     get_correction_subject,
     list_own_submissions,
+    must_accept_hours,
     read_proof,
     read_submission,
 )
 from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
+from services.hours.page_components.pages.office import get_denial_message
 from services.hours.store import Store
 from shared.pages import Form, Pages, done, show, t
 from shared.pictures import MAX_BYTES
@@ -110,7 +112,15 @@ def _add_request_route(routes: Pages, context: Context) -> None:
             back=("/hours", t("我的时长", "My hours")),
             form=form,
             original=original,
+            obstacle=explain_obstacle(original["shift_id"], context),
         )
+
+
+def explain_obstacle(shift_id: str | None, context: Context) -> str | None:
+    """Return why the shift's hours cannot be added now, or None if they can."""
+    if not shift_id:
+        return None
+    return get_denial_message(lambda: must_accept_hours(shift_id, context=context))
 
 
 def _add_detail_routes(routes: Pages, context: Context) -> None:

@@ -6,8 +6,9 @@ from marshmallow import Schema, fields, validate
 from services.hours.context import Context
 from services.hours.working_days.api import require_root_administrator
 from shared.health import stored_secrets
-from shared.health.checks import BADGES
-from shared.health.store import Report, load_report
+from shared.health.checks import BADGES, worst_first
+from shared.health.services import check_service
+from shared.health.store import SERVICE, Report, load_report
 from shared.health.stored_secrets import Confirmation
 from shared.time.clock import system_clock
 from shared.web import allow
@@ -48,7 +49,15 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, HealthReport())
     def get_health() -> Report:
         """List the results of the health checks."""
-        return load_report(context.store.database, system_clock())
+        database = context.store.database
+        now = system_clock()
+        report = load_report(database, now)
+        # Recorded results are up to a minute old. The page shows a broker's outage at once.
+        current = check_service(SERVICE, database, now)
+        if current.status == "ok":
+            return report
+        others = [check for check in report.checks if check.name != SERVICE]
+        return Report(worst_first([*others, current]), report.checked_at)
 
     @routes.get("/secrets-confirmation")
     @allow("administrator")

@@ -119,6 +119,8 @@ def build_claim(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Claim:
         "day": day,
         "rules": rules_snapshot,
     }
+    if "also_recorded_by" in data:
+        record["also_recorded_by"] = data["also_recorded_by"]
     if "api_key" in data:
         record["api_key"] = data["api_key"]
     if "merged_from" in data:

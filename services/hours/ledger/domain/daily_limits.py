@@ -102,7 +102,8 @@ def build_approval_request(
 def _recorders(claim: Claim) -> list[str | None]:
     """Return the ids of the staff who recorded or approved the attendance."""
     evidence = claim.record.get("evidence")
-    return [claim.record["recorded_by"], evidence["approved_by"] if evidence else None]
+    approver_id = evidence["approved_by"] if evidence else None
+    return [claim.record["recorded_by"], *claim.record.get("also_recorded_by", ()), approver_id]
 
 
 def _summarise_claim(claim: Claim, count: Count) -> dict[str, Any]:

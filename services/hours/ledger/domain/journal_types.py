@@ -57,6 +57,7 @@ class AttendanceSnapshot(TypedDict):
     volume: int  # UTC month of the check-in (202605); keeps recent writes together in the index
     day: int  # not a date: the shift's start on the day attended, in minutes since 1970
     rules: RulesSnapshot
+    also_recorded_by: NotRequired[list[str]]  # other staff who recorded arrival or departure
     api_key: NotRequired[str]  # name of the API key that acted for ``recorded_by``
     evidence: NotRequired[Evidence]  # back-entries only
     merged_from: NotRequired[str]  # the volunteer it was first recorded for, after a merge

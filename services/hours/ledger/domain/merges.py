@@ -12,12 +12,14 @@ reversed, and credited again once a profile may.
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
+from types import MappingProxyType
 from typing import Any
 
 from services.hours.ledger.domain.allocation import Posting
 from services.hours.ledger.domain.claims import ZERO_COUNT, Claim
 from services.hours.ledger.domain.journal_types import AttendanceSnapshot, Journal, OptionalFields
 from services.hours.ledger.domain.journals import entry_number, journal_id, minutes_of
+from services.hours.ledger.domain.witnesses import is_own_witness
 
 
 def origin_of(record: Mapping[str, Any]) -> str:
@@ -67,11 +69,13 @@ def plan_moves(
     chain: Sequence[str],
     *,
     is_held: Callable[[Journal], bool],
+    people: Mapping[str, Mapping[str, Any]] = MappingProxyType({}),
 ) -> list[tuple[Journal, str | None]]:
     """Return the last journal and the new holder (None to withhold) of each misplaced credit.
 
     ``chain`` lists the records that ``origin`` is merged into. Nobody gains hours that they
-    recorded or approved themselves, and the holder gets none that ``is_held`` for her.
+    recorded or approved themselves, under any of the profiles in ``people``, and the holder gets
+    none that ``is_held`` for her.
     """
     moves = []
     for last in last_journals(journals).values():
@@ -80,6 +84,7 @@ def plan_moves(
             continue
         approver = last["evidence"]["approved_by"] if "evidence" in last else None
         is_own_entry = last["recorded_by"] in chain or approver in chain
+        is_own_entry = is_own_entry or is_own_witness(last, people)
         is_allowed = (approver or not is_held(last)) and not is_own_entry
         holder = [origin, *chain][-1] if is_allowed else None
         if holder != (last["volunteer_id"] if is_active else None):
@@ -133,7 +138,7 @@ def attendance_data(journal: Journal) -> dict[str, Any]:
     data = {
         name: value.isoformat() if isinstance(value, datetime) else value
         for name, value in journal.items()
-        if name in AttendanceSnapshot.__required_keys__ or name == "api_key"
+        if name in AttendanceSnapshot.__required_keys__ or name in ("api_key", "also_recorded_by")
     }
     return data | {
         "volunteer_id": origin_of(journal),

@@ -33,6 +33,7 @@ from services.hours.ledger.operations.events import (
     star_reached_event,
 )
 from services.hours.ledger.store.accounts import Change
+from services.hours.rules.domain.book import RuleBook
 from services.hours.rules.domain.stars import has_custom_star_rules, new_stars
 from services.hours.store import Store
 from shared.contracts.envelope import Event
@@ -130,9 +131,17 @@ class Entry:
 
 
 def post_journals(
-    entries: Sequence[Entry], *, context: Context, session: ClientSession, at: datetime
+    entries: Sequence[Entry],
+    *,
+    context: Context,
+    session: ClientSession,
+    at: datetime,
+    book: RuleBook | None = None,
 ) -> list[Journal]:
-    """Write and return the journals in the open transaction (three round trips)."""
+    """Write and return the journals in the open transaction (three round trips).
+
+    A caller that has the rules passes them as ``book``, which saves checking their version again.
+    """
     store, zone = context.store, context.zone
     postings = [
         (entry, posting, _build_posting(entry, posting, at))
@@ -146,7 +155,7 @@ def post_journals(
     people = [entry.volunteer_id for entry in entries]
     accounts = store.accounts.get_many(list(changes), session)
     today = at.astimezone(zone).date()
-    thresholds = star_thresholds(people, context.settings.stars, today, store, session)
+    thresholds = star_thresholds(people, context.settings.stars, today, store, session, book)
     stars = _star_events(entries, changes, accounts, thresholds, at)
     batch = store.journals.encode(journals, accounts, at)
     update_accounts = partial(store.accounts.add, changes, accounts, batch.block, session)
@@ -217,12 +226,13 @@ def star_thresholds(
     today: date,
     store: Store,
     session: ClientSession,
+    book: RuleBook | None = None,
 ) -> dict[str, Sequence[int]]:
     """Return each volunteer's star thresholds in minutes; empty if stars need an application.
 
     Queries the database only if star rules have been customised.
     """
-    book = store.rules.book()
+    book = book or store.rules.book()
     if not has_custom_star_rules(book):
         return dict.fromkeys(people, defaults)
     replicas = store.copies.people(people, session)

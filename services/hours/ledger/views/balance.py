@@ -20,7 +20,7 @@ def get_balance(volunteer_id: str, today: date, *, store: Store) -> dict[str, An
 
     ``back_minutes`` is the back-entered part. ``next_star`` is {star, minutes still needed}, or
     None at the top rating. ``may_apply_for`` is a rating reached but not yet granted, or None.
-    Takes one round trip unless star rules are customised.
+    Beside the check of the cached rules, takes one round trip unless star rules are customised.
     """
     account = store.accounts.find_for_volunteer(volunteer_id) or {"minutes": 0, "attendances": 0}
     star = get_star_rating(volunteer_id, account, today, store=store)

@@ -18,6 +18,13 @@ ANOMALY = _queue("anomaly", "异常线索", "Anomalies", "/office/findings", "ex
 STAR = _queue("star", "星级申请", "Star rating requests", "/office/hours/stars", "star")
 TRANSFER = _queue("transfer", "转入申请", "Transfers", "/office/transfers", "box-arrow-in-right")
 RULE_CHANGE = _queue("rule_change", "规则变更", "Rule changes", "/office/rules/waiting", "sliders")
+OWN_WITNESS = _queue(
+    "own_witness",
+    "本人登记的考勤",
+    "Self-recorded attendance",
+    "/office/hours?kind=own_witness",
+    "person-check",
+)
 CLOSING = TaskKind(
     "close_activity", Bilingual("待结项的活动", "Activities to close"), "/organise/to-close", "flag"
 )
@@ -38,5 +45,7 @@ QUEUES = (
     *(BACK_ENTRY, CORRECTION, EXTRA_HOURS, OBJECTION, ANOMALY),
     *(STAR, TRANSFER, RULE_CHANGE, FREEZE, CLOSING),
 )
+ALL_QUEUES = (*QUEUES, OWN_WITNESS)
+"""Also the queue that has no page of its own."""
 ORGANISERS_QUEUES = (BACK_ENTRY, CORRECTION, CLOSING)
 """The queues whose pages an organiser may open."""

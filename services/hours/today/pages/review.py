@@ -32,7 +32,7 @@ def pages(context: Context) -> Pages:
         limit = MAX_PER_KIND - 1 if chosen else _ROWS_PER_QUEUE
         lines = {name: shorten_queues(group, tasks, limit) for name, group in groups.items()}
         labels = {"": t("全部", "All"), _OVERDUE: t("逾期", "Overdue")}
-        labels |= {kind.name: str(kind.label) for kind in kinds.QUEUES}
+        labels |= {kind.name: str(kind.label) for kind in kinds.ALL_QUEUES}
         chips = [
             Chip(
                 f"{URL}?kind={name}" if name else URL,
@@ -66,6 +66,6 @@ def pages(context: Context) -> Pages:
 def _group(tasks: list[Task]) -> dict[str, list[Task]]:
     """Return the tasks under each chip."""
     by_kind = {
-        kind.name: [task for task in tasks if task.kind == kind.name] for kind in kinds.QUEUES
+        kind.name: [task for task in tasks if task.kind == kind.name] for kind in kinds.ALL_QUEUES
     }
     return {"": tasks, _OVERDUE: [*filter(is_overdue, tasks)], **by_kind}

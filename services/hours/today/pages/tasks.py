@@ -7,6 +7,8 @@ from typing import NamedTuple
 from services.hours.anomalies.pages import ANOMALY_LABELS
 from services.hours.anomalies.store import FindingFilter
 from services.hours.context import Context
+from services.hours.crediting.store import COLLECTION as HELD_ATTENDANCES
+from services.hours.crediting.store import OWN_WITNESS
 from services.hours.deadlines.domain import CLOSE, Duty
 from services.hours.deadlines.views import MAX_PER_KIND, calendar_warning, load_duties
 from services.hours.organisation_transfers.cases import TRANSFERS
@@ -15,7 +17,8 @@ from services.hours.rules.views import find_undecided_upgrade, rules_to_confirm
 from services.hours.time_credits.cases import FREEZES
 from services.hours.today.pages import kinds
 from services.hours.today.pages.duties import build_duty_tasks
-from shared.cases import SYSTEM, CaseRepository, CaseType, CaseView
+from services.hours.today.pages.own_witness import build_own_witness_tasks
+from shared.cases import CaseRepository, CaseType, CaseView
 from shared.health.checks import CONTACT
 from shared.health.pages import is_root_administrator
 from shared.health.store import load_report
@@ -27,7 +30,6 @@ from shared.pages.words import day, on_day, stars
 from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import is_alone
-from shared.storage.read_cache import cached_reads
 from shared.time.clock import system_clock
 from shared.web.problems import language
 
@@ -39,7 +41,6 @@ class Queues(NamedTuple):
     warning: str | None
 
 
-@cached_reads()
 def list_tasks(by: Identity, *, context: Context) -> list[Task]:
     """List the caller's tasks for Today. A colleague's appears once it is overdue."""
     duties, calendar = load_duties(by.paths("organiser"), context, now())
@@ -109,7 +110,6 @@ def _identity_rule_task(organisation_id: str) -> Task:
     )
 
 
-@cached_reads()
 def load_queues(by: Identity, context: Context) -> Queues:
     duties, calendar = load_duties(by.paths("organiser"), context, now())
     warning = calendar_warning(duties, calendar, language())
@@ -118,10 +118,22 @@ def load_queues(by: Identity, context: Context) -> Queues:
 
 def _build_tasks(duties: list[Duty], by: Identity, context: Context) -> list[Task]:
     tasks = [*build_duty_tasks(duties, by, context)]
+    # These queues are mostly empty in the whole installation, which one query finds out.
+    in_use = context.store.pending_tasks.find_nonempty(
+        {
+            HELD_ATTENDANCES: OWN_WITNESS,
+            STARS.collection: STARS.state_filter(STARS.initial_state),
+            TRANSFERS.collection: TRANSFERS.state_filter(TRANSFERS.initial_state),
+        }
+    )
+    if HELD_ATTENDANCES in in_use:
+        tasks += build_own_witness_tasks(by, context)
     if by.has("coordinator"):
         tasks += _anomaly_tasks(by, context)
-        tasks += _case_tasks(kinds.STAR, STARS, _star_title, by, context)
-        tasks += _case_tasks(kinds.TRANSFER, TRANSFERS, _transfer_title, by, context)
+        if STARS.collection in in_use:
+            tasks += _case_tasks(kinds.STAR, STARS, _star_title, by, context)
+        if TRANSFERS.collection in in_use:
+            tasks += _case_tasks(kinds.TRANSFER, TRANSFERS, _transfer_title, by, context)
         tasks += _rule_tasks(by, context)
     return tasks
 
@@ -141,7 +153,7 @@ def shorten_queues(
     ``closings`` is the number of activities to close, if only the first of them were loaded.
     """
     lines = []
-    for kind in kinds.QUEUES:
+    for kind in kinds.ALL_QUEUES:
         total = closings if kind is kinds.CLOSING else None
         is_capped = (total or sum(task.kind == kind.name for task in loaded)) >= MAX_PER_KIND
         own = (task for task in chosen if task.kind == kind.name)
@@ -178,8 +190,6 @@ def _case_tasks(
     context: Context,
 ) -> Iterator[Task]:
     repository = CaseRepository(case_type, context)
-    if not repository.exists(case_type.state_filter(case_type.initial_state), by=SYSTEM):
-        return
     cases = repository.page(by=by, state=case_type.initial_state, limit=MAX_PER_KIND)["items"]
     people = context.store.copies.people({case["volunteer_id"] for case in cases}) if cases else {}
     namesakes = Namesakes(people.values())

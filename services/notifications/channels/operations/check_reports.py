@@ -4,10 +4,12 @@ The provider repeats a report as often as it is asked, and a result is stored in
 with its event. A restart therefore loses none and publishes none twice.
 """
 
+import time
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from functools import partial
+from threading import Lock
 
 from services.notifications.channels.domain.channels import SMS
 from services.notifications.channels.domain.deliveries import still_open
@@ -31,7 +33,9 @@ from shared.storage import restore_hold
 from shared.storage.clock_guard import is_trusted
 
 _BATCH_SIZE = 100
-_MAX_THREADS = 10  # the provider answers 20 requests a second
+_MAX_THREADS = 10
+# Tencent Cloud allows 20 requests a second. The rest is for requests that are delayed on the way.
+_SECONDS_BETWEEN_REQUESTS = 1 / 16
 
 
 @dataclass
@@ -41,6 +45,8 @@ class ReportChecker:
     context: Context
     _config: Sms | None = None
     _source: ReportSource | None = None
+    _turn: Lock = field(default_factory=Lock)
+    _last_request_at: float = 0.0  # by time.monotonic
 
     def check_due(self) -> None:
         due = self.context.store.sms_reports.list_due(self.context.clock(), _BATCH_SIZE)
@@ -59,10 +65,17 @@ class ReportChecker:
         elif config != self._config:
             self._config, self._source = config, create_report_source(config)
 
+    def _wait_for_turn(self) -> None:
+        """Space out the requests of all threads, which would otherwise leave in bursts."""
+        with self._turn:
+            time.sleep(max(0, self._last_request_at + _SECONDS_BETWEEN_REQUESTS - time.monotonic()))
+            self._last_request_at = time.monotonic()
+
     def _check(self, submission: Submission) -> None:
         now, report, detail, is_refused = self.context.clock(), None, None, self._source is None
         try:
             if self._source:
+                self._wait_for_turn()
                 reports = self._source.pull_reports(submission.to, min(submission.at, now))
                 report = find_report(submission, reports)
         except (Refused, ServerDown) as error:

@@ -32,6 +32,7 @@ from services.notifications.channels.domain.channels import (
 from services.notifications.channels.domain.deliveries import LONGEST_WAIT, Delivery
 from services.notifications.messages.domain.builders import CodeMessage, Message, Text
 from shared.ids import id_from, new_id
+from shared.storage import joint_reads
 from shared.storage.mongo import Db, Document
 from shared.storage.writes import delete_in_batches, insert_new
 from shared.time.clock import TOLERANCE
@@ -270,6 +271,10 @@ def from_document(row: Document, claim: str, channel: Channel) -> Delivery:
     return Delivery(id=row["_id"], claim=claim, texts=texts, max_age=max_age, **optional, **copied)
 
 
+def _without_branch_groups(channel: Channel) -> Document:
+    return {"to": {"$not": _BRANCH_GROUP}} if channel is GROUP else {}
+
+
 def has_failed_deliveries(database: Db, now: datetime) -> bool:
     """Return whether an alert was not delivered, or a channel has sent nothing since a failure.
 
@@ -280,17 +285,21 @@ def has_failed_deliveries(database: Db, now: datetime) -> bool:
     alert: Document = {"kind": {"$in": list(ALERT_KINDS)}}
     retrying: Document = {"state": "waiting", "due_at": {"$exists": True}, "error": {"$ne": None}}
     undelivered = {"report.state": {"$in": ["failed", "overdue"]}, "settled_at": recently}
-    if database[collection_of(SMS)].find_one(undelivered):
+    lost_alert = alert | {"state": {"$in": ["refused", "expired"]}, "settled_at": recently}
+    failures = [joint_reads.exists(collection_of(SMS), undelivered)]
+    failures += [joint_reads.exists(collection_of(channel), lost_alert) for channel in CHANNELS]
+    retries = [
+        joint_reads.exists(collection_of(channel), retrying | _without_branch_groups(channel))
+        for channel in CHANNELS
+    ]
+    results = joint_reads.read_together(database, [*failures, *retries])
+    if any(results[: len(failures)]):
         return True
-    for channel in CHANNELS:
-        rows = database[collection_of(channel)]
-        if rows.find_one(
-            alert | {"state": {"$in": ["refused", "expired"]}, "settled_at": recently}
-        ):
-            return True
-        own: Document = {"to": {"$not": _BRANCH_GROUP}} if channel is GROUP else {}
-        if not rows.find_one(retrying | own):
+    for channel, is_retrying in zip(CHANNELS, results[len(failures) :], strict=True):
+        if not is_retrying:
             continue
+        rows = database[collection_of(channel)]
+        own = _without_branch_groups(channel)
         succeeded = own | {"state": "sent", "settled_at": recently}
         sent = rows.find_one(succeeded, sort=[("settled_at", -1)])
         serious = {"$or": [alert, {"at": {"$gt": sent["settled_at"]}}]} if sent else {}

@@ -22,7 +22,7 @@ _SHIFT = ("/my/shifts/{sign_up_id}", Bilingual("查看我的报名", "View my sh
 _AGREEMENT = ("/activities/{activity_id}/agreement", Bilingual("阅读协议", "Read the agreement"))
 _PEOPLE = ("/organise/{activity_id}?tab=people", Bilingual("查看报名名单", "View the roster"))
 _INVITATIONS = ("/my/shifts", Bilingual("查看我的报名", "View my shifts"))
-_DUTY = ("/my/shifts", Bilingual("查看、取消或找人替班", "View, decline or find a stand-in"))
+_DUTY = ("/my/shifts", Bilingual("查看我的报名", "View my shifts"))
 _AVAILABILITY = ("/me/availability", Bilingual("设置是否接收", "Choose what you receive"))
 _HOURS = ("/hours", Bilingual("查看我的时长", "View my hours"))
 _CORRECTIONS = ("/my/corrections", Bilingual("查看我的更正申请", "View my requests"))

@@ -29,7 +29,7 @@ from services.notifications.messages.domain.formatting import (
 from services.notifications.messages.domain.sign_ups import sign_up_placeholders, template_variant
 from shared.contracts.event import Event
 from shared.language.numerals import star_name
-from shared.language.stored_texts import localise
+from shared.language.stored_texts import localise, localise_address
 
 _TITLES = {
     "activity_published": ("新活动：{title}", "New: {title}"),
@@ -151,7 +151,7 @@ def _placeholders(data: Mapping[str, Any], language: str, zone: tzinfo) -> dict[
     values: dict[str, object] = {
         "activity": localise(data.get("activity_title", ""), language) or None,
         "role": data.get("role"),
-        "address": data.get("address"),
+        "address": localise_address(data["address"], language) if "address" in data else None,
         "position": data.get("position"),
         "star": star_name(data["star"], language) if data.get("star") else None,
         "organisation": data.get("organisation"),

@@ -14,11 +14,13 @@ from services.registers.custom_registers.domain.definitions import (
     NUMBERS,
     OWNER,
     ROW_COUNT,
+    ROW_ID,
     RegisterColumn,
     heading_of,
     shown_columns,
 )
 from services.registers.custom_registers.domain.errors import RegisterTooLargeForExcel
+from services.registers.custom_registers.domain.rows import format_row_id
 from services.registers.figures.domain.figures import period_of
 from services.registers.figures.domain.indicators import plain_number
 from shared.annual_archives.items import Content, Enclosure, Entry, Scope, Section
@@ -42,11 +44,16 @@ class _Table(NamedTuple):
 
 
 def export_rows(rows: RegisterRows, selection: Selection, kind: str, by: Identity) -> bytes:
-    """Write the selected rows, except void ones, as "xlsx" or "csv"."""
+    """Write the selected rows, except void ones, as "xlsx" or "csv". Each ends with its id."""
     where = _valid(rows, selection, by)
     if kind == "xlsx" and _count_cells(rows, where, by) > MAX_EXCEL_CELLS:
         raise RegisterTooLargeForExcel(limit=f"{MAX_EXCEL_CELLS:,}")
-    headings, lines, _ = _tabulate(rows, where, by)
+    table = _tabulate(rows, where, by)
+    headings = [*table.headings, t(*ROW_ID)]
+    lines = [
+        [*line, format_row_id(row["_id"])]
+        for line, row in zip(table.lines, table.rows, strict=True)
+    ]
     if kind == "csv":
         return write_csv(headings, lines)
     return write_xlsx(headings, lines, rows.register["title"], is_export=True)

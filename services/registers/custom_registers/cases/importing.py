@@ -1,7 +1,6 @@
-"""Import a register's rows. A row is recognised by its organisation and its values."""
+"""Import a register's rows. matching.py recognises those that it has already."""
 
 import re
-from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import cache, partial
@@ -11,6 +10,7 @@ from pymongo.client_session import ClientSession
 from services.registers.case_forms.cases.importer import RegisterImporter
 from services.registers.context import Context
 from services.registers.custom_registers.cases.definitions import IMPORT_PREFIX, get_register
+from services.registers.custom_registers.cases.matching import Line, RowMatcher
 from services.registers.custom_registers.cases.row_type import (
     check_can_enter,
     entry_paths,
@@ -25,9 +25,9 @@ from services.registers.custom_registers.domain.definitions import (
     MAX_ROWS,
     MAX_TEXT,
     OWNER,
+    ROW_ID,
     Register,
     RegisterColumn,
-    date_key,
     heading_of,
     is_required,
     shown_columns,
@@ -37,6 +37,7 @@ from services.registers.custom_registers.domain.rows import (
     derive,
     digest_of,
     ending_day,
+    parse_row_id,
 )
 from services.registers.figures.domain.rows import organisation_id_of
 from shared.cases.indexes import HISTORY_LENGTH
@@ -52,6 +53,7 @@ from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
 from shared.imports.periods import parse_last_period
 from shared.imports.processing import run_next
 from shared.imports.questions import Option, Question, answer, ask_to_choose, unknown_value
+from shared.imports.rows import Place
 from shared.imports.surveys import option_text
 from shared.imports.units import split_unit
 from shared.parsing.numbers import number_in_own_unit
@@ -66,12 +68,16 @@ _OWNER = replace(
     also=(ORGANISATION.en, *ORGANISATION.also, *VILLAGE_HEADINGS),
 )
 _ENDED = Column("until", *ENDED_ON, "", "", parse=parse_last_period, listed=False)
+_ID = Column(
+    "row_id", *ROW_ID, "", "", parse=lambda text, _: parse_row_id(text, "row_id"), listed=False
+)
 _TOWN = re.compile("(?:所[在属])?[乡镇街][乡镇街道、/（）()]*|town", re.I)
 _BRACKET = re.compile(r"\((?:单位:?)?([^()]+)\)\W*$")
 _SAME_NAME = ask_to_choose(
     "rows with a known name",
-    "有的行与台账中已有的记录同名、同组织，但内容不同。如何处理？",
-    "Some rows have the name and organisation of an existing row, but other values. What are they?",
+    "有的行与台账中已有的记录编号相同，或同名、同组织，但内容不同。如何处理？",
+    "Some rows have the ID, or the name and organisation, of an existing row, but other values. "
+    "What are they?",
     {
         "update": ("是同一条，用表格中填写的内容更新", "The same rows: update them"),
         "skip": ("是同一条，跳过", "The same rows: skip them"),
@@ -92,10 +98,10 @@ class RowImporter(RegisterImporter):
         self.key_name = "imports/registers" if context.store.data_keys.available else ""
         self._own = [column for column in shown_columns(register) if column["kind"] != "file"]
         ended = [_ENDED] if register["counting"] == "stock" else []
-        self.columns = (*map(self._build_column, self._own), _OWNER, *ended)
-        self._with_successors = cache(self._copies.with_successors)
+        self.columns = (*map(self._build_column, self._own), _OWNER, *ended, _ID)
+        self._matcher = RowMatcher(register, cache(self._copies.with_successors), context)
+        self._places_by_id: dict[str, Place] = {}
         self._home_id = organisation_id_of(self._copies.successor_path(register))
-        self._namesakes: dict[tuple[str, str], list[Document]] = {}
         self._room = MAX_ROWS - register["row_count"]
 
     def check_scope(self, organisation_id: str, by: Identity) -> str:
@@ -122,21 +128,37 @@ class RowImporter(RegisterImporter):
                     layout.assign(heading, _OWNER.name)
 
     def look_up(self, rows: Sequence[ParsedRow]) -> None:
-        titles = {row.values.get(self.register["title_key"]) for row in rows} - {None}
-        self._namesakes = defaultdict(list)
-        query = {"title": {"$in": [*titles]}, "register_id": self.register["_id"]}
-        for stored in self._store.find_rows(query):
-            for key in self._with_successors(stored["organisation_id"]):
-                self._namesakes[key, stored["title"]].append(stored)
+        titles = (row.values.get(self.register["title_key"]) for row in rows)
+        row_ids = (row.values[_ID.name] for row in rows)
+        self._matcher.look_up(set(filter(None, titles)), set(filter(None, row_ids)))
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry | None:
-        [row], register, today = rows, self.register, self._context.today
+        [row] = rows
+        stored = self._matcher.find_by_id(row.values[_ID.name])
+        if stored:
+            first_place = self._places_by_id.setdefault(stored["_id"], row.place)
+            if first_place != row.place:
+                raise errors.RegisterRowIdTwice(field=_ID.name, row=first_place)
+            erased = [key for key in stored.get("_erased", ()) if not stored.get(key)]
+            row = row._replace(values={**row.values, **dict.fromkeys(erased)})
         if not (values := self._resolve_all(row, job)):
             return None
-        home, people = self._find_owner(row, job), linked_people(register, [values], self._context)
+        home = self._find_owner(row, job)
+        line = self._read_line(values, home["_id"], row)
+        staged = {"row": line.row, "revision": self.register["revision"], "line": row.reference}
+        staged["owner"] = home["name"]
+        # An id opens no row of an organisation that the upload is not for.
+        if stored and self._copies.successor_path(stored).startswith(job["organisation_path"]):
+            return self._compare_identified(line, stored, staged, row, job)
+        return self._compare(line, staged, row, job)
+
+    def _read_line(self, values: Document, organisation_id: str, row: ParsedRow) -> Line:
+        register = self.register
+        today = self._context.today
+        people = linked_people(register, [values], self._context)
         names = {key: person["name"] for key, person in people.items()}
         record: Document = {**values, **derive(register, values, {}, names, today)}
-        record |= {"_id": new_id(), "organisation_id": home["_id"], "status": "open"}
+        record |= {"_id": new_id(), "organisation_id": organisation_id, "status": "open"}
         if until := row.values.get(_ENDED.name):
             record["until"] = ending_day(register, record, until, today, _ENDED.name)
             record["status"] = "ended"
@@ -145,20 +167,13 @@ class RowImporter(RegisterImporter):
             for key, value in values.items()
             for earlier in people.get(value, {}).get("merged_ids", ())
         ]
-        keys = [f"{home['_id']} {digest_of(register, item)}" for item in (values, *before_merges)]
-        staged = {"row": record, "revision": register["revision"], "line": row.reference}
-        staged["owner"] = home["name"]
-        return self._compare(Entry(keys, staged), values, row, job)
+        digests = [digest_of(register, item) for item in (values, *before_merges)]
+        named = people.get(values.get(register["title_key"], ""))
+        profile_ids = [named["_id"], *named.get("merged_ids", ())] if named else []
+        return Line(values, record, digests, profile_ids)
 
     def known(self, keys: Sequence[str]) -> set[str]:
-        rows = self._store.find_rows({"_digests": {"$in": [key.split()[1] for key in keys]}})
-        stored = {
-            f"{organisation_id} {digest}"
-            for row in rows
-            for organisation_id in self._with_successors(row["organisation_id"])
-            for digest in row["_digests"]
-        }
-        return stored.intersection(keys) | super().known(keys)
+        return self._matcher.find_known(keys) | super().known(keys)
 
     def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
         values = rows[0].values
@@ -187,42 +202,70 @@ class RowImporter(RegisterImporter):
             self._store.insert_rows(register, added, session)
 
     def _update(self, record: Document, job: Document, session: ClientSession) -> bool:
-        rows, row = RegisterRows(self.register, self._context, session), record["row"]
+        rows = RegisterRows(self.register, self._context, session)
+        row = record["row"]
         values = {item["key"]: row[item["key"]] for item in self._own if item["key"] in row}
+        row_id = record["updates"]
+        by = uploader_of(job)
+        if record.get("moves"):
+            values["organisation_id"] = row["organisation_id"]
         try:
-            rows.edit(record["updates"], values, by=uploader_of(job))
+            if record.get("reopens"):
+                rows.apply(row_id, "reopen", {}, by=by)
+            rows.edit(row_id, values, by=by)
             if row.get("until"):
-                rows.apply(record["updates"], "end", {"day": row["until"]}, by=uploader_of(job))
+                rows.apply(row_id, "end", {"day": row["until"]}, by=by)
         except Refusal:
             return False
         return True
 
-    def _compare(
-        self, entry: Entry, values: Document, row: ParsedRow, job: Document
+    def _compare_identified(
+        self, line: Line, stored: Document, staged: Document, row: ParsedRow, job: Document
     ) -> Entry | None:
-        """Compare with the stored rows of that name. Raises RegisterRowMayExist, RegisterFull."""
-        new, register = entry.record["row"], self.register
-        similar = self._namesakes.get((new["organisation_id"], new["title"]), [])
-        if register["counting"] == "amount":
-            key = date_key(register)
-            similar = [stored for stored in similar if stored[key] == values[key]]
-        digests = {key.split()[1] for key in entry.keys}
-        same = (
-            old for old in similar if values.items() <= old.items() or digests & {*old["_digests"]}
-        )
-        if any(stored["status"] != "open" or "until" not in new for stored in same):
-            self._already_imported.update(entry.keys)
-            return entry
+        """Compare a line of an export with its row. Raises RegisterRowMayExist, RegisterFull."""
+        has_same_end = line.row.get("until") in (None, stored.get("until"))
+        is_equal = self._matcher.is_equal(line, stored) and self._matcher.is_at_home(line, stored)
+        if stored["status"] == "void" or (is_equal and has_same_end):
+            return self._repeat(stored, staged)
+        return self._decide(line, [stored], staged, row, job)
+
+    def _compare(self, line: Line, staged: Document, row: ParsedRow, job: Document) -> Entry | None:
+        """Compare a line with the rows of its name. Raises RegisterRowMayExist, RegisterFull."""
+        similar = self._matcher.list_similar(line)
+        for stored in similar:
+            is_same = self._matcher.is_equal(line, stored) or stored["_digests"][0] in line.digests
+            if is_same and (stored["status"] != "open" or "until" not in line.row):
+                return self._repeat(stored, staged)
         similar = [stored for stored in similar if stored["status"] == "open"]
+        return self._decide(line, similar, staged, row, job)
+
+    def _repeat(self, stored: Document, staged: Document) -> Entry:
+        key = f"row {stored['_id']}"
+        self._matcher.claim(stored)
+        self._already_imported.add(key)
+        return Entry([key], staged)
+
+    def _decide(
+        self, line: Line, similar: list[Document], staged: Document, row: ParsedRow, job: Document
+    ) -> Entry | None:
+        """Add the line or, if it resembles rows that it does not equal, do as the user answers."""
         choice = row.answers.get(_SAME_NAME.key) if similar else "add"
         if choice == "skip":
             return None
         if choice == "update" and len(similar) == 1:
-            target = similar[0]["_id"]
-            return Entry([f"updates {target}"], entry.record | {"updates": target})
+            [stored] = similar
+            self._matcher.claim(stored)
+            update = {
+                "updates": stored["_id"],
+                "moves": not self._matcher.is_at_home(line, stored),
+                "reopens": stored["status"] == "ended" and "until" in line.row,
+            }
+            return Entry([f"row {stored['_id']}"], staged | update)
         if choice != "add":
-            raise errors.RegisterRowMayExist(field=register["title_key"]).asking(_SAME_NAME)
-        may_overflow = register["row_count"] + job["total"] > MAX_ROWS
+            field = self.register["title_key"] or self._own[0]["key"]
+            raise errors.RegisterRowMayExist(field=field).asking(_SAME_NAME)
+        entry = Entry(self._matcher.build_keys(line), staged)
+        may_overflow = self.register["row_count"] + job["total"] > MAX_ROWS
         if not (may_overflow and self.known(entry.keys)):
             self._room -= 1
             if self._room < 0:

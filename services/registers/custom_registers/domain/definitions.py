@@ -52,6 +52,7 @@ LEVELS: dict[str, Words] = {
     "unit": ("单位", "Workplace"),
 }
 OWNER, ENDED_ON = ("所属组织", "Belongs to"), ("退出日期", "Ended on")
+ROW_ID = ("记录编号（勿改）", "Row ID (do not edit)")
 ROW_COUNT = "rows"
 """Stands for the number of rows where a column's key is expected."""
 
@@ -212,7 +213,7 @@ def _check_distinct(
     for column in sorted(shown_columns(register), key=lambda column: column["key"] in fields):
         name, field = column["name"], fields.get(column["key"])
         spellings = {comparable(name), comparable(heading_of(column))}
-        if comparable(name) in map(comparable, (*OWNER, *ENDED_ON)):
+        if comparable(name) in map(comparable, (*OWNER, *ENDED_ON, *ROW_ID)):
             raise RegisterColumnBuiltIn(field=f"{field}.name", name=name)
         if names & spellings:
             raise RegisterNameTaken(field=f"{field}.name", name=name)

@@ -117,8 +117,18 @@ class OutsideRegister(Invalid):
 
 
 class RegisterRowMayExist(Conflict):
-    zh = "已有名称相同的记录，但内容不同。"
-    en = "A row with this name exists, with other values."
+    zh = "已有编号或名称相同的记录，但内容不同。"
+    en = "A row with this ID or name exists, with other values."
+
+
+class RegisterRowIdUnclear(Invalid):
+    zh = "这不是导出时的记录编号。新增的行请留空。"
+    en = "This is not a row ID from an export. Leave it empty for a new row."
+
+
+class RegisterRowIdTwice(Invalid):
+    zh = "记录编号与{row:zh}相同。复制出的新行请清空记录编号。"
+    en = "Row {row} has the same ID. Clear the ID of a line that you copied to add a new row."
 
 
 class RegisterTooLargeForExcel(Conflict):

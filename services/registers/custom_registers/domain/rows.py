@@ -5,6 +5,7 @@ title      the text, or the volunteer's name, in the column that names the row
 day        the day from which the row counts; ``until``: the day from which it no longer exists
 _people    a Mention for each volunteer whom the row has ever linked
 _digests   hashes of its first and its current values, by which an import recognises it
+_erased    the columns whose values were erased, which an earlier export must not bring back
 """
 
 import hashlib
@@ -26,18 +27,19 @@ from services.registers.custom_registers.domain.definitions import (
 from services.registers.custom_registers.domain.errors import (
     CountingDateOutOfRange,
     NotARegisterChoice,
+    RegisterRowIdUnclear,
     RegisterTakesNoIdNumbers,
     RegisterTakesNoPhones,
 )
 from services.registers.figures.domain.indicators import Indicator, parse_value
 from services.registers.figures.domain.registers import FIRST_YEAR
 from shared.json_types import JsonDict
+from shared.parsing.identity_numbers import has_identity_number
 from shared.time.periods import first_day, last_day
 
 Row = Mapping[str, Any]
 _TITLE_LENGTH = 100
 _MOBILE = re.compile(r"(?<![\dA-Za-z.])(?:86)?1[3-9]\d(?:[ -]?\d{4}){2}(?![\dA-Za-z])")
-_ID_NUMBER = re.compile(r"(?<!\d)[1-8]\d{5}(?:19|20)\d\d(?:0[1-9]|1[0-2])[0-3]\d{4}[\dXx](?!\d)")
 
 
 class Mention(TypedDict):
@@ -58,7 +60,7 @@ class SumKey(NamedTuple):
 def clean_value(register: Register, column: RegisterColumn, text: str, today: date) -> str:
     """Check a text, number, choice or ISO date, and return it as it is stored."""
     key, kind, unit = column["key"], column["kind"], column["unit"]
-    if kind == "text" and _ID_NUMBER.search(text):
+    if kind == "text" and has_identity_number(text):
         raise RegisterTakesNoIdNumbers(field=key)
     if kind in NUMBERS:
         text += "元" if unit == "万元" and text.endswith("万") else ""
@@ -83,7 +85,19 @@ def ending_day(register: Register, row: Row, period: str, today: date, field: st
     start = first_day(row.get(date_key(register)) or str(FIRST_YEAR))
     if last_day(period) < start or today < first_day(period):
         raise CountingDateOutOfRange(field=field, first=str(start))
-    return max(counting_day(period, today), str(row["day"]))
+    return counting_day(period, today)
+
+
+def format_row_id(row_id: str) -> str:
+    """Return the id as exports have it. The letter keeps Excel from reading it as a number."""
+    return f"R{row_id}"
+
+
+def parse_row_id(text: str, field: str) -> str:
+    """Raises RegisterRowIdUnclear."""
+    if not re.fullmatch("R[0-9a-f]{24}", text):
+        raise RegisterRowIdUnclear(field=field)
+    return text[1:]
 
 
 def derive(
@@ -130,7 +144,9 @@ def sum_changes(
     for sign, rows in ((-1, before), (1, after)):
         for row in (row for row in rows if row["status"] != "void"):
             amounts = {key: Decimal(row[key]) for key in keys if row.get(key)}
-            for side, day in (("added", row["day"]), ("ended", row.get("until"))):
+            # A row without a date counts from its entry. If it had ended by then, it never counts.
+            until = row.get("until") and max(row["until"], row["day"])
+            for side, day in (("added", row["day"]), ("ended", until)):
                 for period in (day[:4], day[:7], day) if day else ():
                     total = sums[SumKey(row["organisation_id"], period, side)]
                     total[ROW_COUNT] += sign

@@ -42,7 +42,6 @@ from shared.imports import pages as imports
 from shared.json_types import JsonDict
 from shared.pages import Bilingual, Form, Pages, t, words
 from shared.pages.form_data import load_query
-from shared.storage.read_cache import cached_reads
 from shared.web import allow, current
 
 _YEARS, _LINE_LENGTH = 8, 60
@@ -185,7 +184,7 @@ def pages(context: Context) -> Pages:
         routes.add_url_rule(rule, name, allow("organiser", secret=True)(view), methods=methods)
 
     row = "/<string:custom_row_id>"
-    add("", "list", cached_reads()(RowPages.list_page), "GET")
+    add("", "list", RowPages.list_page, "GET")
     add("/new", "new", RowPages.new_page, "GET", "POST")
     add("/export.<string:kind>", "export", RowPages.export, "GET")
     add(row, "detail", RowPages.detail_page, "GET")

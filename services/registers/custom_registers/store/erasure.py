@@ -2,13 +2,14 @@
 
 from collections.abc import Collection, Sequence
 from functools import partial
+from typing import cast
 
 from bson import ObjectId
 from pymongo import ReplaceOne
 from pymongo.client_session import ClientSession
 
-from services.registers.custom_registers.domain.definitions import COUNTED, heading_of
-from services.registers.custom_registers.domain.rows import current_mentions, is_about
+from services.registers.custom_registers.domain.definitions import COUNTED, Register, heading_of
+from services.registers.custom_registers.domain.rows import current_mentions, digest_of, is_about
 from services.registers.custom_registers.store.registers import (
     REGISTERS,
     ROWS,
@@ -19,6 +20,7 @@ from shared.cases.indexes import ATTACHMENTS, FILES, HISTORY, HISTORY_LENGTH
 from shared.privacy.redaction import REDACTED
 from shared.storage.attachments import Attachments
 from shared.storage.mongo import Db, Document, transaction
+from shared.storage.scans import scan
 from shared.storage.subtrees import in_subtrees
 
 _BATCH_SIZE = 200
@@ -30,6 +32,7 @@ def erase_values(
     """Remove these columns from a row, which the caller saves, and from its history and files."""
     for key in keys:
         row.pop(key, None)
+    row["_erased"] = sorted({*row.get("_erased", ()), *keys})
     row["_people"] = [mention for mention in row["_people"] if mention["key"] not in keys]
     for file_id, file in [*row.get(ATTACHMENTS, {}).items()]:
         if file["column"] in keys:
@@ -86,11 +89,28 @@ def erase_volunteer(database: Db, record_ids: Sequence[str]) -> None:
             for key in filter(row.get, texts):
                 row[key] = row[key].replace(mention["name"], REDACTED)
         row["_people"] = [item for item in row["_people"] if item["volunteer_id"] not in record_ids]
+        row["_digests"] = [digest_of(register, row)]
         store.count_change(register, [before], [row], session)
         database[ROWS].replace_one({"_id": row_id}, row, session=session)
 
     for row_id in database[ROWS].distinct("_id", {"_people.volunteer_id": {"$in": record_ids}}):
         transaction(database, partial(erase, row_id))
+
+
+def renew_digest(database: Db, row_id: str, session: ClientSession | None = None) -> None:
+    """Keep only the digest of the present values. An earlier one would confirm a guess."""
+    store = CustomRegisters(database)
+    [row] = store.find_rows({"_id": row_id}, session=session)
+    digests = [digest_of(store.get(row["register_id"], session), row)]
+    database[ROWS].update_one({"_id": row_id}, {"$set": {"_digests": digests}}, session=session)
+
+
+def renew_outdated_digests(database: Db) -> None:
+    """Renew the digests of rows that were changed without them, as erasures once did."""
+    for register in database[REGISTERS].find():
+        for row in scan(database[ROWS], {"register_id": register["_id"]}):
+            if digest_of(cast(Register, register), row) not in row["_digests"]:
+                renew_digest(database, row["_id"])
 
 
 def describe_for_download(database: Db, row: Document, record_ids: Sequence[str]) -> Document:

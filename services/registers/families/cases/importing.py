@@ -63,9 +63,9 @@ from shared.imports.columns import CellMissing, CellTooLong
 from shared.imports.importer import Entry, ParsedRow, failures
 from shared.imports.jobs import is_from_page, is_strict, record_outdated
 from shared.imports.layout import Layout
+from shared.imports.masking import mask_ids
 from shared.imports.organisations import name_key
 from shared.imports.questions import Option, Question
-from shared.imports.review.masking import mask_ids
 from shared.imports.rows import Place
 from shared.refusal import Conflict, Invalid, Refusal
 from shared.storage.mongo import Document

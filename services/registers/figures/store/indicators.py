@@ -17,7 +17,7 @@ from services.registers.figures.domain.rows import Line
 from services.registers.figures.store import rows
 from services.registers.figures.store.rollups import field_expression
 from shared.contracts.envelope import format_instant
-from shared.storage.aggregation import aggregate_in_memory
+from shared.storage.joint_reads import Read, read_together
 from shared.storage.mongo import Db, Document
 from shared.storage.rows import indexes_by
 from shared.storage.subtrees import in_subtrees
@@ -163,15 +163,23 @@ class Indicators:
         query["day"] = {"$gte": days.first, "$lte": days.last}
         return list(self._rows.find(query, _ENTRY_FIELDS, session=session))
 
-    def record_sums(self, figure: Figure, match: Document) -> list[Document]:
-        """Sum a figure's rows as {path, day, value}, and by ``who`` for a distinct count."""
-        aggregate, _, field = figure.aggregate.partition(":")
-        group = {"path": "$path", "day": "$day"}
-        group |= {"who": "$who"} if aggregate == "different" else {}
-        value = {"$sum": field_expression(field) if aggregate == "sum" else 1}
-        pipeline = [{"$match": match}, {"$group": {"_id": group, "value": value}}]
-        sums = aggregate_in_memory(self._rows, pipeline)
-        return [{**row["_id"], "value": row["value"]} for row in sums]
+    def record_sums(self, queries: Sequence[tuple[Figure, Document]]) -> list[list[Document]]:
+        """Sum each figure's matching rows as {path, day, value}, in one round trip.
+
+        A distinct count is also grouped by ``who``.
+        """
+        reads = []
+        for figure, match in queries:
+            aggregate, _, field = figure.aggregate.partition(":")
+            group = {"path": "$path", "day": "$day"}
+            group |= {"who": "$who"} if aggregate == "different" else {}
+            value = {"$sum": field_expression(field) if aggregate == "sum" else 1}
+            pipeline = [{"$match": match}, {"$group": {"_id": group, "value": value}}]
+            reads.append(Read(self._rows.name, pipeline))
+        return [
+            [{**row["_id"], "value": row["value"]} for row in sums]
+            for sums in read_together(self._rows.database, reads)
+        ]
 
     def closing_days(self, organisation_ids: Iterable[str]) -> dict[str, str]:
         """Return the day on which each of these organisations was closed, if it was."""

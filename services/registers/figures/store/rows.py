@@ -8,7 +8,7 @@ are summed in held.py, and distinct volunteers in histories.py.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 from pymongo import ASCENDING, DESCENDING, DeleteOne, IndexModel, InsertOne, ReplaceOne, UpdateOne
 from pymongo.client_session import ClientSession
@@ -40,6 +40,7 @@ from services.registers.figures.store.rollups import (
 )
 from shared.storage import paging
 from shared.storage.aggregation import aggregate_in_memory
+from shared.storage.joint_reads import Read, read_together
 from shared.storage.mongo import Db, Document
 from shared.storage.read_cache import cacheable
 from shared.storage.rows import days_within
@@ -90,6 +91,14 @@ def only_readable(
     """Restrict a query to public rows and the confidential rows of exactly these organisations."""
     confidential = {"what": "reported", "kind": {"$in": sorted(confidential_keys)}}
     return {**match, "$nor": [{**confidential, "path": {"$nin": own_paths}}]}
+
+
+class SumsQuery(NamedTuple):
+    """Plain sums of the rows that ``match``, read from the collection ``rollup`` if it is given."""
+
+    figures: Sequence[Figure]
+    match: Document
+    rollup: str | None
 
 
 class Lines:
@@ -216,18 +225,19 @@ class Lines:
         result = next(iter(self._aggregate(sums or COLLECTION, pipeline)), {"n": 0})
         return int(result["n"])
 
-    def grouped_sums(
-        self, figures: Sequence[Figure], match: Document, sums: str | None
-    ) -> list[Document]:
-        """Group the rows for several plain sums, reading only the fields that they need."""
-        keys = {name for figure in figures for name in GROUPED_FIELDS if name in figure.filters}
-        fields = {figure.aggregate.removeprefix("sum:") for figure in figures} - {"rows"}
-        group = {
-            "_id": {name: f"${name}" for name in sorted(keys)},
-            "rows": {"$sum": "$rows" if sums else 1},
-            **{name: {"$sum": {"$max": [f"${name}", 0]}} for name in sorted(fields)},
-        }
-        return self._aggregate(sums or COLLECTION, [{"$match": match}, {"$group": group}])
+    def grouped_sums(self, queries: Sequence[SumsQuery]) -> list[list[Document]]:
+        """Group the rows of each query, in one round trip, reading only the fields it needs."""
+        reads = []
+        for figures, match, rollup in queries:
+            keys = {name for figure in figures for name in GROUPED_FIELDS if name in figure.filters}
+            fields = {figure.aggregate.removeprefix("sum:") for figure in figures} - {"rows"}
+            group = {
+                "_id": {name: f"${name}" for name in sorted(keys)},
+                "rows": {"$sum": "$rows" if rollup else 1},
+                **{name: {"$sum": {"$max": [f"${name}", 0]}} for name in sorted(fields)},
+            }
+            reads.append(Read(rollup or COLLECTION, [{"$match": match}, {"$group": group}]))
+        return read_together(self._collections[COLLECTION].database, reads)
 
     def sums_by_key(
         self, filters: Mapping[str, Document], now: str, *, also: Iterable[str] = ()

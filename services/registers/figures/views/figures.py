@@ -48,7 +48,7 @@ from services.registers.figures.domain.registers import rows_url
 from services.registers.figures.domain.rows import organisation_id_of
 from services.registers.figures.domain.series import count_for, slots_of
 from services.registers.figures.store.held import HeldQuery
-from services.registers.figures.store.rows import any_of, build_filter, only_readable
+from services.registers.figures.store.rows import SumsQuery, any_of, build_filter, only_readable
 from services.registers.figures.views.case_statistics import CaseStatistics
 from services.registers.figures.views.confidential_types import counted_types
 from services.registers.figures.views.indicators import (
@@ -69,6 +69,8 @@ from shared.storage.rows import days_within
 Name = TypeVar("Name")
 LinkedIds = Mapping[str, list[str]]
 """For each id, all ids whose rows count towards it."""
+_SumsKey = tuple[str, str, str | None]
+"""A row type, a timing and a rollup collection, whose plain sums share a query."""
 _NON_NUMERIC_AGGREGATES = re.compile("sum:goods[.]|different:")
 """Aggregates that need more than numeric sums."""
 _ROW_FIELDS = (
@@ -119,24 +121,28 @@ class FigureScope:
         }
 
     def _plain_sums(self, figures: Mapping[Name, Figure]) -> dict[Name, int]:
-        """Compute the plain sums among the figures, with one query for each row type."""
-        batches: dict[tuple[str, str, str | None], dict[Name, Figure]] = defaultdict(dict)
+        """Compute the plain sums among the figures, in one round trip."""
+        batches: dict[_SumsKey, dict[Name, Figure]] = defaultdict(dict)
         for name, figure in figures.items():
             if is_plain_sum(figure) and not count_for(figure, self.period):
                 rollup = rollup_for(figure, self.period)
                 batches[figure.filters["what"], figure.timing, rollup][name] = figure
-        values: dict[Name, int] = {}
-        for (what, timing, rollup), batch in batches.items():
-            groups: Sequence[Sums]
+        groups: dict[_SumsKey, Sequence[Sums]] = dict.fromkeys(batches, ())
+        queries: dict[_SumsKey, SumsQuery] = {}
+        for key, batch in batches.items():
+            what, timing, rollup = key
             if what in SCHEDULED_TYPES and timing == "in":
-                groups = self.held(what)
-            elif what not in self._recorded_types:
-                groups = ()
-            else:
+                groups[key] = self.held(what)
+            elif what in self._recorded_types:
                 match = self.row_filter(Figure(filters={"what": what}, timing=timing))
-                groups = self.context.store.lines.grouped_sums([*batch.values()], match, rollup)
-            values |= {name: value_from_groups(figure, groups) for name, figure in batch.items()}
-        return values
+                queries[key] = SumsQuery([*batch.values()], match, rollup)
+        sums = self.context.store.lines.grouped_sums([*queries.values()])
+        groups.update(zip(queries, sums, strict=True))
+        return {
+            name: value_from_groups(figure, groups[key])
+            for key, batch in batches.items()
+            for name, figure in batch.items()
+        }
 
     @cached_property
     def _recorded_types(self) -> set[str]:

@@ -416,22 +416,28 @@ class _Year:
             item_ids = tuple(store.cases.childrens_item_ids())
         linked = {"": [*item_ids], **(store.cases.assigned_ids(item_ids) if item_ids else {})}
         records: dict[tuple[str, str], list[_Record]] = defaultdict(list)
-        for indicator in self.indicators:
-            for figure in recorded_figures(indicator.key, item_ids):
-                match = build_filter(figure, period_of(self.year), self._subtrees, linked, now)
-                for entry, who in self._sums(figure, match):
-                    for path in self._requested_above(entry.path):
-                        records[indicator.key, path].append((entry, who))
+        figures = [
+            (indicator.key, figure)
+            for indicator in self.indicators
+            for figure in recorded_figures(indicator.key, item_ids)
+            if figure.filters["what"] in self._recorded_types
+        ]
+        queries = [
+            (figure, build_filter(figure, period_of(self.year), self._subtrees, linked, now))
+            for _, figure in figures
+        ]
+        for (key, figure), sums in zip(figures, store.indicators.record_sums(queries), strict=True):
+            for entry, who in self._records_of(figure, sums):
+                for path in self._requested_above(entry.path):
+                    records[key, path].append((entry, who))
         return records
 
     @cached_property
     def _recorded_types(self) -> set[str]:
         return self.context.store.lines.types_until(period_of(self.year).last)
 
-    def _sums(self, figure: Figure, match: Document) -> Iterator[_Record]:
-        if figure.filters["what"] not in self._recorded_types:
-            return
-        for row in self.context.store.indicators.record_sums(figure, match):
+    def _records_of(self, figure: Figure, sums: Iterable[Document]) -> Iterator[_Record]:
+        for row in sums:
             day = _day_within(row["day"], self._period)
             value = Decimal(1 if "who" in row else row["value"])
             value /= 100 if figure.aggregate == "sum:fen" else 1

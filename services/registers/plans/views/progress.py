@@ -26,10 +26,8 @@ from services.registers.replicas.views import counting_organisation
 from shared.cases import Record, TimelineEvent
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
-from shared.storage.read_cache import cached_reads
 
 
-@cached_reads()
 def plan_of(
     organisation: Document, year: int, *, by: Identity, context: Context
 ) -> list[tuple[Document, list[Progress]]]:

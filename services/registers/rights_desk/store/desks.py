@@ -38,9 +38,8 @@ _NOTICES_REMEMBERED = 100
 _HEAD_FIRST = [("make_head.at", -1), ("active.at", 1), ("_id", 1)]
 
 
-@cacheable
 def _find_accounts(replicas: Replicas, ids: Collection[str]) -> list[Document]:
-    wanted = {"$in": [*ids]}
+    wanted = {"$in": sorted(ids)}
     query = {"$or": [{"_id": wanted}, {"former_account_ids": wanted}]}
     return replicas.kept["people"].rows.find(query).to_list()
 
@@ -222,7 +221,7 @@ def organisation_links(replicas: Replicas, ids: Collection[str]) -> dict[str, se
     levels: dict[str, str] = {}
     while pending:
         queried |= pending
-        wanted = {"$in": [*pending]}
+        wanted = {"$in": sorted(pending)}
         query = {"$or": [{name: wanted} for name in ("_id", "successor_id", "successor_ids")]}
         rows = organisations.find(query).to_list()
         levels |= {row["_id"]: row.get("level", "") for row in rows}

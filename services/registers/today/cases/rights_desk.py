@@ -56,12 +56,12 @@ def _type_tasks(case_type: CaseType, own: list[str], by: Identity, context: Cont
         "offered_to": {"$nin": own},
         "next_due": {"$lte": now},
     }
-    if not cases.exists({"$or": [overdue, *(where for where, _ in queries)]}, by=SYSTEM):
-        return []
+    filters = [overdue, *(where for where, _ in queries)]
+    has_overdue, *has_matches = cases.exist_each(filters, by=SYSTEM)
     pages = [
         cases.page(by=by, where=where, order=order, limit=_MAX_CASES)
-        for where, order in queries
-        if cases.exists(where, by=SYSTEM)
+        for (where, order), has_match in zip(queries, has_matches, strict=True)
+        if has_match
     ]
     tasks = {
         case["_id"]: build(kind, case)
@@ -71,9 +71,10 @@ def _type_tasks(case_type: CaseType, own: list[str], by: Identity, context: Cont
     }
     urgent = sum(task.urgency == "urgent" for task in tasks.values())
     is_capped = any(page["next_cursor"] for page in pages)
-    label = Bilingual(f"其他单位逾期的{zh}", f"{en} overdue at other desks")
-    elsewhere = TaskKind(f"{case_type.name}_elsewhere", label, kind.href, kind.symbol)
-    return [
-        *kind.shorten(tasks.values(), max(urgent, MAX_PER_KIND), is_capped=is_capped),
-        *list_case_tasks(elsewhere, cases, overdue, partial(build, elsewhere), by=by, order="due"),
-    ]
+    listed = kind.shorten(tasks.values(), max(urgent, MAX_PER_KIND), is_capped=is_capped)
+    if has_overdue:
+        label = Bilingual(f"其他单位逾期的{zh}", f"{en} overdue at other desks")
+        elsewhere = TaskKind(f"{case_type.name}_elsewhere", label, kind.href, kind.symbol)
+        build_elsewhere = partial(build, elsewhere)
+        listed += list_case_tasks(elsewhere, cases, overdue, build_elsewhere, by=by, order="due")
+    return listed

@@ -6,6 +6,7 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.people.domain import evidence, roles
+from services.volunteers.people.operations import has_powers
 from services.volunteers.records.domain.types import Volunteer
 from shared.refusal import Conflict, Forbidden, Invalid
 from shared.security.auth import Identity
@@ -140,7 +141,20 @@ def _waive(person: Volunteer, actor: Identity, context: Context) -> Waiver:
     role = "administrator" if is_office_staff else "coordinator"
     try:
         path = person["organisation_path"]
-        return waive(refusal, actor, path, context, role=role, excluding=[person["_id"]])
+        county_id = _find_deciding_county(person, actor, context)
+        excluding = [person["_id"]]
+        return waive(refusal, actor, path, context, role=role, excluding=excluding, up_to=county_id)
     except IssuerVouches:
         refusal.note = refusal.note if any(refusal.note) else _COLLEAGUE_FIRST
         raise
+
+
+def _find_deciding_county(person: Volunteer, actor: Identity, context: Context) -> str | None:
+    """Return the id of the county that settles this without the city, if the actor is of it."""
+    store = context.store
+    if not roles.is_confirmed_within_county(person, has_powers=has_powers(person, store)):
+        return None
+    county = store.organisations.find_county(person["organisation_path"])
+    if county and any(path.startswith(county["path"]) for path in actor.paths("coordinator")):
+        return county["_id"]
+    return None

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 
 from services.volunteers.accounts.operations.phone_owners import (
     accepts_codes,
+    can_pass_id_check,
     identify,
     list_on_phone,
     needs_id_check,
@@ -55,10 +56,14 @@ class Choice:
 
 @dataclass(frozen=True, slots=True)
 class Offer:
-    """The profiles of a choice. Those that need an ID check are not named."""
+    """The profiles of a choice. Those that need an ID check are not named.
+
+    ``needs_password`` tells of a profile that would need the check, but has no ID number for it.
+    """
 
     people: list[Volunteer]
     has_unnamed: bool
+    needs_password: bool
 
 
 def _find_linked(proof: Proof, context: Context) -> list[Volunteer]:
@@ -122,10 +127,11 @@ def _find_proof(secret: str, context: Context) -> Proof:
 def get_offer(secret: str, *, context: Context) -> Offer:
     """Return the profiles on offer. Raises SessionOver once the choice is made or has expired."""
     proof = _find_proof(secret, context)
-    offer = Offer(find_profiles(proof, context), bool(_find_unchecked(proof, context)))
-    if not offer.people and not offer.has_unnamed:
+    people = find_profiles(proof, context)
+    can_pass = [can_pass_id_check(person) for person in _find_unchecked(proof, context)]
+    if not people and not can_pass:
         raise SessionOver()
-    return offer
+    return Offer(people, has_unnamed=any(can_pass), needs_password=not all(can_pass))
 
 
 def choose_profile(

@@ -33,6 +33,16 @@ class IdEndingNeeded(Invalid):
     )
 
 
+class SignInCodeNeeded(Invalid):
+    """Raised instead of asking for an ID number that the account does not have."""
+
+    zh = "这个账号很久没有登录了，仅凭短信不能重设密码。请联系所在的村（社区）妇联领取登录码。"
+    en = (
+        "This account has not been used for a while, so an SMS code cannot reset its password. "
+        "Ask your local women's federation for a sign-in code."
+    )
+
+
 class IdEndingWrong(Invalid):
     """Raised when no account on the phone has an ID number with this ending."""
 
@@ -91,8 +101,13 @@ def identify(people: Sequence[Volunteer], phone: str, ending: str, context: Cont
     return matches[0]
 
 
+def can_pass_id_check(person: Volunteer) -> bool:
+    """Return whether the account has an ID number that counts. One that staff typed does not."""
+    return person["identity"]["kind"] != UNVERIFIED and not evidence.get_editor(person, "identity")
+
+
 def _has_ending(person: Volunteer, ending: str, context: Context) -> bool:
-    if person["identity"]["kind"] == UNVERIFIED or evidence.get_editor(person, "identity"):
+    if not can_pass_id_check(person):
         return False
     try:
         number = context.store.vault.decrypt(person["identity"], person["_id"]).number

@@ -16,6 +16,8 @@ from services.volunteers.accounts.operations.passwords import (
 from services.volunteers.accounts.operations.phone_owners import (
     DORMANCY,
     IdEndingNeeded,
+    SignInCodeNeeded,
+    can_pass_id_check,
     identify,
     is_dormant,
 )
@@ -81,7 +83,7 @@ def recover_password(
     account becomes provisional if someone else entered the phone or email, or configured the
     channel in the browser, because that person could have received the code. An SMS code for a
     dormant account also needs ``id_ending``. Raises OwnCodeWrong, SeveralAccounts, PhoneUnreadable,
-    TooManyTries, IdEndingNeeded and the errors of identify.
+    TooManyTries, IdEndingNeeded, SignInCodeNeeded and the errors of identify.
     """
     at, login = context.clock(), _parse_login(raw_login, context.settings)
     context.store.throttles.count("own code", login, address, at=at)
@@ -134,6 +136,8 @@ def _find_owner(
     person = accounts[owner_ids[0]]
     is_old = context.clock() - person["created_at"] > DORMANCY
     if matches[0]["by"] == "sms" and is_old and is_dormant(person, context):
+        if not can_pass_id_check(person):
+            raise SignInCodeNeeded(field="code")
         if not id_ending:
             raise IdEndingNeeded(field="id_ending")
         identify([person], person["phone"] or "", id_ending, context)

@@ -109,7 +109,7 @@ def sign_in_pages(context: Context) -> Pages:
             asks_code=had_code_field or bool(prompts),
             codes=bool(channels),
             offers_sms=offers_sms,
-            shows_password=form.sent and not wants_code,
+            shows_password=(form.sent and not wants_code) or request.args.get("by") == "password",
             has_wechat=wechat_offers.can_use_wechat(context),
         )
 

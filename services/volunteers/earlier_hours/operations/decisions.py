@@ -34,9 +34,11 @@ from services.volunteers.earlier_hours.store import EarlierHours
 from shared.conditions import Unmet, lifetime_conditions
 from shared.contracts.volunteers_imports import EarlierHoursDecided
 from shared.decisions import with_decision
+from shared.impacts.domain import ANY_IMPACT, MAX_NAMED, Consent, Impact, SeatImpact, order_seats
 from shared.imports import jobs
 from shared.imports.processing import run_next
 from shared.parsing.identity_numbers import redact
+from shared.people.namesakes import Namesakes
 from shared.refusal import NotFound, Refusal
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import Waiver, decide_alone, waive
@@ -182,18 +184,61 @@ def can_reverse(record: HoursImport) -> bool:
     return status == "approving" or (status != "reversing" and record["credited_people"] > 0)
 
 
-def reverse_import(import_id: str, reason: str, by: Identity, *, context: Context) -> HoursImport:
-    """Reverse everything that the import credited. Raises ImportNotCredited."""
+def reverse_import(
+    import_id: str, reason: str, by: Identity, consent: Consent = ANY_IMPACT, *, context: Context
+) -> HoursImport:
+    """Reverse everything that the import credited. Raises ImportNotCredited, ImpactNotConfirmed."""
 
-    def check(record: HoursImport, _: ClientSession) -> Status:
+    def check(record: HoursImport, session: ClientSession) -> Status:
         if not can_reverse(record):
             raise ImportNotCredited
+        consent.check(partial(_measure_reversal, import_id, context, session))
         return "reversing"
 
     decision = Decision(
         action="reverse", by=by.volunteer_id, at=context.clock(), reason=redact(reason)
     )
     return _decide(import_id, decision, check, by, context)
+
+
+def _measure_reversal(import_id: str, context: Context, session: ClientSession) -> Impact:
+    """Return the rows that would stop counting.
+
+    The ledger counts a row once for merged profiles. If both had it, it is one seat here, or none
+    while another import has it too.
+    """
+    repository = context.store.earlier_hours
+    groups = repository.with_status(import_id, "approved", [], 0, session)
+    holders = repository.kept_profiles([group["volunteer_id"] for group in groups], session)
+    merged = {
+        holder["_id"]: [holder["_id"], *holder["merged_ids"]]
+        for holder in holders.values()
+        if holder.get("merged_ids")
+    }
+    staying = {
+        (holder_id, row.key)
+        for holder_id, rows in repository.stored_rows(merged, import_id, session).items()
+        for row in rows
+        if row.is_approved
+    }
+    unordered = []
+    for group in groups:
+        holder_id = holders[group["volunteer_id"]]["_id"]
+        unordered += [
+            SeatImpact(None, row["key"], holder_id, "voided", row["minutes"])
+            for row in group["rows"]
+            if (holder_id, row["key"]) not in staying
+        ]
+    seats = order_seats(unordered)
+    most_affected = [volunteer_id for volunteer_id, _ in Impact(seats).people[:MAX_NAMED]]
+    people = context.store.people.find_many(most_affected, "number", "name")
+    namesakes = Namesakes(people)
+    return Impact(seats, {person["_id"]: namesakes.label(person) for person in people})
+
+
+def log_names_read(impact: Impact, by: Identity, context: Context) -> None:
+    """Note in the named volunteers' access logs that the caller sees their imported hours."""
+    context.store.accesses.record(by.volunteer_id, [*impact.names], "hours", context.clock())
 
 
 def _decide(

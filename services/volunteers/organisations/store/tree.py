@@ -17,6 +17,7 @@ from services.volunteers.organisations.domain.tree import (
     OrganisationClosed,
     OrganisationExists,
     event_payload,
+    split_path,
 )
 from services.volunteers.organisations.store.queries import (
     WITHOUT_OUTBOX,
@@ -122,6 +123,11 @@ class Organisations:
     ) -> Organisation | None:
         """Return the organisation without its outbox, or None."""
         return self.collection.find_one({"_id": organisation_id}, WITHOUT_OUTBOX, session=session)
+
+    def find_county(self, path: str) -> Organisation | None:
+        """Return the county at or above this path, if there is one."""
+        above = map(self.get, split_path(path))
+        return next((node for node in above if node["level"] == "county"), None)
 
     def find_child(self, parent_id: str, name: str, session: ClientSession) -> Organisation | None:
         """Return the active direct child with this name, or None."""

@@ -195,6 +195,15 @@ def without_role(grants: Iterable[RoleGrant], role: str, organisation_id: str) -
     ]
 
 
+def is_confirmed_within_county(person: Volunteer, *, has_powers: bool) -> bool:
+    """Return whether her county's staff confirm her account without those of the city.
+
+    A confirmation is made in person. Someone who holds no power and never had a role opens only
+    her own data, which is not worth a journey to the city.
+    """
+    return not has_powers and not history(person)
+
+
 def needs_second_person(person: Volunteer) -> bool:
     """Return whether confirming one's own step could take over a colleague's account."""
     held = {entry["role"] for entry in history(person)}

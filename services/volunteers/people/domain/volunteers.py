@@ -283,6 +283,7 @@ def past_payload(person: Volunteer) -> dict[str, Any]:
             [(step["other_id"], step["at"]) for step in merges if step["step"] == "undone"]
         ),
         "former_account_ids": person.get("former_account_ids"),
+        "ended_roles": _latest_ends(offices),
         "role_losses": _role_losses(person) if offices else None,
         "deactivated_at": _timestamp(max(absences)) if absences else None,
     }

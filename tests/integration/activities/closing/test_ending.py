@@ -14,6 +14,7 @@ from services.activities.attendance.operations.after_shift import (
     close_forgotten_check_ins,
     mark_no_shows,
 )
+from services.activities.closing.domain.ending import NotEndedByHand, VoidSinceEnding
 from services.activities.closing.operations.ending import publish_absences
 from services.activities.closing.store.endings import Endings
 from shared.storage.mongo import Document
@@ -291,3 +292,27 @@ def test_ending_that_meets_the_no_show_job_notifies_once(
     day.advance(hours=25)
     kinds = [kind for kind, _ in events + published(day)]
     assert (kinds.count("activity_closed"), kinds.count("no_show_marked")) == (1, 1)
+
+
+def test_an_ending_can_be_undone_once_a_voiding_is_taken_back(day: ShiftScenario) -> None:
+    coordinator = day.service.bearer("0f" * 12, [("coordinator", PATHS[COUNTY])])
+
+    def decide(action: str) -> None:
+        path = f"/activities/{day.activity_id}/{action}"
+        response = day.service.request("POST", path, {"reason": "误操作"}, by=coordinator)
+        assert response.status_code == 200
+
+    assert post(day, "/undo").json["detail"] == NotEndedByHand.zh
+    post(day)
+    decide("void")
+    published(day)
+    refused = post(day, "/undo")
+    assert (problem(refused), refused.json["detail"]) == ("no-ending-to-undo", VoidSinceEnding.zh)
+    decide("restore")
+    assert post(day, "/undo").status_code == 503  # until the sign-ups have followed
+    published(day)
+
+    assert post(day, "/undo").status_code == 200
+
+    assert day.row(0)["open"] is not None
+    assert [data["void"] for data in attendances(published(day))] == [True]

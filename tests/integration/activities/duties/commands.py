@@ -3,6 +3,7 @@
 from tests.integration.activities.commands import Call
 from tests.integration.activities.duties.office import DECEMBER, DUTY, JANUARY, DutyOffice
 from tests.integration.activities.harness import ActivitiesService
+from tests.integration.activities.samples import shift_id_of
 
 _MEI = "0c" * 12
 
@@ -76,3 +77,32 @@ def discard_month(service: ActivitiesService) -> Call:
 
 def confirm_month(service: ActivitiesService) -> Call:
     return _call(service, f"/months/{DECEMBER}/confirm", {})
+
+
+def replace_seat(service: ActivitiesService) -> Call:
+    other = service.put_volunteer()
+    path = f"/months/{DECEMBER}/replacements"
+    return _call(service, path, lambda duty: duty.seat(2, _MEI, replacement_id=other))
+
+
+def swap_seats(service: ActivitiesService) -> Call:
+    def body(duty: DutyOffice) -> dict:
+        return duty.seat(2, _MEI, other_shift_id=duty.shifts()[4]["shift_id"])
+
+    return _call(service, f"/months/{DECEMBER}/swaps", body)
+
+
+def close_duty(service: ActivitiesService) -> Call:
+    return _call(service, "/closures", {"first_day": "2026-12-09"})
+
+
+def reopen_duty(service: ActivitiesService) -> Call:
+    call = close_duty(service)
+    closure = service.request("POST", call.path, call.body, by=call.by).json
+    return Call(f"{call.path}/{closure['closure_id']}", None, call.by)
+
+
+def note_children(service: ActivitiesService) -> Call:
+    mei = service.put_volunteer()
+    sign_up = service.sign_up(shift_id_of(service.publish_activity()), mei).json
+    return Call(f"/sign-ups/{sign_up['sign_up_id']}/children-along", {"count": 1}, mei)

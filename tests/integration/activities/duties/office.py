@@ -1,9 +1,11 @@
 """A duty on Mondays, Wednesdays and Fridays, driven through the API."""
 
+from datetime import datetime
 from typing import Any
 
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import TOWN
+from tests.moments import START
 
 DUTY = {
     "title": "妇女之家值班",
@@ -15,6 +17,17 @@ DUTY = {
     "places": 2,
 }
 DECEMBER, JANUARY = "2026-12", "2027-01"
+
+
+def times(*spans: str) -> list[dict[str, str]]:
+    """Return spans such as "09:00-11:30" as the API takes them."""
+    return [{"start": span[:5], "end": span[6:]} for span in spans]
+
+
+def local_span(shift: Any) -> str:
+    """Return a shift of a response as "09:00-11:30"."""
+    moments = (datetime.fromisoformat(shift[name]) for name in ("start", "end"))
+    return "-".join(f"{moment.astimezone(START.tzinfo):%H:%M}" for moment in moments)
 
 
 class DutyOffice:
@@ -38,9 +51,19 @@ class DutyOffice:
     def act(self, action: str, body: Any = None, month: str = DECEMBER) -> Any:
         return self.ok("POST", f"/months/{month}/{action}", body)
 
+    def rows(self, month: str = DECEMBER) -> list[Any]:
+        return self.ok("GET", f"/months/{month}")["shifts"]
+
     def shifts(self, month: str = DECEMBER) -> dict[int, Any]:
-        rows = self.ok("GET", f"/months/{month}")["shifts"]
-        return {int(row["start"][8:10]): row for row in rows}
+        return {int(row["start"][8:10]): row for row in self.rows(month)}
+
+    def staff(self, day: int, repeat: str = "weekly", **person: Any) -> str:
+        """Confirm a new volunteer from this day on, and return her id."""
+        volunteer_id = self.service.put_volunteer(**person)
+        self.assign(day, volunteer_id, repeat)
+        self.act("confirm", {})
+        self.messages()
+        return volunteer_id
 
     def seat(self, day: int, volunteer_id: str, **more: Any) -> dict[str, Any]:
         return {"shift_id": self.shifts()[day]["shift_id"], "volunteer_id": volunteer_id, **more}

@@ -170,7 +170,7 @@ def test_the_kiosk_of_its_venue_serves_a_duty(service):
 
     form = browser.get(url).forms["duty"]
     form["place_id"] = VENUE
-    form.submit(status=303)
+    form.submit().forms["duty"].submit("fingerprint", status=303)  # her location changes
 
     for office in (duty, DutyOffice(service, place_id=VENUE, address="", ends_on="2026-11-25")):
         assert office.ok("GET", "").items() >= {("place_id", VENUE), ("address", "村委会二楼")}

@@ -18,7 +18,7 @@ from werkzeug.serving import BaseWSGIServer, make_server
 from services.activities.offline_roll_call.operations.download import personal_codes
 from shared.pages import cookies
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import COUNTY, PATHS
+from tests.integration.activities.samples import COUNTY, PATHS, shift_id_of
 from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
 
 pytestmark = pytest.mark.system
@@ -120,6 +120,20 @@ def test_taps_survive_the_outage_and_a_closed_page(
     for _ in range(2):
         conflicts.nth(0).get_by_role("button", name="知道了").click()
     expect(conflicts).to_have_count(0)
+
+
+def test_phone_deletes_a_roster_that_its_owner_may_no_longer_open(
+    service: ActivitiesService, server: Server, context: Any
+) -> None:
+    scenario = ShiftScenario(service, people=2)
+    page = open_(context, server.address(f"/onsite/{scenario.shift_id}"))
+    expect(page.get_by_text("本页可离线打开")).to_be_visible()
+    assert "李000" in page.evaluate("JSON.stringify(localStorage)")
+    token = service.bearer(OTHER_ORGANISER)["Authorization"].removeprefix("Bearer ")
+    context.add_cookies([{"name": cookies.SESSION, "value": token, "url": server.address("/")}])
+    another_shift = shift_id_of(service.publish_activity())
+    assert page.goto(server.address(f"/onsite/{another_shift}")).status == 403
+    assert "李000" not in page.evaluate("JSON.stringify(localStorage)")
 
 
 def test_personal_code_is_recognised_offline(

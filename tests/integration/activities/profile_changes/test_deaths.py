@@ -6,6 +6,7 @@ import pytest
 
 from services.activities.attendance.operations.after_shift import close_forgotten_check_ins
 from tests.integration.activities.harness import ActivitiesService
+from tests.integration.activities.samples import shift_id_of
 from tests.integration.activities.scenario import ShiftScenario
 
 pytestmark = pytest.mark.usefixtures("webhook_copy")
@@ -28,3 +29,21 @@ def test_open_check_in_is_void_if_the_volunteer_died_on_an_earlier_day(
     close_forgotten_check_ins(context=service.context)
     assert [event["data"]["void"] for event in scenario.attendance_events()] == [is_void]
     assert ("first_in_at" not in scenario.row()) == is_void
+
+
+@pytest.mark.parametrize(("status", "restored"), [("active", "accepted"), ("left", "withdrawn")])
+def test_a_death_that_is_taken_back_restores_her_shifts_unless_she_has_left(
+    service: ActivitiesService, status: str, restored: str
+) -> None:
+    volunteer_id = service.put_volunteer()
+    service.sign_up(shift_id_of(service.publish_activity()), volunteer_id)
+    service.put_volunteer(volunteer_id, revision=2, status="left", closed="deceased")
+    service.publish_and_consume()
+
+    service.put_volunteer(volunteer_id, revision=3, status=status, closed=None)
+    service.put_volunteer(volunteer_id, revision=4, closed=None)
+
+    [event] = service.publish_and_consume()
+    assert event["type"] == f"activities.sign_up_{restored}"
+    assert event["data"]["reopened_revision"] == 3
+    assert service.sign_ups()[0]["status"] == restored

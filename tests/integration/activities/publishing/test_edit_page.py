@@ -116,7 +116,7 @@ def test_cancellation_takes_a_reason_and_can_be_undone(
         "activity": f"{old['activity_id']}/cancel",
         "shift": f"{shift_id_of(old)}/cancel",
     }[what]
-    form = form_posting_to(page, end)
+    form = page.goto(page.html.select_one(f"a[href$='{end}']")["href"]).forms["confirm"]
     form["reason"] = "台风"
     assert "已取消" in main_text(form.submit().follow())
     now = service.store.activities.require(old["activity_id"])

@@ -8,6 +8,7 @@ import pytest
 
 from services.activities.programme.store import search_index, writer
 from services.activities.programme.store.search import text_filter, title_search_keys
+from services.activities.programme.store.search_renewal import renew_redacted
 from services.activities.search.store import find_activities
 from services.activities.store.format import STEPS
 from services.activities.store.inventory import INVENTORY
@@ -159,3 +160,15 @@ def test_the_migration_indexes_earlier_activities_and_leaves_them_unchanged(data
     assert check_migration(database, step, {"activities": rows})["activities"] == rows
     sync_indexes(database, search_index.INDEXES)
     assert find(database, "ngla") == ["1", "2"]
+
+
+def test_the_migration_forgets_a_phone_that_an_earlier_erasure_left_in_the_index(database):
+    database["activities"].insert_one(activity(1, "理发 13800138000", 0))
+    search_index.index_missing(database)
+    sync_indexes(database, search_index.INDEXES)
+    database["activities"].update_one({}, {"$set": {"title": "理发 ***"}})
+    assert "138" in str(database[search_index.COLLECTION].find_one())
+    renew_redacted(database)
+    stored = [database[name].find_one() for name in ("activities", search_index.COLLECTION)]
+    assert "138" not in str(stored)
+    assert find(database, "理发") == ["1"]

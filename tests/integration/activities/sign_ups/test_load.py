@@ -54,7 +54,7 @@ def base_url(
     }
     command = [sys.executable, "-m", "gunicorn", "--workers", "2", "--threads", "16"]
     command += ["--worker-class", "gthread", "--no-control-socket", "--log-level", "error"]
-    command += ["--bind", f"127.0.0.1:{port}", "services.activities.wsgi:app"]
+    command += ["--preload", "--bind", f"127.0.0.1:{port}", "services.activities.wsgi:app"]
     server = subprocess.Popen(command, env=environment, stderr=subprocess.DEVNULL)
     try:
         yield wait_for(f"http://127.0.0.1:{port}")

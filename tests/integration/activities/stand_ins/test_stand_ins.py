@@ -114,14 +114,19 @@ def test_guardian_is_replaced_neither_by_her_child_nor_once_the_child_has_joined
     assert shift.holders() == {shift.giver, child}
 
 
-def test_offer_does_not_return_with_a_reinstated_shift(service):
+def test_offer_is_closed_by_a_cancellation_and_returns_with_the_shift(service):
     shift = Shift(service)
+    taker = service.put_volunteer()
     shift.offer()
-    for action, body in (("cancel", {"reason": "台风"}), ("take-back", None)):
-        service.post_action(shift.activity, action, body)
-        service.publish_and_consume()
-    assert problem_type(shift.take(service.put_volunteer())) == "offer-closed"
-    assert shift.holders() == {shift.giver}
+    service.post_action(shift.activity, "cancel", {"reason": "台风"})
+    service.publish_and_consume()
+    assert shift.take(taker).status_code == 409
+
+    service.post_action(shift.activity, "take-back")
+    service.publish_and_consume()
+
+    assert shift.take(taker).status_code == 200
+    assert shift.holders() == {taker}
 
 
 def test_undone_merge_leaves_the_offer_with_the_profile_that_made_it(service):

@@ -175,6 +175,7 @@ def test_a_slow_card_does_not_hold_up_the_tasks(service, monkeypatch):
     page = open_today(service)
     assert page.select("#tasks .item")
     assert not page.select("#short-shifts")
+    assert "未能及时载入" in page.select_one("#missing-cards").text
 
 
 def test_only_the_listed_short_shifts_are_read(service):

@@ -237,7 +237,6 @@ def test_rules_can_disable_filing_and_approval(office_api: OfficeApi) -> None:
     store, day = office_api.service.store, at("12:00", -1)
     rule_row = {"_id": "r", "organisation_id": TOWN, "path": PATH, "from": day.date().isoformat()}
     store.rules.add({**rule_row, "values": {"back_entry_allowed": False}, "by": "x", "at": day})
-    store.rules.book(fresh=True)
     first, second = (Identity(who, "V1", (Grant("coordinator", "/"),)) for who in (FILER, APPROVER))
     options: Any = {"context": make_context(store=store, zone=ZONE, clock=office_api.service.clock)}
     other = Presence(SHIFT, VOLUNTEER, at("09:00"), at("10:00"))

@@ -113,7 +113,20 @@ def test_the_api_lists_the_checks_in_the_callers_language(site: Any, bearer: Any
     headers = bearer(VOLUNTEER, [("coordinator", ORGANISATION_PATH)]) | {"Accept-Language": "en"}
     report = site.open(None).get("/api/v1/health", headers=headers).json
     disk = {"name": "disk", "title": "disk", "status": "failing", "text": "advice"}
-    assert (report["has_fault"], report["checks"][0]) == (True, disk)
+    assert report["has_fault"]
+    assert disk in report["checks"]
+
+
+def test_the_api_reports_the_fault_that_the_page_shows_before_it_is_recorded(
+    site: Any, bearer: Any
+) -> None:
+    """No worker runs in these tests, whatever the last recorded check says."""
+    store_check_results(site, make_check("hours", "ok"))
+    headers = bearer(VOLUNTEER, [("coordinator", ORGANISATION_PATH)])
+    report = site.open(None).get("/api/v1/health", headers=headers).json
+    [check] = [check for check in report["checks"] if check["name"] == "hours"]
+    assert (report["has_fault"], check["status"]) == (True, "failing")
+    assert check["text"] in browse_as(site, "coordinator").get("/hours/parts/health").text
 
 
 def test_restore_hold_is_left_to_its_own_banner(site: Any) -> None:

@@ -1,10 +1,15 @@
-"""MongoDB round trips: at most 0.03 per new credit in a batch, and one for a balance."""
+"""The ledger's round trips: at most 0.03 per new credit in a batch, and one for a balance.
+
+Beside them, a batch checks once whether its cached rules are current.
+"""
 
 import pytest
 from pymongo import MongoClient
 
 from services.hours.ledger.views.balance import get_balance
 from services.hours.public_notices.operations import open_new_notices
+from shared.storage import cache_version
+from shared.storage.cached_collections import ServiceDatabase
 from shared.storage.mongo import Document
 from tests.conftest import SettableClock
 from tests.database_commands import Commands
@@ -12,9 +17,21 @@ from tests.integration.hours.service import HoursService
 from tests.unit.hours.attendances import attendance
 
 
+class LedgerCommands(Commands):
+    """Counts the checks of the cache's version apart from the other commands."""
+
+    version_checks = 0
+
+    def started(self, event):
+        if event.command.get("find") == cache_version.COLLECTION:
+            self.version_checks += 1
+        else:
+            super().started(event)
+
+
 @pytest.fixture
 def commands() -> Commands:
-    return Commands()
+    return LedgerCommands()
 
 
 @pytest.fixture
@@ -24,8 +41,11 @@ def counted_service(
     client: MongoClient[Document] = MongoClient(
         mongo_uri, tz_aware=True, w="majority", event_listeners=[commands]
     )
-    counted = HoursService(client[service.database.name], service.settings, clock)
-    counted.store.rules.book()  # one more round trip every few seconds, however many credits
+    database = ServiceDatabase(client, service.database.name, "hours")
+    cache_version.renew(database)
+    counted = HoursService(database, service.settings, clock)
+    counted.store.rules.book()
+    counted.store.calendar.days()
     return counted
 
 
@@ -37,8 +57,10 @@ def test_a_batch_of_200_takes_five_round_trips(
 ) -> None:
     history = [attendance(name=f"{n}", volunteer_id=f"v{n}", day=n % 3) for n in range(200)]
     commands.names.clear()
+    commands.version_checks = 0
     counted_service.credit(*history)
     assert commands.names == ONE_ROUND
+    assert commands.version_checks == 1
     more = [
         attendance(name=f"b{n}", volunteer_id=f"v{n}", day=10, shift_id="b") for n in range(198)
     ]

@@ -7,7 +7,11 @@ VOLUNTEER is 王秀英, and OTHER a fellow member. ``site.credit_attendance()`` 
 148 minutes on 3 May 2026 and returns the ledger entry's id.
 """
 
-from tests.integration.hours.access_matrix.callers import OTHER, TOWN, VOLUNTEER
+import pytest
+
+from shared.contracts.volunteers import VolunteerRegistered
+from tests.integration.hours.access_matrix.callers import OTHER, PATH, TOWN, VOLUNTEER
+from tests.integration.hours.service import person
 from tests.integration.hours.volunteer_site import VolunteerSite
 
 
@@ -73,3 +77,22 @@ def test_notice_is_paginated(site: VolunteerSite) -> None:
     page = site.open(VOLUNTEER).get("/notice")
     assert len(page.html.select("tbody tr")) == 20
     assert len(page.click("下一页").html.select("tbody tr")) == 2
+
+
+@pytest.mark.parametrize("reason", ["left off", "minor"])
+def test_notice_follows_the_rule_for_shared_names(site: VolunteerSite, bearer, reason: str) -> None:
+    line = site.credit_attendance()
+    if reason == "minor":
+        child = person(VOLUNTEER, PATH, birth_date="2015-01-01", revision=9)
+        site.service.replicate(VolunteerRegistered, child)
+    else:
+        left_off = {"list_id": "left_off_names", "volunteer_ids": [VOLUNTEER], "revision": 1}
+        site.service.store.left_off_names.keep([left_off])
+    number = site.service.store.copies.person(VOLUNTEER)["number"]
+    for path in ("/notice", f"/notice/{line}"):
+        text = site.open(OTHER).get(path).html.main.text
+        assert "志愿者" in text
+        assert "王秀英" not in text
+        assert number not in text
+    assert VOLUNTEER not in site.open(None).get("/api/v1/notices", headers=bearer(OTHER)).text
+    assert site.open().get("/notice").html.select_one(f"a[href='/hours/{line}']")

@@ -10,7 +10,7 @@ from tests.integration.hours.access_matrix.callers import COUNTY, VOLUNTEER
 from tests.integration.hours.office_site import OfficeSite, find_form, flash_message, submit
 
 
-def test_a_star_is_granted_on_application(office_site: OfficeSite, fresh_rules: None) -> None:
+def test_a_star_is_granted_on_application(office_site: OfficeSite) -> None:
     row = {"organisation_id": COUNTY, "path": f"/{COUNTY}/", "from": "2020-01-01", "by": "x"}
     values = {"stars": [60], "stars_on_application": True}
     office_site.service.database["rules"].insert_one(

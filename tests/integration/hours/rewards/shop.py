@@ -67,12 +67,11 @@ def set_served_minutes(service: HoursService, who: str, minutes: int) -> None:
 
 
 def set_rules(service: HoursService, **values: Any) -> None:
-    """Set the town's rules; they apply immediately with ``fresh_rules``."""
+    """Set the town's rules."""
     row = {"organisation_id": TOWN, "path": PATH, "from": "2020-01-01", "by": "x", "at": AT}
     service.database["rules"].replace_one(
         {"_id": "town"}, {**row, "values": values, "taken_back": None}, upsert=True
     )
-    service.store.rules.book(fresh=True)
 
 
 def open_office(service: HoursService, minutes: int = 300) -> None:

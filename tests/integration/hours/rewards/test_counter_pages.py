@@ -35,7 +35,6 @@ class ShopCounter(Shop):
 @pytest.fixture
 def counter(
     service: HoursService,
-    fresh_rules: None,
     api: FlaskClient,
     bearer: Any,
     visitor: Callable[..., Any],

@@ -136,7 +136,7 @@ def test_simulation_reports_gains_and_losses_without_changing_the_ledger(
     assert (trial["people"], trial["gained"], trial["lost"]) == (5, 80, 55)
     assert (trial["done"], trial["total"]) == (8, 8)  # volunteers examined: all who have hours
     assert client.service.journals() == before
-    assert client.service.store.rules.book(fresh=True).rows == ()
+    assert client.service.store.rules.book().rows == ()
 
 
 def test_applied_changes_equal_the_simulated_ones(client: SimulationClient) -> None:

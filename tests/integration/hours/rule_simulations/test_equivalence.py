@@ -150,7 +150,7 @@ def test_applied_simulation_equals_counting_under_the_new_rules(
         done = change(service_with_rules, tried, (first, last), lambda: rng.random() < 0.2)
         for figure in ("people", "gained", "lost"):
             assert done[figure] == done["applied"][figure]
-        book = service_with_rules.store.rules.book(fresh=True)
+        book = service_with_rules.store.rules.book()
         assert stored_counts(service_with_rules) == expected_counts(
             history[:cut], DailyLimits(book, ZONE, approved)
         )
@@ -184,7 +184,6 @@ def test_concurrent_recounting_and_crediting_give_the_expected_minutes(
     trial = simulate_rules("a", DAYS[0], DAYS[2], {"grace_after": 20}, by=ONE, **shared)
     finish(service_with_rules, lambda: False)
     apply_rules(trial["_id"], "新办法", by=OTHER, **shared)
-    service_with_rules.store.rules.book(fresh=True)
     service_with_rules.clock.now += PROPAGATION_DELAY + timedelta(seconds=1)
     with (
         patch.object(simulations_operations, "JOURNALS_PER_STEP", 10),
@@ -198,7 +197,7 @@ def test_concurrent_recounting_and_crediting_give_the_expected_minutes(
         for job in jobs:
             job.result()
     finish(service_with_rules, lambda: False)
-    book = service_with_rules.store.rules.book(fresh=True)
+    book = service_with_rules.store.rules.book()
     days = DailyLimits(book, ZONE)
     for person in {data["volunteer_id"] for data in history}:
         claims = [

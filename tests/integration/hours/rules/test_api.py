@@ -143,7 +143,7 @@ def test_future_rule_can_be_withdrawn(service: HoursService, client: RulesClient
         assert response.status_code == 200
         assert response.get_json()["taken_back"]["by"] == "b" * 24
     assert client.read(TOWN, "2026-05-05")["step"]["value"] == 1
-    assert service.store.rules.book(fresh=True).rows == ()
+    assert service.store.rules.book().rows == ()
     [stored] = client.history(TOWN)["items"]
     assert (stored["values"], stored["taken_back"]["at"][:10]) == ({"step": 30}, "2026-05-03")
 
@@ -188,13 +188,9 @@ def test_coordinator_cannot_set_rules_outside_own_scope(
     assert unknown.get_json()["type"] == "/problems/no-such-organisation"
 
 
-def test_rule_book_is_cached_for_a_few_seconds(
-    service: HoursService, client: RulesClient, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    book = service.store.rules.book()
+def test_rule_book_shows_a_change_at_once(service: HoursService, client: RulesClient) -> None:
+    assert service.store.rules.book().value("step", PATH, date(2026, 5, 5)) == 1
     client.set(TOWN, "2026-05-05", {"step": 30})
-    assert service.store.rules.book() is book, "still cached"
-    monkeypatch.setattr("services.hours.rules.store.CACHE_SECONDS", -1.0)
     assert service.store.rules.book().value("step", PATH, date(2026, 5, 5)) == 30
     assert service.store.rules.book() is service.store.rules.book(), (
         "unchanged rows reuse the cached book"

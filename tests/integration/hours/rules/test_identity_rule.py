@@ -15,7 +15,6 @@ from tests.integration.hours.office_site import SECOND, OfficeSite, find_form, s
 from tests.integration.hours.service import person
 from tests.unit.hours.attendances import attendance
 
-pytestmark = pytest.mark.usefixtures("fresh_rules")
 QUESTION = "Credit people who have no ID number?"
 TODAY = "/hours/parts/office"
 

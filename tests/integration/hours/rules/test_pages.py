@@ -23,7 +23,6 @@ from tests.integration.hours.office_site import (
     submit,
 )
 
-pytestmark = pytest.mark.usefixtures("fresh_rules")
 CHANGE = f"/office/rules/change?organisation_id={COUNTY}"
 
 

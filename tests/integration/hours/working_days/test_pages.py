@@ -27,10 +27,16 @@ def test_only_the_top_administrator_adds_and_removes_a_calendar_override(
     page = submit(form, day="2026-06-10", working="no", reason="")
     assert page.html.select_one("#e-reason")
     page = submit(find_form(page, "working"), reason="县政府停工通知")
+    assert "/activities/parts/calendar-change?day=2026-06-10&working=no" in page.text
+    page = submit(page.forms["confirm"])
     assert flash_message(page) == "Saved."
     assert "县政府停工通知" in page.text
     page = submit(next(f for f in page.forms.values() if f.action.endswith("/forget")))
+    assert '/activities/parts/calendar-change?day=2026-06-10"' in page.text
+    assert page.html.select_one("a[href*='lang=zh']")["href"] == f"{path}?lang=zh"
+    page = submit(page.forms["confirm"])
     assert flash_message(page) == "Default restored."
     assert "县政府停工通知" not in page.html.select_one("main").text
-    assert "县政府停工通知" in submit(page.forms["undo"]).html.select_one("main").text
+    question = submit(page.forms["undo"])
+    assert "县政府停工通知" in submit(question.forms["confirm"]).html.select_one("main").text
     assert "has no schedule for 2035" in office_site.open().get(f"{path}?year=2035").text

@@ -7,11 +7,13 @@ outcome and report of each event for the desk.
 
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
 from services.notifications.channels.domain.channels import EMAIL, SMS
+from services.notifications.channels.operations import check_reports
 from services.notifications.channels.operations.check_reports import ReportChecker
 from services.notifications.channels.operations.send import ChannelState, run_channel
 from services.notifications.channels.store.alerts import AlertsChange
@@ -186,3 +188,18 @@ def test_desk_member_learns_once_a_day_why_no_code_came(
     assert store.database.messages.distinct("volunteer_id", {"kind": "code_not_sent"}) == ["v1"]
     inbox = client.get("/api/v1/messages", headers=bearer("v1")).json["items"]
     assert [item["kind"] for item in inbox] == ["code_not_sent", "desk_changed"]
+
+
+def test_requests_for_reports_keep_to_the_providers_rate(phone, monkeypatch):
+    """Time passes only while the checker waits, as if the provider answered at once."""
+    waits = []
+    still_time = SimpleNamespace(monotonic=lambda: 100 + sum(waits), sleep=waits.append)
+    monkeypatch.setattr(check_reports, "time", still_time)
+    phone.vendor.carrier[PHONE] = None
+    phone.alert()
+    checker = ReportChecker(phone.context)
+    for _ in range(3):
+        phone.clock.advance(minutes=1)
+        checker.check_due()
+    assert len(phone.vendor.pulls) == len(waits) == 3
+    assert min(waits[1:]) > 1 / 20

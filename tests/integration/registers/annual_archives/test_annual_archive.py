@@ -26,7 +26,6 @@ from tests.integration.registers.rights_desk import office as desk_office
 from tests.integration.registers.rights_desk.office import ANSWER, CONTACT, STORY
 
 office, desk = test_awards.office, desk_office.office
-with_keys = desk_office.with_keys
 REQUEST = {"organisation_id": COUNTY, "year": 2026, "fonds": "J001"}
 
 

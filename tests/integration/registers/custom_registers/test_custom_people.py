@@ -4,6 +4,7 @@ from base64 import b64encode
 
 import pytest
 
+from services.registers.custom_registers.store.erasure import renew_outdated_digests
 from services.registers.store import OUTBOXES
 from services.registers.store.inventory import INVENTORY
 from shared.privacy.download import collect
@@ -35,7 +36,8 @@ def test_naming_people_shuts_out_organisers_and_cannot_be_switched_off(workshops
     assert {county.call("County", path, role="organiser").status_code for path in paths} == {403}
     assert "竹编坊" not in str(county.ok("County", "search/registers?word=竹编", role="organiser"))
     assert problem(workshops.change_column("c5")) == "register-still-names-people"
-    assert problem(workshops.post(c5="11010519491231002X")) == "register-takes-no-id-numbers"
+    for number in ("11010519491231002X", "110105 19491231 002X"):
+        assert problem(workshops.post(c5=number)) == "register-takes-no-id-numbers"
 
 
 def test_every_way_of_reading_is_logged(register, county):
@@ -92,6 +94,19 @@ def test_download_and_erasure_tell_her_own_row_from_one_that_mentions_her(regist
     assert county.database["case_files.chunks"].count_documents({}) == 0
     assert register.figure("c3") == 3
     county.browser("County").get(register.url).click(href=own[-24:])
+
+
+def test_erasure_leaves_no_digest_that_would_confirm_a_guess(register, county):
+    person, rows = register.add_person("王芳"), county.database.custom_rows
+    register.add("王芳", c5="住东街", c6=person)
+    before = rows.find_one()["_digests"]
+    data = ServiceData("registers", county.database, INVENTORY, OUTBOXES, "")
+    erase(data, Redactor([person], []))
+    after = rows.find_one()["_digests"]
+    assert not {*before} & {*after}
+    rows.update_one({}, {"$set": {"_digests": before}})  # as release 0.5 left it
+    renew_outdated_digests(county.database)
+    assert rows.find_one()["_digests"] == after
 
 
 def test_someone_without_a_profile_is_erased_by_column_even_in_a_retired_register(register, county):

@@ -1,5 +1,6 @@
 """Import, export and archive a register's rows."""
 
+import re
 from decimal import Decimal
 
 import pytest
@@ -41,7 +42,8 @@ def test_an_export_fills_another_register_alike(county, kind):
     assert first.finish(first.upload(file, f"a.{kind}"))["repeated"] == 2
     second.finish(second.upload(file, f"a.{kind}"))
     old, new = (county.ok("County", f"{row.path}/export?format=csv") for row in (first, second))
-    assert old == new
+    without_ids = [re.sub(rb"R[0-9a-f]{24}", b"", export) for export in (old, new)]
+    assert without_ids[0] == without_ids[1]
     assert b"'=1+1" in old
 
 

@@ -17,13 +17,13 @@ import pytest
 from services.registers.families.cases.safeguards import Visitor, maintain_pauses
 from services.volunteers.people.operations import renew_identity_keys
 from services.volunteers.store import Store
-from tests.integration.registers.federation import federation, reversed_twice, volunteers_service
-from tests.integration.registers.rights_desk.office import REASON, office, with_keys
+from tests.integration.registers.federation import federation, reversed_twice
+from tests.integration.registers.rights_desk.office import REASON, office
 from tests.shared_apps import find_everywhere
 from tests.suites import quick_first
 from tests.unit.volunteers.samples import card
 
-__all__ = ["federation", "office", "volunteers_service", "with_keys"]
+__all__ = ["federation", "office"]
 NAME, PHONE = "郑大勇", "13900001234"
 
 

@@ -12,12 +12,12 @@ from services.registers.store.migrations import confirm_present_members
 from shared.ids import new_id
 from shared.storage.format import Migration
 from tests.integration.registers.families.village import TEAM
-from tests.integration.registers.federation import federation, reversed_twice, volunteers_service
-from tests.integration.registers.rights_desk.office import office, with_keys
+from tests.integration.registers.federation import federation, reversed_twice
+from tests.integration.registers.rights_desk.office import office
 from tests.integration.registers.rights_desk.test_powers import replicated_powers
 from tests.migrations import check_migration
 
-__all__ = ["federation", "office", "volunteers_service", "with_keys"]
+__all__ = ["federation", "office"]
 
 
 class Paired(NamedTuple):

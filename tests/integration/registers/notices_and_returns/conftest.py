@@ -17,6 +17,7 @@ from shared.security.auth import Grant, Identity
 from shared.security.tokens import sign
 from shared.storage.outbox import unpack_events
 from tests.contexts import make_context
+from tests.databases import build_once
 from tests.pages import open_browser
 from tests.unit.registers.sample_events import event
 
@@ -39,8 +40,14 @@ class County:
         self.database, self.ids = context.store.database, {name: id_from(name) for name in _TREE}
         self.paths, self._revision = {None: "/"}, 0
         self._places = {}
-        for name, (_, parent) in _TREE.items():
-            self.place(name, parent)
+        events = [
+            changed for name, (_, parent) in _TREE.items() for changed in self._move(name, parent)
+        ]
+        build_once(self.database, f"two towns at {context.clock()}", lambda: self._found(events))
+
+    def _found(self, events):
+        for changed in events:
+            self._deliver([changed])
         self.database.people.insert_many(
             {
                 "_id": id_from("coordinator", name),
@@ -55,6 +62,11 @@ class County:
 
     def place(self, name, parent, **changes):
         """Replicate an organisation's new state, a minute later than anything before."""
+        for changed in self._move(name, parent, **changes):
+            self._deliver([changed])
+
+    def _move(self, name, parent, **changes):
+        """Yield the events of the organisation and of those below it."""
         self.context.clock.advance(minutes=1)
         self._places[name] = parent, changes
         self.paths[name], self._revision = (
@@ -65,10 +77,10 @@ class County:
         data |= {"path": self.paths[name], "parent_id": self.ids.get(parent), "status": "active"}
         data["successor_id"] = None
         changed = event(volunteers.OrganisationChanged, **data | changes, revision=self._revision)
-        self._deliver([changed | {"time": format_instant(self.context.clock())}])
+        yield changed | {"time": format_instant(self.context.clock())}
         for child, (above, state) in self._places.items():
             if above == name:
-                self.place(child, name, **state)
+                yield from self._move(child, name, **state)
 
     def merge(self, name, successor, **changes):
         self.place(name, successor, status="closed", successor_id=self.ids[successor], **changes)

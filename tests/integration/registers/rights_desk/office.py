@@ -5,7 +5,6 @@ from datetime import UTC, datetime
 
 import pytest
 
-from services.registers import wsgi
 from services.registers.settings import RegistersSettings
 from services.registers.store import Store
 from shared.security.tokens import sign
@@ -22,7 +21,6 @@ from tests.integration.registers.desks import (
     add_person,
 )
 from tests.pages import open_browser
-from tests.shared_apps import SharedApp
 
 SETTINGS = RegistersSettings(case_keys=KEYS)
 STORY = "He locked me in on Tuesday"
@@ -112,14 +110,13 @@ class Office:
         ]
 
 
-@pytest.fixture(scope="module")
-def with_keys(settings, shared_app):
-    store = Store(shared_app.store.database, KEYS)
-    return SharedApp(wsgi, store, lambda clock: wsgi.create(settings, clock=clock, own=SETTINGS))
+def open_office(app_with_keys, database, clock, token_key):
+    """Staff the desks in an empty database."""
+    clock.now = datetime(2026, 9, 28, 2, tzinfo=UTC)
+    store = Store(database, KEYS)
+    return Office(app_with_keys.on(store, clock), make_context(store, clock, SETTINGS), token_key)
 
 
 @pytest.fixture
-def office(with_keys, store, clock, token_keys, check_openapi):
-    clock.now = datetime(2026, 9, 28, 2, tzinfo=UTC)
-    store = Store(store.database, KEYS)
-    return Office(with_keys.on(store, clock), make_context(store, clock, SETTINGS), token_keys[0])
+def office(app_with_keys, store, clock, token_keys, check_openapi):
+    return open_office(app_with_keys, store.database, clock, token_keys[0])

@@ -41,10 +41,9 @@ from tests.integration.registers.rights_desk.office import (
     REQUEST,
     STORY,
     office,
-    with_keys,
 )
 
-__all__ = ["office", "with_keys"]
+__all__ = ["office"]
 REPORT = {"reported_at": "2026-09-28T01:00:00Z", "station": "East station", "reporter": "Zhao"}
 PLAN = {"options": ["police", "shelter"], "decision": "no_police", "text": "Call at her sister's"}
 REFERRAL = {"body": "Labour bureau", "basis": "consent", "text": "Unpaid wages"}

@@ -270,9 +270,8 @@ def test_request_recorded_by_a_member_alerts_colleagues_but_does_not_escalate(ci
     assert city.notified() == ["colleague"]
 
 
-def test_job_recomputes_after_a_calendar_change(city, monkeypatch):
+def test_job_recomputes_after_a_calendar_change(city):
     """The follow-up is due ten working days after the answer, so a new holiday adds a day."""
-    monkeypatch.setattr("shared.replicas.office_calendar._CACHE_SECONDS", 0)
     cases, job = city.requests, city.job()
     key = cases.create({"channel": "phone", "category": "labour"}, by=city.county)["_id"]
     cases.apply(key, "accept", by=city.county)
@@ -292,7 +291,6 @@ def test_job_recomputes_after_a_calendar_change(city, monkeypatch):
 
 
 def test_recomputing_visits_each_case_once_although_it_moves_their_deadlines(city, monkeypatch):
-    monkeypatch.setattr("shared.replicas.office_calendar._CACHE_SECONDS", 0)
     monkeypatch.setattr(deadline_job, "_BATCH_SIZE", 1)
     cases, job, keys = city.requests, city.job(), []
     for _ in range(2):

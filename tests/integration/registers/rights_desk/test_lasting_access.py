@@ -20,15 +20,14 @@ from tests.integration.registers.federation import (
     federation,
     newest_only,
     reversed_twice,
-    volunteers_service,
 )
-from tests.integration.registers.rights_desk.office import office, with_keys
+from tests.integration.registers.rights_desk.office import office
 from tests.suites import quick_first
 from tests.unit.volunteers.samples import card
 
 pytestmark = pytest.mark.system
 
-__all__ = ["federation", "office", "volunteers_service", "with_keys"]
+__all__ = ["federation", "office"]
 
 
 def excluding(organisation_id):

@@ -17,13 +17,13 @@ from services.volunteers.privacy.operations import hash_deleted_accounts
 from services.volunteers.store.format import STEPS as VOLUNTEERS_STEPS
 from shared.contracts.volunteer_fields import PAST_FIELDS
 from tests.integration.registers.families.test_pauses import can_visit, pause, report
-from tests.integration.registers.federation import federation, volunteers_service
-from tests.integration.registers.rights_desk.office import office, with_keys
+from tests.integration.registers.federation import federation
+from tests.integration.registers.rights_desk.office import office
 from tests.integration.registers.rights_desk.test_lasting_access import excluding, invite
 from tests.migrations import check_migration
 from tests.unit.volunteers.samples import card
 
-__all__ = ["federation", "office", "volunteers_service", "with_keys"]
+__all__ = ["federation", "office"]
 
 
 @pytest.fixture

@@ -3,7 +3,7 @@
 from tests.integration.registers.desks import CITY
 from tests.integration.registers.rights_desk import office as desk_office
 
-office, with_keys = desk_office.office, desk_office.with_keys
+office = desk_office.office
 ALONE = {"alone_reason": "本单位只有我一人"}
 
 

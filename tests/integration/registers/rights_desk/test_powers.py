@@ -9,14 +9,14 @@ from services.volunteers.consumers import handlers
 from services.volunteers.people.operations import list_powers
 from shared.messaging.batch import process_events
 from shared.storage.outbox import unpack_events
-from tests.integration.registers.federation import federation, reversed_twice, volunteers_service
-from tests.integration.registers.rights_desk.office import office, with_keys
+from tests.integration.registers.federation import federation, reversed_twice
+from tests.integration.registers.rights_desk.office import office
 from tests.integration.registers.rights_desk.test_lasting_access import invite
 from tests.integration.volunteers.claimants import codes_sent_to, file_claim
 from tests.unit.volunteers.samples import registration_body
 from tests.weak_sessions import WEAK_SESSIONS, session_headers
 
-__all__ = ["federation", "office", "volunteers_service", "with_keys"]
+__all__ = ["federation", "office"]
 
 
 def replicated_powers(federation, person_id):

@@ -6,9 +6,9 @@ In ``office``, ``head`` (Zhao) and ``deputy`` form the county's desk, and ``town
 from functools import partial
 
 from tests.database_commands import count_queries
-from tests.integration.registers.rights_desk.office import STORY, office, with_keys
+from tests.integration.registers.rights_desk.office import STORY, office
 
-__all__ = ["office", "with_keys"]
+__all__ = ["office"]
 
 
 def list_tasks(office, user):
@@ -41,8 +41,7 @@ def test_the_second_member_to_accept_a_request_learns_who_was_first(office):
     assert "Zhao" not in office.call(office.town, f"{case}/accept", {}).text
 
 
-def test_more_cases_cost_no_more_queries(office, monkeypatch):
-    monkeypatch.setattr("shared.replicas.office_calendar._CACHE_SECONDS", -1)  # by the real clock
+def test_more_cases_cost_no_more_queries(office):
     load = partial(list_tasks, office, office.head)
     office.record(office.head)
     few = count_queries(office.database, load)

@@ -3,6 +3,7 @@
 import io
 import re
 from contextlib import ExitStack
+from copy import deepcopy
 from zipfile import ZipFile, is_zipfile
 
 import pytest
@@ -23,17 +24,27 @@ LOCATION = {"address": "Canary Lane 7", "point": "29.4321, 119.8765"}
 TYPED = {"address": "Canary Lane 7, rear", "point": {"latitude": 29.4321, "longitude": 119.8765}}
 
 
-@pytest.fixture
-def county(mongo_uri):
+@pytest.fixture(scope="module")
+def start(mongo_uri):
     with ExitStack() as stack:
         names = {name: stack.enter_context(borrowed_database(mongo_uri, name)) for name in SERVICES}
-        county = County(stack.enter_context(open_system(mongo_uri, names)), Memory(), set())
+        system = stack.enter_context(open_system(mongo_uri, names))
+        county = County(system, Memory(), set())
         for name in ("founding", "certificates"):
             for setup in load_features()[name].setups:
                 setup(county)
                 county.bus.settle()
-        yield county
         assert not county.violations
+        yield system, system.save(), county.memory
+
+
+@pytest.fixture
+def county(start):
+    system, state, memory = start
+    system.reset(state)
+    county = County(system, deepcopy(memory), set())
+    yield county
+    assert not county.violations
 
 
 def use_venue(county, kind):

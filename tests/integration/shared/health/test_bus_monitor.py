@@ -149,7 +149,7 @@ def test_one_dead_letter_is_retried(
     assert dead_count_reaches(run_monitor, database, 1)
     assert queue_snapshot(database)["letters"][0]["key"] == first["id"]
     assert waiting(broker) == 1
-    [wish] = bus_store.recent_requests(database)
+    [wish] = bus_store.load_overview(database).requests
     assert (wish["state"], wish["count"], wish["number"]) == ("done", 1, "KH0001")
     run_monitor()
     assert waiting(broker) == 1
@@ -193,17 +193,19 @@ def test_a_letter_set_aside_is_stored_whole_and_can_be_retried(
     request_action(database, "aside", event["id"])
     request_action(database, "aside", key_of(broken))
     assert dead_count_reaches(run_monitor, database, 0)
-    assert {letter["key"] for letter in bus_store.list_set_aside(database)} == {
+    assert {letter["key"] for letter in bus_store.load_overview(database).set_aside} == {
         event["id"],
         key_of(broken),
     }
-    assert "body" not in bus_store.list_set_aside(database)[0]
+    assert "body" not in bus_store.load_overview(database).set_aside[0]
     [whole] = bus_store.find_set_aside(database, HANDLER, event["id"])
     assert json.loads(whole["body"]) == event
     request_action(database, "again", event["id"])
     run_monitor()
     assert waiting(broker) == 1
-    assert [letter["key"] for letter in bus_store.list_set_aside(database)] == [key_of(broken)]
+    assert [letter["key"] for letter in bus_store.load_overview(database).set_aside] == [
+        key_of(broken)
+    ]
 
 
 @pytest.fixture
@@ -259,7 +261,7 @@ def test_requests_wait_and_then_fail_without_a_broker(database: Db) -> None:
     long_ago = system_clock() - timedelta(minutes=11)
     database[bus_store.REQUESTS].update_many({}, {"$set": {"at": long_ago}})
     run_monitor()
-    assert [wish["state"] for wish in bus_store.recent_requests(database)] == ["failed"]
+    assert [wish["state"] for wish in bus_store.load_overview(database).requests] == ["failed"]
 
 
 def test_a_service_can_publish_only_to_its_own_queues() -> None:

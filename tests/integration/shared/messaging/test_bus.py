@@ -300,8 +300,8 @@ def test_a_worker_monitors_its_queues_and_carries_out_requests(worker: Any, data
     assert database["worker_beats"].find_one({})["relayed_at"]
     by = Identity("a" * 24, "KH0001")
     bus_store.add_request(database, "aside", HANDLER, bad["id"], by, datetime.now(UTC))
-    until(lambda: bus_store.list_set_aside(database))
-    until(lambda: bus_store.recent_requests(database)[0]["state"] == "done")
+    until(lambda: bus_store.load_overview(database).set_aside)
+    until(lambda: bus_store.load_overview(database).requests[0]["state"] == "done")
     until(
         lambda: (current := bus_store.load_snapshot(database)) and current["queues"][0]["dead"] == 0
     )

@@ -4,13 +4,13 @@ import tomllib
 from urllib.parse import unquote
 
 import pytest
-from bs4 import BeautifulSoup
 
 from shared.office.guide.pages import public_names
 from shared.office.guide.rendering import Edition, render
 from shared.office.guide.sources import CONTENTS, DOCS, page_names, sections_of
 from shared.office.guide.topics import TOPICS, help_href
 from shared.pages.menu import MENU
+from tests.pages import parse_html
 
 
 def test_every_menu_page_has_a_section_in_both_languages():
@@ -63,9 +63,7 @@ def test_an_unknown_page_opens_the_contents(browser_as):
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_no_link_or_picture_of_the_guide_is_dead(browser_as, language):
     edition, browser = Edition("/office/guide", page_names(), True), browser_as(None)
-    pages = {
-        name: BeautifulSoup(render(name, language, edition), "html.parser") for name in page_names()
-    }
+    pages = {name: parse_html(render(name, language, edition)) for name in page_names()}
     for name, page in pages.items():
         assert not page.select("[style], script"), name
         assert "**" not in "".join(item.text for item in page.select("ol")), name

@@ -7,6 +7,7 @@
 import re
 from datetime import timedelta
 
+import pytest
 from click.testing import CliRunner
 
 from deploy.commands import reset_password
@@ -104,3 +105,24 @@ def test_command_replaces_password_and_second_factor_and_ends_sessions(service, 
         "server_reset_password",
         "server_reset_second_factor",
     }
+
+
+@pytest.mark.parametrize("has_had_a_role", [False, True])
+def test_only_coordinator_of_a_county_needs_the_city_only_for_staff(service, has_had_a_role):
+    """Root, in the city, is a colleague, but too far away to confirm a plain volunteer."""
+    appoint(service, "organiser", "西区")
+    person = service.person("stranger")
+    if has_had_a_role:
+        grant = appoint(service, "stranger", "西一镇")
+        assert service.call("DELETE", grant, "root").status_code < 300
+    issued = service.call("POST", f"/volunteers/{person['_id']}/sign-in-code", "organiser")
+    use_code(service, person["number"], issued.json["code"])
+    caller = Identity(person["_id"], "")
+    confirmation = describe_confirmation(service.person("stranger"), caller, service.store)
+    offices = [row["organisation"] for row in confirmation["confirmers"]]
+    response = service.call("POST", f"/volunteers/{person['_id']}/vouch", "organiser", json=REASON)
+    if has_had_a_role:
+        assert (offices, response.status_code) == (["试点市"], 403)
+    else:
+        assert (offices, response.status_code) == (["西区"], 200)
+        assert [row["name"] for row in log(service)] == ["张敏"]

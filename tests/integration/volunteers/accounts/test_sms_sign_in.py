@@ -267,3 +267,26 @@ def test_contact_page_offers_a_code_session_the_password_sign_in(service):
     page = browser.get("/me/contact")
     assert "password" not in form_with(page, "phone").fields
     page.mustcontain("须先用密码登录", 'href="/sign-in?next=/me/contact"')
+
+
+def test_nobody_is_asked_for_an_id_number_that_she_never_gave(service):
+    without_id = {"$set": {"identity.kind": "unverified"}}
+    service.store.people.collection.update_one({"phone": f"+86{PHONE}"}, without_id)
+    service.clock.advance(days=91)
+    offer = use_new_code(service).get_json()
+    assert (offer["profiles"], offer["has_unnamed"], offer["needs_password"]) == ([], False, True)
+
+    service.clock.advance(minutes=2)
+    form = open_browser(service.app).get("/sign-in").forms[0]
+    form["phone"] = PHONE
+    form = form_with(form.submit("by", value="sms"), "code")
+    form["code"] = sent_codes(service)[-1]
+    page = form.submit().maybe_follow()
+    assert "id_ending" not in page.text
+    assert page.click("用密码登录").html.select_one("details[open] input[name=password]")
+
+    service.clock.advance(minutes=2)
+    service.call("POST", "/volunteers/forgotten-password", json={"phone": PHONE})
+    body = {"phone": PHONE, "code": sent_codes(service)[-1], "new_password": f"new {PASSWORD}"}
+    refusal = service.call("PUT", "/volunteers/forgotten-password", json=body)
+    assert refusal.get_json()["type"] == "/problems/sign-in-code-needed"

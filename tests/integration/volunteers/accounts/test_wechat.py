@@ -9,7 +9,6 @@ from dataclasses import dataclass
 from typing import Any
 
 import pytest
-from webtest import TestApp
 
 from services.notifications import wsgi as notifications_wsgi
 from services.notifications.channels.domain.channels import WECHAT
@@ -28,6 +27,7 @@ from tests.contexts import make_context
 from tests.databases import borrowed_database
 from tests.integration.volunteers.browsing import form_posting_to, form_with
 from tests.integration.volunteers.duplicates.test_merges import merge, undo
+from tests.pages import PageClient
 from tests.shared_apps import SharedApp, clear_database
 from tests.unit.volunteers.samples import PASSWORD
 
@@ -36,7 +36,9 @@ class Phone:
     def __init__(self, site, user):
         self.site, self.agent = site, mock.user_agent(user)
         environ = {"HTTP_HOST": "kindhours.test", "HTTP_ACCEPT": "text/html"}
-        self.browser = TestApp(site.route, extra_environ=environ | {"HTTP_USER_AGENT": self.agent})
+        self.browser = PageClient(
+            site.route, extra_environ=environ | {"HTTP_USER_AGENT": self.agent}
+        )
 
     def open(self, url):
         return self.follow(self.browser.get(url, expect_errors=True))

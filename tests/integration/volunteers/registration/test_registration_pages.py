@@ -138,7 +138,7 @@ def test_single_post_of_the_released_form_registers(service: VolunteersService) 
         ("organisation_id", "", "organisation_id"),
         ("birth_date", "1990-01-01", "birth_date"),
         ("phone", "12", "phone"),
-        ("identity.number", card(birth="20250101"), "identity.number"),
+        ("identity.number", card(birth="20250101", sequence=1), "identity.number"),
         ("name", "", "name"),
         ("identity.kind", "passport", "identity.number"),
     ],

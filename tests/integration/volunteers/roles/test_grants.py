@@ -75,6 +75,20 @@ def test_roles_are_published_on_each_change_and_by_the_migration(service, make_d
     assert published_roles(migrated) == [[role]]
 
 
+def test_migration_publishes_the_roles_that_ended_before_it(service, make_database):
+    grant_role_as(service, "root", "stranger", "organiser", "东一镇")
+    revoke_role_as(service, "root", "stranger", "organiser", "东一镇")
+    stored = service.store.people.collection.find_one(
+        service.person("stranger")["_id"], {"outbox": 0}
+    )
+    step = next(step for step in STEPS if step.version == 12)
+    [migrated] = check_migration(make_database("volunteers"), step, {"people": [stored]})["people"]
+    [event] = unpack_events(migrated["outbox"])
+    assert [role["id"] for role in event["data"]["ended_roles"]] == [
+        service.organisation_id("东一镇")
+    ]
+
+
 def test_nobody_can_grant_a_role_to_herself(service: VolunteersService) -> None:
     for role in ("root", "administrator", "coordinator"):
         response = grant_role_as(service, role, role, "organiser", "东一镇")

@@ -103,7 +103,10 @@ def test_a_team_is_renamed_and_dissolved(service: VolunteersService) -> None:
     page = form.submit().follow()
     assert "&lt;b&gt;法律&lt;/b&gt;队" in page.text
     assert "<b>法律" not in page.text
-    page = form_posting_to(page, f"{url}/dissolve").submit().follow()
+    question = page.click(href=f"{url}/dissolve")
+    assert f"/activities/parts/team-dissolution/{url.rpartition('/')[2]}" in question.text
+    page = question.forms["confirm"].submit().follow()
+    browser.get(f"{url}/dissolve", status=409)
     assert "服务队已解散" in page.text
     page = browser.get("/office/teams?status=dissolved").click(href=url)
     assert "已解散" in page.text

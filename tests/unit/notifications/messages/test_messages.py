@@ -78,6 +78,32 @@ def test_a_reason_is_given_once_and_with_one_full_stop() -> None:
     assert "名额给了新人" in render(activities_sign_ups.SignUpDeclined, "zh", reason="名额给了新人")
 
 
+def test_a_duty_message_gives_each_shift_its_own_location_if_they_differ() -> None:
+    monday = {"start": "2026-11-23T01:00:00.000+00:00", "end": "2026-11-23T03:00:00.000+00:00"}
+    tuesday = {"start": "2026-11-24T01:00:00.000+00:00", "end": "2026-11-24T03:00:00.000+00:00"}
+    added = [monday | {"address": "图书室"}, tuesday | {"address": "活动室"}]
+
+    text = render(activities_sign_ups.DutyRosterChanged, "zh", added=added)
+
+    assert "（周一）09:00–11:00（图书室）、2026年11月24日（周二）09:00–11:00（活动室）" in text
+    assert "地点：" not in text
+
+
+@pytest.mark.parametrize(
+    ("effects", "subject"),
+    [({"added"}, "值班安排"), ({"removed"}, "值班取消"), ({"added", "removed"}, "值班有变")],
+)
+def test_a_duty_messages_title_says_what_happened(effects: set[str], subject: str) -> None:
+    shift = {"start": "2026-11-23T01:00:00.000+00:00", "end": "2026-11-23T03:00:00.000+00:00"}
+    names = ("added", "removed", "changed", "clashing", "ineligible")
+    data = {name: [shift] if name in effects else [] for name in names}
+    assert render(activities_sign_ups.DutyRosterChanged, "zh", **data).startswith(f"{subject}：")
+
+
+def test_a_duty_message_gives_the_reason_of_a_closure() -> None:
+    assert "原因：装修。" in render(activities_sign_ups.DutyRosterChanged, "zh", reason="装修")
+
+
 def test_what_changed_is_named_and_an_unknown_field_still_shows() -> None:
     assert "地点、场次时间" in render(activities_sign_ups.SignUpRescheduled, "zh")
     assert "location, parking" in render(

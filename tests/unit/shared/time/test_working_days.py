@@ -9,10 +9,10 @@ from datetime import date
 
 import pytest
 
-from shared.replicas.office_calendar import _official_schedule
+from shared.time.public_holidays import official_calendar
 from shared.time.working_days import WorkingDays
 
-CHINA = WorkingDays(*_official_schedule())
+CHINA = official_calendar()
 
 
 @pytest.mark.parametrize(

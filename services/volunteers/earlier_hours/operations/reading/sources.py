@@ -35,9 +35,9 @@ from shared.imports.choices import SKIP, Choices
 from shared.imports.extraction import read_on_trial
 from shared.imports.headings import is_serial_heading, normalise_heading
 from shared.imports.layout import Heading, Layout, Statement
+from shared.imports.masking import mask_ids
 from shared.imports.questions import Option, Question
 from shared.imports.reading.meanings import ColumnsMissing
-from shared.imports.review.masking import mask_ids
 from shared.refusal import Invalid
 
 Way = dict[Heading, str]

@@ -1,7 +1,9 @@
 """Recognise a file that was imported before, and recover the choices that it was imported with.
 
 The choices name people, so they are encrypted under a hash of the file, and then sealed like an
-upload. Only the identical file opens them, and no hash is stored. They expire with their job.
+upload. Only the identical file opens them, and no hash is stored. They expire with their job,
+or when an account is deleted. ``file_proof``, an empty text encrypted alike, then still recognises
+the file.
 """
 
 import hashlib
@@ -38,8 +40,16 @@ def seal_choices(
 ) -> Document:
     """Return the fields that the job of an imported file keeps."""
     wording = _LABELS + json.dumps(dict(labels)).encode() + b"\n" if labels else b""
-    encrypted = keyring.encrypt(hashlib.sha256(file).digest(), wording + (mapping or b""), job_id)
-    return {"file_size": len(file), "sealed_choices": importer.seal(encrypted, job_id)}
+    key = hashlib.sha256(file).digest()
+
+    def seal(content: bytes) -> bytes:
+        return importer.seal(keyring.encrypt(key, content, job_id), job_id)
+
+    return {
+        "file_size": len(file),
+        "file_proof": seal(b""),
+        "sealed_choices": seal(wording + (mapping or b"")),
+    }
 
 
 def find_imports(
@@ -47,9 +57,12 @@ def find_imports(
 ) -> Iterator[EarlierImport]:
     """Yield the jobs that match the query and imported this file, the latest first."""
     key, query = hashlib.sha256(file).digest(), query | {"state": "done", "file_size": len(file)}
-    for job in jobs.find(query, ["sealed_choices", "finished_at"]).sort("_id", -1):
+    for job in jobs.find(query, ["sealed_choices", "file_proof", "finished_at"]).sort("_id", -1):
+        sealed = job.get("sealed_choices") or job.get("file_proof")
+        if not sealed:  # release 0.5 stored no proof
+            continue
         with suppress(InvalidTag, keyring.KeyMissing):  # another file, or a retired key
-            encrypted = importer.unseal(job["sealed_choices"], job["_id"])
+            encrypted = importer.unseal(sealed, job["_id"])
             mapping, labels = keyring.decrypt(key, encrypted, job["_id"]), b"{}"
             if mapping.startswith(_LABELS):
                 labels, _, mapping = mapping.removeprefix(_LABELS).partition(b"\n")

@@ -2,17 +2,23 @@
 
 import re
 
+from shared.parsing.identity_numbers import SPACED_NUMBER
+
 _ID_NUMBER = re.compile(
     r"(?<![\da-f])(?:\d(?: ?\d){12,}?(?= ?\d ?[\dxXｘＸ](?! ?[\dxXｘＸ]|[a-f]))"
     r"|\d{6}-\d{8}-\d\d(?=\d[\dxX]))"
 )
 _PHONE = re.compile(r"(?:1[3-9]\d[ -]?\d{4}|(?<!\d)0\d{2,3}[ -]?\d{3,4})[ -]?\d{4}(?!\d)")
 _SHORT = 6
+_SHORTEST_ID = 15
 
 
 def mask_ids(text: str) -> str:
     """Mask all but the end of numbers with 15 digits or more. Dates and phones stay readable."""
-    return _ID_NUMBER.sub(lambda match: "*" * len(match[0]), text) if len(text) > 14 else text
+    if len(text) < _SHORTEST_ID:
+        return text
+    text = _ID_NUMBER.sub(lambda match: "*" * len(match[0]), text)
+    return SPACED_NUMBER.sub(lambda match: mask_secret(match[0]), text)
 
 
 def mask_secret(text: str) -> str:

@@ -16,9 +16,9 @@ from shared.imports.choices import Choices, digest
 from shared.imports.columns import Column
 from shared.imports.importer import Importer
 from shared.imports.layout import Layout
+from shared.imports.masking import mask_ids
 from shared.imports.reading.proposals import UNUSUAL
-from shared.imports.review.masking import mask_ids
-from shared.imports.review.store import pack, unpack
+from shared.imports.store.reviews import pack, unpack
 from shared.imports.units import stated_units, unit_captions
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db

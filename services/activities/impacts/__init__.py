@@ -1,0 +1,1 @@
+"""Measure how a change of activities affects sign-ups, for ``shared.impacts`` to confirm."""

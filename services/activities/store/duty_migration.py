@@ -1,0 +1,54 @@
+"""Give release 0.5's duty drafts and leave the causes that an undo needs. Safe to repeat."""
+
+from datetime import timedelta
+
+from services.activities.sign_ups.store.writer import SignUpWriter
+from shared.storage.format import Progress
+from shared.storage.mongo import Db
+
+_ONE_COMMAND = timedelta(seconds=5)
+
+
+def record_causes(database: Db, _: Progress) -> None:
+    _link_later_removals(database)
+    _separate_drafted_stops(database)
+    _mark_leave(database)
+
+
+def _link_later_removals(database: Db) -> None:
+    """Link the removals that one command drafted for later months to the month it was made in."""
+    entries = database["duty_entries"]
+    for removal in list(entries.find({"kind": "removal", "drafted_in": {"$exists": False}})):
+        earlier = {
+            **{name: removal[name] for name in ("duty_id", "volunteer_id", "kind")},
+            "month": {"$lt": removal["month"]},
+            "at": {"$gte": removal["at"] - _ONE_COMMAND, "$lte": removal["at"]},
+        }
+        if first := entries.find_one(earlier, sort=[("month", 1)]):
+            entries.update_one({"_id": removal["_id"]}, {"$set": {"drafted_in": first["month"]}})
+
+
+def _separate_drafted_stops(database: Db) -> None:
+    """Move a drafted last day out of ``last_day``, which now holds only a confirmed one."""
+    entries = database["duty_entries"]
+    for standing in list(entries.find({"stopped_in": {"$type": "string"}})):
+        fields = {"stops": {standing["stopped_in"]: standing["last_day"]}, "last_day": None}
+        entries.update_one({"_id": standing["_id"]}, {"$set": fields, "$unset": {"stopped_in": ""}})
+    entries.update_many({"stopped_in": {"$exists": True}}, {"$unset": {"stopped_in": ""}})
+
+
+def _mark_leave(database: Db) -> None:
+    """Mark the sign-ups that an organiser ended within leave which was recorded after them."""
+    for leave in list(database["duty_entries"].find({"kind": "leave"})):
+        days = {
+            "duty_id": leave["duty_id"],
+            "duty_day": {"$gte": leave["first_day"], "$lte": leave["last_day"]},
+        }
+        query = {
+            "volunteer_id": leave["volunteer_id"],
+            "activity_id": {"$in": database["activities"].distinct("_id", days)},
+            "status": "withdrawn",
+            "ended.by": "organiser",
+            "signed_up_at": {"$lte": leave["at"]},
+        }
+        SignUpWriter(database).annotate(query, {"$set": {"ended.cause": "leave"}})

@@ -1,0 +1,1 @@
+"""The data that import jobs store besides their rows: reviews, and choices for later files."""

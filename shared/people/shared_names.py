@@ -1,0 +1,28 @@
+"""The one rule for names on anything that is shared: sheets, pictures and public lists.
+
+Such a list tells whoever sees it where a person is, and when. It therefore names no minor, and
+nobody whose name an organiser has left off. Someone of unknown age counts as a minor.
+"""
+
+from collections.abc import Mapping, Set
+from datetime import date
+from typing import Any
+
+from shared.people.profiles import merged_profile_ids
+from shared.time.births import age_of
+from shared.time.dates import ADULT_AGE
+
+ANONYMOUS_NAME = "志愿者"
+"""The name in an API response, which must not be empty, of someone who may not be named."""
+
+
+def may_be_named(person: Mapping[str, Any] | None, left_off_ids: Set[str], today: date) -> bool:
+    """Return whether a person's name may be shown. ``person`` is her replica, if it has arrived."""
+    if person is None or is_left_off(person, left_off_ids):
+        return False
+    return not age_of(person, today).may_be_under(ADULT_AGE)
+
+
+def is_left_off(person: Mapping[str, Any], left_off_ids: Set[str]) -> bool:
+    """Return whether the choice was made for her, under any of her merged profiles."""
+    return not left_off_ids.isdisjoint(merged_profile_ids(person))

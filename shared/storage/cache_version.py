@@ -1,0 +1,64 @@
+"""The version of a database's slow-changing collections, which every process caches.
+
+The collection ``cache_version`` has random tokens:
+
+_id     a collection's name, or "all" for every collection that has no record of its own
+token   replaced by each write to that collection, in the same transaction
+
+Tokens are random because a counter would repeat a value after a restore or a rollback. A collection
+without a token is not cached.
+"""
+
+import secrets
+from collections.abc import Mapping
+from typing import Any
+
+from pymongo import ASCENDING, UpdateMany
+from pymongo.client_session import ClientSession
+from pymongo.database import Database
+
+COLLECTION = "cache_version"
+ALL = "all"
+
+# Two transactions that write to the same one of these conflict, so none may be written often.
+_EVERYWHERE = (
+    *("organisations", "site", "usage", "endings"),
+    *("published_calendar", "counting_rules", "identity_rule", "left_off_names"),
+)
+_BY_SERVICE = {
+    "hours": ("rules", "calendar"),
+    # A desk is made of its appointments and of its members' roles, which lie in ``people``.
+    "registers": ("desk_members", "people", "forms", "indicators", "venue_types", "case_releases"),
+}
+
+
+def versioned_collections(service: str) -> frozenset[str]:
+    """Return the names of a service's slow-changing collections."""
+    return frozenset((*_EVERYWHERE, *_BY_SERVICE.get(service, ())))
+
+
+def load(database: Database[Any]) -> Mapping[str, str]:
+    """Return the tokens by collection."""
+    rows = database[COLLECTION].find(sort=[("_id", ASCENDING)])
+    return {row["_id"]: row["token"] for row in rows}
+
+
+def token_of(version: Mapping[str, str], collection: str) -> str | None:
+    return version.get(collection) or version.get(ALL)
+
+
+def record_change(database: Database[Any], collection: str, session: ClientSession) -> None:
+    """Give a collection a new token, in the transaction that changes it."""
+    change = {"$set": {"token": _new_token()}}
+    database[COLLECTION].update_one({"_id": collection}, change, upsert=True, session=session)
+
+
+def renew(database: Database[Any]) -> None:
+    """Make every process read all collections again, after writes that recorded no change."""
+    change = {"$set": {"token": _new_token()}}
+    writes = [UpdateMany({}, change), UpdateMany({"_id": ALL}, change, upsert=True)]
+    database[COLLECTION].bulk_write(writes)
+
+
+def _new_token() -> str:
+    return secrets.token_hex(12)

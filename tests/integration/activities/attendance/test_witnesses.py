@@ -1,0 +1,92 @@
+"""An attendance remembers who recorded its arrival, and a colleague can confirm it.
+
+``ORGANISER`` is in charge and ticks a volunteer in, who later turns out to be herself.
+"""
+
+import pytest
+
+from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
+from tests.integration.activities.samples import COUNTY, ORGANISER, PATHS, problem_type
+from tests.integration.activities.scenario import OTHER_ORGANISER, ShiftScenario
+
+
+@pytest.fixture
+def scenario(service):
+    scenario = ShiftScenario(service, people=1)
+    line = {"action": "in", "sign_up_id": scenario.sign_up_ids[0]}
+    assert scenario.roll_call(line, by=service.organiser_headers()).status_code == 200
+    scenario.advance(minutes=30)
+    return scenario
+
+
+def post(scenario, action, by):
+    path = f"/activities/{scenario.activity_id}/{action}"
+    response = scenario.service.request("POST", path, {}, by=by)
+    assert response.status_code < 300, response.json
+
+
+def last_recorders(scenario):
+    data = [event["data"] for event in scenario.attendance_events() if not event["data"]["void"]]
+    return {data[-1]["recorded_by"], *data[-1].get("also_recorded_by", ())}
+
+
+def merge_into_organiser(scenario):
+    service, [duplicate] = scenario.service, scenario.people
+    merge = {"merged_into": ORGANISER, "merge_chain": [ORGANISER], "merge_targets": [ORGANISER]}
+    service.put_volunteer(duplicate, status="left", revision=2, **merge)
+    service.put_volunteer(ORGANISER, name="王组织", merged_ids=[duplicate], revision=2)
+
+
+def test_recorder_of_the_arrival_outlasts_an_ending_and_its_undo(scenario):
+    colleague = scenario.organiser_headers()
+    post(scenario, "end", colleague)
+    assert last_recorders(scenario) == {ORGANISER, OTHER_ORGANISER}
+    post(scenario, "end/undo", colleague)
+    scenario.advance(minutes=60)
+    post(scenario, "end", colleague)
+    assert last_recorders(scenario) == {ORGANISER, OTHER_ORGANISER}
+
+
+def test_only_a_colleague_can_confirm_and_only_once(scenario):
+    service = scenario.service
+    post(scenario, "end", scenario.organiser_headers())
+    key = scenario.row()["intervals"][0]["attendance_id"]
+
+    def confirm(by):
+        body = {"reason": "已向在场的人核实", "confirm": True}
+        return service.request("POST", f"/attendances/{key}/correct", body, by=by)
+
+    assert problem_type(confirm(scenario.organiser_headers())) == "nothing-to-confirm"
+    merge_into_organiser(scenario)
+    assert problem_type(confirm(service.organiser_headers())) == "own-attendance"
+
+    browser = browser_for(service, OTHER_ORGANISER, [("organiser", PATHS[COUNTY])], "en")
+    page = browser.get(f"/organise/attendances/{key}")
+    assert "recorded this attendance herself" in main_text(page)
+    form = form_posting_to(page, key)
+    form["reason"] = "Asked the others"
+    assert "herself" not in main_text(form.submit("confirm").follow())
+    assert last_recorders(scenario) == {OTHER_ORGANISER}
+    assert problem_type(confirm(scenario.organiser_headers())) == "nothing-to-confirm"
+
+
+def test_refusal_of_her_own_check_in_leads_to_a_back_entry(service):
+    scenario = ShiftScenario(service, people=0, places=1)
+    assert service.sign_up(scenario.shift_id, ORGANISER).status_code == 201
+    scenario.advance(hours=49.5)
+    browser = browser_for(service, ORGANISER, [("organiser", PATHS[COUNTY])])
+    page = browser.get(f"/onsite/{scenario.shift_id}")
+    link = page.html.select_one("a[href^='/office/back-entries/new']")
+    assert f"shift_id={scenario.shift_id}" in link["href"]
+
+
+def test_adding_herself_and_ending_alone_lead_to_a_back_entry(service):
+    scenario = ShiftScenario(service, people=0, places=1)
+    scenario.advance(hours=49.5)
+    browser = browser_for(service, ORGANISER, [("organiser", PATHS[COUNTY])])
+    box = browser.get(f"/onsite/{scenario.shift_id}").forms["box"]
+    box["text"] = "王组织"
+    refusal = box.submit()
+    post(scenario, "end", service.organiser_headers())
+    for page in (refusal, browser.get(f"/organise/{scenario.activity_id}/close")):
+        assert page.html.select_one("a[href^='/office/back-entries/new']")

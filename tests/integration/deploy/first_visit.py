@@ -1,0 +1,39 @@
+"""Look at a new example as a first visitor would. ``Tourist`` keeps the last parsed ``page``."""
+
+import re
+
+from deploy.example import county
+from tests.integration.deploy.tour import Tourist
+
+
+def check_first_visit(url, report_year):
+    """The county is busy, and its report for ``report_year`` has plausible figures."""
+    tourist = Tourist(url, "en")
+    assert len(tourist.page.select("main a[href^='/activities/']")) >= 5
+    assert _figures(tourist)[:2] > [0, 0]
+    assert "Nobody will answer" in _text_of(tourist, "/help")
+    tourist.switch_to("kiosk")
+    tourist.submit("form#kiosk", code=tourist.page.select_one(".tour-code").text)
+    assert "checked in at" in tourist.page.main.text
+    tourist.switch_to("coordinator")
+    tourist.reload_until_whole()
+    assert "On now" in tourist.page.main.text
+    overview = _text_of(tourist, "/office/overview")
+    assert int(re.search(r"Hours ([\d,]+)", overview)[1].replace(",", "")) > 1000
+    assert f"No figure for {report_year - 1}" not in overview
+    assert _text_of(tourist, "/desk/plan").count("Sessions held") >= 5
+    report = _text_of(tourist, "/desk/report")
+    assert f"work report, {report_year}" in report
+    assert int(re.search(r"(\d+) volunteers served", report)[1]) >= 20
+    assert f"{county.REPORTED['screened']:,}" in report
+    assert not re.search(r"up \d+,\d{3}", report)  # thousands of per cent
+
+
+def _figures(tourist):
+    """Return the headline numbers on the current page, in order."""
+    return [int(re.search(r"\d+", row.text)[0]) for row in tourist.page.select(".stat-value")]
+
+
+def _text_of(tourist, path):
+    tourist.open(path)
+    return " ".join(tourist.page.main.text.split())

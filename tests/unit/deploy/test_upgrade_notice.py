@@ -1,0 +1,33 @@
+"""After migrating, `kindhours run` says so once, with the upgrade actions and the way back."""
+
+import pytest
+
+from deploy.local import upgrade_backup
+from tests.releases.earlier import EARLIER
+
+
+def notice_for(folder, activities_format):
+    backups = folder / upgrade_backup.FOLDER
+    backups.mkdir()
+    formats = {"kindhours_activities": activities_format}
+    upgrade_backup.write_pending(backups, backups / "before it.kindhours", formats)
+    return upgrade_backup.take_notice(folder)
+
+
+@pytest.mark.parametrize(("release", "first_due"), [("0.5", "0.6"), ("0.3", "0.4")])
+def test_notice_has_the_actions_of_every_later_release(tmp_path, release, first_due):
+    lines = notice_for(tmp_path, upgrade_backup.ACTIVITIES_FORMATS[release])
+    headings = [line for line in lines if line.startswith("Upgrade actions for")]
+    assert headings[0] == f"Upgrade actions for {first_due}:"
+    assert headings == sorted(headings)
+    assert lines[lines.index(headings[0]) + 1].startswith("- ")
+
+
+def test_notice_gives_the_way_back_and_appears_once(tmp_path):
+    text = "\n".join(notice_for(tmp_path, 10))
+    assert f"--secrets {tmp_path}/secrets.json '{tmp_path}/upgrades/before it.kindhours'" in text
+    assert upgrade_backup.take_notice(tmp_path) == []
+
+
+def test_every_release_has_its_format():
+    assert list(upgrade_backup.ACTIVITIES_FORMATS) == [release.name for release in EARLIER]
