@@ -21,8 +21,10 @@ from deploy.backup.writer import DATABASES, Progress
 from services.volunteers.site import store as site_store
 from shared.contracts.catalogue import SERVICES
 from shared.health import stored_secrets
-from shared.storage import cache_version, kernel, leases
+from shared.replicas import counting_rules
+from shared.storage import cache_version, kernel, leases, outbox
 from shared.storage.format import Format
+from shared.storage.mongo import Db, estimate_count
 
 _FORMAT, _RESTORE_MARKER = "format", "restore"
 _SYSTEM_COLLECTIONS = {
@@ -34,7 +36,15 @@ _SYSTEM_COLLECTIONS = {
     site_store.SETUP,
     stored_secrets.COLLECTION,
 }
-"""Collections that the services write to even in an unused installation."""
+"""Collections that any service may write to even in an unused installation."""
+_WRITTEN_BY_JOBS = {
+    "volunteers": set(),
+    "activities": {counting_rules.COLLECTION},
+    "hours": {counting_rules.COLLECTION, outbox.HISTORY, "looks"},
+    "notifications": {"retention"},
+    "registers": {"case_releases"},
+}
+"""Collections that a service's jobs fill by themselves, seconds or hours after the first start."""
 _TIMEOUT_SECONDS = 20.0
 _INDEX_BUILDS = 2
 _ADDED_BY_THE_SERVER = ("v", "ns")
@@ -75,7 +85,12 @@ def require_empty(client: Client) -> None:
         time.sleep(0.5)
     if any(client[name][_FORMAT].find_one(_RESTORE_MARKER) for name in DATABASES):
         return  # an earlier restore was interrupted
-    if existing := [line for name in DATABASES for line in _describe_user_data(client, name)]:
+    existing = [
+        line
+        for service in SERVICES
+        for line in describe_user_data(service, client[f"kindhours_{service}"])
+    ]
+    if existing:
         more = f" and {len(existing) - 1} more collections" if len(existing) > 2 else ""
         summary = existing[0] + more if more else " and ".join(existing)
         raise NotEmpty(f"this installation is not empty: it has {summary}. {_WAY_BACK}")
@@ -146,13 +161,12 @@ def _build_indexes(client: Client, full_name: str, indexes: list[Document]) -> N
         client[database].command("createIndexes", name, indexes=specs)
 
 
-def _describe_user_data(client: Client, database: str) -> Iterator[str]:
+def describe_user_data(service: str, database: Db) -> Iterator[str]:
     """Describe each collection that holds user data, such as ``4 kindhours_volunteers.people``."""
-    for name in sorted(client[database].list_collection_names()):
-        if name not in _SYSTEM_COLLECTIONS and (
-            count := client[database][name].estimated_document_count()
-        ):
-            yield f"{count:,} {database}.{name}"
+    names = set(database.list_collection_names()) - _SYSTEM_COLLECTIONS - _WRITTEN_BY_JOBS[service]
+    for name in sorted(names):
+        if count := estimate_count(database[name]):
+            yield f"{count:,} {database.name}.{name}"
 
 
 def _recreate_collections(client: Client, manifest: Manifest) -> None:

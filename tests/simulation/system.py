@@ -54,6 +54,9 @@ class SystemState:
     ids_issued: int = 0
 
 
+EMPTY = SystemState({service: {} for service in SERVICES})
+
+
 class System:
     """The services' web applications, event handlers and jobs. Use ``open_system``."""
 
@@ -85,7 +88,7 @@ class System:
             create = partial(wsgi.create, self._general[service], own=self._own[service])
             self._apps[service] = SharedApp(wsgi, store, lambda clock, f=create: f(clock=clock))
             self.clients[service] = self._apps[service].app.test_client(use_cookies=False)
-        self.reset(SystemState({service: {} for service in SERVICES}))
+        self.reset(EMPTY)
 
     def new_id(self) -> str:
         """Return an id that sorts by time, as a real one does."""

@@ -8,25 +8,47 @@ from contextlib import ExitStack
 
 import pytest
 
+from deploy.backup.loader import describe_user_data
 from shared.contracts.catalogue import SERVICES
 from shared.replicas.volunteers import TypedReplica
 from shared.storage import cache_version
 from tests import query_cache
 from tests.databases import borrowed_database
+from tests.simulation.bus import Bus
 from tests.simulation.histories import STEPS, Simulator, Step
 from tests.simulation.laws import coverage
 from tests.simulation.story_files import FOLDER, load_story
-from tests.simulation.system import open_system
+from tests.simulation.system import EMPTY, open_system
 from tests.suites import quick_first
 
 _SHORT = 30
 
 
 @pytest.fixture(scope="module")
-def simulator(mongo_uri):
+def system(mongo_uri):
     with ExitStack() as stack:
         names = {name: stack.enter_context(borrowed_database(mongo_uri, name)) for name in SERVICES}
-        yield Simulator(stack.enter_context(open_system(mongo_uri, names)))
+        yield stack.enter_context(open_system(mongo_uri, names))
+
+
+@pytest.fixture(scope="module")
+def simulator(system):
+    system.reset(EMPTY)
+    return Simulator(system)
+
+
+def test_an_unused_installation_accepts_a_restore_after_all_its_jobs_have_run(system):
+    """A new server runs for a while before its operator stops it to restore a backup."""
+    system.reset(EMPTY)
+    violations = []
+    bus = Bus(system, violations.append)
+    for days in (0, 400):
+        system.clock.advance(days=days)
+        bus.settle(all_jobs=True)
+    assert violations == []
+    assert bus.published
+    for service in SERVICES:
+        assert list(describe_user_data(service, system.db.of(service))) == []
 
 
 @pytest.mark.parametrize("path", sorted(FOLDER.glob("*.jsonl")), ids=lambda path: path.stem)
