@@ -26,6 +26,7 @@ from shared.time.clock import system_clock
 POLL_SECONDS = 10.0
 MAX_RESENT = 100  # more than 200 failures at once would stop the consumer
 _REQUEST_TIMEOUT = timedelta(minutes=10)
+_UNSENT = {"outbox.id": {"$exists": True}}
 _SAFE_REASONS = (
     "breaks its contract",
     "not an event",
@@ -109,12 +110,11 @@ class QueueMonitor:
         except Exception as error:
             snapshot["trouble"] = type(error).__name__
             logger().warning("bus not seen", reason=error)
-        rows = ((name, {"outbox.id": {"$exists": True}}) for name in self._outboxes)
         snapshot["unsent"] = sum(
             self._database[name].count_documents(
-                unsent, limit=bus_store.MAX_COUNTED, hint=outbox.FIELD
+                _UNSENT, limit=bus_store.MAX_COUNTED, hint=outbox.FIELD
             )
-            for name, unsent in rows
+            for name in outbox.list_pending_collections(self._database, self._outboxes)
         )
         if snapshot["unsent"]:
             snapshot["oldest"] = self._oldest_unsent()
@@ -128,8 +128,7 @@ class QueueMonitor:
         ):
             return followed
         for name in self._outboxes:
-            unsent = {"outbox.id": {"$exists": True}}
-            if row := self._database[name].find_one(unsent, {"outbox.id": 1}, hint=outbox.FIELD):
+            if row := self._database[name].find_one(_UNSENT, {"outbox.id": 1}, hint=outbox.FIELD):
                 return {"outbox": name, "id": row["outbox"][0]["id"], "since": system_clock()}
         return None
 

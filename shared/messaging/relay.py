@@ -42,6 +42,9 @@ _AWAKE_SECONDS = 0.2  # keep polling this long after an event; it is cheaper tha
 _RUSH_AWAKE_SECONDS = 2.0
 # Fallback in case the change stream misses a write: poll every outbox and wake every job.
 _ASLEEP_SECONDS = 120.0
+# Most writes leave no event, such as those to replicas. Waking for one would poll all outboxes
+# twice, which costs about as much as reading this many writes from the stream.
+_WRITES_SLEPT_THROUGH = 50
 
 
 class Relay:
@@ -130,17 +133,27 @@ class Relay:
         return self._idle * (_URGENT_PACE if self._urgent else _PACE)
 
     def _sleep(self) -> None:
-        """Block until something is written, then mark all outboxes as due."""
+        """Block until an outbox may have been written to, then mark all outboxes as due."""
         due = False
         while not (due or self._finishing):
             until = time.monotonic() + _ASLEEP_SECONDS
             with change_stream.watch_writes(self._database) as wait_for_write:
                 self._on_write()
                 due = bool(outbox.list_pending_collections(self._database, self._collections))
+                writes = 0
                 while not (due or self._finishing or time.monotonic() > until):
-                    due = wait_for_write()
+                    if collection := wait_for_write():
+                        self._on_write()
+                        writes += 1
+                        due = writes > _WRITES_SLEPT_THROUGH or self._wakes_for(collection)
         self._on_write()
         self._next_full_poll = 0.0
+
+    def _wakes_for(self, collection: str) -> bool:
+        """Return whether a write to this collection ends the sleep."""
+        if self._urgent or time.monotonic() < self._rush_until:
+            return True
+        return collection in (*self._collections, change_stream.ANY_COLLECTION)
 
     def finish(self) -> None:
         """Stop starting new rounds. ``run`` can be killed once the relay is ``idle``."""

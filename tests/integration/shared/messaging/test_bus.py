@@ -24,6 +24,7 @@ from datetime import UTC, datetime, timedelta
 from functools import partial
 from pathlib import Path
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from kombu import Connection
@@ -311,8 +312,8 @@ def test_the_relay_finds_events_whose_wake_up_was_lost(
     broker: str, database: Db, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     @contextmanager
-    def mute(_: Db) -> Iterator[Callable[[], bool]]:
-        yield lambda: time.sleep(0.02) is not None
+    def mute(_: Db) -> Iterator[Callable[[], None]]:
+        yield lambda: time.sleep(0.02)
 
     monkeypatch.setattr("shared.storage.change_stream.watch_writes", mute)
     monkeypatch.setattr("shared.messaging.relay._ASLEEP_SECONDS", 0.5)
@@ -324,6 +325,31 @@ def test_the_relay_finds_events_whose_wake_up_was_lost(
     assert until(lambda: read_published_events(database)) == [event]
     relay.finish()
     running.join()
+
+
+def test_a_write_without_an_event_wakes_the_jobs_but_polls_no_outbox(
+    broker: str, database: Db, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    polls = Mock(wraps=outbox.list_pending_collections)
+    wake_jobs = Mock()
+    monkeypatch.setattr(outbox, "list_pending_collections", polls)
+    monkeypatch.setattr("shared.messaging.relay._AWAKE_SECONDS", -1)
+    monkeypatch.setattr("shared.storage.change_stream._WAIT_MILLISECONDS", 100)
+    relay = Relay(
+        database, ["records"], lambda: Connection(broker), idle_seconds=0.01, stirred=wake_jobs
+    )
+    running = threading.Thread(target=relay.run)
+    running.start()
+    try:
+        until(lambda: polls.called)  # it has opened the stream
+        database["replicas"].insert_many([{"_id": number} for number in range(3)])
+        until(lambda: wake_jobs.call_count > 3)
+        assert polls.call_count == 1
+        write_events(database, [event := star_event(1)])
+        assert until(lambda: read_published_events(database)) == [event]
+    finally:
+        relay.finish()
+        running.join()
 
 
 def test_a_relay_polls_instead_of_watching_while_its_consumers_are_in_a_rush(
