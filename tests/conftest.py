@@ -156,7 +156,7 @@ def live_system(live_resources: ExitStack, live_wechat: WeChat) -> DemoStack:
         "WECHAT_AUTHORIZE_ADDRESS": live_wechat.authorize_address,
     }
     return live_resources.enter_context(
-        open_demo_stack(1, Console(quiet=True), begins=START, settings=settings)
+        open_demo_stack(1, Console(quiet=True), begins=START, settings=settings, is_disposable=True)
     )
 
 

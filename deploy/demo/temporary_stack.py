@@ -47,17 +47,24 @@ def open_demo_stack(
     settings: Mapping[str, str] | None = None,
     patience: float = 60,
     on_status: Callable[[str], None] = lambda _: None,
+    is_disposable: bool = False,
 ) -> Iterator[DemoStack]:
     """Start a demo stack; on exit, stop its processes and remove its folder.
 
     Its clock starts now or at ``begins``. ``settings`` are extra environment variables for the
     services. ``patience`` is how many seconds the client keeps retrying a request.
+    ``is_disposable`` is as for ``Stack``.
     """
     with tempfile.TemporaryDirectory(prefix="kindhours-demo-", ignore_cleanup_errors=True) as name:
         folder = Path(name)
         clock = RehearsalClock(folder / "clock.json", begins)
         environment = {**_SETTINGS, "KINDHOURS_CLOCK_FILE": str(clock.path), **(settings or {})}
-        with Stack(folder, environment=baseline.OFF | environment, on_status=on_status) as stack:
+        with Stack(
+            folder,
+            environment=baseline.OFF | environment,
+            on_status=on_status,
+            is_disposable=is_disposable,
+        ) as stack:
             people = ensure_initial_accounts(stack)
             county = DemoCounty(stack, people, clock, volunteers, console, patience)
             with county.phases, closing(county):

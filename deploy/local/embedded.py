@@ -24,7 +24,8 @@ def temporary_mongo(*, cache: str = "0.25", durable: bool = True) -> Iterator[st
     """
     with _folder(None if durable else _ram_disk()) as folder:
         port = ports.free_port()
-        server = mongo.process(folder, folder / "mongod.log", port, cache=cache)
+        log = folder / "mongod.log"
+        server = mongo.process(folder, log, port, cache=cache, closes_idle_files=False)
         server.start()
         try:
             mongo.make_ready(server, port, durable=durable)

@@ -26,12 +26,13 @@ def process(
     version: str = programs.VERSIONS["mongodb"],
     small: bool = False,
     expire: bool = True,
+    closes_idle_files: bool = True,
 ) -> Process:
     """Build the mongod process for ``folder``/data. A key file enables authentication.
 
     ``cache`` is the WiredTiger cache size in gigabytes. If ``small``, a fifth of it is kept filled,
     and the rest is only for bursts and large transactions. Unless ``expire``, TTL indexes delete
-    nothing.
+    nothing. ``closes_idle_files`` saves memory, and costs time when a file is next used.
     """
     data = folder / "data"
     data.mkdir(parents=True, exist_ok=True)
@@ -43,12 +44,13 @@ def process(
         # Fixed limits disable throughput probing, which runs ten times a second.
         "wiredTigerConcurrentReadTransactions": "128",
         "wiredTigerConcurrentWriteTransactions": "128",
+    }
+    if closes_idle_files:
         # Each of the 1,000 collections and indexes takes 70 KB while open, and most are rarely
         # used. Close them before the cache fills, because the heap stays near its peak size, but
         # wait longer than the 40 seconds between an idle worker's counts of its outboxes.
-        "wiredTigerFileHandleCloseMinimum": "100",
-        "wiredTigerFileHandleCloseIdleTime": "45",
-    }
+        parameters["wiredTigerFileHandleCloseMinimum"] = "100"
+        parameters["wiredTigerFileHandleCloseIdleTime"] = "45"
     if not expire:
         parameters["ttlMonitorEnabled"] = "false"
     program = programs.folder("mongodb", version) / "bin" / "mongod"

@@ -27,7 +27,8 @@ class ServerConfig:
     """The folder, ports and secrets for a stack's servers.
 
     ``supervise`` starts and supervises a process; ``handles`` are file descriptors it inherits.
-    Unless ``expire``, MongoDB keeps expired documents.
+    Unless ``expire``, MongoDB keeps expired documents. If the data ``is_disposable``, it neither
+    waits for the disk nor saves memory.
     """
 
     folder: Path
@@ -36,6 +37,7 @@ class ServerConfig:
     supervise: Supervise
     handles: tuple[int, ...]
     expire: bool = True
+    is_disposable: bool = False
 
     def log(self, name: str) -> Path:
         return self.folder / "logs" / f"{name}.log"
@@ -75,19 +77,20 @@ def _start_mongo(config: ServerConfig) -> None:
     root = (_ROOT_USER, config.secrets["MONGO_ROOT"])
     mongo.redact_earlier_logs(config.log("mongod"))
     mongo_data.upgrade(folder, config.log("mongod"), port, key_file, root)
-    small = mongo.has_little_data(folder)
+    saves_memory = not config.is_disposable
     server = mongo.process(
         folder,
         config.log("mongod"),
         port,
         key_file=key_file,
         cache=mongo_data.choose_cache_size(folder),
-        small=small,
+        small=saves_memory and mongo.has_little_data(folder),
         expire=config.expire,
+        closes_idle_files=saves_memory,
     )
     server.keep_open = config.handles
     config.supervise(server)
-    mongo.make_ready(server, port, root=root)
+    mongo.make_ready(server, port, root=root, durable=not config.is_disposable)
     with mongo.connect_direct(port, root) as client:
         mongo.declare_users(
             client, {service: config.secrets[f"MONGO_{service}"] for service in SERVICES}

@@ -44,6 +44,7 @@ class Stack:
     prepare              called once the folder is locked; returns more variables
     before_services      called with the operator's MongoDB URI once MongoDB is ready
     backs_up             whether to back up data that needs migrating; see upgrade_backup.py
+    is_disposable        whether a killed MongoDB may lose data, which makes tests faster
     """
 
     def __init__(
@@ -61,6 +62,7 @@ class Stack:
         prepare: Callable[[], Mapping[str, str]] = dict,
         before_services: TextCallback = lambda _: None,
         backs_up: bool = False,
+        is_disposable: bool = False,
     ) -> None:
         self.folder = folder.resolve()
         self.run = RunFile()
@@ -75,6 +77,7 @@ class Stack:
         self.on_status = tell or on_status
         self._prepare, self._before_services = prepare, before_services
         self._backs_up = backs_up
+        self._is_disposable = is_disposable
         self._supervisor: Supervisor | None = None
         self._environments: ServiceEnvironments | None = None
         self._lock: IO[str] | None = None
@@ -200,6 +203,7 @@ class Stack:
             self._running.supervise,
             (lock,),
             expire=not self._is_simulated,
+            is_disposable=self._is_disposable,
         )
         uris = servers.start(config, *self._external_uris)
         self.run.mongo_uri, self.run.amqp_uri = uris.mongo_uri, uris.amqp_uri

@@ -61,7 +61,9 @@ def vendor():
 @pytest.fixture(scope="module")
 def installation(vendor):
     settings = SMS | {"SMS_ADDRESS": vendor.address}
-    with open_demo_stack(1, Console(quiet=True), begins=START, settings=settings) as demo:
+    with open_demo_stack(
+        1, Console(quiet=True), begins=START, settings=settings, is_disposable=True
+    ) as demo:
         yield demo
 
 

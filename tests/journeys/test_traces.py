@@ -96,7 +96,9 @@ def test_two_simultaneous_check_outs_are_two_whole_traces_without_personal_data(
 ) -> None:
     # With two web workers, gunicorn forks after loading the application.
     settings = {"WEB_WORKERS": "2", "OTEL_BSP_SCHEDULE_DELAY": "200"}
-    with open_demo_stack(1, Console(quiet=True), begins=START, settings=settings) as system:
+    with open_demo_stack(
+        1, Console(quiet=True), begins=START, settings=settings, is_disposable=True
+    ) as system:
         people = [Walkthrough(system, number) for number in (1, 2)]
         client, clock = people[0].client, people[0].clock
         shift_id = people[0].publish()["shifts"][0]["shift_id"]
