@@ -22,6 +22,7 @@ _ARGUMENTS = (
     "--disable-dev-shm-usage",
     *("--disable-gpu", "--disable-software-rasterizer"),  # draw directly, without an emulated GPU
     "--in-process-gpu",
+    "--window-size=100,100",  # of a context without a viewport; see tests/browser/tabs.py
     # A page is gone before optimising its scripts, or collecting their garbage, would pay off.
     "--js-flags=--no-turbofan --no-maglev --single-threaded-gc --min-semi-space-size=16",
     f"--disable-features={','.join(_UNUSED_FEATURES)}",

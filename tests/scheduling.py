@@ -1,13 +1,13 @@
 """Distribute the tests between pytest's processes.
 
 Each test file is one group. Files that need the whole system or Chromium form one group, so that
-these start once; test_every_page.py takes as long as all of them, and is a group of its own. Files
-that need a broker also form one group, because they empty its queues and it may be supplied from
-outside. Each process has its own MongoDB.
+these start once. test_every_page.py is a third of their work, and gets a system of its own if there
+are processes to spare. Files that need a broker also form one group, because they empty its queues
+and it may be supplied from outside. Each process has its own MongoDB.
 
 ``make system`` starts one process more than there are cores, because the installation trial and
-the tests of faults, brokers and workers often wait. The first three groups then start together. A
-system test must therefore pass on a busy machine: wait for a condition, never for a fixed time.
+the tests of faults, brokers and workers often wait. A system test must therefore pass on a busy
+machine: wait for a condition, never for a fixed time.
 """
 
 import re
@@ -22,9 +22,9 @@ LIVE_SYSTEM, PAGES, BROKER = "whole", "pages", "broker"
 FIXTURES = {"live_system": LIVE_SYSTEM, "chromium": LIVE_SYSTEM, "amqp_uri": BROKER}
 # Longest first: short groups at the end balance the processes best.
 _ORDER = (
+    PAGES,
     LIVE_SYSTEM,
     "tests/installation/",
-    PAGES,
     "tests/releases/test_data.py",
     "tests/faults/",
     "tests/journeys/",
@@ -39,6 +39,8 @@ _ORDER = (
     "tests/integration/registers/",
     "tests/integration/",
 )
+# With fewer, the other groups keep every core busy for longer than both of these take in turn.
+_PROCESSES_FOR_TWO_SYSTEMS = 4
 _FOLDER = "tests/browser/"  # its fixtures need the whole system
 _ARCHITECTURE = "tests/architecture/"  # its files share the parsed imports
 _EVERY_PAGE = f"{_FOLDER}test_every_page.py"
@@ -53,7 +55,10 @@ class GroupScheduler(LoadScopeScheduling):
     """
 
     def _split_scope(self, nodeid: str) -> str:
-        return group_of(nodeid)
+        group = group_of(nodeid)
+        if group == PAGES and self.numnodes < _PROCESSES_FOR_TWO_SYSTEMS:
+            return LIVE_SYSTEM
+        return group
 
 
 @cache

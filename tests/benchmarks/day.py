@@ -55,7 +55,7 @@ def _time_opening(page: Page, url: str) -> float:
 def measure(browsers: Browsers, office: SampleOffice) -> list[Row]:
     activity, sign_ups = build_shift(office)
     url, delays = f"/onsite/{activity['shifts'][0]['shift_id']}", []
-    with browsers.open_as("organiser") as page:
+    with browsers.open_as("organiser", is_new=True) as page:
         _time_opening(page, url)  # compiles the server's templates
         openings = [_time_opening(page, url) for _ in range(ROUNDS)]
         for number, sign_up in enumerate(sign_ups[:ROUNDS], start=1):

@@ -1,33 +1,24 @@
 """Open browser sessions for the sample office's users, and watch them for errors."""
 
+import re
+from collections import defaultdict
 from collections.abc import Iterator
-from contextlib import AbstractContextManager, contextmanager
-from dataclasses import dataclass, field
+from contextlib import AbstractContextManager, ExitStack, contextmanager
 from typing import Any
-from urllib.parse import urlsplit
 
-from playwright.sync_api import Browser, BrowserContext, Page, StorageState, expect
+from playwright.sync_api import Browser, BrowserContext, Cookie, Error, Page, expect
 
 from deploy.county.waiting import wait_for
-from tests.browser.profiles import DESKTOP, PHONE, BrowserProfile
+from tests.browser.profiles import HEIGHTS, PHONE, BrowserProfile
 from tests.browser.sample_office import Person, SampleOffice
+from tests.browser.tabs import PageErrors, Tab, collect_errors
 from tests.pages import fields_of, parse_html
 
-_HEIGHT = {PHONE: 844, DESKTOP: 900}
 _TIMEOUT = 20_000  # milliseconds: the machine may be loaded
+_JOB_TIMEOUT = 60_000
+# A page that refreshes itself can cancel the test's own navigation.
+_INTERRUPTED = re.compile("ERR_ABORTED|interrupted by another navigation")
 expect.set_options(timeout=10_000)
-
-
-@dataclass(slots=True)
-class PageErrors:
-    """Script errors, console errors and requests to other sites."""
-
-    lines: list[str] = field(default_factory=list)
-
-    def take(self) -> list[str]:
-        """Return and clear the errors collected so far."""
-        lines, self.lines = self.lines, []
-        return lines
 
 
 class Browsers:
@@ -35,7 +26,8 @@ class Browsers:
 
     def __init__(self, browser: Browser, office: SampleOffice) -> None:
         self.browser, self.office = browser, office
-        self._signed: dict[str, StorageState] = {}
+        self._cookies: dict[str, list[Cookie]] = {}
+        self._spare_tabs: defaultdict[tuple[str, bool], list[Tab]] = defaultdict(list)
 
     @contextmanager
     def open_as(
@@ -45,45 +37,73 @@ class Browsers:
         width: int = PHONE,
         language: str = "zh",
         script: bool = True,
-        **more: Any,
+        is_new: bool = False,
     ) -> Iterator[Page]:
         """Yield a page for ``who``: a person, a role in the office, or "" for an anonymous visitor.
+
+        The page is a cleared ``Tab`` that other tests have used. Ask for one that ``is_new`` to
+        begin with an empty cache, to take a screenshot, or to listen to the page's events.
 
         On exit, assert that no script failed, the content security policy blocked nothing, and no
         other site was contacted.
         """
-        context = self.signed_in_context(who, width, language, script, **more)
-        page = context.new_page()
-        errors = collect_errors(page, self.office.url)
-        try:
+        open_page = self._open_new_page if is_new else self._borrow_tab
+        with open_page(who, BrowserProfile(width, language, script)) as (page, errors):
             yield page
-        finally:
-            context.close()
         assert errors.take() == []
 
     def open_in_profile(
-        self, profile: BrowserProfile, who: Person | str = "", **more: Any
+        self, profile: BrowserProfile, who: Person | str = "", *, is_new: bool = False
     ) -> AbstractContextManager[Page]:
         """Open a page for ``who`` with the given browser profile."""
         width, language, script = profile
-        return self.open_as(who, width=width, language=language, script=script, **more)
+        return self.open_as(who, width=width, language=language, script=script, is_new=is_new)
+
+    @contextmanager
+    def _open_new_page(
+        self, who: Person | str, profile: BrowserProfile
+    ) -> Iterator[tuple[Page, PageErrors]]:
+        with self.signed_in_context(who, *profile) as context:
+            page = context.new_page()
+            yield page, collect_errors(page, self.office.url)
+
+    @contextmanager
+    def _borrow_tab(
+        self, who: Person | str, profile: BrowserProfile
+    ) -> Iterator[tuple[Page, PageErrors]]:
+        width, language, script = profile
+        spare = self._spare_tabs[language, script]
+        tab = spare.pop() if spare else Tab(self.context(None, language, script), self.office.url)
+        context = tab.page.context
+        with ExitStack() as unless_cleared:
+            unless_cleared.callback(context.close)
+            tab.set_width(width)
+            context.add_cookies(self._cookies_of(who))
+            set_preferences(context, self.office.url, language)
+            yield tab.page, tab.errors
+            if tab.can_be_cleared():
+                tab.clear()
+                spare.append(tab)
+                unless_cleared.pop_all()
 
     def signed_in_context(
         self, who: Person | str, *profile_options: Any, **more: Any
     ) -> BrowserContext:
         """Return a browser context in which ``who``, if given, is signed in."""
-        person = self.office.people[who] if isinstance(who, str) and who else who
-        if isinstance(person, Person):
-            more["storage_state"] = self._state(person)
-        return self.context(*profile_options, **more)
+        context = self.context(*profile_options, **more)
+        context.add_cookies(self._cookies_of(who))
+        return context
 
     def context(
-        self, width: int = PHONE, language: str = "zh", script: bool = True, **more: Any
+        self, width: int | None = PHONE, language: str = "zh", script: bool = True, **more: Any
     ) -> BrowserContext:
-        """Return a new, empty browser context."""
+        """Return a new, empty browser context. Without a width, it is for a ``Tab``."""
+        if width is None:
+            more["no_viewport"] = True
+        else:
+            more["viewport"] = {"width": width, "height": HEIGHTS[width]}
         context = self.browser.new_context(
             base_url=self.office.url,
-            viewport={"width": width, "height": _HEIGHT[width]},
             locale={"zh": "zh-CN", "en": "en-GB"}[language],
             timezone_id="Asia/Shanghai",
             java_script_enabled=script,
@@ -94,18 +114,20 @@ class Browsers:
         set_preferences(context, self.office.url, language)
         return context
 
-    def _state(self, person: Person) -> StorageState:
-        if person.phone not in self._signed:
-            context = self.context()
-            _send_sign_in_form(context, person)
-            state = context.storage_state()
+    def _cookies_of(self, who: Person | str) -> list[Cookie]:
+        """Return the cookies that keep ``who`` signed in, or none for an anonymous visitor."""
+        if not who:
+            return []
+        person = self.office.people[who] if isinstance(who, str) else who
+        if person.phone not in self._cookies:
+            with self.context() as context:
+                _send_sign_in_form(context, person)
+                cookies = context.cookies()
             # Each test sets its own language and text size.
-            cookies = [
-                cookie for cookie in state["cookies"] if cookie["name"] not in ("language", "size")
+            self._cookies[person.phone] = [
+                cookie for cookie in cookies if cookie["name"] not in ("language", "size")
             ]
-            self._signed[person.phone] = {**state, "cookies": cookies}
-            context.close()
-        return self._signed[person.phone]
+        return self._cookies[person.phone]
 
 
 def _send_sign_in_form(context: BrowserContext, person: Person) -> None:
@@ -131,34 +153,25 @@ def set_preferences(
     )
 
 
-def collect_errors(page: Page, url: str) -> PageErrors:
-    """Collect the page's errors and its requests to other sites."""
-    errors, host = PageErrors(), urlsplit(url).netloc
-
-    def on_request(address: str) -> None:
-        where = urlsplit(address)
-        if where.scheme in ("http", "https", "ws", "wss") and where.netloc != host:
-            errors.lines.append(f"another site: {address[:80]}")
-
-    def on_console(kind: str, text: str) -> None:
-        # Chromium logs a refused form's 4xx status as a page error.
-        if kind == "error" and "Failed to load resource" not in text:
-            errors.lines.append(f"console: {text[:160]}")
-
-    page.on("request", lambda request: on_request(request.url))
-    page.on("console", lambda message: on_console(message.type, message.text))
-    page.on("pageerror", lambda error: errors.lines.append(f"script: {error}"[:160]))
-    return errors
-
-
 def reload_until(page: Page, path: str, text: str, *, seconds: float = 20) -> None:
     """Reload ``path`` until it shows ``text``, which may come from another service's event."""
 
     def says() -> bool:
-        page.goto(path)
+        try:
+            page.goto(path)
+        except Error as error:
+            if not _INTERRUPTED.search(error.message):
+                raise
+            return False
         return text in page.locator("main").inner_text()
 
     wait_for(says, f"{text!r} on {path}", seconds=seconds)
+
+
+def wait_for_job(page: Page, result: str) -> None:
+    """Let a page with a progress bar refresh itself until it shows the selector ``result``."""
+    page.locator(f"main:not(:has(progress)) {result}").first.wait_for(timeout=_JOB_TIMEOUT)
+    page.wait_for_load_state()
 
 
 def choose_from_menu(page: Page, href: str) -> None:

@@ -79,14 +79,28 @@ _LOOKS = """() => {
     'fontWeight'];
   const NEUTRAL = {backgroundColor: 'rgba(0, 0, 0, 0)', backgroundImage: 'none', opacity: '1',
     mixBlendMode: 'normal', position: 'static', transform: 'none'};
-  const layers = new Map(), looks = new Map();
-  for (const element of document.querySelectorAll('html, body, body :not(svg *)')) {
+  const layers = new Map([[null, '']]), looks = new Map();
+  const layersOf = (element) => {
+    if (!layers.has(element)) {
+      const style = getComputedStyle(element), below = layersOf(element.parentElement);
+      const painted = Object.keys(NEUTRAL).filter((name) => style[name] !== NEUTRAL[name]);
+      const own = painted.map((name) => `${name} ${style[name]};`).join('');
+      layers.set(element, own ? `${below}/${own}` : below);
+    }
+    return layers.get(element);
+  };
+  /* Axe measures neither punctuation nor hidden text, but needs long to find that out. */
+  const isWord = (node) => node.nodeType === Node.TEXT_NODE && /[^\\s\\p{P}]/u.test(node.data);
+  const showsText = (element) => {
+    const isField = element.matches('select, textarea, input:not([type=checkbox], [type=radio])');
+    if (!(isField || [...element.childNodes].some(isWord))) return false;
+    const box = element.getBoundingClientRect();
+    const isOnPage = box.right + scrollX > 0 && box.bottom + scrollY > 0;
+    return isOnPage && element.checkVisibility() && !(box.width === 1 && box.height === 1);
+  };
+  for (const element of [...document.querySelectorAll('body, body *')].filter(showsText)) {
     const style = getComputedStyle(element);
-    const painted = Object.keys(NEUTRAL).filter((name) => style[name] !== NEUTRAL[name]);
-    const below = layers.get(element.parentElement) ?? '';
-    const own = painted.map((name) => `${name} ${style[name]};`).join('');
-    layers.set(element, own ? `${below}/${own}` : below);
-    looks.set(element, [layers.get(element), ...TEXT.map((name) => style[name])].join());
+    looks.set(element, [layersOf(element), ...TEXT.map((name) => style[name])].join());
   }
   return looks;
 }"""
@@ -102,15 +116,17 @@ _RUN_AXE = """async (source) => {
   (0, eval)(source);
   const passed = new Set(JSON.parse((hasStorage && sessionStorage.looks) || '[]'));
   const looks = (LOOKS)();
-  for (const [element, look] of looks) element.toggleAttribute('data-readable', passed.has(look));
-  axe.configure({noHtml: true, rules: [{id: 'color-contrast', selector: ':not([data-readable])'}]});
-  const {violations, passes} = await axe.run(
-    {resultTypes: ['violations', 'passes'], selectors: false, elementRef: true});
-  for (const element of looks.keys()) element.removeAttribute('data-readable');
-  for (const node of passes.find((rule) => rule.id === 'color-contrast')?.nodes ?? []) {
+  for (const [element, look] of looks) element.toggleAttribute('data-new-look', !passed.has(look));
+  axe.configure({noHtml: true, rules: [{id: 'color-contrast', selector: '[data-new-look]'}]});
+  const {violations, passes, incomplete} = await axe.run(
+    {resultTypes: ['violations', 'passes', 'incomplete'], selectors: false, elementRef: true});
+  for (const element of looks.keys()) element.removeAttribute('data-new-look');
+  const measured = (rules) => rules.find((rule) => rule.id === 'color-contrast')?.nodes ?? [];
+  /* Axe can measure no text on a picture, so it would give up on the same look again. */
+  const isOnPicture = (node) => /^bg(Image|Gradient)$/.test(node.any[0].data?.messageKey);
+  for (const node of [...measured(passes), ...measured(incomplete).filter(isOnPicture)]) {
     passed.add(looks.get(node.element));
   }
-  passed.delete(undefined);
   if (hasStorage) sessionStorage.looks = JSON.stringify([...passed]);
   return violations.flatMap((rule) => rule.nodes.slice(0, 3).map(
     (node) => `axe ${rule.id}: ${node.element.outerHTML.slice(0, 110)}`));

@@ -8,6 +8,7 @@ import json
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
+from functools import cache
 
 from shared.contracts.catalogue import SERVICES
 from tests.browser import sample_awards
@@ -178,6 +179,7 @@ class PageUrl:
     who: str
 
 
+@cache
 def rules(office: SampleOffice, service: str) -> list[dict[str, str]]:
     """Ask a service for its page routes."""
     stack = office.live_system.stack

@@ -7,6 +7,7 @@ from zlib import crc32
 import pytest
 
 PHONE, DESKTOP = 390, 1280
+HEIGHTS = {PHONE: 844, DESKTOP: 900}
 
 
 class BrowserProfile(NamedTuple):

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
+from functools import partial
 from random import Random
 from typing import Any
 from zoneinfo import ZoneInfo
@@ -16,6 +17,7 @@ Plain = dict[str, Any]
 ZONE = ZoneInfo("Asia/Shanghai")
 PASSWORD = "xi-nan-2026-yun"
 _ACTIVITIES = "/api/v1/activities"
+_WITH_PEOPLE = ("activities", "hours", "registers")
 _NAMES = ("王小芳", "李秀兰", "张桂英", "刘玉梅", "陈美华", "杨春燕", "赵红霞", "黄丽娟")
 
 
@@ -80,8 +82,12 @@ class SampleOffice:
             "consent_version": self.client.get("/api/v1/volunteers/terms")["consent_version"],
         }
         self.client.send_ok("POST", "/api/v1/volunteers", body, key=f"newcomer {self._registered}")
+        person = self._sign_in(phone, PASSWORD)
+        for service in _WITH_PEOPLE:  # far cheaper to poll than ``settle``
+            replicas = self.live_system.county.databases.of(service)["people"]
+            wait_for(partial(replicas.find_one, person.volunteer_id), f"the replica in {service}")
         self.settle()
-        return self._sign_in(phone, PASSWORD)
+        return person
 
     def settle(self) -> None:
         """Wait until every service's replicas of people and organisations are current."""

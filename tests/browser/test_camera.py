@@ -54,7 +54,7 @@ def test_a_phone_scans_screen_and_the_expired_picture_is_refused(
     context = chromium.new_context()
     phone = context.new_page()
     load_reader(phone)
-    with browsers.open_in_profile(profile, "organiser") as page:
+    with browsers.open_in_profile(profile, "organiser", is_new=True) as page:
         page.goto(f"/onsite/{activity['shifts'][0]['shift_id']}/screen")
         address = read(phone, photograph_element(page.locator("[data-picture]")))
     context.close()
@@ -78,7 +78,7 @@ def test_a_phone_scans_screen_and_the_expired_picture_is_refused(
 
 def own_code(browsers: Browsers, person: Person, profile: BrowserProfile) -> bytes:
     """Open the volunteer's personal code and return a camera picture of it."""
-    with browsers.open_in_profile(profile, person) as page:
+    with browsers.open_in_profile(profile, person, is_new=True) as page:
         page.goto("/")
         page.get_by_role("navigation").locator("a[href='/c']").first.click()
         page.locator("main a[href='/my/code']").click()
@@ -140,7 +140,7 @@ def test_a_phone_without_camera_access_falls_back_to_a_photo(
     """The page explains the fallback, and rejects a photo that shows no code."""
     activity, person = publish_starting_soon(office, f"断网拍码 {here}")
     code = own_code(browsers, person, here)
-    with browsers.open_in_profile(here, "organiser") as page:
+    with browsers.open_in_profile(here, "organiser", is_new=True) as page:
         go_offline_with_roster(page, activity, here)
         page.locator("[data-do=scan]").click()
         message = here.translate("相机打不开", "The camera is unavailable")

@@ -14,47 +14,44 @@ opens a page signed in as that user.
 """
 
 from collections.abc import Callable, Iterable
-from functools import cache, partial
+from functools import partial
 from typing import Any
 
 import pytest
-from playwright.sync_api import CDPSession, Page, Response
+from playwright.sync_api import Response
 
 from shared.contracts.catalogue import SERVICES
 from tests.browser import focus, page_checks
-from tests.browser.browser_sessions import Browsers, PageErrors, collect_errors, set_preferences
+from tests.browser.browser_sessions import Browsers, set_preferences
 from tests.browser.novelty import Novelty
 from tests.browser.page_templates import templates_of
 from tests.browser.page_urls import PageUrl, pages_of, renew
 from tests.browser.profiles import DESKTOP, PHONE
 from tests.browser.sample_history import TABLES
 from tests.browser.sample_office import SampleOffice
+from tests.browser.tabs import Tab
 
-_TALL = 900
-_PAINTED = {"width": 100, "height": 100}
 _LARGE = "document.documentElement.classList.toggle('large', {})"
 
 
 class Crawler:
-    """Keeps one browser open for each role, and remembers what they have shown."""
+    """Keeps one tab open for each role, and remembers what they have shown."""
 
     def __init__(self, browsers: Browsers) -> None:
         self.novelty = Novelty()
         self._browsers = browsers
-        self._open: dict[str, tuple[Page, PageErrors]] = {}
+        self._tabs: dict[str, Tab] = {}
 
-    def browser_of(self, who: str) -> tuple[Page, PageErrors]:
-        if who not in self._open:
-            context = self._browsers.signed_in_context(who)
+    def tab_of(self, who: str) -> Tab:
+        if who not in self._tabs:
+            context = self._browsers.signed_in_context(who, None)
             focus.track_click_handlers(context)
-            page = context.new_page()
-            page.set_viewport_size(_PAINTED)
-            self._open[who] = (page, collect_errors(page, self._browsers.office.url))
-        return self._open[who]
+            self._tabs[who] = Tab(context, self._browsers.office.url)
+        return self._tabs[who]
 
     def close(self) -> None:
-        for page, _ in self._open.values():
-            page.context.close()
+        for tab in self._tabs.values():
+            tab.page.context.close()
 
 
 @pytest.fixture(scope="module")
@@ -109,36 +106,21 @@ def test_every_page_passes_the_layout_language_and_accessibility_checks(
     templates = templates_of(office, service, addresses)
     for listed in addresses:
         address = renew(listed, office)
-        page, errors = crawler.browser_of(address.who)
-        is_new = partial(crawler.novelty.is_new, page, templates[listed.path])
+        tab = crawler.tab_of(address.who)
+        is_new = partial(crawler.novelty.is_new, tab.page, templates[listed.path])
         page_problems = [
-            *_in_chinese(page, address, office, is_new),
-            *_in_english(page, address, office, is_new, user_content),
+            *_in_chinese(tab, address, office, is_new),
+            *_in_english(tab, address, office, is_new, user_content),
+            *tab.errors.take(),
         ]
-        problems += [
-            f"{address.path} [{address.rule}] {line}" for line in [*page_problems, *errors.take()]
-        ]
+        problems += [f"{address.path} [{address.rule}] {line}" for line in page_problems]
     assert not problems, "\n" + "\n".join(problems)
 
 
-@cache
-def _devtools_of(page: Page) -> CDPSession:
-    return page.context.new_cdp_session(page)
-
-
-def _set_width(page: Page, width: int) -> None:
-    """Lay the page out for this width. Its window stays small, as no check reads pixels."""
-    screen = {"width": width, "height": _TALL, "deviceScaleFactor": 1, "mobile": False}
-    _devtools_of(page).send(
-        "Emulation.setDeviceMetricsOverride", screen | {"dontSetVisibleSize": True}
-    )
-
-
-def _open(
-    page: Page, address: PageUrl, language: str, width: int, office: SampleOffice
-) -> list[str]:
+def _open(tab: Tab, address: PageUrl, language: str, width: int, office: SampleOffice) -> list[str]:
+    page = tab.page
     set_preferences(page.context, office.url, language)
-    _set_width(page, width)
+    tab.set_width(width)
     answer: Response | None = page.goto(address.path, wait_until="load")
     assert answer is not None
     assert page.evaluate("innerWidth") == width
@@ -148,15 +130,16 @@ def _open(
 
 
 def _in_chinese(
-    page: Page, address: PageUrl, office: SampleOffice, is_new: Callable[[], bool]
+    tab: Tab, address: PageUrl, office: SampleOffice, is_new: Callable[[], bool]
 ) -> list[str]:
-    problems = _open(page, address, "zh", PHONE, office)
+    page = tab.page
+    problems = _open(tab, address, "zh", PHONE, office)
     problems += [f"(phone) {line}" for line in page_checks.layout(page)]
     page.evaluate(_LARGE.format("true"))
     problems += [f"(phone, large) {line}" for line in page_checks.layout(page)]
     if is_new():
         problems += [f"(phone, large) {line}" for line in page_checks.axe(page)]
-    _set_width(page, DESKTOP)
+    tab.set_width(DESKTOP)
     problems += [f"(desk, large) {line}" for line in page_checks.layout(page)]
     page.evaluate(_LARGE.format("false"))
     problems += page_checks.office_look(page)
@@ -164,13 +147,14 @@ def _in_chinese(
 
 
 def _in_english(
-    page: Page,
+    tab: Tab,
     address: PageUrl,
     office: SampleOffice,
     is_new: Callable[[], bool],
     user_content: list[str],
 ) -> list[str]:
-    problems = _open(page, address, "en", DESKTOP, office)
+    page = tab.page
+    problems = _open(tab, address, "en", DESKTOP, office)
     problems += page_checks.chinese(page, user_content)
     problems += [f"(desk) {line}" for line in page_checks.layout(page)]
     if is_new():
@@ -179,7 +163,7 @@ def _in_english(
         problems += [f"(by keyboard) {line}" for line in focus.keyboard_problems(page)]
     else:
         focus.open_menus(page)
-    _set_width(page, PHONE)
+    tab.set_width(PHONE)
     return [f"(en) {line}" for line in [*problems, *page_checks.layout(page)]]
 
 

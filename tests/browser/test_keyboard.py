@@ -173,7 +173,7 @@ def test_an_organiser_closes_a_shift_and_sees_refused_photos(
     office.call(activity, "in", rows)
     office.advance_clock(hours=2, minutes=20)
     dialogs: list[FileChooser] = []
-    with browsers.open_as("organiser", width=DESKTOP) as page:
+    with browsers.open_as("organiser", width=DESKTOP, is_new=True) as page:
         page.on("filechooser", lambda one: dialogs.append(one))  # must listen before it opens
         page.goto(f"/organise/{activity['activity_id']}/close")
         skip_navigation(page)

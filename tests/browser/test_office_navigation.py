@@ -5,7 +5,9 @@ from playwright.sync_api import expect
 
 from shared.pages.menu import MENU
 from tests.browser.browser_sessions import Browsers
+from tests.pages import parse_html
 
+_AS_PAGE = {"Accept": "text/html"}
 LISTED = [
     (section, link)
     for section in MENU
@@ -17,15 +19,19 @@ LISTED = [
 
 @pytest.mark.parametrize("language", ["zh", "en"])
 def test_each_page_heading_matches_its_menu_label(browsers: Browsers, language: str) -> None:
-    """The heading of a tab shows its section, and adds the page's name for screen readers."""
-    with browsers.open_as("administrator", language=language) as page:
-        current, misnamed = page.locator(".office-menu [aria-current]"), {}
+    """The heading of a tab shows its section, and adds the page's name for screen readers.
+
+    The markup is enough for this. test_every_page.py opens the same pages in the browser.
+    """
+    misnamed = {}
+    with browsers.signed_in_context("administrator", language=language) as context:
         for section, link in LISTED:
-            page.goto(link.href)
-            expect(current).to_have_text(getattr(section, language))
-            heading = page.locator("h1").text_content()
-            if getattr(link, language).casefold() not in heading.casefold():
-                misnamed[link.href] = heading
+            page = parse_html(context.request.get(link.href, headers=_AS_PAGE).text())
+            [current] = page.select(".office-menu [aria-current]")
+            assert current.text.strip() == getattr(section, language), link.href
+            [heading] = page.select("h1")
+            if getattr(link, language).casefold() not in heading.text.casefold():
+                misnamed[link.href] = heading.text
     assert misnamed == {}
 
 

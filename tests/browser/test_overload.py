@@ -58,7 +58,7 @@ def test_a_sign_up_and_a_check_in_are_resent_automatically(browsers, office):
     form = {"emergency_contact": "off", "questions": [{"text": "特长", "required": True}]}
     path = f"/api/v1/activities/{activity['activity_id']}/sign-up-form"
     office.client.send_ok("PUT", path, form, token=office.organiser.token)
-    with browsers.open_as(person) as page:
+    with browsers.open_as(person, is_new=True) as page:
         bodies = []
         page.on("request", lambda sent: sent.post_data and bodies.append(sent.post_data))
         page.goto(f"/activities/shifts/{shift_id}/form")

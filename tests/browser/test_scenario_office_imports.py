@@ -15,9 +15,8 @@ from typing import Any
 from playwright.sync_api import Page, expect
 
 from deploy.county.people import identity_number
-from deploy.county.waiting import wait_for
 from tests.browser import page_checks
-from tests.browser.browser_sessions import Browsers
+from tests.browser.browser_sessions import Browsers, wait_for_job
 from tests.browser.office_steps import (
     downloaded,
     expect_confirmation,
@@ -89,7 +88,7 @@ def test_the_questions_about_a_list_come_first_and_say_what_they_ask(
     with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, PEOPLE)
         upload(page, "\n".join(lines).encode())
-        wait_for_preview(page)
+        wait_for_job(page, ".stats")
         expect(page.locator("#questions legend").first).to_be_in_viewport()
         expect(
             page.get_by_label(profile.translate("是: 儿子电话", "Yes: 儿子电话"))
@@ -117,7 +116,7 @@ def import_rows(
     """
     right_date, wrong = row[date_column], row | {date_column: "某天"}
     upload(page, table(template(page, path), [wrong, wrong], profile))
-    wait_for_preview(page)
+    wait_for_job(page, ".stats")
     expect(page.locator("main .alert-warning")).to_be_visible()
     assert page_checks.layout(page) == []
     page.locator("main .page-actions .more summary").click()
@@ -129,14 +128,14 @@ def import_rows(
     date_cell.fill(right_date)
     with page.expect_navigation():
         date_cell.press("Enter")
-    wait_for_preview(page)
+    wait_for_job(page, ".stats")
     expect(page.locator("#row-2 .edited")).to_contain_text(right_date)
     expect(page.locator("#choices label")).to_have_count(2)
     skipped = page.locator("main .stat").last
     expect(skipped).to_contain_text(profile.translate("已跳过", "Rows skipped"))
     submit_form(page.locator("main form[action$='/decide']"))
     expect_confirmation(page)
-    wait_for_preview(page)
+    wait_for_job(page, ".stats")
     expect(page.locator("main .alert-success").last).to_be_visible()
     expect(page.locator("main .stat-value").first).to_have_text(profile.translate("1 行", "1"))
     office.settle()
@@ -166,14 +165,3 @@ def upload(page: Page, data: bytes) -> None:
     page.locator("#f-file").set_input_files(files=[file])
     submit_form(page.locator("main form[enctype]"))
     expect_confirmation(page)
-
-
-def wait_for_preview(page: Page) -> None:
-    """Reload the page until the worker has processed the file."""
-
-    def through() -> bool:
-        if page.locator("main progress").count():
-            page.goto(page.url)
-        return page.locator("main .stats").count() > 0
-
-    wait_for(through, "the list")

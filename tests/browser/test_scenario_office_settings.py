@@ -21,7 +21,7 @@ from deploy.county.waiting import wait_for
 from shared.health import bus_store
 from shared.messaging.dead_letters import publish_dead_letters
 from tests.browser import page_checks
-from tests.browser.browser_sessions import Browsers
+from tests.browser.browser_sessions import Browsers, wait_for_job
 from tests.browser.office_steps import (
     choose_filter,
     expect_confirmation,
@@ -82,13 +82,7 @@ def run_trial(page: Page, office: SampleOffice) -> None:
     page.locator("#f-to").fill(f"{today:%Y-%m-%d}")
     page.locator("[id='f-values.step']").fill("60")
     submit_form(page.locator("main form[method=post]"))
-
-    def is_count_finished() -> bool:
-        if page.locator("main progress").count():
-            page.goto(page.url)
-        return page.locator("main progress").count() == 0
-
-    wait_for(is_count_finished, "the trial")
+    wait_for_job(page, ".stats")
     expect(page.locator("main tbody tr", has_text="李秀兰").first).to_be_visible()
 
 

@@ -54,7 +54,7 @@ def test_first_and_repeat_visits_stay_within_their_byte_budgets(
     browsers: Browsers, office: SampleOffice, role: str, path: str
 ) -> None:
     address = path.format(activity=f"/activities/{office.known['activity_id']}")
-    with browsers.open_as(role) as page:
+    with browsers.open_as(role, is_new=True) as page:
         scales = ByteCounter(page)
         first = scales.weigh(page, address)
         again = scales.weigh(page, address)
