@@ -1,6 +1,5 @@
 """Send each route's request as every caller, and write the outcomes as a table."""
 
-import re
 from base64 import urlsafe_b64decode
 from collections.abc import Iterable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
@@ -129,10 +128,7 @@ class Matrix:
             session: verify(token, self._system.public_key, office.county.now)
             for session, token in self._tokens.items()
         }
-        self._markers = {
-            caller: re.compile("|".join(sorted(office.markers(caller))))
-            for caller in ("", *office.callers)
-        }
+        self._markers = {caller: office.markers(caller) for caller in ("", *office.callers)}
         self._start = self._system.save()
         self._system.writes.take()
 
@@ -196,7 +192,8 @@ class Matrix:
         is_refused = status in (401, 403, 404) or is_empty_part or is_sent_to_sign_in
         if probe.method != "GET":
             self._take_back_writes()
-        return Outcome(status, is_refused, frozenset(self._markers[session.caller].findall(text)))
+        markers = frozenset(marker for marker in self._markers[session.caller] if marker in text)
+        return Outcome(status, is_refused, markers)
 
     def _take_back_writes(self) -> None:
         system = self._system
