@@ -4,6 +4,8 @@
 PYTHON := .venv/bin/python
 # Otherwise each of the many processes that commands and tests start would compile the source again.
 unexport PYTHONDONTWRITEBYTECODE
+# Beside the downloads, so that a new clone checks only the files that differ from another clone's.
+export MYPY_CACHE_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/kindhours/mypy
 ARGS ?=
 # The number of test processes; auto follows the cores (tests/cores.py).
 JOBS ?= auto
