@@ -3,7 +3,7 @@
 A volunteer's last message is checked in ``sign_up_checks``, and requests to sign in ``agreements``.
 """
 
-from collections import Counter
+from collections import defaultdict
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
@@ -105,13 +105,24 @@ def _cover_fault(changes: list[str], rows: list, counted_on: int, places: int) -
 def nobody_is_notified_twice(county):
     """Require the messages that one change sends to one person to differ."""
     query = {"about.activity_id": {"$exists": True}, "merged_from": None}
-    sent = Counter()
+    sent = defaultdict(list)
     for row in county.db.notifications["messages"].find(query):
         if not row["kind"].startswith("hours_"):  # one for each entry of the ledger
             # Two activities may have the same title and day.
             occasion = (row["at"], row["about"]["activity_id"], row["texts"]["en"]["title"])
-            sent[row["volunteer_id"], row["kind"], occasion, row["texts"]["en"]["body"]] += 1
-    for (recipient, kind, _, body), count in sent.items():
-        if count > 1:
-            detail = f"{county.label_of(recipient)} has {count} of: {body}"
+            key = (row["volunteer_id"], row["kind"], occasion, row["texts"]["en"]["body"])
+            sent[key].append(row["about"].get("sign_up_id"))
+    for (recipient, kind, _, body), sign_up_ids in sent.items():
+        if len(sign_up_ids) > 1 and not _are_simultaneous(county, sign_up_ids):
+            detail = f"{county.label_of(recipient)} has {len(sign_up_ids)} of: {body}"
             yield Violation("Everyone notified", f"one change sends {kind} repeatedly", detail)
+
+
+def _are_simultaneous(county, sign_up_ids) -> bool:
+    """Return whether these are different sign-ups with the same times, whose messages read alike.
+
+    That happens when an organiser moves one shift onto another.
+    """
+    rows = list(county.db.activities["sign_ups"].find({"_id": {"$in": sign_up_ids}}))
+    times = {(row["start"], row["end"]) for row in rows}
+    return len(rows) == len(sign_up_ids) and len(times) == 1
