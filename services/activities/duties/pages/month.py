@@ -11,6 +11,7 @@ from services.activities.context import Context
 from services.activities.duties.api import schemas
 from services.activities.duties.api.months import swap
 from services.activities.duties.domain.filling import MAX_PEOPLE
+from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.pattern import MONTHS_AHEAD
 from services.activities.duties.operations import confirmation, draft, exchanges, members, months
 from services.activities.duties.operations.discarding import discard_draft
@@ -79,10 +80,21 @@ def rota_pages(context: Context) -> Pages:
     return routes
 
 
+def _find_later_start(month: Month) -> date | None:
+    """Return the duty's first day if the month is empty because the duty begins after it."""
+    starts_on = month.duty.get("starts_on")  # a weekly series has none
+    if starts_on is None or month.cells:
+        return None
+    first_day = date.fromisoformat(starts_on)
+    return first_day if first_day.replace(day=1) > month.first else None
+
+
 def _show(duty_id: str, form: Form, context: Context) -> Response:
     caller = current()
     args = load_query(EditorArgs())
     month = months.open_month(duty_id, labels.chosen_month(context), caller, context=context)
+    if "month" not in request.args and (first_day := _find_later_start(month)):
+        return make_response(redirect(labels.month_url(duty_id, first_day)))
     editor = build_editor(month, args, context)
     url = labels.month_url(duty_id, month.first)
     if args["part"] and editor:

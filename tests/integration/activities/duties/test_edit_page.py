@@ -213,3 +213,13 @@ def test_an_unclear_day_is_refused(
 
     assert message in page.html.select_one("#trouble").text
     assert duty.ok("GET", "")["places"] == 2
+
+
+def test_a_duty_that_starts_later_opens_on_its_first_month(service: ActivitiesService) -> None:
+    duty = DutyOffice(service, starts_on="2027-01-04")
+    browser = organiser_browser(service, "en")
+
+    response = browser.get(f"/office{duty.path}")
+
+    assert response.location.endswith(f"{duty.path}?month={JANUARY}")
+    assert "December 2026" in browser.get(duty.url).text
