@@ -123,7 +123,7 @@ _RUN_AXE = """async (source) => {
   for (const element of looks.keys()) element.removeAttribute('data-new-look');
   const measured = (rules) => rules.find((rule) => rule.id === 'color-contrast')?.nodes ?? [];
   /* Axe can measure no text on a picture, so it would give up on the same look again. */
-  const isOnPicture = (node) => /^bg(Image|Gradient)$/.test(node.any[0].data?.messageKey);
+  const isOnPicture = (node) => /^bg(Image|Gradient)$/.test(node.any[0]?.data?.messageKey);
   for (const node of [...measured(passes), ...measured(incomplete).filter(isOnPicture)]) {
     passed.add(looks.get(node.element));
   }
