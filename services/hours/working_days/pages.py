@@ -12,6 +12,7 @@ from shared.json_types import JsonDict
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.form_data import load_query
 from shared.pages.notices import Undo
+from shared.time.public_holidays import holiday_on
 from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Input, QueryNumber
@@ -88,6 +89,7 @@ def _ask(title: str, day: date, exception: dict[str, str]) -> Response:
         back=(f"{HREF}?year={day.year}", t("工作日历", "Working days")),
         day=day,
         exception=exception,
+        is_public_holiday=bool(holiday_on(day)),
         impact_path=f"/activities/parts/calendar-change?{query}",
     )
 

@@ -5,6 +5,8 @@ An override makes one date a working day or a day off, against the official sche
 coordinator. FILER is an organiser, and SECOND the administrator of all organisations.
 """
 
+import pytest
+
 from tests.integration.hours.office_api import FILER
 from tests.integration.hours.office_site import (
     ADMINISTRATOR,
@@ -40,3 +42,17 @@ def test_only_the_top_administrator_adds_and_removes_a_calendar_override(
     question = submit(page.forms["undo"])
     assert "县政府停工通知" in submit(question.forms["confirm"]).html.select_one("main").text
     assert "has no schedule for 2035" in office_site.open().get(f"{path}?year=2035").text
+
+
+@pytest.mark.parametrize(
+    ("day", "sentence"),
+    [("2026-10-01", "will be a public holiday again"), ("2026-10-13", "come back with their")],
+)
+def test_restoring_the_default_says_what_the_day_becomes(
+    office_site: OfficeSite, day: str, sentence: str
+) -> None:
+    page = office_site.open(SECOND, ADMINISTRATOR).get("/office/hours/calendar")
+    page = submit(find_form(page, "working"), day=day, working="no", reason="县政府通知")
+    page = submit(page.forms["confirm"])
+    question = submit(next(f for f in page.forms.values() if f.action.endswith("/forget")))
+    assert sentence in question.html.select_one("#confirm").text
