@@ -98,6 +98,9 @@ class ActivityState(Contract):
         fields.String(), metadata={"description": "Case ids of linked plan items and projects."}
     )
     place_id = fields.String(allow_none=True, metadata={"description": "Case id of the venue."})
+    co_hosts = fields.List(
+        fields.String(), metadata={"description": "Names of the co-hosts; absent if it has none."}
+    )
     team_ids = fields.List(
         fields.String(), metadata={"description": "Teams it is limited to; empty if open to all."}
     )

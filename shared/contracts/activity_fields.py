@@ -101,6 +101,16 @@ FIELDS = (
         required=True,
     ),
     RecordField(
+        name="co_hosts",
+        zh="协办单位",
+        en="co-hosts",
+        kind="texts",
+        maximum=10,
+        blank=[],
+        about="The names of other organisations that hold it with the host.",
+        hint=("例如：镇司法所、镇卫生院。", "For example: Town Clinic, Justice Office."),
+    ),
+    RecordField(
         name="person_in_charge_id",
         zh="负责人",
         en="person in charge",

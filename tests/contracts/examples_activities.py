@@ -17,6 +17,7 @@ _ACTIVITY: dict[str, Any] = {
     "revision": 1,
     "belongs_to": ["c1"],
     "place_id": "c2",
+    "co_hosts": ["镇司法所"],
     "team_ids": [],
     "course": {"qualification": "急救证", "share": 80, "months": 24},
     "results": {"guests": 120, "goods": {"宣传册": 800}, "fen": 50000},

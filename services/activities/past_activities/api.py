@@ -9,7 +9,7 @@ from marshmallow import fields
 from services.activities.closing.api.archive import ResultsInput
 from services.activities.context import Context
 from services.activities.past_activities.operations import LogPastActivity, PastActivity
-from services.activities.programme.api import ActivityAnswer, created_response
+from services.activities.programme.api import ActivityAnswer, CoHostNames, created_response
 from shared.contracts.activity_fields import FIELDS_BY_NAME
 from shared.web import allow, current
 from shared.web.schema_fields import input_field
@@ -24,6 +24,7 @@ class HeldInput(Input):
     class Meta(Input.Meta):
         include: ClassVar = {name: input_field(FIELDS_BY_NAME[name]) for name in _ACTIVITY_FIELDS}
 
+    co_hosts = CoHostNames(load_default=list)
     start = Instant(required=True)
     end = Instant(required=True)
     results = fields.Nested(ResultsInput(), load_default=lambda: ResultsInput().load({}))
@@ -53,6 +54,6 @@ def blueprint(context: Context) -> Blueprint:
 
 def to_message(body: dict[str, Any], photos: Sequence[bytes] = ()) -> LogPastActivity:
     """Build the request from a loaded ``HeldInput``."""
-    activity_fields = {name: body[name] for name in _ACTIVITY_FIELDS}
+    activity_fields = {name: body[name] for name in (*_ACTIVITY_FIELDS, "co_hosts")}
     details = {name: body[name] for name in ("start", "end", "results", "summary", "closed")}
     return LogPastActivity(activity_fields, by=current(), photos=photos, **details)

@@ -10,9 +10,10 @@ from marshmallow import Schema, fields, post_load, validate
 
 from services.activities.programme import views as programme_views
 from services.activities.programme.domain import courses
+from services.activities.programme.domain.co_hosts import read_co_hosts
 from services.activities.programme.domain.records import Activity
 from services.activities.store import Store
-from shared.contracts.activity_fields import CREDIT_TYPES, FIELDS
+from shared.contracts.activity_fields import CREDIT_TYPES, FIELDS, FIELDS_BY_NAME
 from shared.parsing.coordinates import MAP_DESCRIPTION, MAPS, to_wgs84
 from shared.parsing.numbers import METRES, MONTHS, PERCENT
 from shared.refusal import Invalid
@@ -108,13 +109,31 @@ class CourseInput(Input):
     months = WholeNumber(unit=MONTHS, load_default=None, allow_none=True, min=1, max=600)
 
 
+class CoHostNames(fields.List[str]):
+    """The co-hosts' names. An item that lists several is divided, and a repeat is dropped."""
+
+    def __init__(self, **options: Any) -> None:
+        definition = FIELDS_BY_NAME["co_hosts"]
+        super().__init__(
+            Prose(max=definition.longest),
+            validate=validate.Length(max=definition.maximum),
+            metadata={"description": definition.about},
+            **options,
+        )
+
+    def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> list[Any]:
+        if not isinstance(value, list) or not all(isinstance(item, str) for item in value):
+            raise self.make_error("invalid")
+        return [self.inner.deserialize(name) for name in read_co_hosts(value)]
+
+
 class ActivityFields(Input):
     """The editable fields of an activity. Fields omitted from a new draft take their defaults."""
 
     class Meta(Input.Meta):
         include: ClassVar = {
             field.name: patch_field(field) for field in FIELDS if field.kind != "other"
-        }
+        } | {"co_hosts": CoHostNames()}
 
     point = fields.Nested(PointInput(), allow_none=True)
     check_in = fields.Nested(CheckInInput())

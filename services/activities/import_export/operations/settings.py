@@ -38,7 +38,7 @@ _PREFIX = "setting_"
 _REQUIRED, _OPTIONAL = "必答", "选答"
 _PLAIN = (
     *("bodily_risk", "insurance", "bring", "mode", "withdrawal_minutes"),
-    *("minimum_age", "maximum_age", "qualifications"),
+    *("minimum_age", "maximum_age", "qualifications", "co_hosts"),
 )
 _MOMENTS = ("opens_at", "closes_at")
 
@@ -135,6 +135,7 @@ SETTING_COLUMNS = (
             "required": ("必填", "required"),
         },
     ),
+    _column("co_hosts", _texts(FIELDS_BY_NAME["co_hosts"].maximum, 50)),
 )
 
 

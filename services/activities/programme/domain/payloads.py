@@ -23,6 +23,7 @@ PUBLISHED_FIELDS: Final = frozenset(
         *_ACTIVITY_FIELDS,
         *("shifts", "starts_at", "held_in", "head_counts", "point", "check_in", "place_id"),
         *("belongs_to", "results", "summary", "course", "duty_id", "staffed_shift_ids"),
+        "co_hosts",
     }
 )
 """The fields from which the payload is built."""
@@ -41,6 +42,8 @@ def activity_data(activity: Activity, **extra: Any) -> dict[str, Any]:
         extra["held_in"] = periods[0]
     if excerpt := summary_excerpt(activity.get("summary") or ""):
         extra["summary_excerpt"] = excerpt
+    if co_hosts := activity.get("co_hosts"):
+        extra["co_hosts"] = co_hosts
     if duty_id := activity.get("duty_id"):
         extra |= {"duty_id": duty_id, "staffed_shift_ids": activity.get("staffed_shift_ids", [])}
     credit_types = role_credits.credit_types_by_shift(activity["shifts"])

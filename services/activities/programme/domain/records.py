@@ -161,6 +161,7 @@ class ActivityBase(TypedDict, total=False):
 
     # Optional: absent until first set, or in documents from earlier releases.
     bring: str
+    co_hosts: list[str]  # names of other organisations
     picture_id: str | None  # its public picture; see news/store.py
     sign_up_form: SignUpForm
     agreements: list[str]  # the service agreement's texts, from version 1; "" where it was removed

@@ -93,6 +93,8 @@ def validate_edit(old: Activity, message: ChangeActivity, context: Context) -> A
 def merge_edit(old: Activity, message: ChangeActivity, store: Store) -> Activity:
     """Return ``old`` with the edit applied, checking any records that it refers to."""
     fields = with_venue_details(message.fields, old, store)
+    if not fields.get("co_hosts") and "co_hosts" not in old:
+        fields.pop("co_hosts", None)  # an activity of an earlier release has not changed
     if "point" in fields:
         fields["point"] = as_point(fields["point"])
     if fields.get("organisation_id", old["organisation_id"]) != old["organisation_id"]:

@@ -392,6 +392,7 @@ def activity_form_values(activity: Mapping[str, Any], store: Store) -> dict[str,
     values["team_ids"] = list(activity["team_ids"])
     values["belongs_to"] = list(activity.get("belongs_to", ()))
     values["qualifications"] = join_list(activity["qualifications"], ", ")
+    values["co_hosts"] = join_list(activity.get("co_hosts", []), t("、", ", "))
     person = store.people.get(activity["person_in_charge_id"])
     values["in_charge"] = person["number"] if person else ""
     values["shifts"] = [
