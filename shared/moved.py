@@ -90,6 +90,8 @@ MOVED: dict[str, tuple[str, ...]] = {
     "services.notifications.senders.sms": ("services.notifications.channels.senders.sms",),
     "services.registers.archives": ("services.registers.annual_archives",),
     "services.registers.cases": ("services.registers.case_catalogue.cases",),
+    "services.registers.documents.views.tables": ("shared.documents.tables",),
+    "services.registers.documents.views.word": ("shared.documents.word",),
     "services.registers.domain.figures": ("services.registers.figures.domain.figures",),
     "services.registers.domain.report.yearly": ("services.registers.work_reports.domain.yearly",),
     "services.registers.domain.reported": ("services.registers.figures.domain.indicators",),

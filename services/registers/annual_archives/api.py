@@ -9,7 +9,6 @@ from functools import partial
 from services.registers.annual_archives.views import table_section
 from services.registers.context import Context
 from services.registers.custom_registers.cases.exporting import archive_entries
-from services.registers.documents.views.tables import Table
 from services.registers.logbooks.api.catalogue import REGISTERS, register_rows
 from services.registers.logbooks.api.definition import MAX_ROWS, NUMBER
 from services.registers.monitoring.views import monitoring_tables
@@ -27,6 +26,7 @@ from services.registers.work_reports.views.document import (
 from services.registers.work_reports.views.report import Report
 from shared.annual_archives.items import Content, Enclosure, Entry, Scope, Section
 from shared.cases.display import Names, format_state, format_value
+from shared.documents.tables import Table
 from shared.storage.archives import Notice
 from shared.storage.mongo import Document
 

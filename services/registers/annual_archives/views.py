@@ -1,7 +1,7 @@
 """A document's table as a section of an archive item."""
 
-from services.registers.documents.views.tables import Table
 from shared.annual_archives.items import Section
+from shared.documents.tables import Table
 
 
 def table_section(table: Table) -> Section:

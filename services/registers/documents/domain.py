@@ -1,24 +1,11 @@
-"""Format the titles, and the exact and approximate numbers (约数), used in reports."""
+"""Format the exact and approximate numbers (约数) used in reports."""
 
-import re
 from math import floor, log10
 
 _WAN = 10_000  # 万, the Chinese counting unit
 _NEARLY = 0.98
 """A value at or above this fraction of a round number is "nearly" that number."""
 _MIN_APPROXIMATE = 100
-_TITLE_LINE = 20  # in characters
-_TITLE_JOINT = re.compile(
-    r"(?<=[一-鿿）])(?=20\d\d\S{0,5}年\S{0,3}工作(?:总结|计划|规划)$)|(?=(?:(?:公益|服务)*项目)?结项报告$)"
-)
-
-
-def break_title(title: str) -> str:
-    """Break a title that needs two lines between its subject and its kind of paper."""
-    joint = _TITLE_JOINT.search(title)
-    if "\n" in title or not joint or not 0 < joint.start() <= _TITLE_LINE < len(title):
-        return title
-    return f"{title[: joint.start()]}\n{title[joint.start() :]}"
 
 
 def format_quantity(value: float, unit: str) -> str:

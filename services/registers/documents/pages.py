@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 from flask import Response, request
 
 from services.registers.documents.views.downloads import download, sheet_as_docx, sheet_as_xlsx
-from services.registers.documents.views.tables import Cell, Table
+from shared.documents.tables import Cell, Table
 from shared.pages import show, t
 
 _WRITERS: dict[str, Callable[[Table], bytes]] = {"docx": sheet_as_docx, "xlsx": sheet_as_xlsx}

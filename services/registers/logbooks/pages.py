@@ -13,7 +13,6 @@ from services.registers.context import Context
 from services.registers.custom_registers.cases import definitions
 from services.registers.documents.cases import export_footer
 from services.registers.documents.pages import BackLink, is_download, table_response
-from services.registers.documents.views.tables import SOURCES, Table
 from services.registers.families.cases.families import FAMILIES
 from services.registers.logbooks.api.catalogue import (
     REGISTERS,
@@ -25,6 +24,7 @@ from services.registers.logbooks.api.definition import MAX_ROWS, NUMBER, Registe
 from services.registers.logbooks.domain import Column, NoHeadings, match_headings
 from services.registers.logbooks.operations import delete_layout
 from services.registers.replicas.pages import selected_organisation
+from shared.documents.tables import SOURCES, Table
 from shared.imports.headings import normalise_heading
 from shared.imports.reading.header import HeaderFinder
 from shared.pages import Form, Pages, done, show, t

@@ -8,7 +8,6 @@ from marshmallow import Schema
 
 from services.registers.context import Context
 from services.registers.documents.pages import BackLink, table_response
-from services.registers.documents.views.tables import Table
 from services.registers.monitoring import domain, views
 from services.registers.monitoring.cases import MONITORED, enter_values
 from services.registers.monitoring.store import list_monitored
@@ -20,6 +19,7 @@ from services.registers.replicas.views import resolve_organisation
 from shared.cases import CaseField, CaseView, DetailRow
 from shared.cases.forms import CaseForms
 from shared.cases.pages import CasePages
+from shared.documents.tables import Table
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.form_data import load_query
 from shared.web import allow, current

@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from typing import cast
 
 from services.registers.context import Context
-from services.registers.documents.views.tables import Cell, Table
 from services.registers.figures.domain.entries import entry_of
 from services.registers.figures.domain.figures import Period, period_of
 from services.registers.figures.domain.indicators import Indicator, plain_number
@@ -14,6 +13,7 @@ from services.registers.monitoring import domain
 from services.registers.monitoring.domain import MonitoringRow, YearResult
 from services.registers.monitoring.store import list_monitored
 from services.registers.plans.domain.document import Span
+from shared.documents.tables import Cell, Table
 from shared.fields import Words
 from shared.security.auth import Identity
 from shared.storage.mongo import Document

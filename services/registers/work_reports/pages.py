@@ -8,8 +8,6 @@ from urllib.parse import quote
 from flask import Response, redirect, request
 
 from services.registers.context import Context
-from services.registers.documents.domain import break_title
-from services.registers.documents.views.tables import format_full_date, format_number
 from services.registers.figures.pages.reported import questions_for
 from services.registers.figures.views.figures import figure_page_url
 from services.registers.figures.views.unclear_entries import UnclearYear, unclear_years
@@ -51,6 +49,8 @@ from services.registers.work_reports.views.document import (
     photos_of,
 )
 from services.registers.work_reports.views.report import Report
+from shared.documents.tables import format_full_date, format_number
+from shared.documents.titles import break_title
 from shared.json_types import JsonDict
 from shared.language.english import agree
 from shared.pages import EditForm, Form, Pages, done, show, t

@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.registers.documents.domain import break_title
+from shared.documents.titles import break_title
 
 
 @pytest.mark.parametrize(

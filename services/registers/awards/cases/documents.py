@@ -10,7 +10,6 @@ from services.registers.awards.cases.nominations import NOMINATIONS, held_honour
 from services.registers.awards.cases.rounds import ROUNDS
 from services.registers.awards.domain import ACTIVE, LEVELS
 from services.registers.context import Context
-from services.registers.documents.views.tables import Cell, Table, format_full_date
 from services.registers.documents.views.word_forms import (
     APPROVAL_SIZE,
     CertificateDocument,
@@ -21,6 +20,7 @@ from services.registers.replicas.views import resolve_organisation
 from shared.cases import CaseRepository, Record
 from shared.cases.display import Names, format_state, format_value
 from shared.cases.refusals import NoSuchCase
+from shared.documents.tables import Cell, Table, format_full_date
 from shared.pages import t
 from shared.security.auth import Identity
 from shared.web.problems import language

@@ -9,11 +9,11 @@ from services.registers.awards.cases.nominations import NOMINATIONS, last_notice
 from services.registers.awards.store import PHOTO_STEP, levels_below_host
 from services.registers.context import Context
 from services.registers.documents.views.grids import Box, Grid, GridRow, RowSize, grid_as_xlsx
-from services.registers.documents.views.tables import format_full_date
 from services.registers.documents.views.word_forms import GridDocument
 from shared.cases import CaseRepository, Record
 from shared.cases.display import Names, format_state
 from shared.cases.refusals import ActionNotAllowed
+from shared.documents.tables import format_full_date
 from shared.pages import t
 from shared.security.auth import Identity
 from shared.web.problems import language

@@ -26,7 +26,6 @@ from services.registers.awards.store import PHOTO_STEP
 from services.registers.context import Context
 from services.registers.documents.pages import BackLink, is_download, table_response
 from services.registers.documents.views.downloads import download
-from services.registers.documents.views.tables import format_full_date
 from shared.cases import (
     SYSTEM,
     CaseField,
@@ -40,6 +39,7 @@ from shared.cases.display import format_day
 from shared.cases.pages import CasePages
 from shared.cases.repository import Permissions
 from shared.cases.tables import build_table
+from shared.documents.tables import format_full_date
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
 from shared.web.problems import language

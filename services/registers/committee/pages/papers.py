@@ -7,8 +7,8 @@ from services.registers.committee.cases.records import MEMBERS
 from services.registers.committee.cases.rosters import YearlyRecord
 from services.registers.committee.views import village_names
 from services.registers.context import Context
-from services.registers.documents.views.tables import Cell, Table, format_number
 from shared.cases import Record
+from shared.documents.tables import Cell, Table, format_number
 from shared.pages import t
 from shared.web.problems import language
 

@@ -21,7 +21,6 @@ from services.registers.committee.cases.rosters import list_members, yearly_reco
 from services.registers.committee.pages import papers
 from services.registers.committee.views import places_to_cover, village_names
 from services.registers.context import Context
-from services.registers.documents.views.tables import format_number
 from shared.cases import (
     CaseField,
     CaseRepository,
@@ -35,6 +34,7 @@ from shared.cases.display import Names
 from shared.cases.fields import Options
 from shared.cases.pages import CasePages
 from shared.cases.repository import Permissions
+from shared.documents.tables import format_number
 from shared.pages import Form, done, t
 from shared.pages.form_data import load_query
 from shared.web import current

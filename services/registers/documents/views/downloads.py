@@ -4,8 +4,8 @@ import io
 
 from flask import Response
 
-from services.registers.documents.views.tables import Table
-from services.registers.documents.views.word import OfficialDocument
+from shared.documents.tables import Table
+from shared.documents.word import OfficialDocument
 from shared.parsing.text import clean_text
 from shared.web.files import FileName, serve_file
 

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from textwrap import wrap
 from typing import Any, Literal, NamedTuple
 
-from services.registers.documents.views.tables import count_lines
+from shared.documents.tables import count_lines
 from shared.parsing.text import clean_text
 
 PHOTO_MM = (25, 35)  # 一寸

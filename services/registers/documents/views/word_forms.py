@@ -5,8 +5,8 @@ from collections.abc import Sequence
 from typing import Any
 
 from services.registers.documents.views.grids import Box, Grid, GridRow, fit_photo
-from services.registers.documents.views.tables import count_lines
-from services.registers.documents.views.word import OfficialDocument
+from shared.documents.tables import count_lines
+from shared.documents.word import OfficialDocument
 from shared.parsing.text import clean_text
 
 _RED = "A4161A"

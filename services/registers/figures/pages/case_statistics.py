@@ -6,7 +6,6 @@ from flask import Response
 
 from services.registers.context import Context
 from services.registers.documents.pages import BackLink, is_download, table_response
-from services.registers.documents.views.tables import Table
 from services.registers.figures.api import CaseStatisticsArgs, parse_statistics_query
 from services.registers.figures.domain.privacy import StatisticsWithheld
 from services.registers.figures.views.case_statistics import (
@@ -16,6 +15,7 @@ from services.registers.figures.views.case_statistics import (
     build_table,
 )
 from services.registers.figures.views.confidential_types import counted_types
+from shared.documents.tables import Table
 from shared.pages import Form, Pages, t
 from shared.pages.form_data import load_query
 from shared.time.dates import year_in_review, years_to_review

@@ -11,8 +11,6 @@ from flask import Response
 from services.registers.context import Context
 from services.registers.documents.domain import format_quantity
 from services.registers.documents.views.downloads import download
-from services.registers.documents.views.tables import format_full_date
-from services.registers.documents.views.word import OfficialDocument
 from services.registers.figures.domain.indicators import Indicator, plain_number
 from services.registers.notices_and_returns.cases.reading import get_notice
 from services.registers.notices_and_returns.cases.types import NOTICES, RETURNS
@@ -26,6 +24,8 @@ from services.registers.plans.domain.shares import allocations
 from services.registers.plans.domain.targets import indicator_targets
 from services.registers.plans.views.measures import get_measures
 from shared.cases import SYSTEM, CaseRepository
+from shared.documents.tables import format_full_date
+from shared.documents.word import OfficialDocument
 from shared.pages import t
 from shared.security.auth import Identity
 from shared.storage.mongo import Document

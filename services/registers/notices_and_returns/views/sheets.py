@@ -8,12 +8,12 @@ from flask import Response
 
 from services.registers.context import Context
 from services.registers.documents.views.downloads import download, sheet_as_xlsx
-from services.registers.documents.views.tables import Cell, Table
 from services.registers.figures.domain.indicators import plain_number
 from services.registers.notices_and_returns.domain.records import Asks, Column, Notice, Row
 from services.registers.notices_and_returns.domain.sums import sum_columns
 from services.registers.notices_and_returns.views import labels
 from services.registers.notices_and_returns.views.tally import Line, Tally, tally_notice
+from shared.documents.tables import Cell, Table
 from shared.pages import t
 from shared.pages.tables import Column as Heading
 from shared.web.problems import language

@@ -6,7 +6,6 @@ from typing import NamedTuple, cast
 from flask import Response, request
 
 from services.registers.context import Context
-from services.registers.documents.domain import break_title
 from services.registers.plans.api import schemas
 from services.registers.plans.api.document import editor_of, word_response
 from services.registers.plans.cases.copying import copy_plan
@@ -30,6 +29,7 @@ from services.registers.plans.pages.rows import (
 from services.registers.plans.views.document import Plan, item_sentence, month_options, plan_url
 from services.registers.replicas.pages import selected_organisation
 from shared.cases.display import format_state
+from shared.documents.titles import break_title
 from shared.language.english import agree
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.form_data import form_to_json, load_query

@@ -9,7 +9,6 @@ from flask import Response, request
 from services.registers.context import Context
 from services.registers.documents.cases import cell_of
 from services.registers.documents.pages import BackLink, is_download, table_label, table_response
-from services.registers.documents.views.tables import Table
 from services.registers.plans.cases.items import TASKS
 from services.registers.plans.domain import TARGETS, Progress, suggested_points
 from services.registers.plans.domain.document import Span, visible
@@ -18,6 +17,7 @@ from services.registers.plans.pages.rows import PlanRow, join_targets, plan_rows
 from services.registers.plans.views.document import Plan, plan_url
 from services.registers.replicas.pages import selected_organisation
 from shared.cases.display import Names
+from shared.documents.tables import Table
 from shared.pages import Pages, t
 from shared.storage.mongo import Document
 from shared.web import allow, current

@@ -7,12 +7,12 @@ from itertools import groupby
 
 from services.registers.context import Context
 from services.registers.documents.domain import format_quantity
-from services.registers.documents.views.tables import Table
-from services.registers.documents.views.word import OfficialDocument
 from services.registers.plans.domain import Progress, document
 from services.registers.plans.domain.document import CLOSING_KINDS, ITEM, Span, TextBlock
 from services.registers.plans.store import StoredPlan, plan_id
 from services.registers.plans.views.progress import long_term_plan_of, plan_of
+from shared.documents.tables import Table
+from shared.documents.word import OfficialDocument
 from shared.pages import t
 from shared.security.auth import Identity
 from shared.storage.mongo import Document

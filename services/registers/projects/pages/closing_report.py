@@ -8,8 +8,6 @@ from services.registers.context import Context
 from services.registers.documents.cases import cell_of
 from services.registers.documents.domain import format_exact
 from services.registers.documents.views.downloads import download
-from services.registers.documents.views.tables import Cell, Table, format_full_date
-from services.registers.documents.views.word import OfficialDocument
 from services.registers.projects.cases.projects import PROJECTS
 from services.registers.projects.views import (
     BudgetUsage,
@@ -23,6 +21,8 @@ from shared.cases import (
     Record,
 )
 from shared.cases.display import Names
+from shared.documents.tables import Cell, Table, format_full_date
+from shared.documents.word import OfficialDocument
 from shared.language.english import agree
 from shared.pages import Pages, t
 from shared.web import allow, current

@@ -9,8 +9,6 @@ from datetime import datetime
 
 from services.registers.context import Context
 from services.registers.documents.cases import export_case, export_footer, full_history
-from services.registers.documents.views.tables import format_full_date
-from services.registers.documents.views.word import OfficialDocument
 from services.registers.rights_desk.cases.incidents import INCIDENTS
 from services.registers.rights_desk.cases.policy import own_desks
 from services.registers.rights_desk.domain.desks import alerts_of
@@ -20,6 +18,8 @@ from shared.cases import CaseField, CaseRepository, Record
 from shared.cases.display import Names
 from shared.cases.schemas import REASON
 from shared.cases.views import HistoryEntry
+from shared.documents.tables import format_full_date
+from shared.documents.word import OfficialDocument
 from shared.pages import t
 from shared.security.auth import Identity
 from shared.web.problems import language

@@ -3,11 +3,11 @@
 from calendar import month_name
 from collections.abc import Iterator, Sequence
 
-from services.registers.documents.views.tables import Cell, Table
 from services.registers.work_reports.domain.outline import Paper
 from services.registers.work_reports.domain.sentences import CHANGE, Words
 from services.registers.work_reports.views.document import by_month, by_organisation
 from services.registers.work_reports.views.report import Report
+from shared.documents.tables import Cell, Table
 from shared.json_types import JsonDict
 
 _SERIAL = ("序号", "No.")

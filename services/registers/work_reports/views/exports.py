@@ -11,8 +11,6 @@ from itertools import chain
 from typing import Any, NamedTuple
 
 from services.registers.documents.views.downloads import MIME_TYPES
-from services.registers.documents.views.tables import SOURCES, Cell, Table, format_number
-from services.registers.documents.views.word import OfficialDocument
 from services.registers.monitoring.views import monitoring_tables
 from services.registers.work_reports.domain.outline import ANNEXES
 from services.registers.work_reports.views.annex import figure_tables, imported_note, record_tables
@@ -28,6 +26,8 @@ from services.registers.work_reports.views.document import (
     title_of,
 )
 from services.registers.work_reports.views.report import Report
+from shared.documents.tables import SOURCES, Cell, Table, format_number
+from shared.documents.word import OfficialDocument
 from shared.language.numerals import chinese_numeral
 
 TABLE = ("数字来源", "Where the figures come from")

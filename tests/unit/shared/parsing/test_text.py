@@ -9,7 +9,7 @@ from hypothesis import given, seed, settings
 from hypothesis import strategies as st
 
 from services.registers.documents.views.downloads import sheet_as_docx, sheet_as_xlsx
-from services.registers.documents.views.tables import Table
+from shared.documents.tables import Table
 from shared.imports.columns import parse_list
 from shared.parsing.cells import join_list, read_pasted, split_list, strip_list_marker
 from shared.parsing.text import clean_text, has_control_characters

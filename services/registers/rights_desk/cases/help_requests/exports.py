@@ -16,8 +16,6 @@ from services.registers.documents.cases import (
     paper_value,
 )
 from services.registers.documents.views.downloads import sheet_as_docx, sheet_as_xlsx
-from services.registers.documents.views.tables import Cell, Table, format_full_date
-from services.registers.documents.views.word import OfficialDocument
 from services.registers.figures.domain.figures import PeriodTurned
 from services.registers.rights_desk.cases.help_requests.requests import HELP_REQUESTS
 from services.registers.rights_desk.cases.policy import own_desks
@@ -25,6 +23,8 @@ from services.registers.rights_desk.domain.errors import OnlyDeskMembers, TooMan
 from shared.cases import CaseField, CaseRepository, CaseView, Record
 from shared.cases.display import Names, entry_fields, format_state
 from shared.cases.views import HistoryEntry
+from shared.documents.tables import Cell, Table, format_full_date
+from shared.documents.word import OfficialDocument
 from shared.pages import t
 from shared.security.auth import Identity
 from shared.web.problems import language

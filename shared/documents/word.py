@@ -8,14 +8,14 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import Any
 
-from services.registers.documents.domain import break_title
-from services.registers.documents.views.tables import (
+from shared.documents.tables import (
     Cell,
     Table,
     display_width,
     format_full_date,
     format_number,
 )
+from shared.documents.titles import break_title
 from shared.parsing.text import clean_text
 
 _MARGINS_MM = (37, 35, 28, 26)  # top, bottom, left, right

@@ -1,0 +1,1 @@
+"""Official papers: their tables, their titles and the writer of Word files."""
