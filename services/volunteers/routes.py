@@ -34,6 +34,8 @@ from services.volunteers.duplicates import api as duplicates_api
 from services.volunteers.duplicates import pages as duplicates_pages
 from services.volunteers.earlier_hours import api as earlier_hours_api
 from services.volunteers.earlier_hours import pages as earlier_hours_pages
+from services.volunteers.identity_tickets import api as identity_tickets_api
+from services.volunteers.identity_tickets import pages as identity_tickets_pages
 from services.volunteers.import_export import api as moving_api
 from services.volunteers.import_export import pages as moving_pages
 from services.volunteers.listed_people import api as listed_people_api
@@ -101,6 +103,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         claims_api.blueprint(context),
         profiles_api.guardians_blueprint(context),
         listed_people_api.blueprint(context),
+        identity_tickets_api.blueprint(context),
         account_invitations_api.blueprint(context),
         powers_api.blueprint(context),
         profiles_api.people_blueprint(context),
@@ -160,6 +163,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         duplicates_pages.pages(context),
         office.guardians_pages(context),
         listed_people_pages.pages(context),
+        identity_tickets_pages.pages(context),
         account_invitations_pages.office_pages(context),
         account_invitations_pages.invitee_pages(context),
         powers_pages.pages(context),

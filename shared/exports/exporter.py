@@ -1,7 +1,7 @@
 """Authorise, log and run one service's part of an organisation's full data export.
 
 The ``move_outs`` collection is the audit log: by, at, organisation (its name), organisation_path,
-identity_numbers, reason.
+identity_numbers, reason, and a purpose if ID numbers alone were released for a ticket.
 """
 
 from collections.abc import Callable, Iterable, Mapping
@@ -26,6 +26,33 @@ _LOG_ENTRIES_SHOWN = 10
 class ExportReasonMissing(Invalid):
     zh = "导出证件号码须填写理由，至少{least}个字。"
     en = "Enter a reason of at least {least} characters to export ID numbers."
+
+
+def check_reason(reason: str) -> None:
+    """Require a reason for exporting ID numbers. Raises ExportReasonMissing."""
+    if len(reason) < _MIN_REASON_LENGTH:
+        raise ExportReasonMissing(field="reason", least=_MIN_REASON_LENGTH)
+
+
+def log_export(
+    organisation: Mapping[str, Any],
+    identity_numbers: bool,
+    reason: str,
+    *,
+    by: Identity,
+    context: Context[Any, Any],
+    purpose: str | None = None,
+) -> None:
+    """Add an entry to the log that Move out shows."""
+    entry = {
+        "organisation": organisation["name"],
+        "organisation_path": organisation["path"],
+        "identity_numbers": identity_numbers,
+        "reason": redact(reason),
+    }
+    if purpose:
+        entry["purpose"] = purpose
+    AuditLog(context.store.database, MOVE_OUTS).append(by.volunteer_id, context.clock(), entry)
 
 
 @dataclass(frozen=True)
@@ -61,16 +88,10 @@ class Exporter:
         if organisation is None:
             raise NotFound(field="organisation_id")
         by.must_reach("administrator" if identity_numbers else "coordinator", organisation["path"])
-        if identity_numbers and len(reason) < _MIN_REASON_LENGTH:
-            raise ExportReasonMissing(field="reason", least=_MIN_REASON_LENGTH)
-        entry = {
-            "organisation": organisation["name"],
-            "organisation_path": organisation["path"],
-            "identity_numbers": identity_numbers,
-            "reason": redact(reason),
-        }
+        if identity_numbers:
+            check_reason(reason)
+        log_export(organisation, identity_numbers, reason, by=by, context=self.context)
         database = self.context.store.database
-        AuditLog(database, MOVE_OUTS).append(by.volunteer_id, self.context.clock(), entry)
         scope = ExportScope(
             organisation_id, organisation["path"], by.volunteer_id, identity_numbers
         )

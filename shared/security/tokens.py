@@ -134,7 +134,7 @@ def _claims(token: str, public_keys: str) -> dict[str, Any]:
     verified, digest = _verified_digests(public_keys), hashlib.sha256(token.encode()).digest()
     header, payload, signature = token.split(".")
     if digest not in verified:
-        _verify_signature(f"{header}.{payload}", signature, public_keys)
+        verify_signature(f"{header}.{payload}", signature, public_keys)
         if header != _HEADER:
             jwt.get_unverified_header(token)  # refuses a malformed header and unknown extensions
         if len(verified) >= _MAX_VERIFIED:
@@ -154,7 +154,7 @@ def _verified_digests(_public_keys: str) -> set[bytes]:
     return set()
 
 
-def _verify_signature(signed: str, signature: str, public_keys: str) -> None:
+def verify_signature(signed: str, signature: str, public_keys: str) -> None:
     """Raise NotSignedIn unless one of the keys signed. The header's algorithm is ignored."""
     raw = base64url_decode(signature)
     if base64url_encode(raw).decode() != signature.removesuffix("=="):

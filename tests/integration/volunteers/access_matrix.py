@@ -242,6 +242,12 @@ def to_state_adult(factory):
     return "/volunteers/adult-statements", {"json": body}
 
 
+def to_release_id_number(factory):
+    ids = [factory.new_volunteer()]
+    body = {"purpose": "handover", "volunteer_ids": ids, "reason": "向区妇联报送"}
+    return "/volunteers/identity-tickets", {"json": body}
+
+
 def to_withdraw_adult(factory):
     path, request = to_state_adult(factory)
     assert factory.service.call("POST", path, "root", **request).status_code == 204
@@ -437,6 +443,7 @@ ROUTES: dict[str, Entry] = {
     f"DELETE /volunteers/{VOLUNTEER}/invitation": Entry(COORDINATORS, invited_listed),
     "POST /volunteers/invitations/accept": Entry(EVERYBODY, to_accept_as_listed),
     "POST /volunteers/entry-confirmations": Entry(COORDINATORS, to_confirm_entry),
+    "POST /volunteers/identity-tickets": Entry(frozenset({"administrator"}), to_release_id_number),
     "POST /volunteers/adult-statements": Entry(COORDINATORS, to_state_adult),
     "POST /volunteers/adult-statements/withdraw": Entry(COORDINATORS, to_withdraw_adult),
     f"POST /volunteers/{VOLUNTEER}/not-duplicate": Entry(COORDINATORS, to_dismiss),

@@ -26,6 +26,7 @@ from tests.integration.volunteers.access_matrix import (
     to_invite_listed,
     to_link,
     to_merge,
+    to_release_id_number,
     to_state_adult,
     to_undo_claim,
     to_unlink,
@@ -155,6 +156,11 @@ def link_guardian(factory):
 def confirm_entry(factory):
     path, request = to_confirm_entry(factory)
     return prepare_request(factory, "POST", path, "coordinator", **request)
+
+
+def release_id_number(factory: Factory) -> Send:
+    path, request = to_release_id_number(factory)
+    return prepare_request(factory, "POST", path, "administrator", **request)
 
 
 def state_adult(factory):
@@ -598,6 +604,9 @@ COMMANDS: dict[str, RetryCase] = {
     "DELETE /volunteers/<volunteer_id>/invitation": RetryCase("mark", [withdraw_listed_invitation]),
     "POST /volunteers/invitations/accept": RetryCase("mark", [accept_as_listed]),
     "POST /volunteers/entry-confirmations": RetryCase("mark", [confirm_entry]),
+    "POST /volunteers/identity-tickets": RetryCase(
+        NEW_SECRET, [release_id_number], new=("identity_ticket",), noted=("accesses", "move_outs")
+    ),
     "POST /volunteers/adult-statements": RetryCase("mark", [state_adult]),
     "POST /volunteers/adult-statements/withdraw": RetryCase("mark", [withdraw_adult]),
     "POST /volunteers/<volunteer_id>/not-duplicate": RetryCase("mark", [dismiss]),

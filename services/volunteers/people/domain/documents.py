@@ -138,6 +138,11 @@ class IdentityDocument:
         return "male" if int(self.number[16]) % 2 else "female"
 
 
+def normalise_number(number: str) -> str:
+    """Return a typed number as it is stored: "３３０６ 21-x" becomes "330621X"."""
+    return re.sub(r"[\s\-‐-―()]", "", unicodedata.normalize("NFKC", number)).upper()
+
+
 def parse_document(kind: str, number: str, country: str = "") -> IdentityDocument:
     """Validate a document, normalising full-width digits, case, spaces and hyphens.
 
@@ -146,7 +151,7 @@ def parse_document(kind: str, number: str, country: str = "") -> IdentityDocumen
     """
     if kind not in KINDS:
         raise UnknownDocumentKind(field="identity.kind", kinds=", ".join(KINDS))
-    normalised = re.sub(r"[\s\-‐-―()]", "", unicodedata.normalize("NFKC", number)).upper()
+    normalised = normalise_number(number)
     prefix = _PREFIXES.get(kind)
     if prefix and prefix.match(normalised) and _NATIONAL_ID_PATTERN.fullmatch(normalised):
         _validate_national_id(normalised)

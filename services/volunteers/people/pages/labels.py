@@ -66,6 +66,13 @@ ACCESS_LOG_ACTIONS = {
     "move_out_identity": Bilingual(
         "导出了您的资料和证件号码", "Exported your profile and ID number"
     ),
+    "handover_identity": Bilingual(
+        "为向其他平台报送时长，导出了您的证件号码",
+        "Exported your ID number to report your hours to another platform",
+    ),
+    "certificate_identity": Bilingual(
+        "在您的服务证明上打印了证件号码", "Printed your ID number on your certificate"
+    ),
     "change": Bilingual("修改了您的资料", "Edited your profile"),
     "sign_in_code": Bilingual("为您开具了登录码", "Issued a sign-in code for you"),
     "sign_in_code_used": Bilingual("所开具的登录码被使用", "Their sign-in code was used"),
@@ -95,6 +102,8 @@ AUDIT_ACTIONS = {
     "details": Bilingual("查看资料", "Viewed a profile"),
     "move_out": Bilingual("导出资料", "Exported profiles"),
     "move_out_identity": Bilingual("导出资料和证件号码", "Exported profiles and ID numbers"),
+    "handover_identity": Bilingual("为报送时长导出证件号码", "Exported ID numbers for a hand-over"),
+    "certificate_identity": Bilingual("在证明上打印证件号码", "Printed ID numbers on certificates"),
     "change": Bilingual("修改资料", "Edited a profile"),
     "sign_in_code": Bilingual("开具登录码", "Issued a sign-in code"),
     "sign_in_code_used": Bilingual("所开具的登录码被使用", "Their sign-in code was used"),
