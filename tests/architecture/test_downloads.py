@@ -38,3 +38,16 @@ def test_no_link_names_its_download_in_one_language_only() -> None:
     templates = [path for top in ("services", "shared") for path in (ROOT / top).rglob("*.html")]
     fixed = re.compile(r"""\bdownload=["']\w""")
     assert [name_of(path) for path in templates if fixed.search(path.read_text("utf-8"))] == []
+
+
+def test_only_the_picture_button_tells_the_browser_to_save_a_link() -> None:
+    """With ``download``, WeChat saves the page that explains its download, not the file."""
+    sources = [
+        path
+        for top in ("services", "shared")
+        for pattern in ("*.html", "*.js")
+        for path in (ROOT / top).rglob(pattern)
+    ]
+    attribute = re.compile(r"\bdownload ?=|<a\b[^>]*\sdownload[\s>]")
+    saving = [name_of(path) for path in sources if attribute.search(path.read_text("utf-8"))]
+    assert saving == ["shared/pages/templates/components/actions.html"]

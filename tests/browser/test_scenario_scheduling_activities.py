@@ -146,7 +146,7 @@ def test_the_organiser_accepts_one_applicant_and_declines_another(
         page.locator("nav.tabs a[href$='/message']").click()
         page.locator("#f-text").fill(text)
         page.get_by_role("button", name=profile.translate("发送", "Send")).click()
-        confirmation = profile.translate("消息已发给1人", "Sent to one person")
+        confirmation = profile.translate("消息已发给1人", "Message sent to 1 person")
         expect(page.get_by_role("status").first).to_contain_text(confirmation)
         expect(page.locator("main")).to_contain_text(text)
         assert_layout(page)

@@ -27,6 +27,7 @@ from services.activities.sign_ups.operations.decisions import (
 from services.activities.sign_ups.operations.roster_access import Criteria
 from services.activities.sign_ups.pages import organiser_labels as labels
 from shared.json_types import JsonDict
+from shared.office.group_messages import describe_sent_message
 from shared.pages import Bilingual, Form, Pages, done, t
 from shared.pages.form_data import form_to_json
 from shared.pages.words import when
@@ -105,12 +106,8 @@ def pages(context: Context) -> Pages:
             return send_message(SendMessage(activity_id, by=caller, **loaded), context=context)
 
         if form.sent and form.attempt(send):
-            people = form.result["people"]
-            return done(
-                f"/organise/{activity_id}/message",
-                f"消息已发给{people}人。",
-                f"Sent to {people} people." if people != 1 else "Sent to one person.",
-            )
+            notice = describe_sent_message(form.result["people"], form.result.get("unreachable", 0))
+            return done(f"/organise/{activity_id}/message", notice.zh, notice.en)
         form.seconds = None  # no countdown: the error says to try again tomorrow
         shifts = activity["shifts"]
         roles = dict.fromkeys(role["name"] for shift in shifts for role in shift["roles"])

@@ -42,6 +42,7 @@ class MessageAnswer(Schema):
     sender = fields.String(required=True)
     sent_at = Instant(required=True)
     people = fields.Integer(required=True)
+    unreachable = fields.Integer(metadata={"description": "The recipients without an account."})
 
 
 class MessagesAnswer(Schema):

@@ -53,8 +53,10 @@ def send_message(message: SendMessage, *, context: Context) -> Document:
         return existing
     messages_domain.check_can_message(activity, message.shift_id)
     rows = _find_recipients(message, context.store)
+    unreachable = context.store.people.count_unclaimed(row["volunteer_id"] for row in rows)
     for _ in range(_ATTEMPTS):
         record = _build_record(message, message_id, len(rows), context)
+        record["unreachable"] = unreachable
         if context.store.messages.insert(record, pack_events(_build_events(record, rows))):
             return record
         if existing := context.store.messages.get(message_id):

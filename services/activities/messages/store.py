@@ -11,6 +11,7 @@ sent_at       datetime
 day, turn     str "2026-11-22" and int, the sequence number for that activity and day, from 0;
               unique, so concurrent messages cannot exceed the daily limit
 people        int, number of recipients
+unreachable   int, recipients without an account; absent in older records
 outbox        unpublished events, one per batch of recipients
 """
 

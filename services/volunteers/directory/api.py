@@ -127,6 +127,7 @@ class OfficeMessageAnswer(Schema):
     text = fields.String(required=True)
     sent_at = Instant(required=True)
     recipients = fields.Integer(required=True)
+    unreachable = fields.Integer(metadata=_about("The recipients without an account or email."))
     skipped = fields.Dict(fields.String(), fields.Integer(), required=True)
 
 

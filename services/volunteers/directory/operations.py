@@ -5,7 +5,7 @@ Each search is recorded in the access log of the people listed. Exports mask pho
 
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from datetime import datetime, tzinfo
 from functools import partial
 from typing import TypedDict
@@ -22,7 +22,7 @@ from services.volunteers.people.domain.attributes import (
     stated_expiry,
 )
 from services.volunteers.people.domain.search import MAX_EXPORT_ROWS, TooManyResults
-from services.volunteers.people.domain.volunteers import STATUS_LABELS
+from services.volunteers.people.domain.volunteers import STATUS_LABELS, is_unclaimed
 from services.volunteers.people.operations import log_list_access
 from services.volunteers.people.store.search import Search
 from services.volunteers.records.domain.types import Volunteer
@@ -198,24 +198,30 @@ class MessageDraft:
 class Audience:
     """The recipients of a message, and how many people are left out for each reason."""
 
-    recipient_ids: list[str] = field(default_factory=list)
-    skipped: Counter[search.SkipReason] = field(default_factory=Counter)
+    recipient_ids: list[str]
+    skipped: Counter[search.SkipReason]
+    unreachable: int
+    """The recipients who have neither an account nor email."""
 
 
 def find_audience(
     filters: Search, context: Context, session: ClientSession | None = None
 ) -> Audience:
     """Apply preferences and the daily limit to a result. Raises TooManyResults."""
-    limit, today, audience = search.MAX_RECIPIENTS, context.today, Audience()
+    limit = search.MAX_RECIPIENTS
     people = context.store.office_messages.list_candidates(filters, limit + 1, session)
     if len(people) > limit:
         raise search.TooManyResults(most=limit)
+    today = context.today
+    recipients = []
+    skipped: Counter[search.SkipReason] = Counter()
     for person in people:
         if reason := search.message_skip_reason(person, today):
-            audience.skipped[reason] += 1
+            skipped[reason] += 1
         else:
-            audience.recipient_ids.append(person["_id"])
-    return audience
+            recipients.append(person)
+    unreachable = sum(is_unclaimed(person) and not person["wants_email"] for person in recipients)
+    return Audience([person["_id"] for person in recipients], skipped, unreachable)
 
 
 def send_office_message(
@@ -245,6 +251,7 @@ def send_office_message(
             sent_by=actor.volunteer_id,
             sent_at=context.clock(),
             recipients=len(ids),
+            unreachable=audience.unreachable,
             skipped=dict(audience.skipped),
         )
         store.office_messages.increment_received(ids, context.today, session)

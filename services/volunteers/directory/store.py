@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import date, datetime
-from typing import TypedDict, cast
+from typing import NotRequired, TypedDict, cast
 
 from pymongo import IndexModel
 from pymongo.client_session import ClientSession
@@ -30,6 +30,7 @@ class OfficeMessage(TypedDict):
     sent_by: str
     sent_at: datetime
     recipients: int
+    unreachable: NotRequired[int]  # recipients with no way to read it; absent before 0.6
     skipped: dict[SkipReason, int]
 
 
@@ -51,9 +52,12 @@ class OfficeMessages:
     def list_candidates(
         self, filters: Search, limit: int, session: ClientSession | None
     ) -> list[Volunteer]:
-        """Return the matching people, with the fields that decide whether they get a message."""
+        """Return the matching people, with the fields that decide who gets and reads a message."""
         query = plan_search(self._people, filters).query() | {"$nor": [UNLISTED]}
-        fields = ["status", "accepts_messages", "messaged"]
+        fields = [
+            *("status", "accepts_messages", "messaged", "wants_email"),
+            *("password_hash", "created_by", "imported", "from_list", "closed", "merged_into"),
+        ]
         rows = self._people.find(query, fields, limit=limit, session=session)
         return cast(list[Volunteer], list(rows))
 

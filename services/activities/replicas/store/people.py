@@ -100,6 +100,10 @@ class People(TypedReplica[VolunteerReplica]):
             if may_be_named(person, left_off_ids, today)
         }
 
+    def count_unclaimed(self, volunteer_ids: Iterable[str]) -> int:
+        """Count those of the people who have no account."""
+        return self.rows.count_documents({"_id": {"$in": list(volunteer_ids)}, "unclaimed": True})
+
     def find_kept_ids(self, search: Document) -> list[str]:
         """Return the profiles into which the duplicates that match ``search`` are merged."""
         return sorted(

@@ -25,6 +25,7 @@ from services.volunteers.directory.pages.filters import (
     read_search,
     results_url,
 )
+from services.volunteers.directory.store import OfficeMessage
 from services.volunteers.organisations.domain.tree import final_successor
 from services.volunteers.organisations.pages import picker
 from services.volunteers.people import views as people_views
@@ -33,7 +34,7 @@ from services.volunteers.people.pages.badges import Badge, qualification_badge, 
 from shared.contracts.activities_invitations import MAX_INVITEES
 from shared.contracts.hours_people import MAX_PRINTED_PEOPLE
 from shared.imports.http import file_response
-from shared.language.english import agree
+from shared.office.group_messages import describe_sent_message
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.navigation import Link
 from shared.pages.words import short_date
@@ -192,15 +193,16 @@ def action_pages(context: Context) -> Pages:
     def write_message() -> Response:
         form, filters = Form(), read_search(context)
 
-        def submit() -> int:
+        def submit() -> OfficeMessage:
             draft = MessageDraft(**form.load(directory_api.OfficeMessageInput()))
-            message = send_office_message(filters, draft, actor=current(), context=context)
-            return message["recipients"]
+            return send_office_message(filters, draft, actor=current(), context=context)
 
         if form.sent and form.attempt(submit):
-            count = form.result
-            english = agree(f"Message sent to {count} volunteer[s].", count)
-            return done(results_url(), f"消息已发给{count}人。", english)
+            unreachable = form.result.get("unreachable", 0)
+            notice = describe_sent_message(form.result["recipients"], unreachable)
+            # The list of sent messages has the button that copies the text.
+            url = f"{request.full_path.rstrip('?')}#sent" if unreachable else results_url()
+            return done(url, notice.zh, notice.en)
         return show(
             "directory/people_message.html",
             title=t("群发通知", "Send a group message"),

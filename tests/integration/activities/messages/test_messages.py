@@ -124,3 +124,17 @@ def test_drafts_and_outsiders_cannot_send_messages(
     form = form_posting_to(browser_for(service, ORGANISER).get(path), "/message")
     form["text"] = TEXT
     assert "消息已发给" in main_text(form.submit().follow()), "the person in charge needs no role"
+
+
+def test_a_message_counts_who_has_no_account_and_offers_its_text(service, activity):
+    listed = service.put_volunteer(name="黄小燕", unclaimed=True)
+    assert service.sign_up(shift_id_of(activity, 1), listed).status_code == 201
+    page = organiser_browser(service).get(f"/organise/{activity['activity_id']}/message")
+    form = form_posting_to(page, "/message")
+    form["text"] = TEXT
+
+    sent = form.submit().follow()
+
+    assert "其中1人没有账号" in main_text(sent)
+    assert sent.html.select_one("#sent [data-copy]")["data-copy"] == TEXT
+    assert send(service, activity).json["unreachable"] == 1

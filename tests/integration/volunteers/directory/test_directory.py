@@ -29,6 +29,7 @@ from shared.spreadsheets import read_table
 from tests.contracts.examples import AT, EXAMPLES
 from tests.integration.volunteers.access_matrix import Factory, erasure, recorded_death, to_merge
 from tests.integration.volunteers.browsing import browser_as, field_errors, form_with
+from tests.integration.volunteers.claimants import add_listed
 from tests.integration.volunteers.conftest import ACCOUNTS
 
 HANDLER = "volunteers.replicate_service"
@@ -289,6 +290,25 @@ def test_coordinator_finds_nobody_in_another_county(county):
         == {}
     )
     assert len(search(county, f"organisation_id={county.organisation_id('试点市')}")) == 4
+
+
+def test_a_message_counts_who_cannot_read_it_and_offers_its_text(service):
+    add_listed(service, "李桂英")
+    by_email = add_listed(service, "王秀英")
+    email = {"email": "wang@example.org", "wants_email": True}
+    assert service.call("PATCH", f"/volunteers/{by_email}", "root", json=email).status_code == 200
+    page = browser_as(service, "coordinator").get("/office/people/message")
+    assert "接收人中有1人没有账号" in page
+    draft = form_with(page, "title")
+    draft["title"] = "通知"
+    draft["text"] = '周六"开会"<b>'
+
+    sent = draft.submit(status=303).follow()
+
+    assert "其中1人没有账号" in sent
+    assert sent.html.select_one("#sent [data-copy]")["data-copy"] == '通知\n周六"开会"<b>'
+    [message] = service.call("GET", "/volunteers/messages", "coordinator").json["items"]
+    assert message["unreachable"] == 1
 
 
 def test_messages_respect_preferences_and_the_daily_limit(service, monkeypatch):

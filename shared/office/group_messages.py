@@ -1,0 +1,18 @@
+"""The words that follow a group message, in the directory and on an activity."""
+
+from shared.language.english import agree
+from shared.pages import Bilingual
+
+
+def describe_sent_message(recipients: int, unreachable: int) -> Bilingual:
+    """Say how many people got the message, and what to do about those who cannot read it."""
+    zh = f"消息已发给{recipients}人。"
+    en = agree(f"Message sent to {recipients} [person|people].", recipients)
+    if unreachable:
+        zh += f"其中{unreachable}人没有账号，看不到站内消息，请复制内容，用微信转告。"
+        en += agree(
+            f" {unreachable} [has|have] no account to read it in. "
+            "Copy the text and send it by WeChat.",
+            unreachable,
+        )
+    return Bilingual(zh, en)
