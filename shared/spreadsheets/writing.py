@@ -78,14 +78,15 @@ def workbook(out: io.BytesIO) -> Workbook:
     return Workbook(out, {"strings_to_formulas": False, "strings_to_urls": False})
 
 
-def _display_width(text: str) -> int:
+def display_width(text: str) -> int:
+    """Return the width in Excel's units, of which a Chinese character takes two."""
     return sum(1 + (letter > "\u2e7f") for letter in text)
 
 
 def _row_height(row: Sequence[object], column_width: int) -> int:
     """Estimate the height of wrapped text, allowing for lines that break early at a space."""
     counts = (
-        sum(1 + _display_width(line) // (column_width - 3) for line in str(value).split("\n"))
+        sum(1 + display_width(line) // (column_width - 3) for line in str(value).split("\n"))
         for value in row
     )
     return min(_MAX_ROW_HEIGHT, _LINE_HEIGHT * max(counts, default=1))
@@ -103,6 +104,12 @@ def _sheet_name(title: str, taken: Set[str]) -> str:
     return name
 
 
+def add_sheet(book: Workbook, title: str) -> Worksheet:
+    """Add an empty sheet. Its name is as much of ``title`` as Excel allows."""
+    taken = {sheet.name.casefold() for sheet in book.worksheets()}
+    return book.add_worksheet(_sheet_name(title, taken))
+
+
 def fill_sheet(
     book: Workbook,
     title: str,
@@ -117,8 +124,7 @@ def fill_sheet(
     ``style`` holds XlsxWriter format properties for every cell. If it wraps text, columns are at
     most ``wrap_at`` wide, and each row is high enough for its text and for ``min_lines``.
     """
-    taken = {sheet.name.casefold() for sheet in book.worksheets()}
-    sheet = book.add_worksheet(_sheet_name(title, taken))
+    sheet = add_sheet(book, title)
     sheet.freeze_panes(1, 0)
     plain = book.add_format({**style}) if style else None
     bold = book.add_format({**(style or {}), "bold": True, "bg_color": "#EEEEEE"})
@@ -129,7 +135,7 @@ def fill_sheet(
             cell = _cell_value(value)
             write = sheet.write_string if isinstance(cell, str) else sheet.write  # "{=1}" too
             write(number, column, cell, bold if number == 0 else plain)
-            widths[column] = min(widest, max(widths[column], _display_width(str(cell)[:60]) + 2))
+            widths[column] = min(widest, max(widths[column], display_width(str(cell)[:60]) + 2))
         if wraps:  # LibreOffice does not always fit rows to their text
             sheet.set_row(number, max(_row_height(line, widest), min_lines * _LINE_HEIGHT))
     for column, width in enumerate(widths):
