@@ -1,5 +1,6 @@
 """Draw A4 PDF documents with an embedded Chinese font and selectable text."""
 
+from functools import partial
 from io import BytesIO
 
 import segno
@@ -17,10 +18,11 @@ INK, GREY, LINE = (31, 41, 55), (107, 114, 128), (209, 213, 219)
 class PdfDocument(FPDF):
     """An A4 PDF document. Coordinates are millimetres from the top left corner."""
 
-    def __init__(self, *, archival: bool = False) -> None:
+    def __init__(self, *, archival: bool = False, serif: bool = False) -> None:
         super().__init__(format="A4", enforce_compliance="PDF/A-2B" if archival else None)
-        self.fonts[FONT] = face = typeface()
+        self.fonts[FONT] = face = typeface(serif=serif)
         self._known = face.cmap
+        self._widths = face.cw
         self.set_margins(MARGIN, MARGIN, MARGIN)
         self.c_margin = 0
         self.set_auto_page_break(False)
@@ -56,10 +58,31 @@ class PdfDocument(FPDF):
             MARGIN + (10 if letterhead.logo else 0), 9, self.clean(letterhead.name), 10, colour=GREY
         )
 
-    def wrap(self, text: str, size: float, width: float) -> list[str]:
-        """Wrap text to ``width``, breaking between Chinese characters or Latin words."""
+    def measure(self, text: str, size: float) -> float:
+        """Return the width of drawable text in type of ``size`` points."""
+        return sum(self._widths[ord(character)] for character in text) * size / 1000 / self.k
+
+    def wrap(
+        self, text: str, size: float, width: float, *, max_lines: int | None = None
+    ) -> list[str]:
+        """Wrap text to ``width``, breaking between Chinese characters or Latin words.
+
+        A text of more than ``max_lines`` ends with an ellipsis.
+        """
         self.set_font(FONT, size=size)
-        return wrap_text(self.clean(text), width, self.get_string_width)
+        measure = partial(self.measure, size=size)
+        lines = wrap_text(self.clean(text), width, measure)
+        if max_lines and len(lines) > max_lines:
+            last = lines[max_lines - 1]
+            while last and measure(f"{last}…") > width:
+                last = last[:-1]
+            lines[max_lines - 1 :] = [f"{last}…"]
+        return lines
+
+    def return_to_page(self, page: int) -> None:
+        """Go on drawing on an earlier page, whose font and colours are those it ended with."""
+        self.page = page
+        self.current_font_is_set_on_page = False
 
     def qr(self, content: str, x: float, y: float, side: float, *, error: str) -> None:
         """Draw a QR code as a 1-bit image."""

@@ -1,8 +1,10 @@
-"""The Chinese font embedded in PDFs: loaded once per process and subset for each document."""
+"""The Chinese fonts of PDFs: each is loaded once per process and subset for each document."""
 
+from collections.abc import Container
 from copy import copy
 from functools import cache
 from io import BytesIO
+from pathlib import Path
 from typing import Any
 
 import pylopdf_fonts_zh_cn
@@ -38,11 +40,15 @@ class CidSubsetMap(SubsetMap):
         return self._char_id_per_glyph.setdefault(glyph, code)
 
 
+def _font_path(is_serif: bool) -> Path:
+    return pylopdf_fonts_zh_cn.serif_path() if is_serif else pylopdf_fonts_zh_cn.sans_path()
+
+
 @cache
-def _load_metrics() -> TTFFont:
+def _load_metrics(is_serif: bool) -> TTFFont:
     """Load the metrics of the 30,000 glyphs. Cached, as this is slower than drawing a PDF."""
     pdf = FPDF()
-    pdf.add_font(FONT, "", pylopdf_fonts_zh_cn.sans_path())
+    pdf.add_font(FONT, "", _font_path(is_serif))
     face = pdf.fonts[FONT]
     if not isinstance(face, TTFFont):
         raise TypeError("expected an embeddable font")
@@ -50,12 +56,19 @@ def _load_metrics() -> TTFFont:
     return face
 
 
-def typeface() -> TTFFont:
+def typeface(*, serif: bool = False) -> TTFFont:
     """Return a per-document copy of the font that tracks the glyphs used."""
-    face = copy(_load_metrics())
+    face = copy(_load_metrics(serif))
     face.desc, face.missing_glyphs = copy(face.desc), []
     face.subset = CidSubsetMap(face)
     return face
+
+
+@cache
+def list_code_points(*, serif: bool = False) -> Container[int]:
+    """Return the characters that the font has, without loading its metrics."""
+    face = uharfbuzz.Face(uharfbuzz.Blob.from_file_path(str(_font_path(serif))))
+    return frozenset(face.unicodes)
 
 
 class _Outlines(DefaultTable):  # type: ignore[misc]
@@ -78,7 +91,7 @@ def _subset_font(face: TTFFont) -> TTFont:
     options.unicode_set.update(
         code for glyph, _ in face.subset.items() if glyph for code in _codes(glyph.unicode)
     )
-    full_font = uharfbuzz.Face(uharfbuzz.Blob.from_file_path(str(pylopdf_fonts_zh_cn.sans_path())))
+    full_font = uharfbuzz.Face(uharfbuzz.Blob.from_file_path(str(face.ttffile)))
     font = TTFont(BytesIO(uharfbuzz.subset(full_font, options).blob.data), recalcBBoxes=False)
     font.setGlyphOrder(font.getGlyphOrder())
     outlines = _Outlines("CFF ")

@@ -38,6 +38,10 @@ class Site:
     hidden_areas: tuple[str, ...] = ()  # keys of shared.pages.menu.OPTIONAL_AREAS
     police_filing: str = ""  # 公安备案号
 
+    def name_in(self, language: str) -> str:
+        """Return the name in ``language``, falling back to the Chinese one."""
+        return self.name if language == "zh" else self.name_en or self.name
+
     @property
     def police_filing_url(self) -> str:
         """The filing's entry in the register of the Ministry of Public Security."""
@@ -81,10 +85,10 @@ class Letterhead:
 
 
 def letterhead(database: Db, language: str, branch_id: str = "") -> Letterhead:
-    """Return the letterhead in ``language``, falling back to the Chinese name."""
+    """Return the letterhead in ``language``."""
     site = load_site(database, branch_id)
-    name = site.name if language == "zh" else site.name_en or site.name
-    return Letterhead(name, load_logo(database, site.logo) if site.logo else None)
+    logo = load_logo(database, site.logo) if site.logo else None
+    return Letterhead(site.name_in(language), logo)
 
 
 def _read(record: Mapping[str, Any]) -> Site:
