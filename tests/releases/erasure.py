@@ -92,11 +92,17 @@ def sign_in_with_certificate(old):
     holders = old.databases.hours["certificates"].distinct("volunteer_id")
     candidates = people.find({"_id": {"$in": holders, "$ne": old.volunteer_id}, "grants": []})
     person = next(row for row in candidates if people.count_documents({"name": row["name"]}) == 1)
+    return person, sign_in_as(old, person)
+
+
+def sign_in_as(old, person):
+    """Give a person the first volunteer's password, and return an access token."""
+    people = old.databases.volunteers["people"]
     known = people.find_one({"_id": old.volunteer_id}, {"password_hash": 1, "_id": 0})
     people.update_one({"_id": person["_id"]}, {"$set": known})
     password = next(account.password for account in old.people if account.role == "volunteer")
     session = old.call("POST", "sessions", phone=person["phone"], password=password)
-    return person, session["access_token"]
+    return session["access_token"]
 
 
 def events_about(old, volunteer_id):

@@ -7,22 +7,25 @@ another's records. ``Crawler`` requests a service's routes and pages and reports
 """
 
 from collections.abc import Iterator
+from io import BytesIO
 from operator import attrgetter
 from typing import Any
 
 import pytest
+from pypdf import PdfReader
 
 from deploy.declare import declare
 from deploy.local.embedded import temporary_rabbitmq
 from deploy.verify.idle import is_idle
 from deploy.verify.verifier import Evidence
+from services.hours.certificates.views.signatures import read_key, verify_file, verify_text
 from services.volunteers.people.domain.volunteers import awaits_confirmation, is_listed
 from shared.contracts.catalogue import SERVICES
 from tests.releases.crawl import Crawler
 from tests.releases.credentials import SHIFT_TITLE
 from tests.releases.duties import DUTY_TITLE
 from tests.releases.earlier import EARLIER, released_interfaces, released_set
-from tests.releases.erasure import check_download_and_erasure
+from tests.releases.erasure import check_download_and_erasure, sign_in_as
 from tests.releases.in_process import InProcess, open_in_process
 from tests.releases.installation import ROLES
 from tests.releases.listed_people import CONFIRMED_NAME, IMPORTED_NAMES, UNCONFIRMED_NAME
@@ -128,7 +131,33 @@ def test_existing_certificates_verify(old: InProcess) -> None:
         ).json()
         ended = certificate["revoked"] or certificate["superseded_at"]
         assert (answer["state"] == "stands") is not bool(ended)
-        assert answer["certificate"]["minutes"] == certificate["minutes"]
+        printed = answer["certificate"]
+        assert printed["minutes"] == certificate["minutes"]
+        assert sum(row["minutes"] for row in printed["summary"]) == certificate["minutes"]
+        assert (
+            verify_text(printed["text"], public_key(old, printed["key_id"])) == certificate["text"]
+        )
+
+
+def public_key(old: InProcess, key_id: str) -> Any:
+    return read_key(old.get(f"/api/v1/certificates/keys/{key_id}.pem").content)
+
+
+def test_an_existing_certificate_downloads_and_its_file_verifies(old: InProcess) -> None:
+    certificate = old.databases.hours["certificates"].find_one(
+        {"superseded_at": None, "revoked": None}
+    )
+    holder = old.databases.volunteers["people"].find_one(certificate["volunteer_id"])
+    token = sign_in_as(old, holder)
+    pdf = old.send("GET", f"/api/v1/certificates/{certificate['_id']}.pdf", token).content
+    assert verify_file(pdf, public_key(old, certificate["key_id"])) == certificate["text"]
+    front = PdfReader(BytesIO(pdf)).pages[0].extract_text()
+    for text in (
+        certificate["_id"],
+        certificate["person"]["name"],
+        *certificate["issuer"].values(),
+    ):
+        assert text in front
 
 
 @with_credentials

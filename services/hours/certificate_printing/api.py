@@ -4,13 +4,22 @@ from flask import Response
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
+from services.hours.access.views import log_read
 from services.hours.certificate_printing.domain import SKIP_REASONS, PrintRequest
-from services.hours.certificate_printing.operations.issuing import print_certificates
+from services.hours.certificate_printing.operations.issuing import draft_print, print_certificates
 from services.hours.certificate_printing.operations.prints import (
     PrintSummary,
     get_print,
+    load_people,
     prepare_print,
     summarise_print,
+)
+from services.hours.certificates.api import (
+    FINGERPRINT,
+    CertificatePreview,
+    IdentityTicketBody,
+    describe_drafts,
+    read_documents,
 )
 from services.hours.certificates.views.rendering import render_certificates
 from services.hours.context import Context
@@ -31,6 +40,7 @@ class PrintBody(Input):
     last = fields.Date(load_default=None, allow_none=True, data_key="to")
     language = fields.String(load_default="zh", validate=validate.OneOf(("zh", "en")))
     show_sex = YesNo(load_default=True)
+    fingerprint = Id(load_default=None, metadata=FINGERPRINT)
 
 
 class PrintedCertificate(Schema):
@@ -64,10 +74,17 @@ class PrintAnswer(Schema):
     skipped = fields.List(fields.Nested(SkippedVolunteer()))
 
 
-def pdf_response(print_id: str, context: Context) -> Response:
-    """Return the caller's print as an uncacheable PDF attachment."""
+class PrintPreview(CertificatePreview):
+    """The certificates that a print would have, and the people whom it would leave out."""
+
+    skipped = fields.List(fields.Nested(SkippedVolunteer()))
+
+
+def pdf_response(print_id: str, ticket: str | None, context: Context) -> Response:
+    """Return the caller's print as an uncacheable PDF attachment. A ticket adds ID numbers."""
+    documents = read_documents(ticket, context)
     certificates = prepare_print(print_id, by=current(), context=context)
-    pdf = render_certificates(certificates, context=context)
+    pdf = render_certificates(certificates, documents, context=context)
     name = f"certificate{'s' if certificates[1:] else ''}-{certificates[0]['_id']}.pdf"
     chinese = f"志愿服务记录证明-{certificates[0]['_id']}{'等' if certificates[1:] else ''}"
     return serve_file(pdf, "application/pdf", FileName(chinese, name))
@@ -94,6 +111,19 @@ def blueprint(context: Context) -> Blueprint:
         record = print_certificates(PrintRequest(**body), by=current(), context=context)
         return summarise_print(record, by=current(), context=context)
 
+    @routes.post("/preview")
+    @allow("coordinator", secret=True)
+    @routes.arguments(PrintBody())
+    @routes.response(200, PrintPreview())
+    def preview_print(body: JsonDict) -> JsonDict:
+        """Preview a print. Nothing is stored, except the read in each volunteer's access log."""
+        people = load_people(body["volunteer_ids"], by=current(), context=context)
+        drafts, skipped = draft_print(PrintRequest(**body), people, by=current(), context=context)
+        names = {person["_id"]: person["name"] for person in people}
+        log_read(names, current(), context=context)
+        left_out = [{**row, "name": names[row["volunteer_id"]]} for row in skipped]
+        return describe_drafts(drafts) | {"skipped": left_out}
+
     @routes.get("/<string:print_id>")
     @allow("coordinator")
     @routes.response(200, PrintAnswer())
@@ -107,6 +137,14 @@ def blueprint(context: Context) -> Blueprint:
     @sends(routes, "application/pdf")
     def get_print_pdf(print_id: str) -> Response:
         """Download the valid certificates of your print as one PDF, each starting on a new page."""
-        return pdf_response(print_id, context)
+        return pdf_response(print_id, None, context)
+
+    @routes.post("/<string:print_id>.pdf")
+    @allow("coordinator", secret=True)
+    @routes.arguments(IdentityTicketBody())
+    @sends(routes, "application/pdf")
+    def get_print_pdf_with_id_numbers(body: JsonDict, print_id: str) -> Response:
+        """Download your print with the ID numbers in a ticket, which only this file has."""
+        return pdf_response(print_id, body["identity_ticket"], context)
 
     return routes

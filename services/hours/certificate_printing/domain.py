@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from datetime import date, datetime
 from typing import NamedTuple, TypedDict
 
+from services.hours.certificates.domain.certificate import Certificate
 from services.hours.certificates.domain.refusals import (
     IssuerUnprepared,
     NothingToCertify,
@@ -32,11 +33,19 @@ class PrintRequest(NamedTuple):
     last: date | None = None
     language: str = "zh"
     show_sex: bool = True
+    fingerprint: str | None = None  # of the preview that the coordinator has seen
 
 
 class Skipped(TypedDict):
     volunteer_id: str
     reason: str  # a value of SKIP_REASONS
+
+
+class PrintDrafts(NamedTuple):
+    """A print before it is issued."""
+
+    drafts: list[Certificate]
+    skipped: list[Skipped]
 
 
 class Print(TypedDict):

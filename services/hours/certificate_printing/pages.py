@@ -9,8 +9,13 @@ from flask import Response, request
 
 from services.hours.access.views import log_read
 from services.hours.certificate_printing.api import PrintBody, pdf_response
-from services.hours.certificate_printing.domain import Print, PrintRequest, TooManyPeople
-from services.hours.certificate_printing.operations.issuing import print_certificates
+from services.hours.certificate_printing.domain import (
+    Print,
+    PrintDrafts,
+    PrintRequest,
+    TooManyPeople,
+)
+from services.hours.certificate_printing.operations.issuing import draft_print, print_certificates
 from services.hours.certificate_printing.operations.prints import (
     get_print,
     load_people,
@@ -20,14 +25,17 @@ from services.hours.certificates.domain.certificate import CertificateRequest
 from services.hours.certificates.domain.period import MAX_YEARS, DateRange
 from services.hours.certificates.operations.issuers import ids_to_root
 from services.hours.certificates.operations.issuing import gather_services
-from services.hours.certificates.pages import OFFICE_HREF
+from services.hours.certificates.pages import OFFICE_HREF, posted_ticket, show_preview
+from services.hours.certificates.views.previews import build_sheets
 from services.hours.context import Context
 from services.hours.ledger.domain.journals import volunteer_account
 from shared.contracts.hours_people import MAX_PRINTED_PEOPLE
 from shared.language.english import agree
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.pages.navigation import Link
+from shared.pages.words import minutes
 from shared.refusal import Refusal
+from shared.security.identity_tickets import RELEASE_URL
 from shared.storage.mongo import Document
 from shared.web import allow, current
 
@@ -70,11 +78,29 @@ def pages(context: Context) -> Pages:
             body = PrintRequest(**form.load(PrintBody()))
             return print_certificates(body, by=current(), context=context)
 
+        def preview() -> PrintDrafts:
+            body = PrintRequest(**form.load(PrintBody()))
+            selected = load_people(body.volunteer_ids, by=current(), context=context)
+            log_read(body.volunteer_ids, current(), context=context)
+            return draft_print(body, selected, by=current(), context=context)
+
+        step = request.form.get("step", "issue") if form.sent else None
         period = [form.value(name) for name in dates]
         rows = _build_rows(people, period, context)
-        is_period_new = form.sent and request.form.get("shown_period") != "/".join(period)
-        must_review = is_period_new and any(row.left_out for row in rows)
-        if form.sent and not must_review and form.attempt(submit):
+        issue_label = t("开具证明", "Issue certificates" if people[1:] else "Issue certificate")
+        if step == "preview" and form.attempt(preview):
+            return show_preview(
+                form.result.drafts,
+                build_sheets(form.result.drafts, context=context),
+                issue_label=issue_label,
+                back=_back_link(people),
+                warnings=_list_warnings(form.result, rows),
+            )
+        is_reviewed = "fingerprint" in request.form or (
+            request.form.get("shown_period") == "/".join(period)
+        )
+        must_review = step == "issue" and not is_reviewed and any(row.left_out for row in rows)
+        if step == "issue" and not must_review and form.attempt(submit):
             count = len(form.result["numbers"])
             return done(
                 f"{OFFICE_HREF}/prints/{form.result['_id']}",
@@ -91,6 +117,7 @@ def pages(context: Context) -> Pages:
             rows=rows,
             shown_period="/".join(period),
             must_review=must_review,
+            issue_label=issue_label,
             periods=_list_periods(people, context.today),
             signatories_href=_link_to_signatories(people, rows, context),
             max_people=MAX_PRINTED_PEOPLE,
@@ -106,12 +133,13 @@ def pages(context: Context) -> Pages:
             back=(OFFICE_HREF, t("服务证明", "Certificates")),
             summary=summarise_print(record, by=current(), context=context),
             reasons=_REASONS,
+            release_url=RELEASE_URL if current().has("administrator") else "",
         )
 
-    @routes.get("/prints/<string:print_id>.pdf")
-    @allow("coordinator")
+    @routes.route("/prints/<string:print_id>.pdf", methods=["GET", "POST"])
+    @allow("coordinator", secret=True)
     def download_print(print_id: str) -> Response:
-        return pdf_response(print_id, context)
+        return pdf_response(print_id, posted_ticket(), context)
 
     return routes
 
@@ -153,13 +181,30 @@ def _build_rows(people: list[Document], period: list[str], context: Context) -> 
     accounts = context.store.accounts.get_many(keys, None)
     rows = []
     for person, key in zip(people, keys, strict=True):
-        minutes = accounts.get(key, {}).get("minutes", 0)
-        reason = "not_active" if person["status"] != "active" else "" if minutes else "no_hours"
+        total = accounts.get(key, {}).get("minutes", 0)
+        reason = "not_active" if person["status"] != "active" else "" if total else "no_hours"
         is_limited = any(period) and not reason
         certified = _minutes_within(person["_id"], period, context) if is_limited else None
         names = person["_id"], person["name"], person["number"]
-        rows.append(Row(*names, minutes, _REASONS.get(reason), certified))
+        rows.append(Row(*names, total, _REASONS.get(reason), certified))
     return rows
+
+
+def _list_warnings(preview: PrintDrafts, rows: list[Row]) -> list[str]:
+    """Name the people who would get no certificate, and the hours that the period leaves out."""
+    reasons = {row["volunteer_id"]: _REASONS[row["reason"]] for row in preview.skipped}
+    warnings = []
+    for row in rows:
+        if reason := reasons.get(row.volunteer_id):
+            warnings.append(
+                t(f"{row.name}：{reason.zh}，不予开具。", f"{row.name} is left out: {reason.en}.")
+            )
+        elif row.left_out:
+            time = minutes(row.left_out)
+            warnings.append(
+                t(f"{row.name}：本期间不含{time}。", f"{row.name}: this period leaves out {time}.")
+            )
+    return warnings
 
 
 def _list_periods(people: list[Document], today: date) -> list[Link]:

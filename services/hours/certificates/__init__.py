@@ -5,4 +5,6 @@ organisation that recorded the service certifies it free of charge, stating the 
 responsible person, handler, contact and date.
 
 A *service* is one shift that the volunteer attended. The *issuer* is the certifying organisation.
+A *draft* is a certificate without its number and signature, as a preview shows it. The *front* is
+the first page, and the *annex* lists the services. An ID number is printed on one download only.
 """

@@ -1,23 +1,27 @@
-"""API routes and schemas to issue, download, verify and revoke certificates.
+"""API routes and schemas to preview, issue, download, verify and revoke certificates.
 
 Minutes are integers; dates are local.
 """
 
-from flask import Response
+from flask import Response, current_app
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
-from services.hours.certificates.domain.certificate import CertificateRequest
+from services.hours.certificates.domain.certificate import Certificate, CertificateRequest
+from services.hours.certificates.domain.front import HolderDocument
+from services.hours.certificates.domain.previews import fingerprint_drafts
+from services.hours.certificates.domain.printed import printed_content
 from services.hours.certificates.operations.issuers import set_signatories
-from services.hours.certificates.operations.issuing import issue_certificates
+from services.hours.certificates.operations.issuing import issue_certificates, preview_certificates
 from services.hours.certificates.operations.revocation import revoke_certificate
 from services.hours.certificates.operations.verification import check_certificate, prepare_download
 from services.hours.certificates.views.listing import list_own_certificates, summarise_certificate
-from services.hours.certificates.views.rendering import render_certificate
+from services.hours.certificates.views.rendering import render_certificates
 from services.hours.certificates.views.signatures import get_public_key
 from services.hours.context import Context
 from services.hours.earlier_hours.api import ImportedHours
 from shared.json_types import JsonDict
+from shared.security.identity_tickets import read_ticket
 from shared.web import allow, current, sends
 from shared.web.caller import client_network
 from shared.web.files import FileName, serve_file
@@ -29,6 +33,9 @@ _SERVED = {
         "The period stated on the certificate: its first and last day, month or year of service. "
         "Empty if some hours have no date. `from` and `to` are the range that was selected."
     )
+}
+FINGERPRINT = {
+    "description": "A preview's fingerprint. If the certificates would differ, none is issued."
 }
 
 
@@ -46,6 +53,13 @@ class CertificateBody(Input):
     )
     organisation_id = Id(load_default=None, allow_none=True)
     show_sex = fields.Boolean(load_default=True, truthy={True}, falsy={False})
+    fingerprint = Id(load_default=None, metadata=FINGERPRINT)
+
+
+class IdentityTicketBody(Input):
+    """A ticket for the purpose `certificate`, from `POST /volunteers/identity-tickets`."""
+
+    identity_ticket = fields.String(required=True, validate=validate.Length(min=1, max=20_000))
 
 
 class CertificatesArgs(CursorArgs):
@@ -157,10 +171,17 @@ class Service(Schema):
     in_notice = fields.Boolean(metadata={"description": "Still on public notice when issued."})
 
 
-class PrintedFacts(Schema):
-    """The details printed on a certificate, with no other personal data."""
+class ActivitySummary(Schema):
+    """A row of the first page: one activity, or all the smaller ones."""
 
-    number = fields.String(attribute="_id")
+    title = fields.String()
+    times = fields.Integer(allow_none=True, metadata={"description": "Null if none is stated."})
+    minutes = fields.Integer()
+
+
+class CertificateContent(Schema):
+    """The details that a certificate has before it is numbered and signed."""
+
     language = fields.String()
     first = fields.String(data_key="from", attribute="from")
     last = fields.String(data_key="to", attribute="to")
@@ -168,6 +189,7 @@ class PrintedFacts(Schema):
     issued_on = fields.String()
     person = fields.Nested(Person())
     issuer = fields.Nested(Signatories())
+    summary = fields.List(fields.Nested(ActivitySummary()))
     services = fields.List(fields.Nested(Service()))
     minutes = fields.Integer()
     back_minutes = fields.Integer()
@@ -175,6 +197,26 @@ class PrintedFacts(Schema):
     imported = fields.List(fields.Nested(ImportedHours()))
     printed_by = fields.String(metadata={"description": "The coordinator who issued it, if any."})
     left_out = fields.Integer()
+
+
+class CertificateDraft(CertificateContent):
+    """A certificate as it would be issued."""
+
+    volunteer_id = fields.String()
+    issuer_id = fields.String()
+
+
+class CertificatePreview(Schema):
+    """The certificates that a request would issue. Send ``fingerprint`` to issue exactly these."""
+
+    items = fields.List(fields.Nested(CertificateDraft()))
+    fingerprint = fields.String()
+
+
+class PrintedFacts(CertificateContent):
+    """The details printed on a certificate, with no other personal data and no ID number."""
+
+    number = fields.String(attribute="_id")
     key_id = fields.String()
     text = fields.String(metadata={"description": "The signed text, for offline verification."})
 
@@ -198,13 +240,49 @@ class KeyAnswer(Schema):
     pem = fields.String(metadata={"description": "The public key, for offline verification."})
 
 
+def describe_drafts(drafts: list[Certificate]) -> JsonDict:
+    """Serialise drafts as a CertificatePreview."""
+    items = [
+        printed_content(draft) | {name: draft[name] for name in ("volunteer_id", "issuer_id")}
+        for draft in drafts
+    ]
+    return {"items": items, "fingerprint": fingerprint_drafts(drafts)}
+
+
+def read_documents(ticket: str | None, context: Context) -> dict[str, HolderDocument] | None:
+    """Return the documents in the caller's ticket, if any. Raises IdentityTicketInvalid."""
+    if ticket is None:
+        return None
+    keys = current_app.extensions["kindhours"].settings.token_public_key
+    numbers = read_ticket(
+        ticket, purpose="certificate", by=current(), public_keys=keys, at=context.clock()
+    )
+    return {key: HolderDocument(row.kind, row.number) for key, row in numbers.items()}
+
+
+def certificate_pdf(
+    number: str, ticket: str | None, context: Context, *, inline: bool = False
+) -> Response:
+    """Return the caller's certificate as an uncacheable PDF. A ticket adds her ID number."""
+    documents = read_documents(ticket, context)
+    certificate = prepare_download(number, by=current(), context=context)
+    pdf = render_certificates([certificate], documents, context=context)
+    name = FileName(f"志愿服务记录证明-{number}", f"certificate-{number}.pdf")
+    return serve_file(pdf, "application/pdf", name, inline=inline)
+
+
+def _build_request(body: JsonDict) -> CertificateRequest:
+    ids = body["activity_ids"]
+    return CertificateRequest(**{**body, "activity_ids": frozenset(ids) if ids else None})
+
+
 def blueprint(context: Context) -> Blueprint:
     """Build the routes under /api/v1/certificates."""
     routes = Blueprint(
         "certificates", __name__, url_prefix="/api/v1/certificates", description="Certificates"
     )
     _add_holder_routes(routes, context)
-    _add_pdf_route(routes, context)
+    _add_pdf_routes(routes, context)
     _add_verification_routes(routes, context)
     _add_office_routes(routes, context)
     return routes
@@ -217,16 +295,21 @@ def _add_holder_routes(routes: Blueprint, context: Context) -> None:
     @routes.response(201, CertificatesMade())
     def post_certificates(body: JsonDict) -> JsonDict:
         """Issue your certificates for a period, one per organisation."""
-        activity_ids = body["activity_ids"]
-        certificate_request = CertificateRequest(
-            **{**body, "activity_ids": frozenset(activity_ids) if activity_ids else None}
-        )
-        certificates = issue_certificates(certificate_request, by=current(), context=context)
+        certificates = issue_certificates(_build_request(body), by=current(), context=context)
         return {
             "items": [
                 summarise_certificate(certificate, context.url) for certificate in certificates
             ]
         }
+
+    @routes.post("/preview")
+    @allow("volunteer", secret=True)
+    @routes.arguments(CertificateBody())
+    @routes.response(200, CertificatePreview())
+    def preview_my_certificates(body: JsonDict) -> JsonDict:
+        """Preview your certificates. Nothing is stored, numbered or signed."""
+        drafts = preview_certificates(_build_request(body), by=current(), context=context)
+        return describe_drafts(drafts)
 
     @routes.get("")
     @allow("volunteer")
@@ -238,16 +321,21 @@ def _add_holder_routes(routes: Blueprint, context: Context) -> None:
         return list_own_certificates(volunteer_id, args["cursor"], args["limit"], context=context)
 
 
-def _add_pdf_route(routes: Blueprint, context: Context) -> None:
+def _add_pdf_routes(routes: Blueprint, context: Context) -> None:
     @routes.get("/<string:number>.pdf")
     @allow("volunteer")
     @sends(routes, "application/pdf")
     def get_certificate_pdf(number: str) -> Response:
         """Download your valid certificate as a PDF."""
-        certificate, signer = prepare_download(number, by=current(), context=context)
-        pdf = render_certificate(certificate, signer, context=context)
-        name = FileName(f"志愿服务记录证明-{number}", f"certificate-{number}.pdf")
-        return serve_file(pdf, "application/pdf", name, inline=True)
+        return certificate_pdf(number, None, context, inline=True)
+
+    @routes.post("/<string:number>.pdf")
+    @allow("volunteer", secret=True)
+    @routes.arguments(IdentityTicketBody())
+    @sends(routes, "application/pdf")
+    def get_certificate_pdf_with_id_number(body: JsonDict, number: str) -> Response:
+        """Download your valid certificate with your ID number, which only this file has."""
+        return certificate_pdf(number, body["identity_ticket"], context)
 
 
 def _add_verification_routes(routes: Blueprint, context: Context) -> None:

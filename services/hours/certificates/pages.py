@@ -4,15 +4,15 @@ Volunteers create and download their own under /my/certificates. The public veri
 no sign-in, scripts or external resources. The office sets signatories and revokes certificates.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 from zoneinfo import ZoneInfo
 
 from flask import Response, make_response, render_template, request
 
-from services.hours.certificates.api import CertificateBody, IssuerBody, RevokeBody
-from services.hours.certificates.domain.certificate import CertificateRequest
+from services.hours.certificates.api import CertificateBody, IssuerBody, RevokeBody, certificate_pdf
+from services.hours.certificates.domain.certificate import Certificate, CertificateRequest
 from services.hours.certificates.domain.labels import (
     LABELS,
     PAGE_LABELS,
@@ -23,18 +23,19 @@ from services.hours.certificates.domain.labels import (
     format_spans,
 )
 from services.hours.certificates.domain.period import DateRange
+from services.hours.certificates.domain.previews import fingerprint_drafts
 from services.hours.certificates.domain.refusals import CertificatePeriodInvalid, TooManyChecks
 from services.hours.certificates.operations.issuers import set_signatories
-from services.hours.certificates.operations.issuing import issue_certificates
+from services.hours.certificates.operations.issuing import issue_certificates, preview_certificates
 from services.hours.certificates.operations.revocation import revoke_certificate
-from services.hours.certificates.operations.verification import check_certificate, prepare_download
+from services.hours.certificates.operations.verification import check_certificate
 from services.hours.certificates.views.issued import list_issued
 from services.hours.certificates.views.listing import (
     activities_to_certify,
     list_own_certificates,
     start_of_imports,
 )
-from services.hours.certificates.views.rendering import render_certificate
+from services.hours.certificates.views.previews import PreviewSheet, PrintedText, build_sheets
 from services.hours.context import Context
 from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
 from services.hours.page_components.pages.office import OfficeContext
@@ -44,15 +45,16 @@ from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.words import full_date, minutes
 from shared.replicas.branches import branch_id_of
 from shared.replicas.site import load_site
+from shared.security.identity_tickets import RELEASE_URL, TICKET_FIELD
 from shared.web import allow, current
 from shared.web.caller import client_network
-from shared.web.files import FileName, serve_file
 from shared.web.problems import language
 from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Id, Text
 
 VOLUNTEER_HREF = "/my/certificates"
 _MAX_CHOICES = 200
+_NOT_KEPT = ("csrf", "command", "step", "fingerprint")
 
 _STATUS = {"unknown": 404, "too_many": 429}
 _HEADERS = {
@@ -86,34 +88,45 @@ def volunteer_pages(context: Context) -> Pages:
             title=t("我的证明", "My certificates"),
             back=("/hours", t("我的时长", "My hours")),
             items=page["items"],
+            release_url=RELEASE_URL,
             next_href=next_page_url(VOLUNTEER_HREF, page["next_cursor"]),
             printed_day=lambda iso: format_date(iso, language()),
             printed_period=lambda period: format_period(period, language()),
         )
 
-    @routes.get("/<string:number>.pdf")
-    @allow("volunteer")
+    @routes.route("/<string:number>.pdf", methods=["GET", "POST"])
+    @allow("volunteer", secret=True)
     def download_pdf(number: str) -> Response:
-        """Download a valid certificate as a PDF."""
-        certificate, signer = prepare_download(number, by=current(), context=context)
-        pdf = render_certificate(certificate, signer, context=context)
-        name = FileName(f"志愿服务记录证明-{number}", f"certificate-{number}.pdf")
-        return serve_file(pdf, "application/pdf", name)
+        """Download a valid certificate as a PDF. A posted ticket adds the ID number."""
+        return certificate_pdf(number, posted_ticket(), context)
 
     @routes.route("/new", methods=["GET", "POST"])
     @allow("volunteer")
     def create_certificates() -> Response:
-        """Create certificates for a chosen period and selection of activities."""
+        """Preview or create certificates for a chosen period and selection of activities."""
         today = context.today
         first, last = _requested_period(today)
         form = Form({"from": first, "to": last, "language": language(), "show_sex": True})
         activities = _certifiable_activities(form, context)
 
-        def act() -> Any:
-            certificate_request = _build_request(form, len(activities))
-            return issue_certificates(certificate_request, by=current(), context=context)
+        step = request.form.get("step", "issue") if form.sent and not form.errors else None
 
-        if form.sent and not form.errors and form.attempt(act):
+        def act() -> list[Certificate]:
+            run = preview_certificates if step == "preview" else issue_certificates
+            return run(_build_request(form, len(activities)), by=current(), context=context)
+
+        if step == "preview" and form.attempt(act):
+            return show_preview(
+                form.result,
+                [
+                    sheet
+                    for draft in form.result
+                    for sheet in build_sheets([draft], context=context)
+                ],
+                issue_label=t("开具证明", "Create certificate"),
+                back=(VOLUNTEER_HREF, t("我的证明", "My certificates")),
+            )
+        if step == "issue" and form.attempt(act):
             count = len(form.result)
             return done(
                 VOLUNTEER_HREF,
@@ -137,6 +150,33 @@ def volunteer_pages(context: Context) -> Pages:
         )
 
     return routes
+
+
+def posted_ticket() -> str | None:
+    """Return the ticket of a POST. A missing one is empty, so that it is refused."""
+    return request.form.get(TICKET_FIELD, "") if request.method == "POST" else None
+
+
+def show_preview(
+    drafts: Sequence[Certificate],
+    sheets: Sequence[PreviewSheet],
+    *,
+    issue_label: str,
+    back: tuple[str, str],
+    warnings: Sequence[str] = (),
+) -> Response:
+    """Show drafts in answer to a form, whose fields the page sends again with their fingerprint."""
+    fields = [field for field in request.form.items(multi=True) if field[0] not in _NOT_KEPT]
+    return show(
+        "certificates/preview.html",
+        title=t("预览证明", "Preview"),
+        back=back,
+        sheets=sheets,
+        printed=PrintedText,
+        fields=[*fields, ("fingerprint", fingerprint_drafts(drafts))],
+        issue_label=issue_label,
+        warnings=warnings,
+    )
 
 
 def _requested_period(today: date) -> tuple[str, str]:

@@ -3,7 +3,15 @@
 import re
 from collections.abc import Iterable
 
-from tests.simulation.laws import counted_preview, named, one_answer, preview, round_trip, undo
+from tests.simulation.laws import (
+    certificate_preview,
+    counted_preview,
+    named,
+    one_answer,
+    preview,
+    round_trip,
+    undo,
+)
 
 _LOOKS_COVERED = re.compile(
     r"/(undo|reopen|restore|reinstate|return|resume|lift|unmerge|unfreeze|take[-_]back|reverse"
@@ -49,6 +57,7 @@ def list_declared() -> set[str]:
     for operation, suffix in preview.PREVIEWS.items():
         names.append(f"POST {operation.partition(' ')[2]}/{suffix}")
     names += counted_preview.ROUTES
+    names += certificate_preview.ROUTES
     return set(names)
 
 

@@ -7,7 +7,15 @@ from typing import Any
 
 from tests.simulation.cast import Person
 from tests.simulation.county import County, Reply
-from tests.simulation.laws import counted_preview, named, one_answer, preview, round_trip, undo
+from tests.simulation.laws import (
+    certificate_preview,
+    counted_preview,
+    named,
+    one_answer,
+    preview,
+    round_trip,
+    undo,
+)
 from tests.simulation.laws.requests import Request, Send, build_request
 
 CHOICE = "laws"
@@ -31,7 +39,7 @@ def _probe(county: County, manner: str, person: Person | None, route: str, optio
         return county.send(request.person, request.route, **request.options)
 
     send: Send = send_plainly
-    for law in (round_trip, one_answer, named, preview, counted_preview):
+    for law in (round_trip, one_answer, named, preview, counted_preview, certificate_preview):
         send = partial(law.check, county, send=send)
     request = build_request(county, person, route, **options)
     interceptor = county.interceptor

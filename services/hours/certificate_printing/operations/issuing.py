@@ -16,6 +16,7 @@ from services.hours.certificate_printing.domain import (
     MAX_PRINTED_ENTRIES,
     SKIP_REASONS,
     Print,
+    PrintDrafts,
     PrintRequest,
     PrintTooLong,
     Skipped,
@@ -24,6 +25,7 @@ from services.hours.certificate_printing.operations.prints import get_print, loa
 from services.hours.certificates.domain.certificate import Certificate, CertificateRequest
 from services.hours.certificates.domain.lines import first_imported_day
 from services.hours.certificates.domain.period import DateRange
+from services.hours.certificates.domain.previews import must_match_preview
 from services.hours.certificates.domain.rate_limits import ISSUE_LIMIT
 from services.hours.certificates.domain.refusals import (
     IssuerNotReplicated,
@@ -44,26 +46,38 @@ def print_certificates(request: PrintRequest, *, by: Identity, context: Context)
 
     People who cannot get one are listed as skipped. If nobody gets one, the reason is raised: one
     of SKIP_REASONS. Also raises NoSuchVolunteer, OutOfScope, CertificatePeriodInvalid,
-    PrintTooLong, IssuerNotReplicated and TooManyCertificates.
+    PrintTooLong, IssuerNotReplicated, CertificatePreviewOutdated and TooManyCertificates.
     """
     store, print_id, at = context.store, command_id(), context.clock()
     people = load_people(request.volunteer_ids, by=by, context=context)
     if existing := store.prints.find(print_id, by.volunteer_id):
         return existing
-    last = request.last or context.today
-    DateRange(request.first or last, last).must_be_certifiable(context.today, has_imports=True)
+    request = _close_period(request, context.today)
     count_attempt(ISSUE_LIMIT, by.volunteer_id, store=store, at=at)
-    drafts, skipped = _draft_all(request._replace(last=last), people, context)
-    printed_by = {"volunteer_id": by.volunteer_id, "name": _get_name(by, context)}
+    drafts, skipped = draft_print(request, people, by=by, context=context)
+    must_match_preview(drafts, request.fingerprint)
     certificates = [
-        sign_certificate(
-            {**draft, "printed_by": printed_by}, id_from(print_id, draft["volunteer_id"]), store
-        )
-        for draft in drafts
+        sign_certificate(draft, id_from(print_id, draft["volunteer_id"]), store) for draft in drafts
     ]
     numbers = [certificate["_id"] for certificate in certificates]
     record = Print(_id=print_id, by=by.volunteer_id, at=at, numbers=numbers, skipped=skipped)
     return _save(record, certificates, context)
+
+
+def draft_print(
+    request: PrintRequest, people: Sequence[Document], *, by: Identity, context: Context
+) -> PrintDrafts:
+    """Draft the certificates of people whom the caller may read, without writing anything."""
+    drafts, skipped = _draft_all(_close_period(request, context.today), people, context)
+    printed_by = {"volunteer_id": by.volunteer_id, "name": _get_name(by, context)}
+    return PrintDrafts([{**draft, "printed_by": printed_by} for draft in drafts], skipped)
+
+
+def _close_period(request: PrintRequest, today: date) -> PrintRequest:
+    """Return the request with its last day. Raises CertificatePeriodInvalid."""
+    last = request.last or today
+    DateRange(request.first or last, last).must_be_certifiable(today, has_imports=True)
+    return request._replace(last=last)
 
 
 def _get_name(by: Identity, context: Context) -> str:

@@ -51,6 +51,7 @@ class CertificateRequest(NamedTuple):
     activity_ids: frozenset[str] | None = None
     organisation_id: str | None = None
     show_sex: bool = True
+    fingerprint: str | None = None  # of the preview that she has seen
 
 
 class Issuer(NamedTuple):

@@ -46,6 +46,23 @@ class IssuerNotReplicated(NotYet):
     problem_type = "issuer-on-its-way"
 
 
+class CertificatePreviewOutdated(Conflict):
+    """Raised when the certificates would differ from their preview."""
+
+    zh = "证明内容在预览之后有变动，尚未开具。请重新预览。"
+    en = "The details have changed since the preview, so nothing was issued. Preview them again."
+
+
+class HolderNotInTicket(Invalid):
+    """Raised when a ticket has the ID number of none of the certificates' holders."""
+
+    zh = "所取得的证件号码不属于证明的持有人。请返回，重新申请证件号码。"
+    en = (
+        "None of the ID numbers released belongs to a holder of these certificates. Go back and "
+        "ask for them again."
+    )
+
+
 class NoSuchCertificate(NotFound):
     """Raised when the certificate does not exist or the caller may not see it."""
 

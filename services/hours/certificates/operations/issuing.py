@@ -37,6 +37,7 @@ from services.hours.certificates.domain.lines import (
     certifiable_imports,
 )
 from services.hours.certificates.domain.period import DateRange
+from services.hours.certificates.domain.previews import must_match_preview
 from services.hours.certificates.domain.rate_limits import ISSUE_LIMIT
 from services.hours.certificates.domain.refusals import (
     IssuerNotReplicated,
@@ -48,6 +49,7 @@ from services.hours.context import Context
 from services.hours.ledger.domain.imported import ImportedJournal
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.merges import noticed_id
+from services.hours.replicas.domain import NotActive
 from services.hours.store import Store
 from shared.ids import command_id
 from shared.security.auth import Identity
@@ -63,21 +65,45 @@ def issue_certificates(
 ) -> list[Certificate]:
     """Issue all certificates atomically; retrying the command returns the same ones.
 
-    Raises CertificatePeriodInvalid, NothingToCertify, TooManyServices, IssuerUnprepared (no
-    signatories are set), IssuerNotReplicated (not replicated yet), TooManyCertificates, NotActive.
+    Raises the errors of ``preview_certificates``, CertificatePreviewOutdated, TooManyCertificates.
     """
-    command, at = command_id(), context.clock()
-    if existing := context.store.certificates.issued.list_for_command(command, by.volunteer_id):
+    store = context.store
+    command = command_id()
+    if existing := store.certificates.issued.list_for_command(command, by.volunteer_id):
         return existing
-    today = at.astimezone(context.zone).date()
+    _check_period(request, by, context)
+    count_attempt(ISSUE_LIMIT, by.volunteer_id, store=store, at=context.clock())
+    drafts = _draft_own(request, by, context)
+    must_match_preview(drafts, request.fingerprint)
+    return _save([sign_certificate(draft, command, store) for draft in drafts], store)
+
+
+def preview_certificates(
+    request: CertificateRequest, *, by: Identity, context: Context
+) -> list[Certificate]:
+    """Return the drafts that the request would issue, without writing anything.
+
+    Raises CertificatePeriodInvalid, NothingToCertify, TooManyServices, IssuerUnprepared (no
+    signatories are set), IssuerNotReplicated (not replicated yet), NotActive.
+    """
+    _check_period(request, by, context)
+    return _draft_own(request, by, context)
+
+
+def _check_period(request: CertificateRequest, by: Identity, context: Context) -> None:
     has_imports = bool(context.store.imported.active([by.volunteer_id]))
-    DateRange(request.first, request.last).must_be_certifiable(today, has_imports=has_imports)
-    count_attempt(ISSUE_LIMIT, by.volunteer_id, store=context.store, at=at)
+    days = DateRange(request.first, request.last)
+    days.must_be_certifiable(context.today, has_imports=has_imports)
+
+
+def _draft_own(request: CertificateRequest, by: Identity, context: Context) -> list[Certificate]:
     person = context.store.copies.person(by.volunteer_id)
     if person is None:
         raise IssuerNotReplicated
-    drafts = draft_certificates(request, person, at=at, context=context)
-    return _save([sign_certificate(row, command, context.store) for row in drafts], context.store)
+    drafts = draft_certificates(request, person, at=context.clock(), context=context)
+    if person["status"] != "active":
+        raise NotActive
+    return drafts
 
 
 def draft_certificates(

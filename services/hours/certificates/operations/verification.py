@@ -18,10 +18,9 @@ from services.hours.certificates.domain.certificate import (
     parse_number,
     reversal_ids_for,
 )
-from services.hours.certificates.domain.lines import stated_period
+from services.hours.certificates.domain.printed import printed_fields
 from services.hours.certificates.domain.rate_limits import ISSUE_LIMIT, VERIFY_LIMIT
 from services.hours.certificates.domain.refusals import CertificateNoLongerValid, NoSuchCertificate
-from services.hours.certificates.store.keys import Signer
 from services.hours.context import Context
 from services.hours.ledger.domain.merges import origin_of
 from services.hours.store import Store
@@ -29,34 +28,6 @@ from shared.contracts.activity_fields import WITHHELD_ADDRESS
 from shared.security.auth import Identity
 
 _UNKNOWN: dict[str, Any] = {"state": "unknown", "since": None, "certificate": None}
-_PRINTED_LINE_FIELDS = (
-    "date",
-    "spans",
-    "title",
-    "role",
-    "place",
-    "in_charge",
-    "unit",
-    "minutes",
-    "back_entry",
-    "in_notice",
-)
-# Expose only what is printed: no ids, reasons or account details.
-_PRINTED_FIELDS = (
-    "_id",
-    "language",
-    "from",
-    "to",
-    "issued_on",
-    "person",
-    "issuer",
-    "services",
-    "minutes",
-    "back_minutes",
-    "left_out",
-    "key_id",
-    "text",
-)
 
 
 def check_certificate(number: str, code: str, *, address: str, context: Context) -> dict[str, Any]:
@@ -78,7 +49,7 @@ def check_certificate(number: str, code: str, *, address: str, context: Context)
         state = "superseded" if state == "stands" else state  # the hours are yet to move back
         return {"state": state, "since": since or at, "certificate": None}
     withhold_shelters([certificate], context.store)
-    return {"state": state, "since": since, "certificate": _printed_fields(certificate)}
+    return {"state": state, "since": since, "certificate": printed_fields(certificate)}
 
 
 def withhold_shelters(certificates: Sequence[Certificate], store: Store) -> None:
@@ -117,24 +88,8 @@ def _code_matches(code: str, entered_code: str) -> bool:
     return hmac.compare_digest(code.encode(), entered_code.encode())
 
 
-def _printed_fields(certificate: Certificate) -> dict[str, Any]:
-    printed = {key: certificate[key] for key in _PRINTED_FIELDS}
-    printed["served"] = stated_period(certificate)
-    lines = certificate["services"]
-    printed["services"] = [{key: line[key] for key in _PRINTED_LINE_FIELDS} for line in lines]
-    if "printed_by" in certificate:
-        printed["printed_by"] = certificate["printed_by"]["name"]
-    if "imported" in certificate:
-        printed["imported_minutes"] = certificate["imported_minutes"]
-        printed["imported"] = [
-            {key: value for key, value in line.items() if key != "journal_id"}
-            for line in certificate["imported"]
-        ]
-    return printed
-
-
-def prepare_download(number: str, *, by: Identity, context: Context) -> tuple[Certificate, Signer]:
-    """Return the certificate to render and its issuer's current signing key.
+def prepare_download(number: str, *, by: Identity, context: Context) -> Certificate:
+    """Return the certificate to render.
 
     Only the holder may download it (order 67, article 17).
 
@@ -147,4 +102,4 @@ def prepare_download(number: str, *, by: Identity, context: Context) -> tuple[Ce
     if not is_valid(certificate, context.store):
         raise CertificateNoLongerValid
     withhold_shelters([certificate], context.store)
-    return certificate, context.store.keys.signer(certificate["issuer_id"])
+    return certificate

@@ -32,6 +32,28 @@ ROUTES = {
         [401, 201, 409, 409, 409, 409, 409, 409, 201],
         {"from": "2026-05-01", "to": "{today}"},
     ),
+    "previewing certificates": Route(
+        "POST",
+        "/api/v1/certificates/preview",
+        [401, 200, 409, 409, 409, 409, 409, 409, 200],
+        {"from": "2026-05-01", "to": "{today}"},
+    ),
+    "previewing a print": Route(
+        "POST",
+        "/api/v1/certificates/prints/preview",
+        [401, 403, 403, 403, 403, 200, 403, 200, 200],
+        {"volunteer_ids": [VOLUNTEER]},
+    ),
+    # No role replaces a ticket. certificates/test_id_numbers.py sends real ones.
+    "my certificate with my ID number": Route(
+        "POST", "/api/v1/certificates/{number}.pdf", [401, *[422] * 8], {"identity_ticket": "x"}
+    ),
+    "a print with ID numbers": Route(
+        "POST",
+        "/api/v1/certificates/prints/{print_id}.pdf",
+        [401, 403, 403, 403, 403, 422, 422, 422, 422],
+        {"identity_ticket": "x"},
+    ),
     "my certificates": Route(
         "GET", "/api/v1/certificates", [401, 200, 200, 200, 200, 200, 200, 200, 200]
     ),

@@ -13,7 +13,10 @@ from services.hours.store import Store
 from shared.ids import id_from
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
+from shared.security.auth import Identity
+from shared.security.identity_tickets import IdentityNumber, Purpose, sign_ticket
 from tests.integration.hours.service import HoursService
+from tests.pages import open_browser
 from tests.unit.hours.attendances import VOLUNTEER, attendance
 
 COUNTY, TOWN, OTHER = "c" * 24, "e" * 24, "f" * 24
@@ -22,6 +25,7 @@ PATHS = {COUNTY: f"/{COUNTY}/", TOWN: f"/{COUNTY}/{TOWN}/", OTHER: f"/{COUNTY}/{
 NAMES = {COUNTY: "青云县妇女联合会", TOWN: "城东街道妇女联合会", OTHER: "城西街道妇女联合会"}
 SIGNATORIES = {"responsible": "陈月华", "handler": "李敏", "contact": "人民路 12 号，0571-88001234"}
 MAY = {"from": "2026-05-01", "to": "2026-05-31"}
+ID_NUMBER = "11010519491231002X"
 URL = "https://zhiyuan.example.cn"
 
 
@@ -33,6 +37,7 @@ class CertificateClient:
     store: Store
     api: FlaskClient
     bearer: Callable[..., dict[str, str]]
+    token_private_key: str
 
     def credit_attendance(
         self, *, name: str = "1", day: int = 0, unit: str = TOWN, **more: Any
@@ -58,6 +63,18 @@ class CertificateClient:
     def download(self, number: str, by: str = VOLUNTEER) -> TestResponse:
         return self.api.get(f"/api/v1/certificates/{number}.pdf", headers=self.bearer(by))
 
+    def sign_ticket(
+        self, *, by: str = VOLUNTEER, holder: str = VOLUNTEER, purpose: Purpose = "certificate"
+    ) -> str:
+        """Return a ticket for ID_NUMBER, as the volunteers service signs it."""
+        return sign_ticket(
+            {holder: IdentityNumber("resident_card", ID_NUMBER)},
+            purpose=purpose,
+            by=Identity(by, "V1"),
+            private_key=self.token_private_key,
+            at=self.service.clock(),
+        )
+
     def verify(self, certificate: dict[str, Any], code: str | None = None) -> dict[str, Any]:
         response = self.api.get(
             f"/api/v1/certificates/{certificate['number']}/check",
@@ -67,6 +84,13 @@ class CertificateClient:
         body = response.get_json()
         assert isinstance(body, dict)
         return body
+
+    def browse(self, headers: dict[str, str]) -> Any:
+        """Return a browser, over HTTPS like URL, of the person whom the headers sign in."""
+        token = headers["Authorization"].removeprefix("Bearer ")
+        browser = open_browser(self.api.application, token)
+        browser.extra_environ["wsgi.url_scheme"] = "https"
+        return browser
 
     def coordinator(self, path: str = PATHS[COUNTY]) -> dict[str, str]:
         """Headers of a coordinator."""

@@ -45,7 +45,10 @@ def certificates_app(hours_database: Db, mongo_uri: str, token_keys: tuple[str, 
 
 @pytest.fixture
 def client(
-    service: HoursService, certificates_app: SharedApp, bearer: Callable[..., dict[str, str]]
+    service: HoursService,
+    certificates_app: SharedApp,
+    bearer: Callable[..., dict[str, str]],
+    token_keys: tuple[str, str],
 ) -> CertificateClient:
     """Replicate the organisations and volunteers, and set the county's signatories."""
     service.replicate(OrganisationChanged, *(organisation(NAMES[key], PATHS[key]) for key in PATHS))
@@ -57,7 +60,7 @@ def client(
     _publish(service)
     api = certificates_app.on(web_store(service.database), service.clock).test_client()
     certificate_client = CertificateClient(
-        service, Store(service.database, SETTINGS.master_keys), api, bearer
+        service, Store(service.database, SETTINGS.master_keys), api, bearer, token_keys[0]
     )
     assert certificate_client.set_signatories().status_code == 200
     return certificate_client

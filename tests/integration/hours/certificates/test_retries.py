@@ -4,8 +4,8 @@
 again with the same idempotency key. It returns each attempt's response and database contents.
 
 COMMANDS maps a route to (how it is idempotent, a function that prepares the call). "id" means
-that the record's id derives from the key, "mark" that the record stores the command's id. A Call
-is (path, body, headers).
+that the record's id derives from the key, "mark" that the record stores the command's id, and
+"reads" that only the rate limit and the access log change. A Call is (path, body, headers).
 """
 
 from collections.abc import Callable
@@ -44,6 +44,29 @@ def print_for_volunteer(client: CertificateClient) -> Call:
     return "/certificates/prints", {"volunteer_ids": [VOLUNTEER]}, coordinator
 
 
+def preview(client: CertificateClient) -> Call:
+    path, body, who = make(client)
+    return f"{path}/preview", body, who
+
+
+def preview_print(client: CertificateClient) -> Call:
+    path, body, who = print_for_volunteer(client)
+    return f"{path}/preview", body, who
+
+
+def download(client: CertificateClient) -> Call:
+    client.credit_attendance()
+    path = f"/certificates/{client.issue()['number']}.pdf"
+    return path, {"identity_ticket": client.sign_ticket()}, client.bearer(VOLUNTEER)
+
+
+def download_print(client: CertificateClient) -> Call:
+    path, body, who = print_for_volunteer(client)
+    record = client.api.post(f"/api/v1{path}", json=body, headers=who).get_json()
+    ticket = client.sign_ticket(by=LEADER)
+    return f"{path}/{record['print_id']}.pdf", {"identity_ticket": ticket}, who
+
+
 def name_issuer(client: CertificateClient) -> Call:
     return f"/certificates/issuers/{TOWN}", SIGNATORIES, client.coordinator()
 
@@ -52,6 +75,10 @@ def name_issuer(client: CertificateClient) -> Call:
 COMMANDS: dict[str, tuple[str, Callable[[CertificateClient], Call]]] = {
     "POST /certificates": ("id", make),
     "POST /certificates/prints": ("id", print_for_volunteer),
+    "POST /certificates/preview": ("reads", preview),
+    "POST /certificates/prints/preview": ("reads", preview_print),
+    "POST /certificates/<number>.pdf": ("reads", download),
+    "POST /certificates/prints/<print_id>.pdf": ("reads", download_print),
     "POST /certificates/<number>/revoke": ("mark", revoke),
     "PUT /certificates/issuers/<organisation_id>": ("mark", name_issuer),
 }
@@ -65,5 +92,7 @@ def test_retry_returns_the_first_response(client: CertificateClient, line: str) 
         url, method = f"/api/v1{path}", line.split(" ")[0]
         return client.api.open(url, method=method, json=body, headers=who | key)
 
-    first, again = retry_after_crash(send, client.service.database, client.service.clock)
+    noted = ("knocks", "reads") if COMMANDS[line][0] == "reads" else ()
+    service = client.service
+    first, again = retry_after_crash(send, service.database, service.clock, noted=noted)
     assert again == first
