@@ -22,7 +22,7 @@ class PdfDocument(FPDF):
         super().__init__(format="A4", enforce_compliance="PDF/A-2B" if archival else None)
         self.fonts[FONT] = face = typeface(serif=serif)
         self._known = face.cmap
-        self._widths = face.cw
+        self._glyph_widths = face.cw
         self.set_margins(MARGIN, MARGIN, MARGIN)
         self.c_margin = 0
         self.set_auto_page_break(False)
@@ -60,7 +60,7 @@ class PdfDocument(FPDF):
 
     def measure(self, text: str, size: float) -> float:
         """Return the width of drawable text in type of ``size`` points."""
-        return sum(self._widths[ord(character)] for character in text) * size / 1000 / self.k
+        return sum(self._glyph_widths[ord(character)] for character in text) * size / 1000 / self.k
 
     def wrap(
         self, text: str, size: float, width: float, *, max_lines: int | None = None
