@@ -32,6 +32,7 @@ from services.hours.certificates.operations.verification import check_certificat
 from services.hours.certificates.views.issued import list_issued
 from services.hours.certificates.views.listing import (
     activities_to_certify,
+    default_start,
     list_own_certificates,
     start_of_imports,
 )
@@ -104,10 +105,9 @@ def volunteer_pages(context: Context) -> Pages:
     @allow("volunteer")
     def create_certificates() -> Response:
         """Preview or create certificates for a chosen period and selection of activities."""
-        today = context.today
-        first, last = _requested_period(today)
+        first, last = _requested_period(context)
         form = Form({"from": first, "to": last, "language": language(), "show_sex": True})
-        activities = _certifiable_activities(form, context)
+        activities = _certifiable_activities(form, (first, last), context)
 
         step = request.form.get("step", "issue") if form.sent and not form.errors else None
 
@@ -179,16 +179,18 @@ def show_preview(
     )
 
 
-def _requested_period(today: date) -> tuple[str, str]:
-    """Return the unparsed start and end dates, defaulting to the year to date."""
-    first = request.values.get("from") or date(today.year, 1, 1).isoformat()
-    return first, request.values.get("to") or today.isoformat()
+def _requested_period(context: Context) -> tuple[str, str]:
+    """Return the unparsed start and end dates, by default from ``default_start`` to today."""
+    first = request.values.get("from") or default_start(current().volunteer_id, context=context)
+    return str(first), request.values.get("to") or context.today.isoformat()
 
 
-def _certifiable_activities(form: Form, context: Context) -> list[dict[str, Any]]:
+def _certifiable_activities(
+    form: Form, period: tuple[str, str], context: Context
+) -> list[dict[str, Any]]:
     """Return the activities that can be certified, or add a form error if the period is invalid."""
     days: list[date] = []
-    for name, text in zip(("from", "to"), _requested_period(context.today), strict=True):
+    for name, text in zip(("from", "to"), period, strict=True):
         try:
             days.append(date.fromisoformat(text))
         except ValueError:

@@ -100,6 +100,15 @@ def activities_to_certify(
     return sorted(activities.values(), key=lambda line: line["day"] or date.min, reverse=True)
 
 
+def default_start(volunteer_id: str, *, context: Context) -> date:
+    """Return 1 January of this year, or of last year until she has hours in this one."""
+    today = context.today
+    this_year = DateRange(date(today.year, 1, 1), today)
+    if activities_to_certify(volunteer_id, this_year, today, context=context):
+        return this_year.first
+    return date(today.year - 1, 1, 1)
+
+
 def start_of_imports(volunteer_id: str, *, context: Context) -> date | None:
     """Return a first day from which a certificate covers all imported hours, if there are any."""
     return min(map(first_imported_day, context.store.imported.active([volunteer_id])), default=None)

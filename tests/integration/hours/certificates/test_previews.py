@@ -117,6 +117,17 @@ def test_page_previews_in_the_words_of_the_pdf_and_keeps_her_choices(
     assert "性别" not in printed
 
 
+def test_form_offers_last_years_hours_until_she_has_some_this_year(
+    client: CertificateClient,
+) -> None:
+    client.credit_attendance()
+    browser = client.browse(client.bearer(VOLUNTEER))
+    for days in (0, 45):  # 21 November 2026, and 5 January 2027
+        client.service.clock.advance(days=days)
+        form = form_with(browser.get("/my/certificates/new"), "show_sex")
+        assert form["from"].value == "2026-01-01"
+
+
 def test_counters_page_names_who_is_left_out_and_issues_what_it_showed(
     client: CertificateClient,
 ) -> None:
