@@ -56,6 +56,13 @@ HOW_TOS = (
     Shot("report-an-incident", "volunteer", "/desk/incidents/new", "textarea"),
     Shot("publish-an-activity", "organiser", "/organise?all=1", _MAIN_ACTION),
     Shot("share-a-poster", "organiser", "/organise/{coming}", _link("/poster")),
+    Shot(
+        "write-a-bulletin",
+        "coordinator",
+        "/organise/past?all=1",
+        "form[action='/organise/bulletins'] button",
+        (_link("/archive"),),
+    ),
     Shot("start-now", "organiser", "/organise/now", "textarea"),
     Shot("decide-applications", "coordinator", "/organise/{selective}?tab=people", "td button"),
     Shot("fill-a-shift", "coordinator", "/office/schedule?shift={short_shift}"),

@@ -13,6 +13,9 @@ from services.activities.attendance.api import check_ins
 from services.activities.attendance.pages import check_in, correction, dashboard
 from services.activities.back_entries import api as back_entries_api
 from services.activities.browsing import pages as browsing_pages
+from services.activities.bulletins import api as bulletins_api
+from services.activities.bulletins.pages import bulletin as bulletin_pages
+from services.activities.bulletins.pages import listing as bulletin_lists
 from services.activities.calendar_feed import api as calendar_api
 from services.activities.calendar_feed.pages import feed
 from services.activities.closing.api import archive as closing_api
@@ -139,6 +142,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         publishing_api.preview_blueprint(context),
         publishing_api.picture_blueprint(context),
         posters_api.blueprint(context),
+        bulletins_api.blueprint(context),
         rotas_api.blueprint(context),
         sign_ups.form_blueprint(context),
         sign_ups.companion_blueprint(context),
@@ -207,6 +211,8 @@ def page_blueprints(context: Context) -> list[Pages]:
         summary.pages(context),
         correction.pages(context),
         archive.pages(context),
+        bulletin_lists.pages(context),
+        bulletin_pages.pages(context),
         annual_archives_pages.pages(context),
         voiding_pages.pages(context),
         import_export_pages.pages(context),

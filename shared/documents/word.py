@@ -18,6 +18,7 @@ from shared.documents.tables import (
 from shared.documents.titles import break_title
 from shared.parsing.text import clean_text
 
+DOCX_TYPE = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 _MARGINS_MM = (37, 35, 28, 26)  # top, bottom, left, right
 _LANDSCAPE_MARGINS_MM = (25, 22, 18, 18)  # wide tables need the room
 _BODY_SIZE, _LINE = 16, 28.9  # in points: 22 lines to a page

@@ -227,7 +227,13 @@ _ACTIVITIES = Section(
             _unlisted("/office/activities/import", "导入活动", "Import activities"),
         ),
         _tab("/organise/to-close", "待结项", "To close", "organiser"),
-        _tab("/organise/past", "往期", "Past", "organiser"),
+        _tab(
+            "/organise/past",
+            "往期",
+            "Past",
+            "organiser",
+            _unlisted("/organise/bulletins", "简报", "Bulletins", "organiser"),
+        ),
         _tab_of(
             _VENUES,
             _unlisted("/desk/places/import", "导入阵地", "Import venues"),

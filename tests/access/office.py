@@ -51,6 +51,7 @@ _ACTIONS = (
     *("custom_registers.add_row", "custom_registers.import_row"),
     *("venues.define_type", "monitoring.monitor_indicator"),
     *("batches.leave_shift_unrecorded", "batches.submit_batch"),
+    "bulletins.issue_bulletin",
 )
 _CHOICES = {
     "custom_registers.add_row": {"organisation": "Hill Village", "person": "Mei"},

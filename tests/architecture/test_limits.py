@@ -10,6 +10,7 @@ from collections import Counter
 import pytest
 
 from services.activities.attendance.api.schemas import MAX_ROLL_CALL_ROWS
+from services.activities.bulletins.domain import records as bulletins
 from services.activities.duties.domain import days_off, filling, pattern
 from services.activities.duties.operations.months import MAX_SEATS
 from services.activities.duties.views import sheet_picture
@@ -88,6 +89,7 @@ LIMITS = {
         messages_domain.MAX_RECIPIENTS,
         OWN.messages_a_day,
     ],
+    "[Bulletin](bulletins.md)": [bulletins.MAX_ACTIVITIES, bulletins.MAX_PHOTOS],
     "Photos per activity": [OWN.photos],
     "Roll call request": [MAX_ROLL_CALL_ROWS, MAX_TAPS],
     "Roster export": [OWN.export_rows],

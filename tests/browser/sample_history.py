@@ -92,6 +92,9 @@ def _finished_shift(office: SampleOffice) -> Plain:
     line = office.get("hours/me/statement", volunteer)["items"][0]
     office.known["journal_id"] = line["journal_id"]
     office.known["attendance_id"] = line["attendance_id"]
+    chosen = {"activity_ids": [over["activity_id"]]}
+    bulletin = office.post("activities/bulletins", chosen, office.organiser)
+    office.known["bulletin_id"] = bulletin["bulletin_id"]
     return over
 
 

@@ -37,6 +37,7 @@ _RECORDS = {
     "attendance_id": "hours.journals",
     "finding_id": "hours.findings",
     "trial_id": "hours.trials",
+    "bulletin_id": "activities.bulletins",
     "news_id": "activities.news",
     "picture_id": "activities.pictures",
     **{

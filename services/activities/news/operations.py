@@ -23,6 +23,7 @@ class WriteNews:
     """A news item to save. ``picture`` is an optional upload; ``shown_from`` defaults to now.
 
     ``about`` is the picture's alternative text. ``news_id`` is given when editing.
+    ``key`` is the id for a new item, if it is not to be derived from the command.
     """
 
     title: str
@@ -31,6 +32,7 @@ class WriteNews:
     shown_from: datetime | None = None
     picture: bytes = b""
     news_id: str | None = None
+    key: str | None = None
 
 
 def write_news(command: WriteNews, *, by: Identity, context: Context) -> str:
@@ -40,9 +42,10 @@ def write_news(command: WriteNews, *, by: Identity, context: Context) -> str:
     """
     store, now = context.store.news, context.clock()
     picture = resize_photo(command.picture, LONGEST_SIDE, "picture")[0] if command.picture else None
-    before = (
-        _get_editable_news(command.news_id, by, context) if command.news_id else _new_news_item(by)
-    )
+    if command.news_id:
+        before = _get_editable_news(command.news_id, by, context)
+    else:
+        before = _new_news_item(command.key or command_id(), by)
     texts = {"title": command.title, "text": command.text, "about": command.about}
     shown_from = command.shown_from or before.get("shown_from", now)
     news = {**before, **texts, "shown_from": shown_from, "by": by.volunteer_id, "at": now}
@@ -65,11 +68,11 @@ def _get_editable_news(news_id: str, by: Identity, context: Context) -> Document
     return news
 
 
-def _new_news_item(by: Identity) -> Document:
+def _new_news_item(news_id: str, by: Identity) -> Document:
     path = min(by.paths("coordinator"), key=len)
     organisation_id = path.strip("/").rpartition("/")[2]
     return {
-        "_id": command_id(),
+        "_id": news_id,
         "organisation_id": organisation_id,
         "organisation_path": path,
         "taken_back": False,

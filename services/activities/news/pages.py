@@ -8,7 +8,13 @@ from marshmallow import fields, validate
 
 from services.activities.context import Context
 from services.activities.news import views as news_views
-from services.activities.news.domain import DEFAULT_ILLUSTRATION, ILLUSTRATIONS
+from services.activities.news.domain import (
+    DEFAULT_ILLUSTRATION,
+    ILLUSTRATIONS,
+    MAX_ABOUT,
+    MAX_TEXT,
+    MAX_TITLE,
+)
 from services.activities.news.operations import (
     WriteNews,
     change_picture,
@@ -117,9 +123,9 @@ def _serve_picture(data: bytes | None, size: PreviewSize | None = None) -> Respo
 class NewsPage(Input):
     """The news form. Its image is uploaded as a separate file field."""
 
-    title = Text(required=True, max=60)
-    text = Prose(required=True, max=3000)
-    about = Text(load_default="", min=0, max=100)
+    title = Text(required=True, max=MAX_TITLE)
+    text = Prose(required=True, max=MAX_TEXT)
+    about = Text(load_default="", min=0, max=MAX_ABOUT)
     shown_from = Instant(load_default=None, allow_none=True)
 
 

@@ -76,6 +76,7 @@ class ActivityHeader(NamedTuple):
     subtitle: str
     primary: Action | None
     edit_url: str
+    reported_id: str  # the activity's id, if the caller can write a bulletin about it
     more: list[Action]
     confirmations: list[Confirmation]
     cancellations: list[Action]
@@ -171,11 +172,23 @@ def _build_header(activity: Activity, tab: str, context: Context) -> ActivityHea
         subtitle=" · ".join(filter(None, (period, activity["address"]))),
         primary=primary,
         edit_url=f"{state.url}/edit" if is_editable else "",
+        reported_id=activity["_id"] if state.manages and _has_taken_place(state) else "",
         more=[action for action in _more_actions(state) if action != primary],
         confirmations=_confirmations(state) if state.manages else [],
         cancellations=_cancellations(state),
         tabs=tabs,
     )
+
+
+def _has_taken_place(state: _Situation) -> bool:
+    """Return whether a shift is over, which for a duty's day must also have been staffed."""
+    activity = state.activity
+    if "duty_id" in activity and not activity.get("staffed_shift_ids"):
+        return False
+    is_partly_over = any(
+        row["cancelled"] is None and row["end"] <= state.now for row in state.shifts
+    )
+    return state.stage in ("ended", "closed") or (state.is_open and is_partly_over)
 
 
 def _primary_action(state: _Situation) -> Action | None:

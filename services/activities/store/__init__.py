@@ -11,6 +11,7 @@ from services.activities.attendance.store.attendance import Attendance
 from services.activities.attendance.store.on_site import OnSite
 from services.activities.back_entries.store import BATCHES, BackEntries
 from services.activities.browsing.store import Programme
+from services.activities.bulletins.store import Bulletins, BulletinSources
 from services.activities.closing.store.endings import Endings
 from services.activities.closing.store.photos import Photos
 from services.activities.courses.store import Learners
@@ -129,6 +130,8 @@ class Store:
         self.turnout = Turnout(database)
         self.voiding = Voiding(database)
         self.news = News(database)
+        self.bulletins = Bulletins(database)
+        self.bulletin_sources = BulletinSources(database)
 
     def prepare(self) -> None:
         """Migrate the database to this release's schema. Idempotent."""

@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 
 from services.activities.attendance.store import attendance
 from services.activities.back_entries import store as back_entries_store
+from services.activities.bulletins import store as bulletins_store
 from services.activities.closing.store import endings
 from services.activities.closing.store import photos as closing_store
 from services.activities.courses import store as courses_store
@@ -132,6 +133,7 @@ FORMAT = Format(
         attachments.indexes(closing_store.FILES),
         back_entries_store.INDEXES,
         news_store.INDEXES,
+        bulletins_store.INDEXES,
         shelters_store.INDEXES,
         turnout_store.INDEXES,
         kiosks_store.INDEXES,

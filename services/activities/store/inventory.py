@@ -154,6 +154,7 @@ INVENTORY = Inventory(
             on_merge="stay",
         ),
         derived("attendance_batches", "submitted_by"),
+        derived("bulletins", "issued_by"),
         derived("generations", "_id"),
         derived("activities", "person_in_charge_id"),
         derived("duties", "person_in_charge_id"),
@@ -179,7 +180,7 @@ INVENTORY = Inventory(
     ),
     located=(
         *located("custom", "published_powers"),  # published again when it differs
-        *located("rewrite", "activities", "cases", "duties", "news"),
+        *located("rewrite", "activities", "bulletins", "cases", "duties", "news"),
         Located("sign_ups", "rewrite", ancestors="organisation_ids"),
         *located("custom", "series", "shift_turnout"),  # turnout/operations.py
         Located("looks", "rewrite", path="scope"),
@@ -204,6 +205,7 @@ INVENTORY = Inventory(
         "counting_rules",
         "duty_locks",
         "identity_rule",
+        "bulletins",
         "published_powers",
         "remembered_names",
         *("agreement_acceptances", "api_keys", "cases", "invitations", "kiosk_attempts"),

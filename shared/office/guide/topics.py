@@ -32,6 +32,8 @@ TOPICS = {
     "/organise/*/*": Topic("organisers"),
     "/organise/*/rota": Topic("plan-a-month-of-duty"),
     "/organise/unassigned": Topic("settings", "Powers"),
+    "/organise/bulletins": Topic("write-a-bulletin"),
+    "/organise/bulletins/*": Topic("write-a-bulletin"),
     "/organise/held": Topic("add-a-back-entry"),
     "/organise/past": Topic("organisers", "Correct a mistake"),
     "/office/activities/import": Topic("lists", "Activities"),

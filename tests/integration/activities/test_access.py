@@ -12,6 +12,7 @@ import pytest
 
 from shared.ids import new_id
 from tests.databases import build_once
+from tests.integration.activities.bulletins.commands import log_activity, start
 from tests.integration.activities.commands import log_past_activity, start_now
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.kiosks.builders import VENUE, add_kiosk
@@ -127,6 +128,15 @@ TABLE = {
     "GET /activities/{published}/photos": "-xxxooo",
     "GET /activities/{published}/photos/{photo}": "-xxxooo",
     "DELETE /activities/{published}/photos/{photo}": "-xxxooo",
+    "PUT /activities/{published}/co-hosts": "-xxxooo",
+    "POST /activities/bulletins": "-xxxooo",
+    "GET /activities/bulletins": "-xxxooo",
+    "GET /activities/bulletins/{bulletin}": "-xxxooo",
+    "PATCH /activities/bulletins/{bulletin}": "-xxxooo",
+    "POST /activities/bulletins/{bulletin}/issue": "-xxxooo",
+    "GET /activities/bulletins/{bulletin}/bulletin.docx": "-xxxooo",
+    "PUT /activities/bulletins/{bulletin}/news": "-xxxxoo",
+    "DELETE /activities/bulletins/{bulletin}": "-xxxooo",
     "GET /today/activities": "-xxoooo",
     "GET /search/activities": "-xxoooo",
     "GET /schedule": "-xxxooo",
@@ -152,6 +162,7 @@ TABLE = {
     "POST /imports/activities/{job}/decision": "-xxxxoo",
 }
 QUERIES = {
+    "/activities/bulletins": f"?organisation_id={TOWN}",
     "/overview/turnout": f"?organisation_id={TOWN}",
     "/schedule": f"?from=2026-11-01T00:00:00Z&to=2026-12-01T00:00:00Z&organisation_id={TOWN}",
     "/search/activities": "?word=a",
@@ -186,6 +197,7 @@ class Scene:
             "attendance": self._attend(service),
             "job": self._import(service),
             "photo": PHOTO,
+            "bulletin": start(service, log_activity(service))["bulletin_id"],
             "kiosk": add_kiosk(service)["kiosk_id"],
             "person": person,
             "view": "9d" * 12,
@@ -279,6 +291,10 @@ BODIES: dict[str, Callable[[ActivitiesService], Any]] = {
     "POST /activities/now": lambda service: start_now(service).body,
     "POST /activities/held": lambda service: log_past_activity(service).body,
     "PUT /activities/{published}/belongs-to": lambda _: {"belongs_to": []},
+    "PUT /activities/{published}/co-hosts": lambda _: {"co_hosts": []},
+    "POST /activities/bulletins": lambda service: {"activity_ids": [log_activity(service)]},
+    "PATCH /activities/bulletins/{bulletin}": lambda _: {"number": 2},
+    "PUT /activities/bulletins/{bulletin}/news": lambda _: {},
     "PATCH /activities/{draft}": lambda _: {"title": "新名称"},
     "PATCH /activities/{draft}/series": lambda _: {"title": "新名称"},
     "POST /activities/{draft}/effects": lambda _: {"title": "新名称"},

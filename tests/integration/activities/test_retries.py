@@ -16,6 +16,7 @@ from PIL import Image
 from services.activities.rosters.store.access_log import COLLECTION as ACCESS_LOG
 from services.activities.wsgi import create
 from shared.web import idempotency
+from tests.integration.activities.bulletins import commands as bulletins
 from tests.integration.activities.commands import (
     Call,
     accept,
@@ -174,6 +175,12 @@ COMMANDS: dict[str, tuple[str, list[Callable[[ActivitiesService], Call]]]] = {
     "DELETE /sign-ups/<sign_up_id>/stand-in-offer": ("mark", [withdraw_offer]),
     "POST /shifts/<shift_id>/stand-in-offers/<offer_id>/take": ("mark", [take_place]),
     "POST /shifts/<shift_id>/pairs/<volunteer_id>/check": ("mark", [open_pair_check]),
+    "PUT /activities/<activity_id>/co-hosts": ("mark", [bulletins.name_co_hosts]),
+    "POST /activities/bulletins": ("id", [bulletins.start_bulletin]),
+    "PATCH /activities/bulletins/<bulletin_id>": ("mark", [bulletins.change_bulletin]),
+    "POST /activities/bulletins/<bulletin_id>/issue": ("mark", [bulletins.issue_bulletin]),
+    "PUT /activities/bulletins/<bulletin_id>/news": ("mark", [bulletins.publish_news]),
+    "DELETE /activities/bulletins/<bulletin_id>": ("itself", [bulletins.delete_bulletin]),
     "POST /schedule/duties": ("id", [duties.create_duty]),
     f"PATCH {DUTY}": ("mark", [duties.change_duty]),
     f"POST {DUTY}/end": ("mark", [duties.end_duty]),

@@ -16,22 +16,27 @@ from services.activities.closing.operations.archive import (
     save_activity_results,
     save_activity_summary,
 )
+from services.activities.closing.operations.co_hosts import save_co_hosts
 from services.activities.closing.views import archive as closing_views
 from services.activities.context import Context
-from services.activities.programme.api import ActivityAnswer, optional_revision
+from services.activities.programme.api import ActivityAnswer, CoHostNames, optional_revision
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.views import serialise_activity
+from services.activities.programme.views import get_managed_activity, serialise_activity
 from shared.imports.http import File, Routes
 from shared.json_types import JsonDict
 from shared.pictures import MAX_BYTES
 from shared.web import allow, current, sends
 from shared.web.openapi import documents_if_match
-from shared.web.revisions import etag
+from shared.web.revisions import etag, if_match
 from shared.web.schemas import Input, Instant, Prose, Text, WholeNumber
 
 
 class SummaryInput(Input):
     summary = Prose(required=True, max=5000, min=0)
+
+
+class CoHostsInput(Input):
+    co_hosts = CoHostNames(required=True)
 
 
 class ResultsInput(Input):
@@ -167,4 +172,18 @@ def blueprint(context: Context) -> Blueprint:
         response = serialise_activity(activity, context.store)
         return response, 200, etag(response)
 
+    _add_co_hosts_route(routes, context)
     return routes
+
+
+def _add_co_hosts_route(routes: Blueprint, context: Context) -> None:
+    @routes.put("/<string:activity_id>/co-hosts")
+    @allow("organiser")
+    @routes.arguments(CoHostsInput())
+    @routes.response(200, ActivityAnswer())
+    @if_match(lambda key: get_managed_activity(key, current(), store=context.store))
+    def update_co_hosts(body: JsonDict, activity_id: str) -> Any:
+        """Replace the co-hosts of a published, ended or closed activity."""
+        activity = save_co_hosts(activity_id, body["co_hosts"], current(), context=context)
+        response = serialise_activity(activity, context.store)
+        return response, 200, etag(response)

@@ -4,13 +4,14 @@ from typing import Any
 
 from flask import Response, request
 
-from services.activities.closing.api.archive import SummaryInput
+from services.activities.closing.api.archive import CoHostsInput, SummaryInput
 from services.activities.closing.operations.archive import (
     SaveSummary,
     save_activity_results,
     save_activity_summary,
 )
 from services.activities.closing.operations.closing import CloseActivity, close_activity
+from services.activities.closing.operations.co_hosts import save_co_hosts
 from services.activities.closing.pages.results_form import parse_results, results_form_values
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle
@@ -18,7 +19,8 @@ from services.activities.programme.domain.records import Activity
 from services.activities.programme.pages import show_activity_tab
 from services.activities.programme.views import get_managed_activity
 from shared.json_types import JsonDict
-from shared.pages import EditForm, Form, Pages, done
+from shared.pages import EditForm, Form, Pages, done, t
+from shared.parsing.cells import join_list
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 
@@ -27,6 +29,7 @@ def pages(context: Context) -> Pages:
     """Build the pages. A person in charge without a role can do everything except close."""
     routes = Pages("closing", __name__, url_prefix="/organise")
     _add_closing_routes(routes, context)
+    _add_co_hosts_route(routes, context)
     return routes
 
 
@@ -48,6 +51,8 @@ def render_page(activity_id: str, context: Context, *, form: Form | None = None)
         form=form or Form(),
         summary=form if "summary" in request.form else _archive_form(activity),
         results=form if "guests" in request.form else _archive_form(activity),
+        co_hosts=form if "co_hosts" in request.form else _co_hosts_form(activity),
+        can_name_co_hosts=manages and activity["status"] != "cancelled",
         caption_form=caption_form,
         has_started=bool(activity["starts_at"] and activity["starts_at"] <= now),
         is_editable=is_editable,
@@ -59,6 +64,28 @@ def render_page(activity_id: str, context: Context, *, form: Form | None = None)
 
 def caption_form(photo: JsonDict, *, sent: bool = False) -> EditForm:
     return EditForm({"about": photo["about"]}, photo["_id"], sent=sent)
+
+
+def _co_hosts_form(activity: Activity, *, sent: bool = False) -> EditForm:
+    names = join_list(activity.get("co_hosts", []), t("、", ", "))
+    return EditForm({"co_hosts": names}, record=activity, sent=sent)
+
+
+def _add_co_hosts_route(routes: Pages, context: Context) -> None:
+    @routes.post("/<string:activity_id>/co-hosts")
+    @allow("organiser")
+    def name_co_hosts(activity_id: str) -> Any:
+        lock_for_edit(activity_id)
+        activity = get_managed_activity(activity_id, current(), store=context.store)
+        form = _co_hosts_form(activity, sent=True)
+
+        def save() -> Activity:
+            names = form.load(CoHostsInput())["co_hosts"]
+            return save_co_hosts(activity_id, names, current(), context=context)
+
+        if not form.attempt(save):
+            return render_page(activity_id, context, form=form)
+        return done(f"/organise/{activity_id}/summary", "协办单位已保存。", "Co-hosts saved.")
 
 
 def _archive_form(activity: Activity, *, sent: bool = False) -> EditForm:

@@ -5,16 +5,15 @@ import io
 from flask import Response
 
 from shared.documents.tables import Table
-from shared.documents.word import OfficialDocument
+from shared.documents.word import DOCX_TYPE, OfficialDocument
 from shared.parsing.text import clean_text
 from shared.web.files import FileName, serve_file
 
 _MAX_PRINTED_TITLE = 120  # Excel allows 255 characters in a page header, and "&" takes two
 
-_OFFICE = "application/vnd.openxmlformats-officedocument"
 MIME_TYPES = {
-    "docx": f"{_OFFICE}.wordprocessingml.document",
-    "xlsx": f"{_OFFICE}.spreadsheetml.sheet",
+    "docx": DOCX_TYPE,
+    "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
 }
 
 

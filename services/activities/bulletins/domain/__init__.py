@@ -1,0 +1,1 @@
+"""The records, wording and privacy rules of bulletins."""

@@ -1,0 +1,174 @@
+"""The facts that a bulletin states about an activity. An unknown fact is empty or zero."""
+
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime, time, timedelta, tzinfo
+
+from services.activities.programme.domain.courses import lessons
+from services.activities.programme.domain.held_dates import get_held_dates
+from services.activities.programme.domain.records import Activity, Shift
+from services.activities.programme.domain.role_credits import SERVICE, TRAINING, get_credit_type
+from services.activities.programme.domain.validation import span
+from services.activities.sign_ups.domain.records import SignUp
+from shared.contracts.activity_fields import is_withheld
+
+_NO_PLACE = frozenset(("无", "待定", "另行通知", "不详", "见通知", "-", "—", "/", "tbd", "tba"))
+_DAY_PARTS = (
+    ("morning", time(5), time(12, 30)),
+    ("afternoon", time(12), time(18, 30)),
+    ("evening", time(17, 30), time.max),
+)
+_INSTANT = timedelta(seconds=1)
+
+
+@dataclass(frozen=True, slots=True)
+class Turnout:
+    """The people who took part, and what they achieved."""
+
+    volunteer_ids: frozenset[str] = frozenset()
+    head_count: int = 0  # attendances that an imported register gives without names
+    learner_ids: frozenset[str] = frozenset()
+    minutes: int = 0  # credited by the ledger
+    uncredited: int = 0  # volunteers with attendance that it has not credited yet
+    guests: int = 0
+    goods: Mapping[str, int] = field(default_factory=dict)
+    fen: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class Volunteers:
+    """A description of the volunteers. ``villages`` is empty unless each has one."""
+
+    are_women: bool = False
+    villages: Sequence[str] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Occasion:
+    """The name, hosts, time and place of an activity, or of several dates of one."""
+
+    title: str
+    host: str
+    dates: Sequence[str] = ()  # sorted ISO days, or months or years if no more is known
+    is_range: bool = False  # only the first and the last date are known
+    day_part: str = ""
+    place: str = ""
+    co_hosts: Sequence[str] = ()
+    lessons: int = 0
+    is_duty: bool = False
+
+
+def list_held_shifts(activity: Activity, now: datetime) -> list[Shift]:
+    shifts = activity["shifts"]
+    return [shift for shift in shifts if shift["cancelled"] is None and shift["end"] <= now]
+
+
+def is_reportable(activity: Activity, now: datetime) -> bool:
+    """Return whether the activity, or at least one of its shifts, has taken place."""
+    if activity["status"] == "published":
+        return bool(list_held_shifts(activity, now))
+    return activity["status"] in ("ended", "closed")
+
+
+def limit_to_month(activity: Activity, month: str, zone: tzinfo) -> Activity | None:
+    """Return the activity with only the shifts of a month (YYYY-MM), or None if it has none.
+
+    If that leaves some out, so are its results, of which the month's share is not known.
+    """
+
+    def is_within(start: datetime) -> bool:
+        return f"{start.astimezone(zone):%Y-%m}" == month
+
+    planned = [shift for shift in activity["shifts"] if shift["cancelled"] is None]
+    shifts = [shift for shift in planned if is_within(shift["start"])]
+    if shifts == planned:
+        return activity
+    if not shifts:
+        return None
+    counts = [row for row in activity.get("head_counts", ()) if is_within(row["start"])]
+    return {**activity, **span(shifts), "shifts": shifts, "head_counts": counts, "results": {}}
+
+
+def has_attended(sign_up: SignUp) -> bool:
+    return bool(sign_up["open"]) or any(not interval["void"] for interval in sign_up["intervals"])
+
+
+def group_dates(activities: Iterable[Activity]) -> list[list[Activity]]:
+    """Put the days of a duty, and the like dates of a weekly series, together; earliest first."""
+    groups: dict[tuple[str, ...], list[Activity]] = {}
+    for activity in sorted(activities, key=lambda row: (str(row["starts_at"]), row["_id"])):
+        title = "" if "duty_id" in activity else activity["title"]
+        key = (activity.get("series") or activity["_id"], title, activity["organisation_id"])
+        groups.setdefault(key, []).append(activity)
+    return [*groups.values()]
+
+
+def describe_occasion(
+    activities: Sequence[Activity], host: str, now: datetime, zone: tzinfo
+) -> Occasion:
+    """State only what holds for all the dates. A shelter has neither a place nor co-hosts."""
+    first = activities[0]
+    shifts = [shift for activity in activities for shift in list_held_shifts(activity, now)]
+    untimed = get_held_dates(first, zone)
+    addresses = {activity["address"].strip() for activity in activities}
+    is_secret = any(map(is_withheld, activities))
+    has_place = len(addresses) == 1 and first["address"].strip().casefold() not in _NO_PLACE
+    co_hosts = [
+        name
+        for name in first.get("co_hosts", ())
+        if name != host and all(name in activity.get("co_hosts", ()) for activity in activities)
+    ]
+    return Occasion(
+        title=Counter(activity["title"] for activity in activities).most_common(1)[0][0],
+        host=host,
+        dates=sorted({*untimed}) if untimed else _list_days(shifts, zone),
+        is_range=bool(untimed),
+        day_part=first.get("day_part", "") if untimed else _find_day_part(shifts, zone),
+        place=first["address"].strip() if has_place and not is_secret else "",
+        co_hosts=[] if is_secret else co_hosts,
+        lessons=sum(shift["end"] <= now for row in activities for shift in lessons(row)),
+        is_duty="duty_id" in first,
+    )
+
+
+def _list_days(shifts: Sequence[Shift], zone: tzinfo) -> list[str]:
+    moments = (moment for shift in shifts for moment in (shift["start"], shift["end"] - _INSTANT))
+    return sorted({moment.astimezone(zone).date().isoformat() for moment in moments})
+
+
+def _find_day_part(shifts: Sequence[Shift], zone: tzinfo) -> str:
+    if len(_list_days(shifts, zone)) != 1:
+        return ""
+    start = min(shift["start"] for shift in shifts).astimezone(zone).time()
+    end = (max(shift["end"] for shift in shifts) - _INSTANT).astimezone(zone).time()
+    return next((name for name, opens, closes in _DAY_PARTS if opens <= start and end < closes), "")
+
+
+def count_turnout(activities: Sequence[Activity], sign_ups: Iterable[SignUp]) -> Turnout:
+    """Count each person once. A role that earns nothing makes nobody a volunteer or a learner."""
+    shift_ids = {shift["shift_id"] for activity in activities for shift in activity["shifts"]}
+    attended = [row for row in sign_ups if row["shift_id"] in shift_ids and has_attended(row)]
+    served = [row for row in attended if get_credit_type(row) == SERVICE]
+    intervals = [(row, part) for row in served for part in row["intervals"] if not part["void"]]
+    waiting = {row["volunteer_id"] for row, part in intervals if "credited" not in part}
+    waiting |= {row["volunteer_id"] for row in served if row["open"]}
+    named_ids = {row["activity_id"] for row in served}
+    unnamed = [activity for activity in activities if activity["_id"] not in named_ids]
+    results = [activity.get("results") or {} for activity in activities]
+    goods: Counter[str] = Counter()
+    for result in results:
+        goods.update(result.get("goods", {}))
+    head_count = sum(row["count"] for rest in unnamed for row in rest.get("head_counts", ()))
+    return Turnout(
+        volunteer_ids=frozenset(row["volunteer_id"] for row in served),
+        head_count=head_count + len(served) if head_count else 0,
+        learner_ids=frozenset(
+            row["volunteer_id"] for row in attended if get_credit_type(row) == TRAINING
+        ),
+        minutes=sum(part.get("credited", 0) for _, part in intervals),
+        uncredited=len(waiting),
+        guests=sum(result.get("guests", 0) for result in results),
+        goods=+goods,
+        fen=sum(result.get("fen", 0) for result in results),
+    )

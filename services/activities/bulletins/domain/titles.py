@@ -1,0 +1,84 @@
+"""Turn an activity's title into the words that follow its host in a Chinese sentence."""
+
+import re
+
+_HAN = re.compile("[\u3400-\u9fff]")
+_WIDE = {",": "，", ":": "：", ";": "；", "!": "！", "?": "？", "(": "（", ")": "）"}
+_NARROW_MARK = re.compile(r"[;!?()]|(?<!\d)[,:]|[,:](?!\d)")
+_QUOTATION = re.compile("“[^“”]*”|《[^《》]*》|「[^「」]*」|【[^【】]*】")
+_VERB = re.compile("组织开展|开展|举办|举行|召开|^组织(?!生活|建设|部|员)")
+_NOTE = re.compile("（[^（）]*）$")
+_SLOGAN_BREAK = re.compile("[，！？：；·|—]|(?<=[\u3400-\u9fff]) (?=[\u3400-\u9fff])")
+_VERBS_BY_ENDING = (
+    ("召开", re.compile("(?:会议|座谈会|例会|推进会|部署会|生活会)$")),
+    ("举行", re.compile("(?:仪式|典礼)$")),
+    ("开展", re.compile("(?:活动|行动|服务|工作|值班|值守|演练)$")),
+    ("举办", re.compile("(?:讲座|培训|班|课|课堂|课程|讲堂|沙龙|论坛|营)$")),
+    ("举办", re.compile("(?:赛|演出?|(?<!社)会|[画影品果]展|展览)$")),
+)
+_JOINT = re.compile("[”》 ]|开展|举办|举行|召开")
+_LINE = 20  # in characters
+_MIN_OWN_SUBJECT = 3  # characters before a title's verb; fewer are an adverb such as 联合
+
+
+def widen_punctuation(text: str) -> str:
+    """Restore the Chinese punctuation that a one-line field stores at half width."""
+    if not _HAN.search(text):
+        return text
+    quoted = re.sub(r'"([^"]*)"', r"“\1”", text)
+    return _NARROW_MARK.sub(lambda mark: _WIDE[mark[0]], quoted)
+
+
+def tidy_title(title: str, host: str) -> str:
+    """Return the title without a leading host and a final full stop."""
+    text = widen_punctuation(title).rstrip("。！. ")
+    return text.removeprefix(host).lstrip("：， ") or text
+
+
+def quote(text: str) -> str:
+    """Put a title in quotation marks, unless it has some."""
+    return text if _QUOTATION.search(text) else f"“{text}”"
+
+
+def _find_verb(text: str) -> re.Match[str] | None:
+    """Find a verb such as 开展 that is outside quotations and has an object."""
+    verb = _VERB.search(_QUOTATION.sub(lambda quotation: "_" * len(quotation[0]), text))
+    return verb if verb and text[verb.end() :].removeprefix("活动") else None
+
+
+def build_predicate(title: str, host: str) -> str:
+    """Return a verb with its object.
+
+    包饺子 gives 开展包饺子活动, 普法讲座（第二期） gives 举办普法讲座（第二期）, and the slogan
+    情暖夕阳，爱在重阳 gives 开展“情暖夕阳，爱在重阳”活动. 开展敬老活动 stays as it is.
+    """
+    text = tidy_title(title, host)
+    verb = _find_verb(text)
+    subject = text[verb.end() :] if verb else text
+    name = _NOTE.sub("", subject) or subject
+    note = subject[len(name) :]
+    fitting = next((word for word, ending in _VERBS_BY_ENDING if ending.search(name)), "")
+    is_slogan = not _HAN.search(name) or (not fitting and _SLOGAN_BREAK.search(name))
+    ending = "" if fitting or (verb and verb[0] in ("组织", "召开")) else "活动"
+    word = verb[0] if verb else fitting or "开展"
+    return f"{word}{quote(name) if is_slogan else name}{ending}{note}"
+
+
+def build_headline(title: str, host: str) -> str:
+    """Return the host with the predicate, or a title that is a sentence already."""
+    text = tidy_title(title, host)
+    verb = _find_verb(text)
+    if verb and verb.start() >= _MIN_OWN_SUBJECT:
+        return text
+    return host + build_predicate(title, host)
+
+
+def break_headline(headline: str) -> str:
+    """Break a Chinese headline of two lines after its verb or a quotation, not within a word."""
+    length = len(headline)
+    ends = [joint.end() for joint in _JOINT.finditer(headline)]
+    fitting = [end for end in ends if length - _LINE <= end <= _LINE < length]
+    if not fitting or not _HAN.match(headline):
+        return headline
+    end = min(fitting, key=lambda end: abs(length - 2 * end))
+    return f"{headline[:end].rstrip()}\n{headline[end:]}"

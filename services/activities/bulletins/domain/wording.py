@@ -1,0 +1,232 @@
+"""The sentences of a bulletin in Chinese and English. Each leaves out what is not known."""
+
+import re
+from collections.abc import Sequence
+from typing import Protocol
+
+from services.activities.bulletins.domain import titles
+from services.activities.bulletins.domain.dates import has_gaps, word_dates, word_span
+from services.activities.bulletins.domain.facts import Occasion, Turnout, Volunteers
+from shared.language.english import agree
+from shared.language.numerals import chinese_numeral
+
+_NAMED_TITLES = 3
+_MIN_FROM_ONE_VILLAGE = 3  # the village of fewer people would nearly name them
+_FEDERATION = re.compile("(?:妇联|妇女联合会)$")
+_GOODS_WITH_UNIT = re.compile(r"(.+?) ?[(（]([份本册袋箱件套个张盒桶瓶斤条台包只双]|公斤)[)）]")
+
+
+class Wording(Protocol):
+    """The sentences of one language."""
+
+    masthead: str
+    recipients_label: str
+    contributor_label: str
+
+    def issuer(self, name: str) -> str: ...
+    def number_line(self, number: int) -> str: ...
+    def heading(self, position: int, occasion: Occasion) -> str: ...
+    def headline(self, occasion: Occasion) -> str: ...
+    def overall_headline(self, issuer: str, occasions: Sequence[Occasion], year: int) -> str: ...
+    def opening(self, occasion: Occasion, year: int) -> str: ...
+    def overall_opening(self, issuer: str, occasions: Sequence[Occasion], year: int) -> str: ...
+    def figures(self, turnout: Turnout, volunteers: Volunteers, host: str) -> str: ...
+
+
+def _hours(minutes: int) -> str:
+    """Round half up to a tenth of an hour. Less than that is empty."""
+    tenths = (minutes + 3) // 6
+    return f"{tenths / 10:.1f}".removesuffix(".0") if tenths else ""
+
+
+def _yuan(fen: int) -> str:
+    return f"{fen / 100:.2f}".rstrip("0").rstrip(".")
+
+
+def _months(occasions: Sequence[Occasion]) -> list[str]:
+    return sorted({period[:7] for occasion in occasions for period in occasion.dates})
+
+
+def _named_village(turnout: Turnout, volunteers: Volunteers, host: str) -> str:
+    """Return the one village of all the volunteers, if that says something and names nobody."""
+    if len(volunteers.villages) != 1 or len(turnout.volunteer_ids) < _MIN_FROM_ONE_VILLAGE:
+        return ""
+    return "" if volunteers.villages[0] == host else _FEDERATION.sub("", volunteers.villages[0])
+
+
+class Chinese:
+    masthead = "妇联工作简报"
+    recipients_label = "报："
+    contributor_label = "供稿："
+
+    def issuer(self, name: str) -> str:
+        return _FEDERATION.sub("妇女联合会", name)
+
+    def number_line(self, number: int) -> str:
+        return f"第{number}期"
+
+    def heading(self, position: int, occasion: Occasion) -> str:
+        return f"{chinese_numeral(position)}、{titles.tidy_title(occasion.title, occasion.host)}"
+
+    def headline(self, occasion: Occasion) -> str:
+        return titles.build_headline(occasion.title, occasion.host)
+
+    def overall_headline(self, issuer: str, occasions: Sequence[Occasion], year: int) -> str:
+        return f"{issuer}{word_span(_months(occasions), year, 'zh')}活动综述"
+
+    def opening(self, occasion: Occasion, year: int) -> str:
+        partners = "、".join(map(titles.widen_punctuation, occasion.co_hosts))
+        place = titles.widen_punctuation(occasion.place).removeprefix("在").rstrip("。")
+        predicate = titles.build_predicate(occasion.title, occasion.host)
+        days = len(occasion.dates)
+        extent = ""
+        if occasion.lessons > 1:
+            extent = f"共{occasion.lessons}次课"
+        elif days > 2 and (occasion.is_duty or has_gaps(occasion)):
+            extent = f"共{days}天"
+        sentence = occasion.host + (f"联合{partners}" if partners else "")
+        sentence += f"在{place}" if place and place not in predicate else ""
+        return self._sentence([word_dates(occasion, year, "zh"), sentence + predicate, extent])
+
+    def overall_opening(self, issuer: str, occasions: Sequence[Occasion], year: int) -> str:
+        hosts = {occasion.host for occasion in occasions}
+        subject = f"{issuer}及所属组织" if issuer in hosts else f"{issuer}所属组织"
+        if len(hosts) == 1:
+            subject = occasions[0].host
+        names = dict.fromkeys(titles.tidy_title(row.title, row.host) for row in occasions)
+        examples = "、".join(map(titles.quote, [*names][:_NAMED_TITLES])).replace("”、“", "”“")
+        predicate = f"开展了{examples}等{len(occasions)}项活动"
+        return self._sentence([word_span(_months(occasions), year, "zh"), subject + predicate])
+
+    def figures(self, turnout: Turnout, volunteers: Volunteers, host: str) -> str:
+        people = [self._volunteers(turnout, volunteers, host)]
+        if turnout.learner_ids:
+            people.insert(0, f"{len(turnout.learner_ids)}名学员参加学习")
+        hours = _hours(turnout.minutes)
+        given = [self._goods(name, count) for name, count in turnout.goods.items()]
+        if turnout.fen:
+            given.append(f"资金{_yuan(turnout.fen)}元")
+        results = [
+            f"累计服务{hours}小时" if hours else "",
+            f"服务群众{turnout.guests}人次" if turnout.guests else "",
+            f"发放{'、'.join(given)}" if given else "",
+        ]
+        sentence = self._sentence([*people, *results])
+        return sentence if any(people) or not sentence else f"活动共{sentence}"
+
+    def _volunteers(self, turnout: Turnout, volunteers: Volunteers, host: str) -> str:
+        if turnout.head_count:
+            return f"志愿者{turnout.head_count}人次参加"
+        if not turnout.volunteer_ids:
+            return ""
+        origin = _named_village(turnout, volunteers, host)
+        if len(volunteers.villages) > 1:
+            kinds = {"社区" if "社区" in name else "村" for name in volunteers.villages}
+            origin = (
+                f"{len(volunteers.villages)}个{'村（社区）' if len(kinds) > 1 else kinds.pop()}"
+            )
+        people = f"{len(turnout.volunteer_ids)}名{'巾帼' if volunteers.are_women else ''}志愿者"
+        verb = "提供服务" if turnout.learner_ids else "参加"
+        return f"来自{origin}的{people}{verb}" if origin else people + verb
+
+    def _goods(self, name: str, count: int) -> str:
+        """Use the unit that the name gives, as in 大米（袋）, or else the neutral 份."""
+        if match := _GOODS_WITH_UNIT.fullmatch(name):
+            return f"{match[1]}{count}{match[2]}"
+        return f"{titles.widen_punctuation(name)}{count}份"
+
+    def _sentence(self, clauses: Sequence[str]) -> str:
+        text = "，".join(filter(None, clauses))
+        return text and f"{text}。"
+
+
+def _and(items: Sequence[str]) -> str:
+    return " and ".join(filter(None, (", ".join(items[:-1]), *items[-1:])))
+
+
+def _count(number: int, noun: str) -> str:
+    return f"{number:,} {agree(noun, number)}"
+
+
+class English:
+    masthead = "Women's Federation Bulletin"
+    recipients_label = "To: "
+    contributor_label = "From: "
+
+    def issuer(self, name: str) -> str:
+        return name
+
+    def number_line(self, number: int) -> str:
+        return f"No. {number}"
+
+    def heading(self, position: int, occasion: Occasion) -> str:
+        return f"{position}. {occasion.title}"
+
+    def headline(self, occasion: Occasion) -> str:
+        return f"{occasion.host} holds {self._title(occasion)}"
+
+    def overall_headline(self, issuer: str, occasions: Sequence[Occasion], year: int) -> str:
+        span = word_span(_months(occasions), year, "en")
+        return f"{issuer}: activities {span[:1].lower()}{span[1:]}".strip()
+
+    def opening(self, occasion: Occasion, year: int) -> str:
+        days = len(occasion.dates)
+        verb = "staffed" if occasion.is_duty else "held"
+        sentence = f"{occasion.host} {verb} {self._title(occasion)}"
+        sentence += f" at {occasion.place.rstrip('.')}" if occasion.place else ""
+        if occasion.lessons > 1:
+            sentence += f" in {occasion.lessons} lessons"
+        elif days > 2 and (occasion.is_duty or has_gaps(occasion)):
+            sentence += f" on {days} days"
+        sentence += f", together with {_and(occasion.co_hosts)}" if occasion.co_hosts else ""
+        return self._dated(word_dates(occasion, year, "en"), sentence)
+
+    def overall_opening(self, issuer: str, occasions: Sequence[Occasion], year: int) -> str:
+        hosts = {occasion.host for occasion in occasions}
+        subject = f"{issuer} and its branches" if issuer in hosts else f"{issuer}'s branches"
+        if len(hosts) == 1:
+            subject = occasions[0].host
+        examples = _and([*dict.fromkeys(map(self._title, occasions))][:_NAMED_TITLES])
+        sentence = f"{subject} held the {len(occasions)} activities below, including {examples}"
+        return self._dated(word_span(_months(occasions), year, "en"), sentence)
+
+    def figures(self, turnout: Turnout, volunteers: Volunteers, host: str) -> str:
+        sentences = []
+        if turnout.learner_ids:
+            sentences.append(
+                f"Lessons were attended by {_count(len(turnout.learner_ids), 'learner[s]')}."
+            )
+        if people := self._volunteers(turnout, volunteers, host):
+            hours = _hours(turnout.minutes)
+            served = f" and served {hours} {agree('hour[s]', float(hours))}" if hours else ""
+            sentences.append(f"In all, {people}{served}.")
+        given = [f"{name} ({count:,})" for name, count in turnout.goods.items()]
+        if turnout.fen:
+            given.append(f"{_yuan(turnout.fen)} yuan")
+        results = [f"reached {_count(turnout.guests, '[person|people]')}"] if turnout.guests else []
+        if given:
+            results.append(f"distributed {_and(given)}")
+        if results:
+            sentences.append(f"The work {' and '.join(results)}.")
+        return "".join(f" {sentence}" for sentence in sentences)
+
+    def _volunteers(self, turnout: Turnout, volunteers: Volunteers, host: str) -> str:
+        if turnout.head_count:
+            return f"volunteers took part {_count(turnout.head_count, 'time[s]')}"
+        if not turnout.volunteer_ids:
+            return ""
+        origin = _named_village(turnout, volunteers, host)
+        if len(volunteers.villages) > 1:
+            origin = f"{len(volunteers.villages)} villages"
+        people = _count(len(turnout.volunteer_ids), "volunteer[s]")
+        return f"{people} from {origin} took part" if origin else f"{people} took part"
+
+    def _title(self, occasion: Occasion) -> str:
+        return occasion.title if '"' in occasion.title else titles.quote(occasion.title)
+
+    def _dated(self, dates: str, sentence: str) -> str:
+        return f"{dates}, {sentence}." if dates else f"{sentence}."
+
+
+def get_wording(language: str) -> Wording:
+    return English() if language == "en" else Chinese()

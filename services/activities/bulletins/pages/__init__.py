@@ -1,0 +1,1 @@
+"""The pages on which bulletins are listed, written and downloaded."""

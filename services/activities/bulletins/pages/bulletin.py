@@ -1,0 +1,139 @@
+"""The page of one bulletin: its preview, its form, and the ways in which it leaves the office."""
+
+from typing import NamedTuple
+
+from flask import Response, request
+
+from services.activities.bulletins import operations
+from services.activities.bulletins.api import BulletinNews, docx_response, load_view, save_changes
+from services.activities.bulletins.domain.records import news_id_of
+from services.activities.bulletins.pages.form import build_form, read_changes
+from services.activities.bulletins.pages.listing import LIST_URL
+from services.activities.bulletins.views.bulletin import BulletinView
+from services.activities.bulletins.views.notes import Note
+from services.activities.context import Context
+from services.activities.programme.domain.lifecycle import is_archive_editable
+from shared.pages import EditForm, Form, Pages, Undo, done, show, t
+from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
+
+_WARNINGS = ("shelter", "children", "protected_person", "names", "numbers", "dropped")
+
+
+class Remark(NamedTuple):
+    """A note about one or several activities, with a link to where each can be completed."""
+
+    text: str
+    is_warning: bool
+    links: list[tuple[str, str]]  # a label and its URL, which may be empty
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("bulletin", __name__, url_prefix=LIST_URL)
+
+    @routes.route("/<string:bulletin_id>", methods=["GET", "POST"])
+    @allow("organiser")
+    def edit_bulletin(bulletin_id: str) -> Response:
+        lock_for_edit(bulletin_id)
+        view = load_view(bulletin_id, context)
+        form = build_form(view, sent=request.method == "POST")
+        issue = request.form.get("do") == "download"
+        if not form.sent or not form.attempt(
+            lambda: save_changes(view, read_changes(form, view), context, issue=issue)
+        ):
+            return _show(view, form, Form(name="news"), context)
+        url = f"{LIST_URL}/{bulletin_id}"
+        if not issue:
+            return done(url, "已保存。", "Saved.")
+        number = context.store.bulletins.require(bulletin_id)["choices"]["number"]
+        zh = f"已编为第{number}期，正在下载。"
+        return done(f"{url}?download=1", zh, f"Issued as No. {number}. It is being downloaded.")
+
+    @routes.get("/<string:bulletin_id>/bulletin.docx")
+    @allow("organiser")
+    def download_bulletin(bulletin_id: str) -> Response:
+        return docx_response(bulletin_id, context)
+
+    @routes.post("/<string:bulletin_id>/news")
+    @allow("coordinator")
+    def publish_news(bulletin_id: str) -> Response:
+        lock_for_edit(bulletin_id)
+        view = load_view(bulletin_id, context)
+        form = Form()
+
+        def publish() -> str:
+            photo_id = form.load(BulletinNews())["photo_id"]
+            return operations.publish_as_news(
+                view.bulletin, view.paper, photo_id, current(), context=context
+            )
+
+        if not form.attempt(publish):
+            return _show(view, build_form(view, sent=False), form, context)
+        undo = Undo(f"/office/front/news/{form.result}/back")
+        url = f"{LIST_URL}/{bulletin_id}"
+        return done(url, "已发布，首页会显示。", "Published on the home page.", undo=undo)
+
+    @routes.post("/<string:bulletin_id>/delete")
+    @allow("organiser")
+    def delete_bulletin(bulletin_id: str) -> Response:
+        operations.delete_bulletin(bulletin_id, current(), context=context)
+        return done(LIST_URL, "简报已删除。", "Bulletin deleted.")
+
+    return routes
+
+
+def _show(view: BulletinView, form: EditForm, news_form: Form, context: Context) -> Response:
+    bulletin = view.bulletin
+    url = f"{LIST_URL}/{bulletin['_id']}"
+    news = context.store.news.get(news_id_of(bulletin))
+    response = show(
+        "bulletins/bulletin.html",
+        title=t("活动简报", "Bulletin"),
+        status=max(form.status, news_form.status),
+        back=(f"{LIST_URL}?organisation_id={bulletin['organisation_id']}", t("简报", "Bulletins")),
+        url=url,
+        view=view,
+        paper=view.paper,
+        form=form,
+        news_form=news_form,
+        remarks=_group_notes(view, context),
+        news_url=f"/news/{news['_id']}" if news and not news["taken_back"] else "",
+        can_publish=current().reaches("coordinator", bulletin["organisation_path"]),
+    )
+    if view.is_issued and request.method == "GET" and "download" in request.args:
+        response.headers["Refresh"] = f"0; url={url}/bulletin.docx"
+    return response
+
+
+def _group_notes(view: BulletinView, context: Context) -> list[Remark]:
+    """State each remark once, warnings first. Among several activities, name those it concerns."""
+    remarks: dict[str, Remark] = {}
+    for note in view.notes:
+        text = note.text(view.paper.language)
+        remark = remarks.setdefault(text, Remark(text, note.code in _WARNINGS, []))
+        label, href = _find_remedy(note, view, context)
+        if note.title and (len(view.subjects) > 1 or note.code == "dropped"):
+            label = note.title
+        if label:
+            remark.links.append((label, href))
+    return sorted(remarks.values(), key=lambda remark: not remark.is_warning)
+
+
+def _find_remedy(note: Note, view: BulletinView, context: Context) -> tuple[str, str]:
+    """Return the label and URL of the page on which the missing fact is recorded."""
+    activities = (activity for subject in view.subjects for activity in subject.activities)
+    activity = next((row for row in activities if row["_id"] == note.activity_id), None)
+    if activity is None:
+        return "", ""
+    url = f"/organise/{activity['_id']}"
+    remedies = {
+        "no_results": (t("去填写", "Add it"), f"{url}/summary#results"),
+        "uncredited": (t("查看原因", "See why"), f"{url}/close"),
+        "no_photos": (t("撤销结项后上传", "Reopen it to upload some"), f"{url}/archive"),
+    }
+    if is_archive_editable(activity, context.clock()):
+        remedies["no_photos"] = (t("去上传", "Upload some"), f"{url}/summary#photos")
+    if shifts := [shift for shift in activity["shifts"] if shift["cancelled"] is None]:
+        href = f"/organise/held?shift_id={shifts[0]['shift_id']}"
+        remedies["no_attendance"] = (t("补录时长", "Record attendance"), href)
+    return remedies.get(note.code, ("", ""))

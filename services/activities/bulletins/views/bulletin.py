@@ -1,0 +1,233 @@
+"""Write a bulletin from its activities' records and the office's choices."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from typing import Any
+
+from services.activities.bulletins.domain.facts import count_turnout
+from services.activities.bulletins.domain.privacy import Censor, may_involve_children
+from services.activities.bulletins.domain.records import (
+    MAX_PHOTOS,
+    Bulletin,
+    Choices,
+    NotInBulletin,
+    Paper,
+    Section,
+    house_style,
+    with_changes,
+)
+from services.activities.bulletins.domain.wording import get_wording
+from services.activities.bulletins.views.notes import Note, list_gaps, list_omissions
+from services.activities.bulletins.views.people import People
+from services.activities.bulletins.views.subjects import Subject, load_subjects
+from services.activities.context import Context
+from shared.documents.tables import format_full_date
+from shared.parsing.text import clean_text
+from shared.security.auth import Identity
+
+_PROPOSED_ALONE = 4
+_PROPOSED_AMONG_SEVERAL = 2
+
+
+@dataclass(frozen=True, slots=True)
+class BulletinView:
+    """A bulletin as it reads today. ``values`` are ``proposed`` with the office's choices."""
+
+    bulletin: Bulletin
+    subjects: list[Subject]
+    proposed: Choices
+    values: Choices
+    paper: Paper
+    notes: list[Note]
+
+    @property
+    def is_issued(self) -> bool:
+        return "year" in self.bulletin
+
+    @property
+    def shelter_ids(self) -> list[str]:
+        return [subject.section_id for subject in self.subjects if subject.is_shelter]
+
+    def check_changes(self, changes: Mapping[str, Any]) -> None:
+        """Raise NotInBulletin for the id of a photo or a section that is not on offer."""
+        photo_ids = self.proposed["captions"].keys()
+        offered = {
+            "photo_ids": photo_ids,
+            "captions": photo_ids,
+            "summaries": self.proposed["summaries"].keys(),
+        }
+        for name, ids in offered.items():
+            if {*(changes.get(name) or ())} - ids:
+                raise NotInBulletin(field=name)
+
+
+def get_bulletin(bulletin_id: str, by: Identity, context: Context) -> Bulletin:
+    """Return the stored record. Raises NoSuchBulletin, OutOfScope."""
+    bulletin = context.store.bulletins.require(bulletin_id)
+    by.must_reach("organiser", bulletin["organisation_path"])
+    return bulletin
+
+
+def load_bulletin(bulletin_id: str, by: Identity, language: str, context: Context) -> BulletinView:
+    """Raises NoSuchBulletin, OutOfScope, NothingToReport."""
+    stored = get_bulletin(bulletin_id, by, context)
+    subjects, dropped = load_subjects(stored, by, context)
+    bulletin = _without_texts_about_shelters(stored, subjects)
+    writer = _Writer(
+        bulletin, subjects, bulletin.get("issued_by", by.volunteer_id), language, context
+    )
+    proposed = writer.propose()
+    values: Choices = {"captions": {}, **with_changes(proposed, bulletin["choices"])}
+    values["photo_ids"] = [key for key in values["photo_ids"] if key in proposed["captions"]]
+    censor = writer.people.build_censor()
+    paper = writer.write(values, censor)
+    notes = [*list_omissions(censor, dropped)]
+    for subject, section in zip(subjects, paper.sections, strict=True):
+        summary = values["summaries"][subject.section_id]
+        captions = [photo.caption for photo in section.photos]
+        notes += list_gaps(subject, summary, captions, writer.caution(subject), context.clock())
+    return BulletinView(bulletin, subjects, proposed, values, paper, notes)
+
+
+def _without_texts_about_shelters(bulletin: Bulletin, subjects: Sequence[Subject]) -> Bulletin:
+    """Forget what was typed about a venue before it became a shelter."""
+    ids = {row.section_id for row in subjects if row.is_shelter} - {*bulletin["shelter_ids"]}
+    if not ids:
+        return bulletin
+    photo_ids = {photo.photo_id for subject in subjects for photo in subject.photos}
+    captions = dict.fromkeys(bulletin["choices"].get("captions", {}).keys() - photo_ids)
+    changes = {"headline": None, "summaries": dict.fromkeys(ids), "captions": captions}
+    return {**bulletin, "choices": with_changes(bulletin["choices"], changes)}
+
+
+class _Writer:
+    """The composer of one bulletin in one language."""
+
+    def __init__(
+        self,
+        bulletin: Bulletin,
+        subjects: Sequence[Subject],
+        writer_id: str,
+        language: str,
+        context: Context,
+    ) -> None:
+        self._bulletin = bulletin
+        self._subjects = subjects
+        self._writer_id = writer_id
+        self._language = language
+        self._context = context
+        self._wording = get_wording(language)
+        self._occasions = [subject.occasion for subject in subjects]
+        self._activities = [activity for subject in subjects for activity in subject.activities]
+        self._sign_ups = [row for subject in subjects for row in subject.sign_ups]
+        self._organisation = context.store.copies.known_organisation(bulletin["organisation_id"])
+        self._issued_on = bulletin["choices"].get("issued_on", context.today.isoformat())
+        self._year = int(self._issued_on[:4])
+        ids = {writer_id, *(row["volunteer_id"] for row in self._sign_ups)}
+        ids |= {activity["person_in_charge_id"] for activity in self._activities}
+        self.people = People(ids, bulletin["organisation_path"], context)
+
+    def caution(self, subject: Subject) -> str:
+        """Return the note that says why none of the subject's photos is proposed, if so."""
+        choices = self._bulletin["choices"]
+        typed = [choices.get("captions", {}).get(photo.photo_id, "") for photo in subject.photos]
+        typed.append(choices.get("summaries", {}).get(subject.section_id, ""))
+        if subject.may_involve_children or may_involve_children([], [], typed):
+            return "children"
+        return "" if all(map(self.people.may_name, subject.attendee_ids)) else "protected_person"
+
+    def propose(self) -> Choices:
+        """Return every value as it is unless the office changes it."""
+        store = self._context.store
+        organisation_id = self._organisation["_id"]
+        name = self._organisation["name"]
+        parent = store.copies.organisation(self._organisation.get("parent_id") or "")
+        is_alone = len(self._subjects) == 1
+        per_subject = _PROPOSED_ALONE if is_alone else _PROPOSED_AMONG_SEVERAL
+        safe = [subject for subject in self._subjects if not self.caution(subject)]
+        photo_ids = [photo.photo_id for subject in safe for photo in subject.photos[:per_subject]]
+        if is_alone:
+            headline = self._wording.headline(self._occasions[0])
+        else:
+            headline = self._wording.overall_headline(name, self._occasions, self._year)
+        proposed: Choices = {
+            "masthead": self._wording.masthead,
+            "issuer": self._wording.issuer(name),
+            "recipients": parent["name"] if parent else "",
+            "contributor": self.people.shareable_name(self._writer_id) or name,
+            "headline": headline,
+            "photo_ids": photo_ids[:MAX_PHOTOS],
+            "summaries": {subject.section_id: subject.summary for subject in self._subjects},
+            "captions": {
+                photo.photo_id: photo.caption for row in self._subjects for photo in row.photos
+            },
+        }
+        if "year" in self._bulletin:
+            proposed["number"] = self._bulletin["choices"]["number"]
+            proposed["issued_on"] = self._issued_on
+            return proposed
+        proposed["number"] = store.bulletins.next_number(organisation_id, self._year)
+        proposed["issued_on"] = self._context.today.isoformat()
+        return proposed | house_style(store.bulletins.get_latest(organisation_id))
+
+    def write(self, values: Choices, censor: Censor) -> Paper:
+        wording = self._wording
+        contributor = values["contributor"]
+        if censor.clean(contributor) != contributor:
+            contributor = self._organisation["name"]
+        return Paper(
+            language=self._language,
+            masthead=values["masthead"],
+            number_line=wording.number_line(values["number"]),
+            issuer=values["issuer"],
+            date_line=format_full_date(date.fromisoformat(values["issued_on"]), self._language),
+            headline=censor.clean(values["headline"]),
+            introduction=censor.clean(self._introduce()),
+            sections=[
+                self._write_section(position, subject, values, censor)
+                for position, subject in enumerate(self._subjects, 1)
+            ],
+            recipients_line=values["recipients"]
+            and wording.recipients_label + values["recipients"],
+            contributor_line=contributor and wording.contributor_label + contributor,
+        )
+
+    def _introduce(self) -> str:
+        if len(self._subjects) == 1:
+            return ""
+        name = self._organisation["name"]
+        turnout = count_turnout(self._activities, self._sign_ups)
+        opening = self._wording.overall_opening(name, self._occasions, self._year)
+        volunteers = self.people.describe(turnout.volunteer_ids)
+        if any(subject.is_shelter for subject in self._subjects):
+            volunteers = replace(volunteers, villages=())
+        return opening + self._wording.figures(turnout, volunteers, name)
+
+    def _known_year(self) -> int:
+        """Return the year that a section need not name: the introduction's, if it has only one."""
+        years = {period[:4] for occasion in self._occasions for period in occasion.dates}
+        return int(years.pop()) if len(years) == 1 and len(self._subjects) > 1 else self._year
+
+    def _write_section(
+        self, position: int, subject: Subject, values: Choices, censor: Censor
+    ) -> Section:
+        wording = self._wording
+        occasion = subject.occasion
+        volunteers = self.people.describe(subject.turnout.volunteer_ids)
+        if subject.is_shelter:  # their village would hint at where it is
+            volunteers = replace(volunteers, villages=())
+        lead = wording.opening(occasion, self._known_year())
+        lead += wording.figures(subject.turnout, volunteers, occasion.host)
+        summary = clean_text(values["summaries"][subject.section_id])
+        lines = filter(None, map(str.strip, summary.splitlines()))
+        heading = wording.heading(position, occasion) if len(self._subjects) > 1 else ""
+        return Section(
+            heading=censor.clean(heading),
+            paragraphs=[*map(censor.clean, (lead, *lines))],
+            photos=[
+                photo._replace(caption=censor.clean(values["captions"][photo.photo_id]))
+                for photo in subject.photos
+                if photo.photo_id in values["photo_ids"]
+            ],
+        )

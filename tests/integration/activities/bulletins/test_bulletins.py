@@ -1,0 +1,293 @@
+"""A bulletin from the records to its Word file, its number and its news item."""
+
+import io
+from datetime import datetime, timedelta
+
+import pytest
+from docx import Document
+from PIL import Image
+
+from shared.contracts.activity_fields import WITHHELD_ADDRESS
+from shared.replicas.left_off_names import LIST_ID
+from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
+from tests.integration.activities.bulletins.commands import BULLETINS, cadre, log_activity, start
+from tests.integration.activities.duties.office import DECEMBER, DutyOffice
+from tests.integration.activities.samples import (
+    COUNTY,
+    ORGANISER,
+    PATHS,
+    TOWN,
+    problem_type,
+    shift_fields,
+)
+from tests.integration.activities.scenario import ShiftScenario, in_parallel
+
+VENUE = "d7" * 12
+
+
+@pytest.fixture(autouse=True)
+def _named_organisations(service):
+    service.put_organisation(COUNTY, name="文溪区妇联", level="county", revision=2)
+    service.put_organisation(TOWN, name="青山镇妇联", parent_id=COUNTY, revision=2)
+
+
+def call(service, method, bulletin, end="", body=None, **headers):
+    path = f"{BULLETINS}/{bulletin['bulletin_id']}{end}"
+    return service.request(method, path, body, by=cadre(service), **headers)
+
+
+def issue(service, bulletin):
+    return call(service, "POST", bulletin, "/issue").json["number"]
+
+
+def cadres_browser(service, language="zh"):
+    return browser_for(service, ORGANISER, [("coordinator", PATHS[TOWN])], language)
+
+
+def add_photo(service, activity_id, about=""):
+    content = io.BytesIO()
+    Image.new("RGB", (40, 30), "red").save(content, "JPEG")
+    data = {"photo": (io.BytesIO(content.getvalue()), "a.jpg"), "about": about}
+    url = f"/api/v1/activities/{activity_id}/photos"
+    return service.client.post(url, data=data, headers=cadre(service)).json["photo_id"]
+
+
+def hold_activity(service, **fields):
+    """Return an activity that two volunteers attended, and that is over but not closed."""
+    scenario = ShiftScenario(service, 2, organisation_id=TOWN, **fields)
+    scenario.roll_call(*({"sign_up_id": key, "action": "in"} for key in scenario.sign_up_ids))
+    scenario.advance(hours=2)
+    scenario.roll_call(*({"sign_up_id": key, "action": "out"} for key in scenario.sign_up_ids))
+    scenario.advance(minutes=1)
+    return scenario
+
+
+def codes(bulletin):
+    return {note["code"] for note in bulletin["notes"]}
+
+
+def test_ended_activity_gives_its_word_file_in_two_steps(service):
+    scenario = hold_activity(service, title="包饺子", address="敬老院", co_hosts=["团委；工会"])
+    service.store.sign_ups.rows.update_many({}, {"$set": {"intervals.0.credited": 105}})
+    path = f"/activities/{scenario.activity_id}"
+    summary = "　　分组和面。\r\n\r\n<b>=1+1</b> & 𠮷😀"
+    service.request("PUT", f"{path}/summary", {"summary": summary}, by=cadre(service))
+    add_photo(service, scenario.activity_id, "和面,调馅")
+    browser = cadres_browser(service)
+
+    activity_page = browser.get(f"/organise/{scenario.activity_id}")
+    page = form_posting_to(activity_page, "/organise/bulletins").submit().follow()
+    assert "没有填写服务群众人数" in main_text(page)
+    downloading = page.forms["bulletin"].submit("do", value="download").follow()
+
+    document = Document(io.BytesIO(browser.get(downloading.headers["Refresh"][7:]).body))
+    masthead, number, issuer, headline, lead, *rest = (row.text for row in document.paragraphs)
+    assert (masthead, number, headline) == ("妇联工作简报", "第1期", "青山镇妇联开展包饺子活动")
+    assert issuer.startswith("青山镇妇女联合会\t")
+    assert lead.endswith(
+        "青山镇妇联联合团委、工会在敬老院开展包饺子活动。2名巾帼志愿者参加，累计服务3.5小时。"
+    )
+    assert rest == ["分组和面。", "<b>=1+1</b> & 𠮷😀", "报：文溪区妇联\t供稿：王组织", ""]
+    assert (len(document.inline_shapes), document.tables[0].cell(1, 0).text) == (1, "和面，调馅")
+    [stored] = service.store.database["bulletins"].find()
+    assert stored["choices"].keys() == {"number", "issued_on"}
+
+
+def test_hours_that_are_not_credited_are_left_out_and_explained(service):
+    bulletin = start(service, hold_activity(service).activity_id)
+    assert bulletin["sections"][0]["paragraphs"][0].endswith("。2名巾帼志愿者参加。")
+    assert codes(bulletin) == {"uncredited", "no_results", "no_summary", "no_photos"}
+
+
+def test_what_she_types_completes_a_closed_activity(service):
+    activity_id = log_activity(service, closed=False)
+    photo_id = add_photo(service, activity_id)
+    service.request("POST", f"/activities/{activity_id}/close", by=cadre(service))
+    browser = cadres_browser(service)
+    form = form_posting_to(browser.get(f"/organise/{activity_id}/summary"), "/co-hosts")
+    form["co_hosts"] = "司法所、卫生和健康办\n派出所（东区、西区）"
+    form.submit().follow()
+    names = ["司法所", "卫生和健康办", "派出所（东区、西区）"]
+    assert service.publish_events()[-1]["data"]["co_hosts"] == names
+
+    url = f"/organise/bulletins/{start(service, activity_id)['bulletin_id']}"
+    form = browser.get(url).forms["bulletin"]
+    form[f"summaries-{activity_id}"] = "律师讲解了民法典。"
+    form[f"captions-{photo_id}"] = "讲座现场"
+    form["number"] = "第12期"
+    paper = form.submit().follow().html.select_one("#paper").get_text()
+    for text in ("联合" + "、".join(names), "律师讲解了民法典。", "讲座现场", "第12期"):
+        assert text in paper
+
+
+def test_number_is_taken_once_and_follows_what_she_issued_on_paper(service):
+    first, second, third = (start(service, log_activity(service)) for _ in range(3))
+    assert problem_type(call(service, "GET", first, "/bulletin.docx")) == "bulletin-not-issued"
+    call(service, "PATCH", first, body={"number": 12, "masthead": "青山巾帼"})
+    assert call(service, "GET", second).json["number"] == 1
+    assert [issue(service, row) for row in (first, first, second)] == [12, 12, 13]
+    assert start(service, *second["activity_ids"])["masthead"] == "青山巾帼"
+
+    refused = call(service, "PATCH", second, body={"number": 12, "headline": "改"})
+    assert (refused.status_code, problem_type(refused)) == (409, "bulletin-number-taken")
+    assert call(service, "GET", second).json["headline"] == second["headline"]
+    call(service, "DELETE", second)
+    assert call(service, "GET", third).json["number"] == 13
+    service.clock.now += timedelta(days=366)
+    assert issue(service, third) == 1
+
+
+def test_bulletins_issued_at_once_get_different_numbers(service):
+    drafts = [start(service, log_activity(service)) for _ in range(4)]
+    numbers = in_parallel(lambda index: issue(service, drafts[index // 2]), 8)
+    assert sorted(numbers) == [1, 1, 2, 2, 3, 3, 4, 4]
+
+
+def test_page_reports_a_number_that_a_colleague_took_meanwhile(service):
+    mine, hers = (start(service, log_activity(service)) for _ in range(2))
+    form = (
+        cadres_browser(service).get(f"/organise/bulletins/{mine['bulletin_id']}").forms["bulletin"]
+    )
+    issue(service, hers)
+    again = form.submit("do", value="download", status=412).forms["bulletin"]
+    assert "已编为第2期" in again.submit("do", value="download").follow().text
+
+
+def test_month_is_one_bulletin_without_what_did_not_take_place(service):
+    held = hold_activity(service, title="河道清洁")
+    talk = log_activity(service)
+    voided = log_activity(service, title="义诊")
+    coming = service.publish_activity(title="明年的活动", shifts=[shift_fields(service)])
+    body = {"activity_ids": [talk, coming["activity_id"]]}
+    refused = service.request("POST", BULLETINS, body, by=cadre(service))
+    assert problem_type(refused) == "nothing-to-report"
+
+    month = f"{held.row()['start'].astimezone(service.context.zone):%Y-%m}"
+    listed = main_text(cadres_browser(service).get(f"/organise/bulletins?month={month}"))
+    assert "河道清洁" in listed
+    assert "明年的活动" not in listed
+    bulletin = start(service, held.activity_id, talk, voided)
+    service.request("POST", f"/activities/{voided}/void", {"reason": "重复"}, by=cadre(service))
+    bulletin = call(service, "GET", bulletin).json
+    assert [row["heading"] for row in bulletin["sections"]] == ["一、普法讲座", "二、河道清洁"]
+    assert "开展了“普法讲座”“河道清洁”等2项活动。2名巾帼志愿者参加，" in bulletin["introduction"]
+    assert "dropped" in codes(bulletin)
+    english = cadres_browser(service, "en").get(f"/organise/bulletins/{bulletin['bulletin_id']}")
+    assert "held the 2 activities below" in main_text(english)
+
+
+def attend(service, shift, volunteer_id):
+    path = f"/shifts/{shift['shift_id']}/roll-call"
+    for action, moment in (("in", "start"), ("out", "end")):
+        service.clock.now = datetime.fromisoformat(shift[moment])
+        rows = [{"volunteer_id": volunteer_id, "action": action}]
+        assert service.request("POST", path, {"rows": rows}, by=cadre(service)).status_code == 200
+    service.consume(service.publish_events())
+
+
+def test_month_has_a_duty_once_and_only_its_part_of_a_course(service):
+    role = {"name": "学员", "places": 5, "gives": "training"}
+    lessons = [
+        {
+            "start": f"2026-{day}T14:00:00+08:00",
+            "end": f"2026-{day}T16:00:00+08:00",
+            "roles": [role],
+        }
+        for day in ("11-28", "12-12", "12-19")
+    ]
+    course = service.publish_activity(title="急救培训", address="卫生院", shifts=lessons)
+    duty = DutyOffice(service)
+    helper = duty.staff(2)
+    days = duty.shifts()
+    early, late = service.put_volunteers(2)
+    for person in (early, late):
+        service.sign_up(course["shifts"][0]["shift_id"], person)
+    attend(service, course["shifts"][0], early)
+    for day in (2, 9):
+        attend(service, days[day], helper)
+    attend(service, course["shifts"][1], late)
+    service.clock.advance(days=12)
+
+    page = cadres_browser(service).get(f"/organise/bulletins?month={DECEMBER}")
+    text = page.forms["choice"].submit().follow().html.select_one("[data-copy]")["data-copy"]
+    assert text.split("\n\n") == [
+        "青山镇妇联12月活动综述",
+        "12月，青山镇妇联开展了“妇女之家值班”“急救培训”等2项活动。1名学员参加学习，1名巾帼志愿者提供服务。",
+        "一、妇女之家值班",
+        "12月2日、9日，青山镇妇联在东风村妇女之家开展妇女之家值班。1名巾帼志愿者参加。",
+        "二、急救培训",
+        "12月12日、19日，青山镇妇联在卫生院举办急救培训，共2次课。1名学员参加学习。",
+    ]
+
+
+def test_venue_that_becomes_a_shelter_leaves_no_trace_in_the_bulletin(service):
+    service.put_case(VENUE, "place", address="柳巷7号")
+    fields = {
+        "place_id": VENUE,
+        "address": "柳巷7号",
+        "summary": "在柳巷。",
+        "co_hosts": ["柳巷社区"],
+    }
+    activity_id = log_activity(service, closed=False, **fields)
+    photo_id = add_photo(service, activity_id, "柳巷门口")
+    bulletin = start(service, activity_id)
+    typed = {"headline": "柳巷的讲座", "summaries": {activity_id: "柳巷"}, "photo_ids": [photo_id]}
+    assert "柳巷" in call(service, "PATCH", bulletin, body=typed).json["text"]
+
+    service.put_case(VENUE, "place", address=WITHHELD_ADDRESS, revision=2)
+    after = call(service, "GET", bulletin).json
+    assert "柳巷" not in str(after)
+    assert not any(word in after["text"] for word in ("保密", "庇护"))
+    refused = call(service, "PATCH", bulletin, body={"photo_ids": [photo_id]})
+    assert problem_type(refused) == "not-in-bulletin"
+    checked = call(service, "PATCH", bulletin, body={"summaries": {activity_id: "讲了法律。"}})
+    assert checked.json["text"].endswith("讲了法律。")
+
+
+@pytest.mark.parametrize("reason", ["minor", "left off"])
+def test_protected_person_is_neither_named_nor_shown_unasked(service, reason):
+    scenario = hold_activity(service, title="河道清洁", description="捡垃圾。", kind="环保")
+    if reason == "minor":
+        born = f"{service.clock.now.year - 12}-01-01"
+        service.put_volunteer(scenario.people[0], name="李000", birth_date=born, revision=2)
+    else:
+        left_off = {"_id": LIST_ID, "volunteer_ids": [scenario.people[0]], "revision": 1}
+        service.store.left_off_names.rows.insert_one(left_off)
+    path = f"/activities/{scenario.activity_id}/summary"
+    service.request("PUT", path, {"summary": "志愿者李000和李001来了。"}, by=cadre(service))
+    photo_id = add_photo(service, scenario.activity_id, "李000在河边")
+    bulletin = start(service, scenario.activity_id)
+    assert bulletin["text"].endswith("一名志愿者和李001来了。")
+    assert not bulletin["sections"][0]["photos"][0]["chosen"]
+    assert {"names", "protected_person"} <= codes(bulletin)
+    changed = call(service, "PATCH", bulletin, body={"photo_ids": [photo_id]}).json
+    [photo] = changed["sections"][0]["photos"]
+    assert (photo["chosen"], photo["caption"]) == (True, "一名志愿者在河边")
+
+
+def test_photo_of_childrens_activity_reaches_the_news_only_when_chosen_twice(service):
+    activity_id = log_activity(service, title="亲子阅读", closed=False)
+    photo_id = add_photo(service, activity_id)
+    bulletin = start(service, activity_id)
+    assert "children" in codes(bulletin)
+    refused = call(service, "PUT", bulletin, "/news", {"photo_id": photo_id})
+    assert (problem_type(refused), service.store.news.list_latest(9)) == ("not-in-bulletin", [])
+
+    call(service, "PATCH", bulletin, body={"photo_ids": [photo_id]})
+    news_id = call(service, "PUT", bulletin, "/news", {"photo_id": photo_id}).json["news_id"]
+    assert browser_for(service).get(f"/news/{news_id}").html.select("article img")
+    page = cadres_browser(service).get(f"/organise/bulletins/{bulletin['bulletin_id']}")
+    form_posting_to(page, "/news").submit().follow()
+    [item] = service.store.news.list_latest(9)
+    assert f"{item['title']}\n\n{item['text']}" == page.html.select_one("[data-copy]")["data-copy"]
+    assert not browser_for(service).get(f"/news/{news_id}").html.select("article img")
+    assert not call(service, "GET", bulletin).json["issued"]
+
+
+@pytest.mark.parametrize(
+    "body", [{"number": 0}, {"issued_on": "0026-01-01"}, {"headline": " "}, {"masthead": "a\x00"}]
+)
+def test_bad_value_is_refused(service, body):
+    bulletin = start(service, log_activity(service))
+    assert call(service, "PATCH", bulletin, body=body).status_code == 422
+    assert call(service, "GET", bulletin).json == bulletin

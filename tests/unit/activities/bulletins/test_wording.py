@@ -1,0 +1,148 @@
+"""A bulletin's sentences read well whatever the record lacks, and its text names no minor."""
+
+import pytest
+
+from services.activities.bulletins.domain.facts import Occasion, Turnout, Volunteers
+from services.activities.bulletins.domain.privacy import Censor
+from services.activities.bulletins.domain.titles import break_headline, build_headline
+from services.activities.bulletins.domain.wording import Chinese, English
+
+HOST = "青山镇妇联"
+ELEVEN = frozenset("abcdefghijk")
+
+
+@pytest.mark.parametrize(
+    ("title", "predicate"),
+    [
+        ("迎新年包饺子", "开展迎新年包饺子活动"),
+        ("敬老活动", "开展敬老活动"),
+        ("开展敬老活动", "开展敬老活动"),
+        ("开展河道清洁", "开展河道清洁活动"),
+        ("联合开展反诈宣传", "开展反诈宣传活动"),
+        ("青山镇妇联举办普法讲座", "举办普法讲座"),
+        ("“情暖夕阳”敬老志愿服务", "开展“情暖夕阳”敬老志愿服务"),
+        ('"开展新生活"', "开展“开展新生活”活动"),
+        ("情暖夕阳,爱在重阳!", "开展“情暖夕阳，爱在重阳”活动"),
+        ("急救培训班(第2期)", "举办急救培训班（第2期）"),
+        ("河道清洁(东段)", "开展河道清洁活动（东段）"),
+        ("妇女之家值班", "开展妇女之家值班"),
+        ("组织生活会", "召开组织生活会"),
+        ("组织妇女参观花卉基地", "组织妇女参观花卉基地"),
+        ("巾帼林揭牌仪式", "举行巾帼林揭牌仪式"),
+        ("English Corner", "开展“English Corner”活动"),
+    ],
+)
+def test_title_becomes_a_headline(title, predicate):
+    assert build_headline(title, HOST) == HOST + predicate
+
+
+def test_long_headline_breaks_between_words():
+    lines = ["青山镇妇联开展“情暖夕阳，爱在重阳”", "敬老院迎新年包饺子志愿服务活动"]
+    assert break_headline("".join(lines)).splitlines() == lines
+    assert break_headline("青山镇妇联开展敬老活动") == "青山镇妇联开展敬老活动"
+
+
+def test_title_that_is_a_sentence_is_the_headline():
+    assert build_headline("情暖夕阳 东河村开展敬老活动", HOST) == "情暖夕阳 东河村开展敬老活动"
+
+
+@pytest.mark.parametrize(
+    ("facts", "zh", "en"),
+    [
+        ({}, "甲开展义诊活动。", "甲 held “义诊”."),
+        (
+            {
+                "dates": ["2026-12-30"],
+                "day_part": "morning",
+                "place": "广场",
+                "co_hosts": ["乙", "丙"],
+            },
+            "12月30日上午，甲联合乙、丙在广场开展义诊活动。",
+            "On the morning of 30 December, 甲 held “义诊” at 广场, together with 乙 and 丙.",
+        ),
+        (
+            {"dates": ["2026-12-28", "2026-12-29", "2026-12-30"]},
+            "12月28日至30日，甲开展义诊活动。",
+            "From 28 December to 30 December, 甲 held “义诊”.",
+        ),
+        (
+            {"dates": ["2026-11-28", "2026-12-05"]},
+            "11月28日、12月5日，甲开展义诊活动。",
+            "On 28 November and 5 December, 甲 held “义诊”.",
+        ),
+        (
+            {"dates": ["2025-12-27", "2026-01-03", "2026-01-10"], "lessons": 3},
+            "2025年12月27日至2026年1月10日，甲开展义诊活动，共3次课。",
+            "From 27 December 2025 to 10 January 2026, 甲 held “义诊” in 3 lessons.",
+        ),
+        (
+            {"dates": ["2026-12-01", "2026-12-02", "2026-12-03"], "is_duty": True},
+            "12月1日至3日，甲开展义诊活动，共3天。",
+            "From 1 December to 3 December, 甲 staffed “义诊” on 3 days.",
+        ),
+        (
+            {"dates": ["2024-03"], "is_range": True},
+            "2024年3月，甲开展义诊活动。",
+            "In March 2024, 甲 held “义诊”.",
+        ),
+    ],
+)
+def test_opening_states_only_what_is_known(facts, zh, en):
+    occasion = Occasion("义诊", "甲", **facts)
+    assert Chinese().opening(occasion, 2026) == zh
+    assert English().opening(occasion, 2026) == en
+
+
+@pytest.mark.parametrize(
+    ("turnout", "volunteers", "sentence"),
+    [
+        (Turnout(), Volunteers(), ""),
+        (
+            Turnout(ELEVEN, minutes=1650, guests=46),
+            Volunteers(True, ["东河村", "西山村", "北岭村", "南溪村"]),
+            "来自4个村的11名巾帼志愿者参加，累计服务27.5小时，服务群众46人次。",
+        ),
+        (Turnout(ELEVEN), Volunteers(False, ["东河村妇联"]), "来自东河村的11名志愿者参加。"),
+        (Turnout(ELEVEN), Volunteers(True, [HOST]), "11名巾帼志愿者参加。"),
+        (Turnout(frozenset("a")), Volunteers(True, ["东河村"]), "1名巾帼志愿者参加。"),
+        (
+            Turnout(ELEVEN, minutes=1200),
+            Volunteers(False, ["东河村", "南桥社区"]),
+            "来自2个村（社区）的11名志愿者参加，累计服务20小时。",
+        ),
+        (
+            Turnout(frozenset("x"), learner_ids=ELEVEN, minutes=120),
+            Volunteers(),
+            "11名学员参加学习，1名志愿者提供服务，累计服务2小时。",
+        ),
+        (
+            Turnout(guests=60, goods={"宣传册": 60, "大米(袋)": 5}, fen=50_000),
+            Volunteers(),
+            "活动共服务群众60人次，发放宣传册60份、大米5袋、资金500元。",
+        ),
+        (Turnout(head_count=30), Volunteers(), "志愿者30人次参加。"),
+    ],
+)
+def test_figures_leave_out_what_is_not_known(turnout, volunteers, sentence):
+    assert Chinese().figures(turnout, volunteers, HOST) == sentence
+
+
+def test_english_figures_agree_in_number():
+    turnout = Turnout(frozenset("a"), minutes=60, guests=1)
+    assert English().figures(turnout, Volunteers(), HOST) == (
+        " In all, 1 volunteer took part and served 1 hour. The work reached 1 person."
+    )
+
+
+@pytest.mark.parametrize(
+    ("text", "shared"),
+    [
+        ("小志愿者王芳和王芳芳包饺子", "一名志愿者和王芳芳包饺子"),
+        ("王　芳送餐", "一名志愿者送餐"),
+        ("Ann Li and Ann Lin cooked", "a volunteer and Ann Lin cooked"),
+        ("电话138 0013 8000，热线12338", "电话***，热线12338"),
+        ("证件33060219800504002X。", "证件***。"),
+    ],
+)
+def test_censor_hides_protected_names_and_personal_numbers(text, shared):
+    assert Censor({"王芳", "Ann Li"}, {"王芳芳"}).clean(text) == shared
