@@ -27,6 +27,8 @@ FOUNDED_TYPES = ("team", "organisation", "place")
 """Row types that may have been founded on an unknown day, which the rollups cannot tell."""
 SCHOOLS = "5c4001".ljust(24, "0")
 """The reserved linked id that stands for all parents' schools (家长学校)."""
+DUTIES = "d07135".ljust(24, "0")
+"""The reserved linked id that every day of a standing duty (值班) carries."""
 _ROLLUP_DIMENSIONS, _HALF_YEAR_ENDS = {"what", "kind"}, ("06-30", "12-31")
 
 # One group's totals; ``what`` is the row type, ``ahead`` marks rows yet to take place.

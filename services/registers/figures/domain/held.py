@@ -1,8 +1,9 @@
 """Running sums of sessions and courses, which the plan and the report read instead of the rows.
 
 A row counts in its organisation and in each one above it: under ALL, and under the set of its plan
-items and projects. Each such *sheet* covers a year by month, or a month by day. The slot of a whole
-month is its first day. A row that is dated only by a month or a year has that date as its slot.
+items and projects, with DUTIES for a duty's day. Each such *sheet* covers a year by month, or a
+month by day. The slot of a whole month is its first day. A row that is dated only by a month or a
+year has that date as its slot.
 
 An amount is named "what|kind|field", with the kind and the names of goods in hexadecimal.
 """

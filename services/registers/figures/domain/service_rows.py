@@ -22,6 +22,7 @@ from collections.abc import Mapping
 from datetime import date, datetime, timedelta, tzinfo
 from typing import Any
 
+from services.registers.figures.domain.figures import DUTIES
 from services.registers.figures.domain.rows import EventData, Line, day_of
 from shared.contracts.event import Event
 from shared.hour_counting import is_imported_attendance
@@ -62,7 +63,7 @@ def activity_rows(activity: EventData, event_time: str, zone: tzinfo) -> list[Li
         return []
     ids = [activity["activity_id"], *linked_ids(activity)]
     common = {"kind": activity["kind"], "path": activity["organisation_path"], "ids": ids}
-    if others := len(ids) - 1 - len(activity.get("belongs_to", ())):
+    if others := len(ids) - 1 - len(_summed_ids(activity)):
         common["other_links"] = others  # the teams and the venue, which end ``ids``
     if not shifts:
         day = activity.get("held_in") or day_of(held_at, zone)
@@ -92,10 +93,16 @@ def is_lesson(shift: EventData) -> bool:
 
 
 def linked_ids(activity: EventData) -> list[str]:
-    """Return the ids of the activity's plan items, projects, teams and venue."""
+    """Return the ids of the activity's plan items and projects, DUTIES, its teams and venue."""
     place = activity.get("place_id")
-    ids = [*activity.get("belongs_to", ()), *activity.get("team_ids", ())]
+    ids = [*_summed_ids(activity), *activity.get("team_ids", ())]
     return [*ids, place] if place else ids
+
+
+def _summed_ids(activity: EventData) -> list[str]:
+    """Return the links that have running sums."""
+    ids = [*activity.get("belongs_to", ())]
+    return [*ids, DUTIES] if "duty_id" in activity else ids
 
 
 def _results(activity: EventData) -> dict[str, Any]:

@@ -1,9 +1,9 @@
 """Replicas of what fact rows do not hold: the ``activities`` and ``honours`` collections.
 
 _id = activity_id, title, status, shifts [{shift_id, start, end}], revision,
-address and summary_excerpt (absent in rows of earlier releases),
+address and summary_excerpt (absent in rows of earlier releases), co_hosts (if it has any),
 head_counts [{start, count}] and held_in (imported activities only),
-belongings: ids of the linked plan items, projects, venue and teams
+belongings: ids of the linked plan items, projects, venue and teams, and DUTIES for a duty's day
 
 _id = honour_id, title, unit (the awarding body)
 """
@@ -21,7 +21,7 @@ from shared.storage.mongo import Db, Document
 COLLECTION = "activities"
 INDEXES = {COLLECTION: [IndexModel([("belongings", ASCENDING)], name="belongings")]}
 _REPLICATED_FIELDS = ("title", "status", "shifts", "revision")
-_OPTIONAL_FIELDS = ("head_counts", "held_in", "address", "summary_excerpt")
+_OPTIONAL_FIELDS = ("head_counts", "held_in", "address", "summary_excerpt", "co_hosts")
 
 
 def next_shift(activity: Mapping[str, Any], moment: str) -> Mapping[str, Any]:

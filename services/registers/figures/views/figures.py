@@ -16,6 +16,7 @@ from urllib.parse import urlencode
 from services.registers.context import Context
 from services.registers.figures.domain.figures import (
     DENOMINATORS,
+    DUTIES,
     SCHEDULED_TYPES,
     SCHOOLS,
     Figure,
@@ -310,9 +311,10 @@ class FigureScope:
         return {key: ids for key, ids in expanded.items() if present.intersection(ids)}
 
     def _running_sums(self, linked_ids: LinkedIds) -> dict[str, list[Sums]]:
-        """Return the sums of those ids that are plan items or projects."""
-        unknown = sorted({*linked_ids} - {SCHOOLS, *self.item_ids})
-        keys = self.context.store.lines.held.summed_links(unknown) | ({*linked_ids} & self.item_ids)
+        """Return the sums of those ids that are plan items, projects or DUTIES."""
+        known = {*linked_ids} & {DUTIES, *self.item_ids}
+        unknown = sorted({*linked_ids} - {SCHOOLS, *known})
+        keys = self.context.store.lines.held.summed_links(unknown) | known
         sums: dict[str, list[Sums]] = {key: [] for key in keys}
         owners = defaultdict(list)
         for key in keys:
