@@ -1,5 +1,6 @@
 """The work report: an organisation's annual or half-year summary, written from its statistics.
 
-It is edited, then submitted to the parent organisations. A *sentence* is a list of pieces: literal
-text, or a reference to a figure whose current value is filled in.
+It is edited, then submitted to the parent organisations. In ``domain``, ``yearly`` defines the
+figures, ``prose`` words them, ``draft`` assembles the paragraphs, and ``pieces`` is text whose
+figures follow the records.
 """

@@ -73,7 +73,7 @@ class SentenceInput(Input):
         load_default=None,
         allow_none=True,
         validate=validate.Length(max=60),
-        metadata={"description": "The sentence's name. Omit it to add a sentence."},
+        metadata={"description": "The sentence's or paragraph's name. Omit it to add a sentence."},
     )
     text = Prose(load_default="", min=0, max=MAX_SENTENCE_LENGTH)
     rounded = YesNo(

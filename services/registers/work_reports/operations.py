@@ -24,13 +24,14 @@ from services.registers.work_reports.domain.errors import (
     ReportSent,
     SectionNotEmpty,
 )
-from services.registers.work_reports.domain.outline import OTHER, SHORTCOMINGS, Section, move
-from services.registers.work_reports.domain.sentences import (
+from services.registers.work_reports.domain.outline import SHORTCOMINGS, Section, move
+from services.registers.work_reports.domain.pieces import (
     Piece,
     format_template,
     mark_approximate,
     parse_template,
 )
+from services.registers.work_reports.domain.themes import section_of, topics_in
 from shared.cases.attachments import CaseFiles, File
 from shared.ids import command_id, id_from
 from shared.pictures import resize_photo
@@ -156,7 +157,7 @@ def _pieces(report: EditableReport, edit: SentenceEdit) -> list[Piece]:
     name, language, labels = edit.name or "", edit.language, report.labels[edit.language]
     text, stored = edit.text.replace("\r\n", "\n"), report.edited(name, language)
     paragraphs = {row.name: row.pieces for row in report.draft(language).paragraphs()}
-    if name and name not in paragraphs and name not in report.record["texts"]:
+    if name and not (name in paragraphs or name in report.record["texts"] or topics_in(name)):
         raise NoSuchSentence
     # Programs send a sentence back as they read it, in order to round, exclude or include it.
     current = stored or report.generated_sentences(language).get(name, [])
@@ -177,7 +178,7 @@ def _placement(report: EditableReport, name: str, edit: SentenceEdit) -> Documen
         section["name"]: [row["name"] for row in section["paragraphs"]]
         for section in report.live_sections(edit.language)
     }
-    origin = next((key for key, names in sections.items() if name in names), OTHER)
+    origin = next((key for key, names in sections.items() if name in names), section_of(name))
     target = edit.section or origin
     if target not in sections:
         raise NoSuchSection

@@ -3,6 +3,7 @@
 import re
 from calendar import month_name
 from datetime import date
+from functools import partial
 from urllib.parse import quote
 
 from flask import Response, redirect, request
@@ -26,7 +27,9 @@ from services.registers.work_reports.api import (
     submit,
 )
 from services.registers.work_reports.domain.outline import ANNEXES, Section
-from services.registers.work_reports.domain.sentences import PLACEHOLDER, Clause, Number
+from services.registers.work_reports.domain.pieces import PLACEHOLDER, Number
+from services.registers.work_reports.domain.precision import format_value
+from services.registers.work_reports.domain.sentences import Clause, clauses_by_name
 from services.registers.work_reports.operations import (
     MAX_PHOTOS,
     SectionEdit,
@@ -38,7 +41,7 @@ from services.registers.work_reports.operations import (
     reword_sentence,
     withdraw_report,
 )
-from services.registers.work_reports.views.annex import imported_note
+from services.registers.work_reports.views.annex import breakdown_cell, imported_note
 from services.registers.work_reports.views.document import (
     COLUMNS,
     annexes_of,
@@ -49,13 +52,12 @@ from services.registers.work_reports.views.document import (
     photos_of,
 )
 from services.registers.work_reports.views.report import Report
-from shared.documents.tables import format_full_date, format_number
+from shared.documents.tables import format_full_date
 from shared.documents.titles import break_title
 from shared.json_types import JsonDict
 from shared.language.english import agree
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.form_data import load_query
-from shared.pages.words import amount
 from shared.time.dates import year_in_review
 from shared.web import allow, current
 from shared.web.problems import language
@@ -196,11 +198,7 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
     locale, sent = language(), report.record["sent"]
     paper, editable = paper_of(report, locale), report.is_own and not sent
     sections = report.live_sections(locale) if editable else paper["sections"]
-    clauses = {
-        f"{sentence.name}.{clause.name}": clause
-        for sentence in report.sentences
-        for clause in sentence.clauses
-    }
+    clauses = clauses_by_name(report.sentences)
     unclear = unclear_years([report.organisation["path"]], report.by, context)
     readings = report.scope.readings(report.scope.indicators)
     paragraphs = (row for section in sections for row in section["paragraphs"])
@@ -232,7 +230,7 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
         inherited=report.is_inherited,
         merged=_merged_drafts(report, context),
         has_desks=bool(context.store.desks.tree().by_id),
-        format_number=format_number,
+        breakdown_cell=partial(breakdown_cell, language=locale),
         break_title=break_title,
         year=report.year,
         sentence_form=sentence_form,
@@ -300,14 +298,35 @@ def _filter_options(report: Report, context: Context) -> JsonDict:
     }
 
 
+def _format_figure(value: float | None, clause: Clause | None) -> str:
+    """Format a value as the text does. A submitted report may outlive a cancelled item's clause."""
+    if value is None:
+        return "–"
+    return format_value(value, clause.unit if clause else "", language())
+
+
 def _figure_label(value: float | None, clause: Clause | None) -> str:
-    """Say what a figure counts. A submitted report may outlive the clause of a cancelled item."""
-    number = format_number(value)
+    """Say what a figure counts."""
+    number = _format_figure(value, clause)
     if clause is None:
         return number
-    if clause.unit == "元" and value is not None:
-        number = amount(value) + t("元", " yuan")
     return t(clause.zh, agree(clause.en, value or 0)).replace("{}", number, 1)
+
+
+def _figure_view(
+    figure: JsonDict, clause: Clause | None, before: Number | None, report: Report
+) -> JsonDict:
+    """Add a figure's link, labels, last year's value and any change since the submission."""
+    has_changed = figure.get("now", figure["value"]) != figure["value"]
+    last_year = before.value if before else None
+    return {
+        **figure,
+        "label": _figure_label(figure["value"], clause),
+        "href": figure_page_url(figure["lines"]),
+        "before": "" if last_year is None else _format_figure(last_year, clause),
+        "changed_to": _format_figure(figure["now"], clause) if has_changed else "",
+        "source_label": _source_label(figure, report),
+    }
 
 
 def _source_label(figure: JsonDict, report: Report) -> str:
@@ -318,7 +337,7 @@ def _source_label(figure: JsonDict, report: Report) -> str:
 
 
 def _pad_money(text: str) -> str:
-    """Show the "1,200.5 yuan" of the API and of submitted reports as "1,200.50 yuan"."""
+    """Show the "1,200.5 yuan" that earlier releases submitted as "1,200.50 yuan"."""
     return re.sub(r"(?<=\.\d)(?= yuan$)", "0", text)
 
 
@@ -329,15 +348,11 @@ def _sentence_view(
     unclear: list[UnclearYear],
     before: dict[str, Number],
 ) -> JsonDict:
-    """Add each figure's drill-down link, source label and previous-year value to a sentence."""
+    """Prepare a paragraph for the page, with its figures' sources and its warnings."""
     figures = {
-        figure["name"]: {
-            **figure,
-            "label": _figure_label(figure["value"], clauses.get(figure["name"])),
-            "href": figure_page_url(figure["lines"]),
-            "before": before[figure["name"]].value if figure["name"] in before else None,
-            "source_label": _source_label(figure, report),
-        }
+        figure["name"]: _figure_view(
+            figure, clauses.get(figure["name"]), before.get(figure["name"]), report
+        )
         for figure in sentence["figures"]
     }
     pieces = [
@@ -353,9 +368,7 @@ def _sentence_view(
         **sentence,
         "pieces": pieces,
         "figures": [
-            figure
-            for name, figure in figures.items()
-            if name in clauses or figure.get("now", figure["value"]) != figure["value"]
+            figure for name, figure in figures.items() if name in clauses or figure["changed_to"]
         ],
         "may_count_twice": [
             figure["label"]

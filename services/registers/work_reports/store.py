@@ -4,7 +4,8 @@ A report with no record is generated entirely from the data.
 
 _id    derived from organisation, year and half
 organisation_id, organisation_path, year, half (None for the whole year)
-texts  {sentence: {zh: pieces, en: pieces}}: edited sentences (work_reports/domain/sentences.py)
+texts  {sentence: {zh: pieces, en: pieces}}: edited sentences (domain/pieces.py).
+       A name like homes-places is the paragraph of several sentences (domain/themes.py)
 own    names of added sentences
 left   names of excluded sentences
 order, placed   the paragraph names in their chosen order, and {paragraph: its chosen section}
@@ -22,7 +23,7 @@ from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
 from services.registers.figures.domain.classes import LOGGED
-from services.registers.figures.domain.figures import Period
+from services.registers.figures.domain.figures import DUTIES, Period
 from services.registers.figures.store.held import SCHEDULED
 from services.registers.figures.store.rows import COLLECTION
 from shared.ids import id_from
@@ -109,6 +110,12 @@ class ActivityTotals(TypedDict):
     guests: int
 
 
+class AwardWon(NamedTuple):
+    title: str
+    winner: str
+    """The name of a workplace or group whose result is public, or else ""."""
+
+
 class Among(NamedTuple):
     """The activities not yet ``seen`` that have one of ``links``, or none but one of ``kinds``."""
 
@@ -141,11 +148,15 @@ class Items:
         """List the ids of all parents' schools."""
         return self._venues.distinct("_id", {"type": "school"})
 
-    def award_titles(self, nomination_ids: Collection[str]) -> dict[str, str]:
-        """Return the title of each nomination's award, which is public."""
+    def awards_won(self, nomination_ids: Collection[str]) -> dict[str, AwardWon]:
+        """Return the public part of each nomination's result."""
         query = {"_id": {"$in": [*nomination_ids]}}
-        rows = self._nominations.find(query, ["honour"]) if nomination_ids else ()
-        return {row["_id"]: row["honour"] for row in rows}
+        fields = ["honour", "nominee_type", "name", "has_consent"]
+        awards = {}
+        for row in self._nominations.find(query, fields) if nomination_ids else ():
+            is_named = row["nominee_type"] in ("group", "workplace") and row.get("has_consent")
+            awards[row["_id"]] = AwardWon(row["honour"], row["name"] if is_named else "")
+        return awards
 
     def projects(self, organisation_id: str, period: Period) -> Iterable[Document]:
         """List the projects that overlap the period."""
@@ -162,13 +173,19 @@ class Items:
     def largest_rows(
         self, held: Document, limit: int, among: Among | None = None
     ) -> list[Document]:
-        """Return the ids and kind of the sessions and courses that reached the most people."""
-        query, index = {**held, **SCHEDULED, "kind": {"$ne": LOGGED}}, "largest"
+        """Return the ids and kind of the sessions and courses that reached the most people.
+
+        A duty's days are left out, because none of them is an event to describe.
+        """
+        skipped = [DUTIES, *(among.seen if among else ())]
+        query = {**held, **SCHEDULED, "kind": {"$ne": LOGGED}, "ids": {"$nin": skipped}}
+        index = "largest"
         if among and among.kinds:
-            query |= {"kind": {"$in": among.kinds}, "ids": {"$nin": [*among.links, *among.seen]}}
+            query |= {"kind": {"$in": among.kinds}, "ids": {"$nin": [*among.links, *skipped]}}
             index = "kind"
         elif among:
-            query, index = query | {"ids": {"$in": among.links, "$nin": among.seen}}, "held"
+            query["ids"] = {"$in": among.links, "$nin": skipped}
+            index = "held"
         rows = self._lines.find(query, ["ids", "kind"], limit=limit, batch_size=limit, hint=index)
         return list(rows.sort(_LARGEST_FIRST))
 
@@ -204,6 +221,12 @@ class Items:
             teams.setdefault(row["_id"]["activity"], []).append(row["_id"]["team"])
         return teams
 
-    def venue_names(self, ids: Iterable[str]) -> dict[str, str]:
-        rows = self._venues.find({"_id": {"$in": [*ids]}}, {"title": 1})
-        return {row["_id"]: row["title"] for row in rows}
+    def duty_days(self, sessions: Document, limit: int) -> list[str]:
+        """Return the activity id of each of up to ``limit`` duty shifts."""
+        rows = self._lines.find(sessions | {"ids": DUTIES}, ["ids"], limit=limit, hint="held")
+        return [row["ids"][0] for row in rows]
+
+    def venues(self, ids: Iterable[str]) -> dict[str, Document]:
+        """Return the venues' titles and addresses."""
+        rows = self._venues.find({"_id": {"$in": [*ids]}}, ["title", "address"])
+        return {row["_id"]: row for row in rows}

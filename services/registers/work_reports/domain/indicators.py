@@ -9,6 +9,29 @@ from services.registers.work_reports.domain.sentences import Clause, Sentence, W
 from shared.parsing.numbers import PERCENT, YUAN
 
 NO_MARKUP = str.maketrans("{}[]", "()()")
+_PLURALS = {
+    " people": " [person|people]",
+    " times": " time[s]",
+    " households": " household[s]",
+    " sessions": " session[s]",
+    " courses": " course[s]",
+    " hours": " hour[s]",
+}
+_MEASURE_WORDS = (
+    " 处",
+    " 家",
+    " 所",
+    " 支",
+    " 份",
+    " 项",
+    " 座",
+    " 篇",
+    " 起",
+    " 例",
+    " 笔",
+    " 批",
+)
+"""Chinese counting words, for which English has nothing."""
 
 
 class Answer(NamedTuple):
@@ -21,6 +44,8 @@ class Answer(NamedTuple):
 
 
 class Wording(NamedTuple):
+    """A measure's names and the units that follow its number."""
+
     zh: str
     en: str
     zh_unit: str
@@ -31,6 +56,11 @@ class Wording(NamedTuple):
         before = " " * self.zh[-1:].encode().isalnum()  # Latin words must not touch the number
         after = " " * self.zh_unit[:1].encode().isalpha()
         return f"{self.zh}{before}{{}}{after}{self.zh_unit}", f"{self.en} {{}}{self.en_unit}"
+
+    @property
+    def en_object(self) -> str:
+        """Return the English that can follow a verb: {} household[s] for “Model courtyards”."""
+        return f"{{}}{self.en_unit} for {self.en}"
 
 
 def indicator_sentence(
@@ -54,7 +84,14 @@ def wording_of(measure: Indicator | Target) -> Wording:
     suffixes = measure.suffixes if isinstance(measure, Indicator) else (measure.unit, "")
     if measure.unit == YUAN:  # the formatted amount includes it
         suffixes = ("", "")
-    return Wording(*(text.translate(NO_MARKUP) for text in (measure.zh, measure.en, *suffixes)))
+    zh, en, zh_unit, en_unit = (
+        text.translate(NO_MARKUP) for text in (measure.zh, measure.en, *suffixes)
+    )
+    if isinstance(measure, Indicator) and measure.organisation_id:
+        en = f"“{en}”"
+    if en_unit in _MEASURE_WORDS:
+        en_unit = ""
+    return Wording(zh, en, zh_unit, _PLURALS.get(en_unit, en_unit))
 
 
 def _clause(indicator: Indicator, answer: Answer) -> Clause:
@@ -68,4 +105,5 @@ def _clause(indicator: Indicator, answer: Answer) -> Clause:
         PERCENT if is_ratio and answer.is_suppressed else indicator.unit,
         indicator.figure,
         is_shown=is_current and (answer.has_value or (answer.is_suppressed and not is_ratio)),
+        en_object=wording_of(indicator).en_object,
     )

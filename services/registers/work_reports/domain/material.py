@@ -14,8 +14,13 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Literal, NamedTuple, TypedDict
 
+from services.registers.figures.domain.classes import LOGGED
+from services.registers.figures.domain.figures import Figure
+from services.registers.figures.domain.service_rows import IMPORTED
 from services.registers.plans.domain import Progress
-from services.registers.work_reports.domain.sentences import CHANGE, Clause, Number, Words
+from services.registers.work_reports.domain.pieces import CHANGE, Number
+from services.registers.work_reports.domain.precision import round_rate
+from services.registers.work_reports.domain.sentences import Clause, Words
 from shared.language.english import agree
 
 HEADLINES = (
@@ -33,8 +38,45 @@ LABELS: dict[str, Words] = {
     "hours": ("服务时长", "hours"),
     "imported": ("导入时长", "imported hours"),
     "honours": ("获奖人次", "honours"),
+    "times": ("出勤人次", "attendances"),
+    "given": ("发放款物", "aid distributed"),
+    "held.duties": ("其中值班", "duty shifts included"),
+    "help.visits": ("来信来访", "requests by letter or in person"),
+    "help.calls": ("来电", "calls"),
+    "help.legal_aid": ("法律援助", "people given legal aid"),
+    "help.mediated": ("调解纠纷", "disputes mediated"),
+    "help.handled": ("处理率", "share handled"),
+    "consoled.consoled": ("慰问人次", "people visited"),
+    "consoled.money": ("慰问金", "aid distributed"),
+    "children.gifts": ("赠物折款", "value of gifts"),
+    "children.children": ("受益儿童", "children helped"),
+    "schools.schools": ("家长学校", "schools in use"),
+    "places.children": ("儿童之家", "children's homes"),
+    "units.share": ("组建率", "coverage"),
+    "committee.members": ("执委", "committee members"),
+    "committee.delegates": ("妇女代表", "delegates"),
+    "others.loans": ("小额贷款", "small loans"),
 }
-"""Labels for the clauses whose own wording makes a poor one."""
+"""Labels for the figures whose own wording makes a poor one, by clause name or full name."""
+_ENGLISH_UNITS = {
+    "场": "sessions",
+    "班次": "shifts",
+    "期": "courses",
+    "人": "people",
+    "名": "people",
+    "户": "households",
+    "人次": "times",
+    "小时": "hours",
+    "元": "yuan",
+    "万元": "10,000 yuan",
+    "份": "pieces",
+    "个": "in all",
+    "支": "teams",
+    "所": "schools",
+    "件": "cases",
+    "次": "times",
+}
+_CHECKED_IN = ("presence", "learner")
 PARTICIPANTS: Words = ("参加{}人次", "{} participant[s]")
 PARTICIPANTS_LABEL: Words = ("参加人次", "participants")
 LEVELS: dict[str, Words] = {
@@ -66,6 +108,7 @@ class Highlight:
     id: str
     title: str
     host: str
+    co_hosts: Sequence[str]
     location: str
     first_month: int
     last_month: int
@@ -107,7 +150,10 @@ class Honour(NamedTuple):
     awarded_by: str
     level: str
     winners: int
-    unit: str = "人次"
+    winner_type: str = "person"
+    """One of person, family, group and workplace."""
+    names: tuple[str, ...] = ()
+    """The winners that the report may name, which are never people or families."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -133,6 +179,9 @@ class Material:
     """The names of those that also have activities in the plan or in a project."""
     class_sessions: Mapping[str, int]
     """The number of each plan item's sessions that were classes."""
+    duty_shifts: Mapping[str, int]
+    """The number of each paragraph's sessions that were shifts of a standing duty."""
+    duty_titles: Sequence[str]
     highlights: Mapping[str, Sequence[Highlight]]
     """The largest activities of each plan item, project and category, largest first."""
 
@@ -151,11 +200,33 @@ class Fact(NamedTuple):
     lines: str
 
 
-def clause_label(clause: Clause) -> Words:
+def source_of(figure: Figure) -> str:
+    """Return a figure's source: checked_in, counted (by hand at closing), reported (entered from a
+    document) or recorded.
+    """
+    if figure.filters["what"] == "reported" or figure.filters.get("kind") == IMPORTED:
+        return "reported"
+    if figure.filters["what"] in _CHECKED_IN and figure.filters.get("kind") != LOGGED:
+        return "checked_in"
+    return "counted" if figure.aggregate.startswith("sum:") else "recorded"
+
+
+def unit_of(unit: str, language: str) -> str:
+    """Translate a unit."""
+    return _ENGLISH_UNITS.get(unit, unit) if language == "en" else unit
+
+
+def clause_label(name: str, clause: Clause) -> Words:
+    """Label a figure, by default with its clause's words: 调解纠纷{}件 gives 调解纠纷."""
     if (clause.zh, clause.en) == PARTICIPANTS:
         return PARTICIPANTS_LABEL
-    zh = clause.zh.replace("{} ", "{}").replace("{}" + clause.unit, "").replace("{}", "").strip()
-    return LABELS.get(clause.name) or (zh, agree(clause.en, 2).replace("{}", "").strip(" ×"))
+    if label := LABELS.get(name) or LABELS.get(clause.name):
+        return label
+    zh = clause.zh.replace("{} ", "{}").replace("{}" + clause.unit, "").replace("{}", "")
+    en = clause.en.partition(" {}")[0]  # an indicator's unit follows its number
+    if en.startswith("“"):
+        en = en[1:-1]
+    return zh.strip(), agree(en, 2).replace("{}", "").strip()
 
 
 def comparison_facts(name: str, fact: Fact, before: Number, lines: str) -> dict[str, Fact]:
@@ -181,7 +252,7 @@ def target_facts(item: PlanItem, subject: Words) -> dict[str, Fact]:
             ("goal", "目标", Number(progress.wanted, target.unit)),
             *[("reached", "", Number(progress.reached, target.unit))] * bool(progress.indicator),
             ("rate", "完成率", Number(progress.percent, "%")),
-            ("remaining", "尚差", Number(progress.remaining, target.unit)),
+            ("remaining", "尚差", Number(_remaining(progress), target.unit)),
         ):
             label = (target.zh + zh, f"{target.en}, {name}")
             lines = f"/api/v1/tasks/{item.id}" if name == "goal" else progress.lines
@@ -190,6 +261,14 @@ def target_facts(item: PlanItem, subject: Words) -> dict[str, Fact]:
                     number, subject, label, "recorded", lines
                 )
     return facts
+
+
+def _remaining(progress: Progress) -> float:
+    """Return the gap to a goal. One between rates is that of the rates as the text states them."""
+    if not (progress.is_percentage and progress.remaining):
+        return progress.remaining
+    gap = round(round_rate(progress.wanted) - round_rate(progress.reached), 2)
+    return gap or progress.remaining
 
 
 def placeholder_labels(facts: Mapping[str, Fact], language: str) -> dict[str, str]:

@@ -20,7 +20,7 @@ _NUMBERED = re.compile(
 )
 _MAX_POINTS = 10
 """The most paragraphs that are numbered 一是, 二是. Offices do not write 十一是."""
-BESIDES = ("此外，", "In addition: ")
+BESIDES = "此外，"
 """The opening of a paragraph that is not one of a section's numbered points."""
 
 OPENING, OTHER, SHORTCOMINGS, OUTLOOK = "opening", "other", "shortcomings", "outlook"
@@ -103,47 +103,35 @@ def add_numbering(sections: Sequence[Section], language: str) -> None:
         if not _NUMBERED.match(section["title"]):
             prefix = f"{number}. " if language == "en" else f"{chinese_numeral(number)}、"
             by_name[section["name"]]["heading"] = prefix + section["title"]
-        points = [row for row in section["paragraphs"] if not row["text"].startswith(BESIDES[0])]
+        points = [row for row in section["paragraphs"] if not row["text"].startswith(BESIDES)]
         form = "{}是" if len(points) <= _MAX_POINTS else "（{}）"
         for index, paragraph in enumerate(points, 1):
             if language != "en" and points[1:] and not _NUMBERED.match(paragraph["text"]):
                 paragraph["marker"] = form.format(chinese_numeral(index))
 
 
-class Topic(NamedTuple):
-    """A sentence's section, its name in the editor, and the words that lead into it."""
-
-    section: str
-    label: Words
-    lead: str = ""
-    english_lead: str = ""
-
-
-TOPICS = {
-    "held": Topic(OPENING, ("活动", "Activities")),
-    "volunteers": Topic(OPENING, ("志愿服务", "Volunteering")),
-    "courses": Topic("building", ("培训", "Training"), "组织教育培训。", "Training: "),
-    "help": Topic("care", ("信访", "Help requests"), "受理群众诉求。"),
-    "consoled": Topic("care", ("慰问", "Support visits"), "开展走访慰问。"),
-    "children": Topic("care", ("儿童关爱", "Children"), "关爱儿童成长。"),
-    "home_visits": Topic("care", ("走访", "Home visits"), "关爱困难家庭。"),
-    "schools": Topic("care", ("家长学校", "Parents' schools"), "开展家庭教育。"),
-    "homes": Topic("building", ("现有阵地", "Venues in use"), "妇女阵地方面，"),
-    "others": Topic("care", ("民生实事", "Other bodies"), "关注妇女民生。据有关单位统计，"),
-    "places": Topic("building", ("阵地", "Venues"), "建设服务阵地。", "Venues: "),
-    "models": Topic("building", ("示范阵地", "Model venues"), "示范阵地方面，"),
-    "teams": Topic("building", ("服务队", "Teams"), "组建志愿队伍。"),
-    "units": Topic("building", ("组织建设", "Federations"), "推进组织覆盖。"),
-    "indicators": Topic(OTHER, ("其他指标", "Other indicators"), "据统计，"),
-    "committee": Topic("building", ("执委与代表", "Committee"), "建设执委和代表队伍。"),
-    "posts": Topic("honours", ("巾帼文明岗", "Model workplaces")),
-    "awards": Topic("honours", ("评选表彰", "Awards")),
-    "honours": Topic("honours", ("荣誉", "Honours")),
+TOPIC_LABELS: dict[str, Words] = {
+    "held": ("活动", "Activities"),
+    "volunteers": ("志愿服务", "Volunteering"),
+    "courses": ("培训", "Training"),
+    "help": ("信访", "Help requests"),
+    "consoled": ("慰问", "Support visits"),
+    "children": ("儿童关爱", "Children"),
+    "home_visits": ("走访", "Home visits"),
+    "schools": ("家长学校", "Parents' schools"),
+    "homes": ("现有阵地", "Venues in use"),
+    "others": ("民生实事", "Other bodies"),
+    "places": ("阵地", "Venues"),
+    "models": ("示范阵地", "Model venues"),
+    "teams": ("服务队", "Teams"),
+    "units": ("组织建设", "Federations"),
+    "indicators": ("其他指标", "Other indicators"),
+    "committee": ("执委与代表", "Committee"),
+    "posts": ("巾帼文明岗", "Model workplaces"),
+    "awards": ("评选表彰", "Awards"),
+    "honours": ("荣誉", "Honours"),
 }
-
-
-def topic_of(sentence: str) -> Topic:
-    return TOPICS.get(sentence) or Topic(OTHER, SECTIONS[OTHER])
+"""The yearly sentences' names in the editor and in the annex."""
 
 
 class DueReport(NamedTuple):

@@ -1,116 +1,55 @@
-"""Report sentences: templates, conversion to and from plain text, and rendering with figures.
+"""Sentence templates, which define a report's figures and state them in the fewest words.
 
-A template's clauses have one figure each, and are omitted when it is zero.
+A sentence has one clause for each figure, and leaves out those that are zero. With
 
-In text that is being edited, a figure is a placeholder: {{label}}, or {{~label}} to round it. All
-other text is stored as typed.
+    Sentence("help", [
+        Clause("visits", "接待来信来访{}人次", "{} by letter or in person", "人次", ...),
+        Clause("calls", "来电{}人次", "{} by phone", "人次", ..., joint="、"),
+    ])
+
+3 visits and 4 calls read 接待来信来访3人次、来电4人次。 and no calls read 接待来信来访3人次。
+The figures are named ``help.visits`` and ``help.calls``.
+
+The API's ``sentences`` and the Excel file list these. The page and the Word file have the
+paragraphs that ``prose`` writes from the same figures.
 """
 
-import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any, NamedTuple
 
-from services.registers.documents.domain import format_approximate, format_exact
-from services.registers.figures.domain.classes import LOGGED
 from services.registers.figures.domain.figures import Figure
-from services.registers.figures.domain.service_rows import IMPORTED
-from shared.json_types import JsonDict
+from services.registers.work_reports.domain.pieces import Number, Text, figure_piece
 from shared.language.english import agree
+from shared.parsing.numbers import PERCENT
 
-Piece = str | Mapping[str, Any]
-"""Text, or {figure: its name, about: whether it is rounded, explicit: True}.
-
-Earlier releases linked typed numbers by their value. Those stored pieces lack ``explicit``.
-"""
-CHANGE = "±%"
-"""The unit of a rate of change, whose text includes its direction."""
-PLACEHOLDER = re.compile(r"\{\{(~?)([^{}\n]+)\}\}")
-
-_MAX_PERCENT = 100
 Words = tuple[str, str]
 """A text in Chinese and English."""
-_CHECKED_IN = ("presence", "learner")
-
-
-class Number(NamedTuple):
-    """A figure's value and unit. The value is None when suppressed to protect individuals."""
-
-    value: float | None
-    unit: str
-
-
-def parse_template(text: str, labels: Mapping[str, str]) -> list[Piece]:
-    """Split text at the placeholders that hold a figure's label or name. Others stay text."""
-    names = {label: name for name, label in labels.items()} | {name: name for name in labels}
-    pieces: list[Piece] = []
-    position = 0
-    for match in PLACEHOLDER.finditer(text):
-        if match[2] in names:
-            figure = {"figure": names[match[2]], "about": bool(match[1]), "explicit": True}
-            pieces += [text[position : match.start()], figure]
-            position = match.end()
-    return [piece for piece in (*pieces, text[position:]) if piece]
-
-
-def format_template(pieces: Iterable[Piece], labels: Mapping[str, str]) -> str:
-    """Write pieces as editable text, the reverse of ``parse_template``."""
-    return "".join(
-        piece
-        if isinstance(piece, str)
-        else "{{" + "~" * piece["about"] + labels.get(piece["figure"], piece["figure"]) + "}}"
-        for piece in pieces
-    ).strip()
-
-
-def render_text(
-    pieces: Iterable[Piece], numbers: Mapping[str, Number], language: str, threshold: int
-) -> str:
-    """Render a sentence with the current values."""
-    return "".join(piece_text(piece, numbers, language, threshold) for piece in pieces)
-
-
-def piece_text(piece: Piece, numbers: Mapping[str, Number], language: str, threshold: int) -> str:
-    """Render one piece: text, a number, or the stand-in for a suppressed value."""
-    if isinstance(piece, str):
-        return piece
-    if piece["figure"] not in numbers:
-        return "—"
-    value, unit = numbers[piece["figure"]]
-    if value is None:
-        if unit == "%":
-            return "—"
-        return f"fewer than {threshold}" if language == "en" else f"少于{threshold}"
-    if unit == CHANGE:
-        return _format_change(value, language)
-    return (format_approximate if piece["about"] else format_exact)(value, unit, language)
-
-
-def mark_approximate(pieces: Sequence[Piece]) -> list[Piece]:
-    """Mark all of a sentence's figures as approximate."""
-    return [piece if isinstance(piece, str) else {**piece, "about": True} for piece in pieces]
-
-
-def _format_change(percent: float, language: str) -> str:
-    level, up, down = ("level", "up ", "down ") if language == "en" else ("持平", "增长", "下降")
-    size = format_exact(abs(percent), "%", language)
-    return f"{up if percent > 0 else down}{size}%" if percent else level
+_MAX_PERCENT = 100
 
 
 @dataclass(frozen=True)
 class Clause:
-    """A clause template. ``zh`` and ``en`` mark the number with {}, and ``en`` may use ``agree``
-    plurals. ``joint`` is the Chinese separator from the previous clause.
-    """
+    """A figure and its wording, in which {} marks the number."""
 
     name: str
     zh: str
     en: str
+    """May have plurals for ``agree``, like "{} course[s]"."""
     unit: str
     figure: Figure
     joint: str = "，"
+    """The Chinese separator from the previous clause."""
     is_shown: bool | None = None
     """Overrides the rule that omits zero, for a figure that tells zero from no answer."""
+    en_object: str = ""
+    """The English wording after a verb, if ``en`` cannot stand there."""
+
+    def is_reportable(self, number: Number) -> bool:
+        """Reject zero, and rates above 100%, whose denominator has not been fully reported."""
+        if self.is_shown is not None:
+            return self.is_shown
+        is_impossible = number.unit == PERCENT and (number.value or 0) > _MAX_PERCENT
+        return number.value != 0 and not is_impossible
 
 
 @dataclass(frozen=True)
@@ -121,101 +60,47 @@ class Sentence:
     clauses: Sequence[Clause]
     lead: Words = ("", "")
 
-
-def compose_sentence(
-    sentence: Sentence, numbers: Mapping[str, Number], language: str
-) -> list[Piece]:
-    """Compose a sentence from its reportable clauses, or return [] if it has none."""
-    chinese = language != "en"
-    pieces: list[Piece] = []
-    for clause in sentence.clauses:
-        if not (
-            _is_reportable(numbers[clause.name]) if clause.is_shown is None else clause.is_shown
-        ):
-            continue
-        template = clause.zh if chinese else agree(clause.en, numbers[clause.name].value or 0)
-        before, _, after = template.partition("{}")
-        joint = sentence.lead[not chinese] if not pieces else clause.joint if chinese else ", "
-        pieces += [joint + before, {"figure": clause.name, "about": False}, after]
-    return _merge_text([*pieces, "。" if chinese else "."]) if pieces else []
+    @property
+    def by_figure_name(self) -> dict[str, Clause]:
+        """Return the clauses by the names of their figures, like ``help.calls``."""
+        return {f"{self.name}.{clause.name}": clause for clause in self.clauses}
 
 
-def _is_reportable(number: Number) -> bool:
-    """Reject zero, and rates above 100%, whose denominator has not been fully reported."""
-    return number.value != 0 and not (number.unit == "%" and (number.value or 0) > _MAX_PERCENT)
-
-
-def _merge_text(pieces: Sequence[Piece]) -> list[Piece]:
-    merged: list[Piece] = []
-    for piece in pieces:
-        if isinstance(piece, str) and merged and isinstance(merged[-1], str):
-            merged[-1] += piece
-        elif piece:
-            merged.append(piece)
-    return merged
-
-
-UNITS = {
-    "场": "sessions",
-    "期": "courses",
-    "人": "people",
-    "人次": "times",
-    "小时": "hours",
-    "元": "yuan",
-    "份": "pieces",
-    "个": "in all",
-    "支": "teams",
-    "所": "schools",
-    "件": "cases",
-    "次": "times",
-    "%": "%",
-}
-"""English names of the units."""
-
-
-def generate_sentence(
-    sentence: Sentence, numbers: Mapping[str, Number], language: str
-) -> list[Piece]:
-    """Compose a sentence from ``numbers``, which is keyed by ``<sentence>.<clause>``."""
-    own = {clause.name: numbers[f"{sentence.name}.{clause.name}"] for clause in sentence.clauses}
-    return _qualify_names(sentence.name, compose_sentence(sentence, own, language))
-
-
-def figures_by_name(sentences: Sequence[Sentence]) -> dict[str, tuple[Figure, str]]:
-    """Return each clause's figure and unit, keyed by ``<sentence>.<clause>``."""
+def clauses_by_name(sentences: Sequence[Sentence]) -> dict[str, Clause]:
+    """Return all sentences' clauses by the names of their figures."""
     return {
-        f"{sentence.name}.{clause.name}": (clause.figure, clause.unit)
-        for sentence in sentences
-        for clause in sentence.clauses
+        name: clause for sentence in sentences for name, clause in sentence.by_figure_name.items()
     }
 
 
-def source_of(figure: Figure) -> str:
-    """Return a figure's source: checked_in, counted (by hand at closing), reported (entered from a
-    document) or recorded.
+def compose_sentence(sentence: Sentence, numbers: Mapping[str, Number], language: str) -> Text:
+    """Compose a sentence from its reportable clauses, or return [] if it has none.
+
+    ``numbers`` has the values by figure name.
     """
-    if figure.filters["what"] == "reported" or figure.filters.get("kind") == IMPORTED:
-        return "reported"
-    if figure.filters["what"] in _CHECKED_IN and figure.filters.get("kind") != LOGGED:
-        return "checked_in"
-    return "counted" if figure.aggregate.startswith("sum:") else "recorded"
+    is_english = language == "en"
+    pieces: Text = []
+    for name, clause in sentence.by_figure_name.items():
+        if not clause.is_reportable(numbers[name]):
+            continue
+        if not pieces:
+            pieces.append(sentence.lead[is_english])
+        else:
+            pieces.append(", " if is_english else clause.joint)
+        pieces += fill_template(name, clause.en if is_english else clause.zh, numbers, language)
+    if pieces:
+        pieces.append("." if is_english else "。")
+    return [piece for piece in pieces if piece]
 
 
-def unit_of(unit: str, language: str) -> str:
-    """Translate a unit."""
-    return UNITS.get(unit, unit) if language == "en" else unit
-
-
-def _qualify_names(name: str, pieces: Sequence[Piece]) -> list[Piece]:
-    """Prefix the pieces' figure names with the sentence name."""
-    return [
-        piece if isinstance(piece, str) else {**piece, "figure": f"{name}.{piece['figure']}"}
-        for piece in pieces
-    ]
-
-
-def render_piece(
-    piece: Piece, numbers: Mapping[str, Number], language: str, threshold: int
-) -> JsonDict:
-    figure = None if isinstance(piece, str) else piece["figure"]
-    return {"text": piece_text(piece, numbers, language, threshold), "figure": figure}
+def fill_template(name: str, template: str, numbers: Mapping[str, Number], language: str) -> Text:
+    """Put a figure in place of the template's {}, making English words agree with its value."""
+    figure = figure_piece(name)
+    if language != "en":
+        before, _, after = template.partition("{}")
+        return [before, figure, after]
+    before, _, after = agree(template, numbers[name].value or 0).partition("{}")
+    plural = agree(template, 2).partition("{}")[2]
+    if after != plural:
+        figure["plural"] = plural
+    return [before, figure, after]

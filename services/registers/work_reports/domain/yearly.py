@@ -1,14 +1,14 @@
 """The sentence templates of the work report, in order of appearance.
 
 Each clause has a name, Chinese and English wording, a unit and the figure (statistic) that fills it
-in.
+in. ``prose/statements.py`` has its words in the report's paragraphs.
 """
 
 from collections.abc import Iterable
 from dataclasses import replace
 
+from services.registers.figures.domain.figures import DUTIES, Figure
 from services.registers.figures.domain.figures import SCHOOLS as ALL_SCHOOLS
-from services.registers.figures.domain.figures import Figure
 from services.registers.figures.domain.service_rows import IMPORTED
 from services.registers.plans.domain.rates import RATE_FIGURES
 from services.registers.venues.domain import PRESETS, VenueType
@@ -35,6 +35,13 @@ HELD = Sentence(
     "held",
     (
         Clause("sessions", "开展活动{}场", "{} session[s] held", "场", _figure("session")),
+        Clause(
+            "duties",
+            "其中值班{}班次",
+            "including {} duty shift[s]",
+            "班次",
+            _figure("session", ids=DUTIES),
+        ),
         Clause(
             "guests",
             "服务群众{}人次",
@@ -182,7 +189,7 @@ MODELS = Sentence(
         Clause(
             f"{kind}_{level}",
             f"{LEVELS[level][0]}示范{zh}{{}}{unit}",
-            f"{{}} {en}[s] at {LEVELS[level][1]} level",
+            f"{{}} model {en}[s] at {LEVELS[level][1]} level",
             unit,
             _figure("place", timing="standing", kind=f"{kind}_model", level=level),
             "、",
@@ -195,7 +202,7 @@ MODELS = Sentence(
         )
         for level in ("province", "city", "county")
     ),
-    ("现有", "Model venues: "),
+    ("现有", "Venues: "),
 )
 SCHOOLS = Sentence(
     "schools",
@@ -391,7 +398,7 @@ def homes_sentence(own_types: Iterable[VenueType]) -> Sentence:
     }
     for row in own_types:
         name = row.zh.translate(NO_MARKUP)
-        names[str(row.id)] = (name, f"× {name}")
+        names[str(row.id)] = (name, f"venue[s] of the type “{name}”")
     clauses = (
         Clause(
             key,
@@ -420,8 +427,8 @@ def plan_item_sentence(key: str, title: str, goods: tuple[str, ...]) -> Sentence
             *(
                 Clause(
                     name,
-                    f"发放{name}{{}}份",
-                    f"{{}} × {name}",
+                    f"发放{name.translate(NO_MARKUP)}{{}}份",
+                    f"{{}} item[s] of “{name.translate(NO_MARKUP)}”",
                     "份",
                     _figure("session", f"sum:goods.{name}", ids=key),
                 )
@@ -433,6 +440,7 @@ def plan_item_sentence(key: str, title: str, goods: tuple[str, ...]) -> Sentence
                 "{} in aid distributed",
                 "元",
                 _figure("session", "sum:fen", ids=key),
+                en_object="{} in aid",
             ),
         ),
         (title, f"{title}: "),

@@ -1,14 +1,18 @@
 """The tables annexed to a work report on paper, under the headings that offices use."""
 
 from calendar import month_name
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
+from services.registers.documents.domain import format_exact
 from services.registers.work_reports.domain.outline import Paper
-from services.registers.work_reports.domain.sentences import CHANGE, Words
-from services.registers.work_reports.views.document import by_month, by_organisation
+from services.registers.work_reports.domain.pieces import CHANGE
+from services.registers.work_reports.domain.precision import HOURS, format_cell, table_unit
+from services.registers.work_reports.domain.sentences import Words
+from services.registers.work_reports.views.document import by_month, by_organisation, paper_of
 from services.registers.work_reports.views.report import Report
 from shared.documents.tables import Cell, Table
 from shared.json_types import JsonDict
+from shared.parsing.numbers import PERCENT, YUAN
 
 _SERIAL = ("序号", "No.")
 _SOURCES = {
@@ -23,6 +27,8 @@ _MEASURES = {
     "presences": ("志愿服务（人次）", "Attendances"),
     "hours": ("服务时长（小时）", "Hours"),
 }
+_WIDTHS = {"zh": (7, 20, 20, 8, 11, 12, 13), "en": (5, 22, 26, 11, 9, 10, 17)}
+"""The relative widths of the main table's columns, which keep words and units on one line."""
 _RECORD_KINDS = {
     "task": ("工作计划", "Work plan"),
     "project": ("项目台账", "Projects"),
@@ -84,24 +90,59 @@ def record_tables(paper: Paper, language: str) -> Iterator[Table]:
         yield table._replace(widths=(2, 6, 5, 11))
 
 
+def breakdown_cell(totals: JsonDict, measure: str, language: str) -> str:
+    """Format one of a month's or an organisation's totals."""
+    return format_cell(totals[measure], HOURS if measure == "hours" else "", language)
+
+
 def _main_figures(report: Report, english: bool) -> Table:
+    language = "en" if english else "zh"
+    compared = report.has_comparison
     rows: dict[str, list[Cell]] = {}
-    before, compared = report.previous_year, report.has_comparison
-    for sentence in report.included_sentences("en" if english else "zh"):
+    for sentence in report.included_sentences(language):
         for figure in sentence["figures"]:
-            name = figure["name"]
-            fact = report.facts.get(name)  # a submitted report outlives a deleted plan item
-            rows[name] = [
+            fact = report.facts.get(figure["name"])  # a submitted report outlives a deleted item
+            unit, now, before = _amounts(report, figure, sentence, language)
+            rows[figure["name"]] = [
                 fact.subject[english] if fact else "",
                 fact.label[english] if fact else sentence["text"],
-                "%" if figure["unit"] == CHANGE else figure["unit"],
-                figure["value"],
-                *([before[name].value if name in before else None] * compared),
+                unit,
+                now,
+                *([before] * compared),
                 _SOURCES[figure["source"]][english],
             ]
     heads = [("类别", "Area"), ("项目", "Item"), ("单位", "Unit"), ("数量", "Amount")]
     heads += [*([_earlier(report)] * compared), ("数据来源", "Source")]
-    return _numbered(("主要数据统计表", "Main figures"), heads, [*rows.values()], english)
+    ordered = [rows[name] for name in _in_order_of_text(rows, paper_of(report, language))]
+    table = _numbered(("主要数据统计表", "Main figures"), heads, ordered, english)
+    return table._replace(widths=(*_WIDTHS[language][: 5 + compared], _WIDTHS[language][-1]))
+
+
+def _amounts(
+    report: Report, figure: JsonDict, sentence: JsonDict, language: str
+) -> tuple[str, str, str]:
+    """Return a figure's unit, value and last year's value, in the precision of the text."""
+    name = figure["name"]
+    value = figure["value"]
+    unit = PERCENT if figure["unit"] == CHANGE else figure["unit"]
+    base_unit = {"yuan": YUAN, "hours": HOURS}.get(unit, unit)
+    texts = [piece["text"] for piece in sentence["pieces"] if piece["figure"] == name]
+    if unit == PERCENT and value and format_exact(value, "", language) in texts:
+        base_unit = ""  # an earlier release may have submitted it with two decimal places
+    shown_unit = table_unit(value, unit, language)
+    before = report.previous_year[name].value if name in report.previous_year else None
+    return (
+        shown_unit,
+        format_cell(value, base_unit, language, shown_unit),
+        format_cell(before, PERCENT if unit == PERCENT else base_unit, language, shown_unit),
+    )
+
+
+def _in_order_of_text(names: Iterable[str], paper: Paper) -> list[str]:
+    paragraphs = (row for section in paper["sections"] for row in section["paragraphs"])
+    stated = (figure["name"] for row in paragraphs for figure in row["figures"])
+    wanted = [*names]
+    return [name for name in dict.fromkeys((*stated, *wanted)) if name in wanted]
 
 
 def _breakdown(
@@ -111,11 +152,13 @@ def _breakdown(
     heads = [first]
     for measure in _MEASURES.values():
         heads += [measure, _earlier(report)][: len(periods)]
+    language = "en" if english else "zh"
+    columns = [(period, measure) for measure in _MEASURES for period in periods]
     cells: list[list[Cell]] = [
-        [row["name"], *(row[period][name] for name in _MEASURES for period in periods)]
+        [row["name"], *(breakdown_cell(row[period], name, language) for period, name in columns)]
         for row in rows
     ]
-    note = imported_note(report, "en" if english else "zh")
+    note = imported_note(report, language)
     return _numbered(title, heads, cells, english)._replace(note=note)
 
 

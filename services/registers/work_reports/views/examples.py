@@ -6,7 +6,13 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from services.registers.figures.domain.classes import LOGGED
-from services.registers.figures.domain.figures import SCHEDULED_TYPES, Figure, Sums, completed
+from services.registers.figures.domain.figures import (
+    DUTIES,
+    SCHEDULED_TYPES,
+    Figure,
+    Sums,
+    completed,
+)
 from services.registers.figures.views.figures import FigureScope
 from services.registers.work_reports.store import Among
 
@@ -43,12 +49,20 @@ class Examples:
 
     @cached_property
     def planned(self) -> list[Sums]:
-        return _without_classes(completed(self.scope.held_for({*self._owners_by_link})))
+        return [group for group in self._linked if self.owners(group["_id"]["links"])]
+
+    @cached_property
+    def duties(self) -> list[Sums]:
+        return [group for group in self._linked if DUTIES in group["_id"]["links"]]
+
+    @cached_property
+    def _linked(self) -> list[Sums]:
+        return _without_classes(completed(self.scope.held_for({DUTIES, *self._owners_by_link})))
 
     def count_unplanned(self, field: str) -> Counter[str]:
-        """Count the "rows" or finished "activities" outside the plan and projects, by kind."""
+        """Count the "rows" or finished "activities" outside plan, projects and duties, by kind."""
         counts = Counter[str]()
-        for sign, groups in ((1, self.held), (-1, self.planned)):
+        for sign, groups in ((1, self.held), (-1, self._linked)):
             for group in groups:
                 counts[group["_id"]["kind"]] += sign * group[field]
         return +counts

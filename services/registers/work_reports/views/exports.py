@@ -177,7 +177,8 @@ def as_docx(report: Report, language: str) -> bytes:
         document.annex(
             f"{'Annex ' if english else '附件'}{number if len(annexes) > 1 else ''}",
             name,
-            landscape=name in ANNEXES["monitoring"],
+            # English headings are too long for the columns of an upright page.
+            landscape=name in (*ANNEXES["monitoring"], ANNEXES["sources"][1]),
         )
         for index, part in enumerate(parts, 1):
             if isinstance(part, Picture):

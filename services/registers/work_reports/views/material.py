@@ -1,7 +1,7 @@
 """Load the records for a work report's draft, in a fixed number of queries."""
 
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from functools import cached_property
@@ -24,25 +24,26 @@ from services.registers.store import Store
 from services.registers.work_reports.domain.headings import is_list_of_tasks, subheadings
 from services.registers.work_reports.domain.material import (
     LABELS,
-    LEVELS,
     PARTICIPANTS_LABEL,
     Citation,
     Fact,
     Highlight,
-    Honour,
     Material,
     PlanItem,
     Project,
+    source_of,
     target_facts,
 )
-from services.registers.work_reports.domain.sentences import Number, Words, source_of
+from services.registers.work_reports.domain.pieces import Number
+from services.registers.work_reports.domain.sentences import Words
 from services.registers.work_reports.store import ActivityTotals
 from services.registers.work_reports.views.examples import MAX_ACTIVITIES, MAX_CATEGORIES, Examples
+from services.registers.work_reports.views.honours import load_awards, load_honours
+from shared.contracts.activity_fields import is_withheld
 from shared.ids import id_from
 from shared.storage.mongo import Document
 
-_LATEST_HONOURS = 20_000
-_AWARD_UNITS = {"person": "人", "family": "户"}
+_DUTY_SHIFTS_READ = 300
 
 
 @dataclass(frozen=True)
@@ -82,8 +83,8 @@ class MaterialLoader:
             ],
             former_plan=self._plan_items(self.former[0], progress),
             former_project_ids=[row["_id"] for row in self.former[1]],
-            honours=self._honours(),
-            awards=self._awards(),
+            honours=load_honours(self.scope),
+            awards=load_awards(self.scope),
             categories={
                 name: rows[0]["kind"]
                 for name, rows in self._groups.items()
@@ -97,8 +98,28 @@ class MaterialLoader:
                 for row in self._planned_classes()
                 for key in self._examples.owners(row["ids"]) * row["sessions"]
             ),
+            duty_shifts=self._duty_shifts(),
+            duty_titles=self._duty_titles(),
             highlights=self._highlights(),
         )
+
+    def _duty_shifts(self) -> Counter[str]:
+        """Count the duty shifts in the opening and in each plan item, project and category."""
+        shifts = Counter[str]()
+        for group in self._examples.duties:
+            owners = self._examples.owners(group["_id"]["links"])
+            for name in ("held", _category_name(group["_id"]["kind"]), *owners):
+                shifts[name] += group["rows"]
+        return shifts
+
+    def _duty_titles(self) -> list[str]:
+        """List the titles of the duties with the most shifts in a sample, except at shelters."""
+        if not self._examples.duties:
+            return []
+        ids = self._store.items.duty_days(self._filter("session"), _DUTY_SHIFTS_READ)
+        days = self._store.activities.get_many(ids).values()
+        titles = Counter(day["title"] for day in days if not is_withheld(day))
+        return sorted(titles, key=lambda title: (-titles[title], title))
 
     def _with_subheadings(self, items: list[PlanItem]) -> list[PlanItem]:
         """Add the themes that the plan's text has below a chapter such as 重点工作."""
@@ -305,12 +326,16 @@ class MaterialLoader:
         return self._store.activities.get_many({*chosen, *self.quoted_ids})
 
     def _highlights(self) -> dict[str, list[Highlight]]:
+        """Describe the chosen activities, except those at a shelter.
+
+        Their title, host, co-hosts or summary could each tell where the shelter is.
+        """
         store, activities = self._store, self._activities
         host_ids = {
             organisation_id_of(row["path"]) for rows in self._groups.values() for row in rows
         }
         hosts = {key: row["name"] for key, row in store.copies.organisations(host_ids).items()}
-        venues = store.items.venue_names(
+        venues = store.items.venues(
             {key for row in activities.values() for key in row["belongings"]}
         )
         team_ids = store.items.team_ids(activities, self._filter("presence"))
@@ -318,11 +343,12 @@ class MaterialLoader:
 
         def highlight(row: ActivityTotals) -> Highlight:
             activity = activities[row["_id"]]
-            venue = next((venues[key] for key in row["ids"] if key in venues), "")
+            venue = next((venues[key]["title"] for key in row["ids"] if key in venues), "")
             return Highlight(
                 id=row["_id"],
                 title=activity["title"],
                 host=hosts.get(organisation_id_of(row["path"]), ""),
+                co_hosts=activity.get("co_hosts", ()),
                 location=venue or activity.get("address", ""),
                 first_month=int(row["first"][5:7] or 0),
                 last_month=int(row["last"][5:7] or 0),
@@ -336,33 +362,17 @@ class MaterialLoader:
                 ],
             )
 
+        def can_name(row: ActivityTotals) -> bool:
+            places = (activities.get(row["_id"]), *map(venues.get, row["ids"]))
+            return row["_id"] in activities and not any(map(is_withheld, places))
+
         highlights = {}
         for name, rows in self._groups.items():
             by_title: dict[str, Highlight] = {}
-            for activity in (highlight(row) for row in rows if row["_id"] in activities):
+            for activity in map(highlight, filter(can_name, rows)):
                 by_title.setdefault(activity.title, activity)
             highlights[name] = [*by_title.values()]
         return highlights
-
-    def _honours(self) -> list[Honour]:
-        rows, _ = self._store.lines.page(self._filter("honour"), None, _LATEST_HONOURS)
-        records = self._store.honours.get_many(row["_id"] for row in rows)
-        return _by_title(
-            Honour(row["_id"], record["title"], record["unit"], row.get("level") or "", 1)
-            for row in rows
-            if (record := records.get(row["_id"]))
-        )
-
-    def _awards(self) -> dict[str, list[Honour]]:
-        rows, _ = self._store.lines.page(self._filter("award"), None, _LATEST_HONOURS)
-        by_id = {row["_id"].partition("-")[0]: row for row in rows}
-        titles = self._store.items.award_titles(by_id)
-        awards: dict[str, list[Honour]] = defaultdict(list)
-        for key, title in titles.items():
-            kind, level = by_id[key]["kind"], by_id[key]["level"]
-            award = Honour(key, title, "", level, 1, _AWARD_UNITS.get(kind, "个"))
-            awards["posts" if kind == "workplace" else "awards"].append(award)
-        return {name: _by_title(rows) for name, rows in awards.items()}
 
     def _filter(self, what: str) -> Document:
         return self.scope.row_filter(Figure(filters={"what": what}))
@@ -374,15 +384,3 @@ def _plan_order(item: Document) -> tuple[float, str]:
 
 def _category_name(kind: str) -> str:
     return "activities-" + id_from(kind)
-
-
-def _by_title(honours: Iterable[Honour]) -> list[Honour]:
-    """Count equal honours together: highest level first, then most winners."""
-    groups: dict[Honour, list[str]] = defaultdict(list)
-    for honour in honours:
-        groups[honour._replace(id="")].append(honour.id)
-    ranks = {level: rank for rank, level in enumerate(LEVELS)}
-    return sorted(
-        (honour._replace(id=ids[0], winners=len(ids)) for honour, ids in groups.items()),
-        key=lambda honour: (ranks.get(honour.level, len(ranks)), -honour.winners, honour.title),
-    )

@@ -1,6 +1,7 @@
 """Assemble an organisation's work report, with a comparison to the previous year.
 
-A paragraph expands the sentence of the same name with further records; edited text replaces both.
+A paragraph expands the sentence of the same name, or joins the sentences that its name lists.
+Edited text replaces both the paragraph and those sentences.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -13,8 +14,8 @@ from services.registers.figures.domain.indicators import RATIO
 from services.registers.figures.views.figures import FigureScope, figure_api_url
 from services.registers.plans.store import copy_id
 from services.registers.venues.views import own_types
-from services.registers.work_reports.domain import sentences, yearly
-from services.registers.work_reports.domain.draft import Draft, DraftParagraph, Edits
+from services.registers.work_reports.domain import yearly
+from services.registers.work_reports.domain.draft import Draft, Edits
 from services.registers.work_reports.domain.indicators import Answer, indicator_sentence
 from services.registers.work_reports.domain.material import (
     HEADLINES,
@@ -22,27 +23,34 @@ from services.registers.work_reports.domain.material import (
     clause_label,
     comparison_facts,
     placeholder_labels,
+    source_of,
+    unit_of,
 )
 from services.registers.work_reports.domain.outline import (
     OTHER,
-    TOPICS,
+    TOPIC_LABELS,
     Section,
     add_numbering,
     arrange,
     included,
     spare_section,
-    topic_of,
 )
-from services.registers.work_reports.domain.sentences import (
+from services.registers.work_reports.domain.pieces import (
     Number,
     Piece,
-    Sentence,
-    figures_by_name,
-    generate_sentence,
+    figure_names,
+    format_template,
     render_piece,
-    source_of,
-    unit_of,
+    render_text,
+    suppress_figures,
 )
+from services.registers.work_reports.domain.prose.writer import DraftParagraph
+from services.registers.work_reports.domain.sentences import (
+    Sentence,
+    clauses_by_name,
+    compose_sentence,
+)
+from services.registers.work_reports.domain.themes import THEME_OF, follow_order, topics_in
 from services.registers.work_reports.views.material import MaterialLoader
 from shared.json_types import JsonDict
 from shared.security.auth import Identity
@@ -95,17 +103,17 @@ class Report:
     def _records(self) -> MaterialLoader:
         store, home = self.context.store, self.organisation["_id"]
         figures = {
-            piece["figure"]
+            name
             for texts in self.record["texts"].values()
             for pieces in texts.values()
-            for piece in pieces
-            if not isinstance(piece, str)
+            for name in figure_names(pieces)
         }
         goals = {name for name in figures if name.endswith(".goal")}
         quoted_ids, goal_ids = (
             {name.partition(".")[0] for name in names} for names in (figures - goals, goals)
         )
-        quoted_ids |= self.record["texts"].keys() - {*TOPICS, *self.record["own"]}
+        typed = self.record["texts"].keys() - {*TOPIC_LABELS, *self.record["own"]}
+        quoted_ids |= {name for name in typed if not topics_in(name)}
         plan, projects = (
             store.cases.plan(home, self.year),
             [*store.items.projects(home, self.scope.period)],
@@ -156,7 +164,8 @@ class Report:
     @cached_property
     def figures(self) -> dict[str, tuple[Figure, str]]:
         """Return each statistic's definition and unit, by name."""
-        return figures_by_name(self.sentences)
+        clauses = clauses_by_name(self.sentences)
+        return {name: (clause.figure, clause.unit) for name, clause in clauses.items()}
 
     @cached_property
     def numbers(self) -> dict[str, Number]:
@@ -171,15 +180,14 @@ class Report:
         }
         facts = {}
         for sentence in self._worded_sentences:
-            subject = titles.get(sentence.name) or topic_of(sentence.name).label
-            for clause in sentence.clauses:
-                name, figure = f"{sentence.name}.{clause.name}", clause.figure
+            subject = titles.get(sentence.name) or TOPIC_LABELS[sentence.name]
+            for name, clause in sentence.by_figure_name.items():
                 facts[name] = Fact(
                     self.numbers[name],
                     subject,
-                    clause_label(clause),
+                    clause_label(name, clause),
                     self._source(name),
-                    self._figure_url(figure),
+                    self._figure_url(clause.figure),
                 )
         for name, before in self._previous_headlines.items():
             url = figure_api_url(self.figures[name][0], self.previous_scope)
@@ -202,26 +210,30 @@ class Report:
 
     def generated_sentences(self, language: str) -> dict[str, list[Piece]]:
         return {
-            sentence.name: generate_sentence(sentence, self.numbers, language)
+            sentence.name: compose_sentence(sentence, self.numbers, language)
             for sentence in self._worded_sentences
         }
 
     def draft(self, language: str) -> Draft:
         record = self.record
-        customised = {*record["texts"], *record["left"], *record["placed"]}
-        customised |= {
-            *record["section_titles"],
-            *record["left_sections"],
-            *record["placed"].values(),
-        }
 
         def final_text(paragraph: DraftParagraph) -> list[Piece]:
             if self._is_excluded(paragraph.name, paragraph.section):
                 return []
             return self.edited(paragraph.name, language) or paragraph.pieces
 
-        material, templates = self._records.material, self._worded_sentences
-        return Draft(material, templates, self._values, language, Edits(customised, final_text))
+        edits = Edits(
+            paragraphs={*record["texts"], *record["left"], *record["placed"]},
+            sections={
+                *record["section_titles"],
+                *record["left_sections"],
+                *record["placed"].values(),
+            },
+            excluded_sections=record["left_sections"],
+            has_own_text=any(final_text(DraftParagraph(name, OTHER, [])) for name in record["own"]),
+            final_text=final_text,
+        )
+        return Draft(self._records.material, self._worded_sentences, self._values, language, edits)
 
     def _is_excluded(self, name: str, default_section: str) -> bool:
         section = self.record["placed"].get(name, default_section)
@@ -233,7 +245,7 @@ class Report:
 
     def text_of(self, pieces: Sequence[Piece], language: str) -> str:
         threshold = self.context.settings.privacy_threshold
-        return sentences.render_text(pieces, self._values, language, threshold).strip()
+        return render_text(pieces, self._values, language, threshold).strip()
 
     def live_sections(self, language: str) -> list[Section]:
         """Render all sections from live data, including empty and excluded ones."""
@@ -266,12 +278,12 @@ class Report:
             drafts.setdefault(
                 name, DraftParagraph(name, prefix if prefix in sections else spare, [])
             )
-        for name in arrange(drafts, record["order"]):
+        for name in arrange(drafts, follow_order(drafts, record["order"])):
             _, default, generated, records = drafts[name]
             if pieces := self.edited(name, language) or generated:
                 placed = record["placed"].get(name, default)
                 section = sections.get(placed) or sections[spare if default == OTHER else default]
-                template = sentences.format_template(pieces, self.labels[language])
+                template = format_template(pieces, self.labels[language])
                 extra = {"marker": "", "records": [*records], "template": template}
                 section["paragraphs"].append(self._render(name, pieces, language) | extra)
         add_numbering([*sections.values()], language)
@@ -285,11 +297,19 @@ class Report:
         if self.record["sent"]:
             return self.from_snapshot(self.record["sent"]["sentences"][language], language)
         sections = self.live_sections(language)
-        shown = {row["name"] for section in included(sections) for row in section["paragraphs"]}
+        shown = {
+            name
+            for section in included(sections)
+            for row in section["paragraphs"]
+            for name in _sentence_names(row)
+        }
         # A topic has no paragraph if plan items state all its figures.
-        absent = TOPICS.keys() - {row["name"] for part in sections for row in part["paragraphs"]}
-        shown |= {name for name in absent if not self._is_excluded(name, TOPICS[name].section)}
-        generated = self.generated_sentences(language) | {name: [] for name in self.record["own"]}
+        rows = (row for section in sections for row in section["paragraphs"])
+        absent = THEME_OF.keys() - {topic for row in rows for topic in topics_in(row["name"])}
+        shown |= {name for name in absent if not self._is_excluded(name, THEME_OF[name].section)}
+        generated = self.generated_sentences(language)
+        for name in (*filter(topics_in, self.record["texts"]), *self.record["own"]):
+            generated.setdefault(name, [])
         return [
             self._render(name, pieces, language)
             for name, default in generated.items()
@@ -324,12 +344,7 @@ class Report:
         )
         hidden |= {name: Number(None, "%") for name in rates}
         threshold = self.context.settings.privacy_threshold
-        pieces = [
-            {**piece, "text": sentences.piece_text(piece, hidden, language, threshold)}
-            if piece["figure"] in hidden
-            else piece
-            for piece in sentence["pieces"]
-        ]
+        pieces = suppress_figures(sentence["pieces"], hidden, language, threshold)
         figures = [
             {**figure, "value": None} if figure["name"] in hidden else figure
             for figure in sentence["figures"]
@@ -458,3 +473,9 @@ class Report:
             return {**figure, "now": figure["value"]}  # only the desk knows the current value
         now = self._values.get(figure["name"])
         return {**figure, "now": now.value if now else None}
+
+
+def _sentence_names(paragraph: JsonDict) -> list[str]:
+    """Name the sentences that stand for a paragraph: its topics, unless its author reworded it."""
+    topics = topics_in(paragraph["name"])
+    return topics if topics and not paragraph["reworded"] else [paragraph["name"]]

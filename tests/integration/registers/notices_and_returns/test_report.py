@@ -52,7 +52,7 @@ def test_figures_from_returns_are_not_credited_to_other_bodies(county):
         "来自报送数据", no="有关单位"
     )
     county.browser("County").get("/desk/report/2026").mustcontain(
-        "From returns", no="other bodies:"
+        "From returns", no="Other bodies reported"
     )
     county.browser("County").get("/desk/reported").mustcontain("Answers to notices count")
 
@@ -62,4 +62,4 @@ def test_english_report_gives_the_unit_of_an_offices_own_indicator(county):
     key = county.ok("County", "indicators", body | {"kind": "amount"})["indicator_id"]
     county.send(indicators=[key])
     county.answer("East", **{key: 185})
-    county.browser("County").get("/desk/report/2026").mustcontain("培训妇女 185 people")
+    county.browser("County").get("/desk/report/2026").mustcontain("“培训妇女” 185 people")

@@ -28,7 +28,8 @@ pytestmark = pytest.mark.usefixtures("item", "check_openapi")
 def talk(name, guests, start=MARCH, **data):
     """Build the event of a one-session activity with this title and number of guests."""
     results = {"guests": guests, "goods": {}, "fen": 0}
-    return sample_events.activity(name, start, title=name, address="礼堂", results=results, **data)
+    defaults = {"title": name, "address": "礼堂", "results": results, "co_hosts": []}
+    return sample_events.activity(name, start, **(defaults | data))
 
 
 @pytest.fixture
@@ -122,7 +123,7 @@ def test_the_draft_states_the_records(call):
         "二、存在的问题和不足",
         "部分目标任务未能完成。“助老行动”的活动场次目标为3场，尚差1场。",
         "三、2027年工作打算",
-        "关爱服务。助老行动，全年计划开展活动5场。",
+        "关爱服务。“助老行动”全年计划开展活动5场。",
         "村妇联",
         "2027年1月5日",
     ]
@@ -151,8 +152,8 @@ def test_a_plans_structural_headings_are_neither_chapters_nor_leads(call):
     outlook = sections["2027年工作打算"]
     assert {"强化思想引领。", "服务妇女发展。", "家庭工作。寻找最美家庭。"} < outlook
     assert outlook & {
-        "此外，召开执委会议。举办家庭文化节。",
-        "此外，举办家庭文化节。召开执委会议。",
+        "此外，召开执委会议；举办家庭文化节。",
+        "此外，举办家庭文化节；召开执委会议。",
     }
 
 
@@ -174,7 +175,7 @@ def test_the_outlook_follows_the_plans_themes_and_states_each_target_once(call):
             call(f"/api/v1/plans/2027/blocks/{key}/items", choice, status=201)
     outlook = [row["marker"] + row["text"] for row in call()["sections"][-1]["paragraphs"]]
     assert [text[2:] for text in outlook if "家庭" in text] == [
-        "深化家庭建设。开展家庭教育讲座24场，全年计划服务群众900人次。举办两期家长培训班。"
+        "深化家庭建设。开展家庭教育讲座24场，全年计划服务群众900人次；举办两期家长培训班。"
     ]
     assert outlook[2:] == ["此外，召开执委会议。"]
 

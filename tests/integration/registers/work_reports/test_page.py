@@ -257,8 +257,10 @@ def test_a_rate_does_not_reveal_small_numbers(client, bearer):
         )
     assert client.post("/api/v1/reports/2026/send", headers=village).status_code == 200
     url = f"{YEAR}?organisation_id={VILLAGE}"
-    assert "66.67" in client.get(url, headers=village).text
-    assert "66.67" not in client.get(url, headers=town).text
+    assert "66.7%" in client.get(url, headers=village).text
+    seen_by_town = client.get(url, headers=town).text
+    assert "66.67" not in seen_by_town
+    assert "66.7" not in seen_by_town
 
 
 def test_a_long_paste_is_refused_and_stays_in_the_form(browser, texts):

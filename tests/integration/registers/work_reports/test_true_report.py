@@ -39,10 +39,10 @@ def test_logged_classes_count_once_as_training(call, deliver):
     assert rows[key]["text"].startswith("技能提升。举办培训2期，参训110人次。")
     assert "100%、110%" in rows[key]["text"]
     assert "以上均含培训班" in rows["held"]["text"]
-    assert "courses" not in rows
+    assert not any("courses" in name for name in rows)
     deliver([talk("插花", 60, kind="技能培训", belongs_to=[key], revision=2, voided=True)])
     deliver([talk("电商培训班", 7)])
-    assert "2期培训57人次" in paragraphs(call())["courses"]["text"]
+    assert "举办培训2期，参训57人次" in paragraphs(call())["teams-courses"]["text"]
 
 
 def test_the_upgrade_counts_classes_logged_earlier(deliver, store, make_database):
@@ -141,8 +141,7 @@ def test_honours_are_listed_by_level_and_title(call, deliver):
         ]
     )
     assert paragraphs(call())["honours"]["text"] == (
-        "志愿者获得荣誉3人次。其中，省级“三八红旗手”1人次（妇联授予）；"
-        "县级“优秀志愿者”2人次（妇联授予）。"
+        "全年志愿者获得荣誉3人次，包括妇联授予的省级“三八红旗手”1人次、县级“优秀志愿者”2人次。"
     )
 
 
@@ -179,10 +178,10 @@ def test_a_figure_returns_to_its_topic_when_its_item_no_longer_states_it(call, e
     key = add_target(call, "screened", 800)
     enter(call, screened=600)
     report = call()
-    assert "others" not in paragraphs(report)
+    assert not any("others" in name for name in paragraphs(report))
     assert "两癌普查600人次。" in [row["text"] for row in report["sentences"]]
     rows = paragraphs(call("/sentences", {"name": key, **edit}))
-    assert "600人次" in rows["others"]["text"]
+    assert "600人次" in rows["other-others-teams"]["text"]
     assert "完成率75%" in rows["missed"]["text"]
 
 
@@ -237,6 +236,5 @@ def test_model_venues_are_reported_with_their_levels(call):
     for kind, level in (("women", "city"), ("children", "county"), ("school", "province")):
         venue = {"title": kind, "type": kind, "level": level, "address": "礼堂"}
         call("/api/v1/places", venue | {"organisation_id": VILLAGE}, status=201)
-    assert paragraphs(call("/api/v1/reports/2027"))["models"]["text"].endswith(
-        "现有市级示范妇女之家1个、县级示范儿童之家1个、省级示范家长学校1所。"
-    )
+    text = paragraphs(call("/api/v1/reports/2027"))["teams-homes-places-models"]["text"]
+    assert text.endswith("建有市级示范妇女之家1个、县级示范儿童之家1个、省级示范家长学校1所。")

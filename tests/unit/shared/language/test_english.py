@@ -5,12 +5,8 @@ from itertools import pairwise
 import pytest
 
 from services.registers.work_reports.domain import yearly
-from services.registers.work_reports.domain.sentences import (
-    Number,
-    Sentence,
-    compose_sentence,
-    render_text,
-)
+from services.registers.work_reports.domain.pieces import Number, render_text
+from services.registers.work_reports.domain.sentences import Sentence, compose_sentence
 from shared.language.english import agree
 
 TEXT = "[woman|women] on {} day[s], [it is|they are] counted"
@@ -38,7 +34,7 @@ def test_words_agree_with_the_number(number: float, expected: str) -> None:
     ids=lambda sentence: str(sentence.name),
 )
 def test_no_report_sentence_uses_a_plural_for_one(sentence: Sentence) -> None:
-    numbers = {clause.name: Number(1, clause.unit) for clause in sentence.clauses}
+    numbers = {name: Number(1, clause.unit) for name, clause in sentence.by_figure_name.items()}
     text = render_text(compose_sentence(sentence, numbers, "en"), numbers, "en", 5)
     assert "[" not in text
     words = text.replace(",", " ").replace(".", " ").split()

@@ -1,0 +1,143 @@
+"""Text with live figures: how it is stored, edited and rendered.
+
+The same text in its three forms, while ``held.sessions`` is 12:
+
+stored     ["开展活动", {"figure": "held.sessions", "about": False}, "场。"]
+edited     开展活动{{活动·场次}}场。       {{~活动·场次}} would round the figure
+rendered   开展活动12场。
+"""
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any, NamedTuple
+
+from services.registers.documents.domain import format_approximate, format_exact
+from services.registers.work_reports.domain.precision import format_value
+from shared.json_types import JsonDict
+from shared.parsing.numbers import PERCENT
+
+Piece = str | Mapping[str, Any]
+"""Literal text, or a figure with these keys:
+
+figure    its name
+about     whether it is rounded, as in 1300多
+explicit  True if its author typed the placeholder. Earlier releases linked numbers by their value
+plural    in generated English, the next piece as it would read for any number but 1
+"""
+Text = list[Piece]
+CHANGE = "±%"
+"""The unit of a rate of change, whose text includes its direction."""
+PLACEHOLDER = re.compile(r"\{\{(~?)([^{}\n]+)\}\}")
+
+
+class Number(NamedTuple):
+    """A figure's value and unit. The value is None when suppressed to protect individuals."""
+
+    value: float | None
+    unit: str
+
+
+def figure_piece(name: str) -> JsonDict:
+    """Return the piece that stands for a figure's exact value."""
+    return {"figure": name, "about": False}
+
+
+def figure_names(pieces: Iterable[Piece]) -> set[str]:
+    return {piece["figure"] for piece in pieces if not isinstance(piece, str)}
+
+
+def mark_approximate(pieces: Sequence[Piece]) -> Text:
+    """Mark all figures as approximate."""
+    return [piece if isinstance(piece, str) else {**piece, "about": True} for piece in pieces]
+
+
+def parse_template(text: str, labels: Mapping[str, str]) -> Text:
+    """Split text at the placeholders that hold a figure's label or name. Others stay text."""
+    names = {label: name for name, label in labels.items()} | {name: name for name in labels}
+    pieces: Text = []
+    position = 0
+    for match in PLACEHOLDER.finditer(text):
+        tilde, label = match.groups()
+        if label in names:
+            figure = {"figure": names[label], "about": bool(tilde), "explicit": True}
+            pieces += [text[position : match.start()], figure]
+            position = match.end()
+    return [piece for piece in (*pieces, text[position:]) if piece]
+
+
+def format_template(pieces: Iterable[Piece], labels: Mapping[str, str]) -> str:
+    """Write pieces as editable text, the reverse of ``parse_template``."""
+    return "".join(_placeholder(piece, labels) for piece in pieces).strip()
+
+
+def _placeholder(piece: Piece, labels: Mapping[str, str]) -> str:
+    if isinstance(piece, str):
+        return piece
+    tilde = "~" if piece["about"] else ""
+    label: str = labels.get(piece["figure"], piece["figure"])
+    return "{{" + tilde + label + "}}"
+
+
+def render_text(
+    pieces: Iterable[Piece], numbers: Mapping[str, Number], language: str, threshold: int
+) -> str:
+    """Render pieces with the current values."""
+    return "".join(piece_text(piece, numbers, language, threshold) for piece in pieces)
+
+
+def render_piece(
+    piece: Piece, numbers: Mapping[str, Number], language: str, threshold: int
+) -> JsonDict:
+    """Render a piece as {text, figure}, the form that the page shows and a submission stores."""
+    text = piece_text(piece, numbers, language, threshold)
+    if isinstance(piece, str):
+        return {"text": text, "figure": None}
+    plural = {"plural": piece["plural"]} if "plural" in piece else {}
+    return {"text": text, "figure": piece["figure"], **plural}
+
+
+def suppress_figures(
+    rendered: Sequence[JsonDict], hidden: Mapping[str, Number], language: str, threshold: int
+) -> list[JsonDict]:
+    """Replace figures in rendered pieces, and the singulars that would give them away.
+
+    "1 dispute" becomes "fewer than 5 disputes".
+    """
+    pieces = [dict(piece) for piece in rendered]
+    for index, piece in enumerate(pieces):
+        if piece["figure"] in hidden:
+            piece["text"] = piece_text(piece, hidden, language, threshold)
+            if plural := piece.pop("plural", ""):
+                pieces[index + 1]["text"] = plural
+    return pieces
+
+
+def piece_text(piece: Piece, numbers: Mapping[str, Number], language: str, threshold: int) -> str:
+    """Render one piece: text, a number, or the stand-in for a missing or suppressed value."""
+    if isinstance(piece, str):
+        return piece
+    if piece["figure"] not in numbers:
+        return "—"
+    value, unit = numbers[piece["figure"]]
+    if value is None:
+        return _format_suppressed(unit, language, threshold)
+    if unit == CHANGE:
+        return _format_change(value, language)
+    if piece["about"] and unit != PERCENT:
+        approximate = format_approximate(value, unit, language)
+        if approximate != format_exact(value, unit, language):
+            return approximate
+    return format_value(value, unit, language)
+
+
+def _format_suppressed(unit: str, language: str, threshold: int) -> str:
+    if unit == PERCENT:
+        return "—"
+    return f"fewer than {threshold}" if language == "en" else f"少于{threshold}"
+
+
+def _format_change(percent: float, language: str) -> str:
+    """Format a rate of change: -20 reads 下降20% or "down 20%"."""
+    level, up, down = ("level", "up ", "down ") if language == "en" else ("持平", "增长", "下降")
+    size = format_exact(abs(percent), PERCENT, language)
+    return f"{up if percent > 0 else down}{size}%" if percent else level
