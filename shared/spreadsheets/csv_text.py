@@ -34,7 +34,7 @@ def read_csv(text: str, make_error: ErrorFactory, max_rows: int) -> list[Sheet]:
     if first.lower().startswith("sep=") and len(first.strip()) <= 5:
         separator, text = first[4:5].strip("\r") or ",", rest  # Excel's separator hint
     else:
-        separator = _detect_separator(text)
+        separator = detect_separator(text)
     _refuse_long_text(text, separator, max_rows)
     lines: list[Line] = []
     texts: dict[str, str] = {}  # a register repeats its names and dates: hold each text once
@@ -87,7 +87,7 @@ def decode_text(data: bytes, make_error: ErrorFactory) -> str:
     return text
 
 
-def _detect_separator(text: str) -> str:
+def detect_separator(text: str) -> str:
     """Choose the separator that yields the most cells in rows of equal width."""
 
     def score(separator: str) -> int:

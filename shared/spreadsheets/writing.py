@@ -35,7 +35,7 @@ def _cell_value(value: object) -> object:
     return clean_text(str(value))[:_MAX_CELL_LENGTH]
 
 
-def _escape_for_csv(value: object) -> object:
+def escape_for_csv(value: object) -> object:
     text = _cell_value(value)
     if not isinstance(text, str):
         return text
@@ -53,7 +53,7 @@ def write_csv(columns: Sequence[str], rows: Iterable[Sequence[object]]) -> bytes
     """
     out = io.StringIO(newline="")
     csv.writer(out).writerows(
-        [_escape_for_csv(value) for value in line] for line in (columns, *rows)
+        [escape_for_csv(value) for value in line] for line in (columns, *rows)
     )
     return out.getvalue().encode("utf-8-sig")
 

@@ -1,0 +1,131 @@
+"""Write rows into a copy of a blank."""
+
+import re
+from collections.abc import Mapping, Sequence
+from decimal import Decimal
+
+from shared.precedence import giving_way
+from shared.spreadsheets.templates.book import WORKBOOK, Book, Worksheet
+from shared.spreadsheets.templates.csv_file import CsvFile
+from shared.spreadsheets.templates.growing import grow
+from shared.spreadsheets.templates.layout import Layout, table_span
+from shared.spreadsheets.templates.references import LAST_ROW, Growth, copy_formula, parse_area
+from shared.spreadsheets.templates.values import CellWriter, Value, as_text
+from shared.spreadsheets.writing import escape_for_csv
+
+Row = Mapping[int, Value]
+"""Values by column position. A column that is left out keeps its formula."""
+
+_SUM = re.compile(r"SUM\(([$A-Z\d]+:[$A-Z\d]+)\)")
+_BEFORE_CALCULATION = ("sheets", "functionGroups", "externalReferences", "definedNames")
+
+
+@giving_way()
+def fill(extension: str, content: bytes, layout: Layout, rows: Sequence[Row], totals: Row) -> bytes:
+    """Return the filled file. ``totals`` go into the empty cells of a total row."""
+    if extension == "csv":
+        return _fill_csv(CsvFile(content), layout, rows, totals)
+    book = Book(content)
+    sheet = next(sheet for sheet in book.sheets if sheet.name == layout["sheet"])
+    growth = Growth(
+        sheet=sheet.name,
+        first_row=layout["first_row"],
+        last_row=layout["first_row"] + len(rows) - 1,
+        foot_row=layout["foot_row"] or LAST_ROW + 1,
+        columns=table_span(layout),
+    )
+    grow(book, sheet, growth)
+    writer = CellWriter(book)
+    _extend_body(sheet, growth)
+    for number, row in enumerate(rows, growth.first_row):
+        for position, value in row.items():
+            writer.write(sheet.cell(number, position), value)
+    if layout["total_row"]:
+        _write_totals(sheet, growth.move_row(layout["total_row"]), totals, writer)
+    _calculate_sums(sheet, growth, rows)
+    if any(next(sheet.formulas(), None) for sheet in book.sheets):
+        _calculate_on_opening(book)
+    return book.to_bytes()
+
+
+def _fill_csv(file: CsvFile, layout: Layout, rows: Sequence[Row], totals: Row) -> bytes:
+    width = max(layout["last_position"] + 1, len(file.rows[layout["heading_row"] - 1]))
+    if layout["total_row"]:
+        total = file.rows[layout["total_row"] - 1]
+        total += [""] * (width - len(total))
+        for position, value in totals.items():
+            total[position] = total[position] or as_text(value)
+    file.rows[layout["first_row"] - 1 : layout["first_row"] - 1] = [
+        [str(escape_for_csv(as_text(row.get(position)))) for position in range(width)]
+        for row in rows
+    ]
+    return file.to_bytes()
+
+
+def _extend_body(sheet: Worksheet, growth: Growth) -> None:
+    """Give each row to be filled the height, styles and formulas that it lacks, from the first."""
+    body = range(growth.first_row, growth.move_row(growth.foot_row))
+    formulas: dict[int, tuple[int, str]] = {}
+    for number, position, formula in sheet.formulas():
+        if number in body and position in growth.columns:
+            formulas[position] = (number, formula.text)  # the last: a first may begin a series
+    model = sheet.row(growth.first_row).attributes
+    styles = {position: _style_of(sheet, growth.first_row, position) for position in growth.columns}
+    for number in range(growth.first_row, growth.last_row + 1):
+        row = sheet.row(number)
+        if not sheet.cells[number]:
+            row.attributes = dict(model)
+        row.attributes.pop("hidden", None)
+        for position, style in styles.items():
+            cell = sheet.cell(number, position)
+            if cell.attributes.get("s", "0") == "0":
+                cell.attributes["s"] = style
+            if position in formulas and number > formulas[position][0]:
+                source, text = formulas[position]
+                cell.children = [cell.new("f", text=copy_formula(text, number - source))]
+
+
+def _style_of(sheet: Worksheet, number: int, position: int) -> str:
+    """Return a cell's style, which a missing cell takes from its row or else its column."""
+    if cell := sheet.cells[number].get(position):
+        return cell.attributes.get("s", "0")
+    if (style := sheet.rows[number].attributes.get("s", "0")) != "0":
+        return style
+    listed = sheet.root.child("cols")
+    for column in listed.children if listed else ():
+        if int(column.attributes["min"]) <= position + 1 <= int(column.attributes["max"]):
+            return column.attributes.get("style", "0")
+    return "0"
+
+
+def _write_totals(sheet: Worksheet, number: int, totals: Row, writer: CellWriter) -> None:
+    merges = [merge for merge in sheet.merges if merge.top <= number <= merge.bottom]
+    for position, value in totals.items():
+        is_covered = any(merge.left < position <= merge.right for merge in merges)
+        if not is_covered and not (cell := sheet.cell(number, position)).children:
+            writer.write(cell, value)
+
+
+def _calculate_sums(sheet: Worksheet, growth: Growth, rows: Sequence[Row]) -> None:
+    """Store the result of each plain sum of a filled column, for viewers that do not calculate."""
+    for number, position, formula in sheet.formulas():
+        match = _SUM.fullmatch(formula.text)
+        area = parse_area(match[1]) if match else None
+        if not area or area.left != area.right or growth.first_row <= number <= growth.last_row:
+            continue
+        values = [row.get(area.left) for row in rows]
+        numbers = [Decimal(value) for value in values if isinstance(value, int | Decimal)]
+        is_whole = area.top <= growth.first_row and area.bottom >= growth.last_row
+        if is_whole and len(numbers) == len(rows):
+            cell = sheet.cells[number][position]
+            cell.children = [formula, cell.new("v", text=as_text(sum(numbers, Decimal())))]
+
+
+def _calculate_on_opening(book: Book) -> None:
+    root = book.tree(WORKBOOK)
+    settings = root.child("calcPr")
+    if settings is None:
+        settings = root.new("calcPr")
+        last = max(at for at, node in enumerate(root.children) if node.name in _BEFORE_CALCULATION)
+        root.children.insert(last + 1, settings)
+    settings.attributes["fullCalcOnLoad"] = "1"

@@ -1,0 +1,108 @@
+"""Make room for the rows in a worksheet, and keep everything that refers to its cells right."""
+
+import re
+
+from shared.spreadsheets.sheets import Merge
+from shared.spreadsheets.templates.book import WORKBOOK, Book, Worksheet
+from shared.spreadsheets.templates.references import Growth, format_area, parse_area
+from shared.spreadsheets.templates.xml_tree import Node
+
+_STRETCHING = ("dimension", "autoFilter", "sortState", "sortCondition", "table")
+_RULES = ("formula", "formula1", "formula2", "f")
+_NOTE_ROW = re.compile(rb"(<\w+:Row>)(\d{1,7})(?=</)")
+
+
+def grow(book: Book, sheet: Worksheet, growth: Growth) -> None:
+    """Move the foot down, and stretch the ranges that end in the body over all its rows."""
+    _adjust_formulas(book, sheet, growth)
+    sheet.rows = {growth.move_row(number): row for number, row in sheet.rows.items()}
+    sheet.cells = {growth.move_row(number): cells for number, cells in sheet.cells.items()}
+    settings = [node for part in _outside_cells(sheet) for node in part.walk()]
+    attached = (*book.related(sheet.path, "table"), *book.related(sheet.path, "comments"))
+    for node in (*settings, *(node for path in attached for node in book.tree(path).walk())):
+        if area := parse_area(node.attributes.get("ref", "")):
+            moved = growth.move(area, stretches=node.name in _STRETCHING)
+            node.attributes["ref"] = format_area(moved)
+    _stretch_rules(settings, growth)
+    _repeat_merges(sheet, growth)
+    if breaks := sheet.root.child("rowBreaks"):
+        for node in breaks.children:
+            node.attributes["id"] = str(growth.move_row(int(node.attributes.get("id", 0))))
+    _move_drawings(book, sheet, growth)
+
+
+def _outside_cells(sheet: Worksheet) -> list[Node]:
+    return [node for node in sheet.root.children if node.name != "sheetData"]
+
+
+def _adjust_formulas(book: Book, target: Worksheet, growth: Growth) -> None:
+    for sheet in book.sheets:
+        for number, _, formula in sheet.formulas():
+            is_per_row = sheet is target and growth.first_row <= number < growth.foot_row
+            formula.text = growth.adjust(formula.text, sheet.name, is_per_row=is_per_row)
+            if sheet is target and (area := parse_area(formula.attributes.get("ref", ""))):
+                formula.attributes["ref"] = format_area(growth.move(area, stretches=False))
+        for rule in (node for part in _outside_cells(sheet) for node in part.walk(*_RULES)):
+            rule.text = growth.adjust(rule.text, sheet.name, is_per_row=True)
+    for name in book.tree(WORKBOOK).walk("definedName"):  # among them the print area
+        name.text = growth.adjust(name.text, "")
+
+
+def _stretch_rules(settings: list[Node], growth: Growth) -> None:
+    """Adjust validations and conditional formats. Of a column's ranges the lowest stretches."""
+    lists = [
+        (node, node.text if node.name == "sqref" else node.attributes["sqref"])
+        for node in settings
+        if node.name == "sqref" or ("sqref" in node.attributes and node.name != "selection")
+    ]
+    lowest: dict[tuple[str, int], int] = {}
+    for node, text in lists:
+        for area in filter(None, map(parse_area, text.split())):
+            if area.top < growth.foot_row:
+                key = (node.name, area.left)
+                lowest[key] = max(lowest.get(key, 0), area.bottom)
+
+    def adjust(kind: str, text: str) -> str:
+        area = parse_area(text)
+        if area is None:
+            return text
+        is_lowest = lowest.get((kind, area.left)) == area.bottom
+        return format_area(growth.move(area, stretches=is_lowest))
+
+    for node, text in lists:
+        adjusted = " ".join(adjust(node.name, piece) for piece in text.split())
+        if node.name == "sqref":
+            node.text = adjusted
+        else:
+            node.attributes["sqref"] = adjusted
+
+
+def _repeat_merges(sheet: Worksheet, growth: Growth) -> None:
+    """Merge the cells of each filled row as in the first, unless it has merged cells of its own."""
+    listed = sheet.root.child("mergeCells")
+    if listed is None:
+        return
+    merges = [merge for merge in sheet.merges if merge.left in growth.columns]
+    model = [merge for merge in merges if merge.top == growth.first_row]
+    taken = {merge.top for merge in merges}
+    for number in range(growth.first_row, growth.last_row + 1):
+        for merge in () if number in taken else model:
+            area = format_area(Merge(number, merge.left, number, merge.right))
+            listed.children.append(listed.new("mergeCell", {"ref": area}))
+    listed.attributes["count"] = str(len(listed.children))
+
+
+def _move_drawings(book: Book, sheet: Worksheet, growth: Growth) -> None:
+    """Move the foot's pictures and comments, whose rows are numbered from 0."""
+    for path in book.related(sheet.path, "drawing"):
+        for anchor in book.tree(path).walk("twoCellAnchor", "oneCellAnchor"):
+            corners = [node for node in anchor.children if node.name in ("from", "to")]
+            rows = [row for corner in corners for row in corner.walk("row")]
+            if rows and int(rows[-1].text) + 1 >= growth.foot_row:
+                for row in rows:
+                    row.text = str(int(row.text) + growth.inserted)
+    for path in book.related(sheet.path, "vmlDrawing"):  # often not well-formed XML
+        book.parts[path] = _NOTE_ROW.sub(
+            lambda match: b"%s%d" % (match[1], growth.move_row(int(match[2]) + 1) - 1),
+            book.parts[path],
+        )

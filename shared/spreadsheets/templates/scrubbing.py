@@ -1,0 +1,132 @@
+"""Remove example rows from a workbook, with every trace that its other parts keep of them."""
+
+import re
+
+from shared.parsing.identity_numbers import IDENTITY_NUMBER, SPACED_NUMBER
+from shared.spreadsheets.templates.book import WORKBOOK, Book, Worksheet, clear_cell
+from shared.spreadsheets.templates.errors import unusable
+from shared.spreadsheets.templates.layout import Table, table_span
+from shared.spreadsheets.templates.references import LAST_ROW, parse_area
+from shared.spreadsheets.templates.xml_tree import Node
+
+_MASK = "*" * 18
+_DOCUMENT_NUMBER = re.compile(f"{IDENTITY_NUMBER.pattern}|{SPACED_NUMBER.pattern}")
+_NUMBER = re.compile(r"[\d.]+")
+# These parts keep their own copies of cells, or run code.
+_UNSUPPORTED = {
+    "vbaproject": ("宏", "macros"),
+    "macrosheets/": ("宏", "macros"),
+    "activex/": ("控件", "controls"),
+    "pivotcache": ("数据透视表", "a pivot table"),
+    "charts/": ("图表", "a chart"),
+    "embeddings/": ("嵌入的文件", "an embedded file"),
+    "externallinks/": ("指向其他文件的链接", "links to other files"),
+    "revisions/": ("修订记录", "tracked changes"),
+    "threadedcomments/": ("讨论式批注", "threaded comments"),
+}
+
+
+def mask_identity_numbers(text: str) -> str:
+    return _DOCUMENT_NUMBER.sub(_MASK, text)
+
+
+def refuse_unsupported_parts(book: Book) -> None:
+    for marker, (zh, en) in _UNSUPPORTED.items():
+        if any(marker in path.lower() for path in book.parts):
+            raise unusable(
+                f"含有{zh}。请删除后另存为 .xlsx 再上传",
+                f"it has {en}. Remove that and save it as .xlsx",
+            )
+
+
+def clear_body(book: Book, sheet: Worksheet, table: Table) -> None:
+    """Empty the body's cells, an example's remarks beside them, and the examples' typed totals."""
+    layout = table.layout
+    span = table_span(layout)
+    body = range(layout["first_row"], layout["foot_row"] or LAST_ROW + 1)
+    examples = set(table.example_rows)
+    notes = {(merge.top, merge.left) for merge in sheet.merges if merge.bottom > merge.top}
+    for number, cells in sheet.cells.items():
+        for position, cell in cells.items():
+            is_beside = position in (span.start - 1, span.stop) and (number, position) not in notes
+            is_example = number in body and (position in span or (is_beside and number in examples))
+            is_total = number == layout["total_row"] and position in span and _is_number(cell)
+            if is_example or is_total:
+                clear_cell(cell)
+    _clear_attachments(book, sheet, examples)
+
+
+def _is_number(cell: Node) -> bool:
+    value = cell.child("v")
+    return cell.attributes.get("t", "n") == "n" and bool(value and _NUMBER.fullmatch(value.text))
+
+
+def _clear_attachments(book: Book, sheet: Worksheet, rows: set[int]) -> None:
+    """Remove the links and the comments' texts of these rows, and the values of filters."""
+
+    def is_in_rows(node: Node) -> bool:
+        area = parse_area(node.attributes.get("ref", ""))
+        return area is not None and area.top in rows
+
+    if links := sheet.root.child("hyperlinks"):
+        ids = {link.local_attribute("id") for link in links.children if is_in_rows(link)}
+        links.drop(is_in_rows)
+        ids -= {link.local_attribute("id") for link in links.children}
+        book.relationships(sheet.path).drop(lambda link: link.attributes["Id"] in ids)
+        sheet.root.drop(lambda node: node is links and not links.children)
+    for path in book.related(sheet.path, "comments"):
+        for comment in filter(is_in_rows, book.tree(path).walk("comment")):
+            for text in comment.walk("t"):
+                text.text = ""
+    for root in (sheet.root, *map(book.tree, book.related(sheet.path, "table"))):
+        for node in root.children:
+            if node.name == "autoFilter":
+                node.children = []
+
+
+def remove_traces(book: Book) -> None:
+    """Remove unused texts, formulas' results and the preview picture, and mask ID numbers."""
+    book.remove_related("", "thumbnail")
+    book.remove_related(WORKBOOK, "calcChain")  # Excel rebuilds it, and refuses an outdated one
+    used: list[Node] = []
+    for sheet in book.sheets:
+        for cells in sheet.cells.values():
+            for cell in cells.values():
+                if cell.child("f"):
+                    clear_cell(cell)
+                elif cell.attributes.get("t") == "s":
+                    used += cell.walk("v")
+    if strings := book.workbook_part("sharedStrings"):
+        _keep_strings(strings, [value for value in used if value.text.strip()])
+    for path in book.parts:
+        if re.fullmatch(r"(?:xl|docProps)/(?!theme/|styles).*\.xml", path):
+            _mask_part(book.tree(path))
+
+
+def _keep_strings(strings: Node, values: list[Node]) -> None:
+    items = [node for node in strings.children if node.name == "si"]
+    indexes = {old: new for new, old in enumerate(sorted({int(value.text) for value in values}))}
+    strings.children = [items[old] for old in indexes]
+    strings.attributes.pop("count", None)
+    strings.attributes["uniqueCount"] = str(len(indexes))
+    for value in values:
+        value.text = str(indexes[int(value.text)])
+
+
+def _mask_part(root: Node) -> None:
+    for node in root.walk():
+        if node.name in ("si", "is", "text", "p"):  # a number may span several runs of text
+            runs = list(node.walk("t"))
+            whole = "".join(run.text for run in runs)
+            if (masked := mask_identity_numbers(whole)) != whole:
+                for run in runs:
+                    run.text = masked if run is runs[0] else ""
+        elif node.name == "c":
+            value = node.child("v")
+            if value and _DOCUMENT_NUMBER.fullmatch(value.text):
+                clear_cell(node)
+        elif node.name == "dataValidation":
+            for key in node.attributes.keys() & {"prompt", "error"}:
+                node.attributes[key] = mask_identity_numbers(node.attributes[key])
+        elif node.name not in ("v", "f") and len(node.text) >= len(_MASK):
+            node.text = mask_identity_numbers(node.text)
