@@ -1,9 +1,9 @@
-"""Table layouts of the national export, and its merging of credits into attendances (人次).
+"""Table layouts of the records export, and its merging of credits into attendances (人次).
 
 As in the accounts, there is one attendance per volunteer, shift and day.
 
-ID numbers are omitted, because the national system collects them from the volunteer. Back-entered
-minutes have their own column.
+It has no ID numbers; a hand-over (services/hours/handovers) can. Back-entered minutes have their
+own column. Programs rely on the released columns' order, so a new one goes last.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -79,6 +79,8 @@ COLUMNS: Mapping[str, Columns] = {
         ("签退", "check-out"),
         ("签到时长（分钟）", "minutes checked in"),
         ("补录时长（分钟）", "minutes entered afterwards"),
+        ("服务时长（小时）", "hours"),
+        ("记录编号", "record ID"),  # by which an import recognises this office's own hours
     ),
     TRAINING: (
         *_VOLUNTEER_COLUMNS,
@@ -130,6 +132,11 @@ def validate_export_period(first: date, last: date) -> None:
         raise ExportPeriodInvalid(field="to", days=MAX_DAYS)
 
 
+def decimal_hours(minutes: int) -> float:
+    """Convert to hours with two decimals: 148 minutes are 2.47 hours."""
+    return round(minutes / 60, 2)
+
+
 def sheet_title(kind: str, language: str) -> str:
     return TITLES[kind][language != "zh"]
 
@@ -171,6 +178,7 @@ def _merge_credits(credits_: Sequence[Journal]) -> dict[str, Any]:
     """Merge credits into one attendance; ``back_minutes`` is the back-entered part."""
     return {
         **{name: credits_[0][name] for name in _SHARED_FIELDS},
+        "record_id": credits_[0]["_id"],
         "check_in_at": min(credit["check_in_at"] for credit in credits_),
         "check_out_at": max(credit["check_out_at"] for credit in credits_),
         "minutes": sum(map(minutes_of, credits_)),

@@ -1,4 +1,4 @@
-"""Export an organisation's five record types as Excel or CSV, for the national system."""
+"""Export an organisation's five record types as Excel or CSV."""
 
 import io
 import zipfile
@@ -27,6 +27,7 @@ from services.hours.reports.domain import (
     AttendanceMerger,
     TooManyRows,
     column_headings,
+    decimal_hours,
     sheet_title,
     value_label,
 )
@@ -152,6 +153,8 @@ class Export:
             self._format_time(attendance["check_out_at"]),
             attendance["minutes"] - attendance["back_minutes"],
             attendance["back_minutes"],
+            decimal_hours(attendance["minutes"]),
+            attendance["record_id"],
         )
 
     def _record_rows(self, repository: Records, *fields: str) -> Iterator[Row]:

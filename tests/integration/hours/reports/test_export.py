@@ -131,6 +131,7 @@ def test_article_4_export_contains_all_five_record_types(town: Shop) -> None:
         NUMBERS[THIRD]: ("148", "0"),
         NUMBERS[OTHER]: ("0", "148"),
     }
+    assert {row["服务时长（小时）"] for row in services} == {"2.47"}
     assert [row["单位"] for row in trainings] == ["湖镇", "湖镇"]
     assert [row["荣誉名称"] for row in awards] == ["=优秀志愿者"]
     assert sorted(row["评分"] for row in evaluations) == ["4", "5"]

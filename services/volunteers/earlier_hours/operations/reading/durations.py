@@ -79,6 +79,10 @@ def pair_times(layout: Layout, plan: Plan, meanings: Meanings) -> None:
 
 def _apply_unit_column(layout: Layout) -> None:
     """Append the unit that a column gives for each row to the row's plain numbers."""
+    for heading in layout.headings_of("unit"):
+        is_organisation = heading.name.casefold() == "unit" and not layout.is_chosen(heading)
+        if is_organisation and not any(map(is_unit, filled(layout, heading))):
+            layout.assign(heading, "")
     for heading in layout.headings_of("") if not layout.headings_of("unit") else ():
         texts = set(filled(layout, heading))
         if texts and all(map(is_unit, texts)) and any(size_of(text, HOURS) for text in texts):

@@ -19,6 +19,7 @@ from services.volunteers.earlier_hours.operations.reading.calendar import (
     date_numbers,
 )
 from services.volunteers.earlier_hours.operations.reading.plan import Plan, Slot
+from services.volunteers.earlier_hours.operations.reading.records_export import restates_minutes
 from services.volunteers.earlier_hours.operations.reading.subtotals import assign_subtotals
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
@@ -154,6 +155,8 @@ class GridFinder:
         layout, meaning, field = self._layout, self.meanings[heading], self._field(heading)
         if layout.is_chosen(heading):
             return field in ("amounts", "service_counts", "subtotals")
+        if restates_minutes(layout):
+            return False
         if field:  # such as 时长 under 1月 or under an activity
             is_grouped = len(heading.parts) > 1 and (meaning.is_dated or meaning.is_balance)
             rivals = len(layout.headings_of(field)) > 1 and len(heading.parts) > 1

@@ -13,6 +13,9 @@ from services.volunteers.earlier_hours.operations.reading.newer_headings import 
     settle_newer_headings,
 )
 from services.volunteers.earlier_hours.operations.reading.plan import Plan
+from services.volunteers.earlier_hours.operations.reading.records_export import (
+    settle_records_export,
+)
 from services.volunteers.earlier_hours.operations.reading.sources import SourceFinder
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
@@ -50,6 +53,7 @@ _TIME_RANGE = re.compile(r"\d[:：]\d\d ?[-–—~～至] ?\d\d?[:：]\d")
 
 
 def interpret(layouts: Sequence[Layout]) -> None:
+    layouts = settle_records_export(layouts)
     naming.name_people(layouts)
     propose_name(layouts, COLUMNS)
     tables = [layout for layout in layouts if naming.has_person(layout)]

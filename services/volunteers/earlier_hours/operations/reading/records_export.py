@@ -1,0 +1,53 @@
+"""Recognise the sheets of Kindhours' own export of the five kinds of record, in either language."""
+
+from collections.abc import Sequence
+
+from shared.imports.extraction import SheetSkipped
+from shared.imports.layout import Layout
+from shared.imports.units import with_unit
+from shared.parsing.numbers import MINUTES
+
+_NUMBER = {"志愿者编号", "number"}
+_NO_SERVICE = (
+    {"培训名称", "培训内容", "时长（分钟）"},
+    {"title", "content", "minutes", "unit"},
+    {"评价方", "评分", "逾期"},
+    {"evaluated by", "score", "late"},
+)
+_CHINESE_MINUTES = {"签到时长（分钟）", "补录时长（分钟）"}
+_ENGLISH_MINUTES = {"minutes checked in", "minutes entered afterwards"}
+_PARTS = (
+    {*_CHINESE_MINUTES, "服务时长（小时）"},
+    {*_ENGLISH_MINUTES, "hours"},
+)
+
+
+def settle_records_export(layouts: Sequence[Layout]) -> list[Layout]:
+    """Skip its training and evaluations, whose numbers are not hours served. Return the others."""
+    for layout in layouts if layouts[1:] else ():
+        if _has_headings(layout, _NO_SERVICE):
+            layout.problem = SheetSkipped(field="file")
+    for layout in layouts:
+        if _has_headings(layout, [_ENGLISH_MINUTES]):
+            _mark_minutes(layout)
+        if restates_minutes(layout):
+            layout.covered |= {*_CHINESE_MINUTES, *_ENGLISH_MINUTES}
+    return [layout for layout in layouts if not isinstance(layout.problem, SheetSkipped)]
+
+
+def restates_minutes(layout: Layout) -> bool:
+    """Check for its sheet of services, whose hours are the sum of its two columns of minutes."""
+    return _has_headings(layout, _PARTS)
+
+
+def _mark_minutes(layout: Layout) -> None:
+    """Add the unit to the cells, as these headings do not end in it."""
+    for heading in (item for item in layout.headings if item.name in _ENGLISH_MINUTES):
+        for line in layout.data:
+            if text := heading.text_in(line):
+                line.cells[heading.position] = with_unit(text, MINUTES)
+
+
+def _has_headings(layout: Layout, alternatives: Sequence[set[str]]) -> bool:
+    names = {heading.name for heading in layout.headings}
+    return not names.isdisjoint(_NUMBER) and any(wanted <= names for wanted in alternatives)
