@@ -48,7 +48,7 @@ def export(
     organisation: str | None,
     timezone: str,
 ) -> None:
-    """Export the five record types for the national system.
+    """Export the five record types of Order 67, article 4.
 
     FILE is an .xlsx with five sheets or a .zip with five CSV files. The period is at most a year.
     The export is logged.

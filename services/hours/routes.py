@@ -18,6 +18,9 @@ from services.hours.corrections.pages import entries, my_requests, office_reques
 from services.hours.deadlines import api as deadlines_api
 from services.hours.extra_hours import api as extra_hours_api
 from services.hours.extra_hours import pages as extra_hours_pages
+from services.hours.handovers.api import routes as handovers_api
+from services.hours.handovers.pages import handing_over as handover_pages
+from services.hours.handovers.pages import setup as handover_setup_pages
 from services.hours.health.api import clock, status
 from services.hours.health.pages import clock as clock_pages
 from services.hours.health.pages import status as status_pages
@@ -104,6 +107,9 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         rewards_api.reservations_blueprint(context),
         *recognition_api.blueprints(context),
         reports_api.blueprint(context),
+        handovers_api.template_blueprint(context),
+        handovers_api.handover_blueprint(context),
+        handovers_api.correction_blueprint(context),
         *(routes(kind, context, path) for path, kind in _CASE_ROUTES.items()),
     ]
 
@@ -158,6 +164,11 @@ def _office_blueprints(context: OfficeContext) -> list[Pages]:
         simulations_pages.pages(context),
         totals.pages(context),
         export.pages(context),
+        handover_setup_pages.upload_pages(context),
+        handover_setup_pages.settings_pages(context),
+        handover_pages.correction_pages(context),
+        handover_pages.template_pages(context),
+        handover_pages.handover_pages(context),
         counter.pages(context),
         offers.pages(context),
         certificates_pages.office_pages(context),

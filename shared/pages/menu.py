@@ -345,6 +345,7 @@ _HOURS = Section(
             "Totals",
             "organiser",
             _unlisted("/office/reports/export", "导出服务记录", "Export records"),
+            _unlisted("/office/reports/templates", "按模板报送时长", "Hand hours over"),
         ),
         _tab("/office/objections", "公示与异议", "Public notices"),
         _tab("/office/hours/certificates", "服务证明", "Certificates"),

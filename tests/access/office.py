@@ -52,6 +52,7 @@ _ACTIONS = (
     *("venues.define_type", "monitoring.monitor_indicator"),
     *("batches.leave_shift_unrecorded", "batches.submit_batch"),
     "bulletins.issue_bulletin",
+    *("handovers.add_template", "handovers.hand_over"),
 )
 _CHOICES = {
     "custom_registers.add_row": {"organisation": "Hill Village", "person": "Mei"},

@@ -39,6 +39,7 @@ _COLLECTIONS = {
     "rows": "rules",
     "search_id": "saved_searches",
     "stars": "star_applications",
+    "template_id": "handover_templates",
     "transfer_id": "custody",
     "transfers": "custody",
     "view_id": "roster_views",

@@ -28,6 +28,7 @@ from services.hours.certificate_printing.domain import MAX_PRINTED_CERTIFICATES,
 from services.hours.certificates.domain.period import MAX_YEARS
 from services.hours.certificates.operations.issuing import MAX_SERVICES
 from services.hours.corrections.domain import submissions
+from services.hours.handovers.domain import refusals as handovers
 from services.hours.reports import domain as reports_domain
 from services.registers.custom_registers.cases.exporting import MAX_EXCEL_CELLS
 from services.registers.custom_registers.domain import definitions
@@ -41,6 +42,7 @@ from shared.imports.validation import MAX_PROBLEMS
 from shared.office import search
 from shared.office.tasks import MAX_PER_KIND
 from shared.spreadsheets.sheets import MAX_BYTES, MAX_COLUMNS, MAX_ROWS, MAX_UNCOMPRESSED
+from shared.spreadsheets.templates import errors as template_errors
 from shared.storage import downloads
 from shared.web.middleware import MAX_BODY_BYTES
 from tests.architecture.sources import ROOT
@@ -97,6 +99,11 @@ LIMITS = {
     "Teams": [teams_domain.MAX_LEADERS, teams_domain.MAX_TEAMS],
     "Certificate": [MAX_YEARS, MAX_SERVICES],
     "Printing certificates": [MAX_PRINTED_PEOPLE, MAX_PRINTED_CERTIFICATES, MAX_PRINTED_ENTRIES],
+    "[Hand-over](handover.md)": [
+        *(template_errors.MAX_MEGABYTES, template_errors.MAX_UNPACKED_MEGABYTES),
+        *(template_errors.MAX_TEMPLATE_COLUMNS, handovers.MAX_TEMPLATES, handovers.MAX_SERVICES),
+        *(handovers.MAX_FILES, handovers.MAX_COMPARED_SERVICES),
+    ],
     "Records export": [reports_domain.MAX_DAYS, reports_domain.MAX_ROWS],
     "[Custom registers](custom-registers.md)": [
         definitions.MAX_REGISTERS,

@@ -131,7 +131,7 @@ _QUERIES = {
 # URLs that are not pages: files, and endpoints for our own scripts and fragments.
 _FILES = re.compile(
     r"/parts/|\.(pdf|ics|svg|jpg|png|webp|js|css|csv|xlsx|zip|docx|json)$|<string:kind>$|/proof$|/photos/|(?<!^/organise)/now$|/fresh$"
-    r"|^/onsite/[^/]+/list$|/template|/session/renew$|^/MP_verify_"
+    r"|^/onsite/[^/]+/list$|/template(?!s)|/session/renew$|^/MP_verify_"
 )
 # Form targets whose GET redirects to a page that is already listed.
 _REDIRECTS = re.compile(
@@ -146,6 +146,8 @@ _EXCLUDED = {
     "/sign-in/sms": "only after asking for an SMS code",
     "/me/phone": "only where SMS is set up",
     "/sign-in/choose": "only during a sign-in on a shared phone",
+    "/office/reports/templates/<string:template_id>/handovers": "leads to the template",
+    "/office/reports/handovers/<string:handover_id>/file": "leads to the hand-over",
     "/desk": "leads to Today",
     "/office/back-entries/new": "leads to /organise/held",
     "/office/schedule/attendance": "leads to a month's or a shift's attendance",

@@ -39,6 +39,7 @@ def add_history(office: SampleOffice) -> None:
     _rewards_and_certificates(office)
     _import(office)
     _import_hours(office)
+    _hand_over(office)
     _plan(office)
     add_award_round(office)
     add_committee(office)
@@ -299,6 +300,31 @@ def _import_hours(office: SampleOffice) -> None:
     )
     path, office.known["import_id"] = f"imports/hours/{job['id']}", job["id"]
     wait_for(lambda: office.get(path, office.coordinator)["state"] == "done", "the import of hours")
+
+
+def _hand_over(office: SampleOffice) -> None:
+    """Set up another platform's template, and hand the hours over with it."""
+    token = office.coordinator.token
+    fields = {"organisation_id": office.organiser.organisation_id, "name": "省志愿服务平台"}
+    template = office.client.send_ok(
+        "POST",
+        "/api/v1/records/templates",
+        _form(fields, "姓名,服务日期,服务时长"),
+        token=token,
+        headers={"Content-Type": "multipart/form-data; boundary=scene"},
+    )
+    path = f"records/templates/{template['template_id']}"
+    settings = {
+        "name": fields["name"],
+        "since": (office.clock.now().date() - timedelta(days=300)).isoformat(),
+        "columns": [{"holds": column["holds"]} for column in template["columns"]],
+        "row_unit": "service",
+        "includes_minors": True,
+    }
+    office.client.send_ok("PUT", f"/api/v1/{path}", settings, token=token)
+    handover = office.post(f"{path}/handovers", {}, office.coordinator)
+    office.known["template_id"] = template["template_id"]
+    office.known["handover_id"] = handover["handover_id"]
 
 
 def _form(fields: dict[str, str], table: str) -> bytes:

@@ -25,6 +25,7 @@ CREATING = re.compile(
     r"/(new|add|enter|import(-\w+)?|export|register|document|held|repeat|message|invite|paper)$|/new/"
     r"|^/help$|/(pass-on|handover)$|^/desk/archives$|^/office/hours/certificates/print$"
     r"|^/organise/(now|bulletins|<string:activity_id>/close)$"
+    r"|^/office/reports/templates$"
     r"|^/office/(approvals|findings|objections|transfers)/|^/desk/\w+/<string:key>$"
 )
 # PUT routes whose whole effect is stated in the request, so that no stale value is written back.

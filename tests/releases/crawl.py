@@ -31,6 +31,8 @@ _RECORDS = {
     "number": "hours.certificates",
     "claim_id": "volunteers.claims",
     "print_id": "hours.certificate_prints",
+    "template_id": "hours.handover_templates",
+    "handover_id": "hours.handovers",
     "key_id": "hours.signing_keys",
     "journal_id": "hours.journals",
     "day": "hours.approvals",

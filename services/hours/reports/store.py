@@ -1,7 +1,7 @@
 """Volunteer queries for exports, and the export audit log.
 
 exports         _id, by, at, organisation_id, from, to, format; for progress, rows (written so
-                far) and made (True once finished)
+                far) and made (True once finished); template (its name), if the file is a hand-over
 """
 
 from collections.abc import Iterator, Sequence

@@ -20,6 +20,7 @@ from services.hours.deadlines import store as deadlines_store
 from services.hours.deadlines.store import PendingTasks
 from services.hours.earlier_hours.store import ImportedJournals
 from services.hours.extra_hours.store import Approvals
+from services.hours.handovers.store import Handovers, Templates
 from services.hours.health import store as health_store
 from services.hours.ledger.store import journals
 from services.hours.ledger.store.accounts import Accounts
@@ -150,6 +151,8 @@ class Store:
         self.memberships = Memberships(database)
         self.counts = LedgerCounts(database)
         self.people = People(database)
+        self.handover_templates = Templates(database)
+        self.handovers = Handovers(database)
 
     def reply_once(self, request_id: str, reply: OutboxEntry) -> None:
         """Publish the reply to another service's request, unless it already has one."""

@@ -14,6 +14,7 @@ from services.hours.corrections.store import batches, proofs, submissions
 from services.hours.crediting import store as crediting_store
 from services.hours.deadlines import store as deadlines_store
 from services.hours.extra_hours import store as extra_hours_store
+from services.hours.handovers import store as handovers_store
 from services.hours.health import store as health_store
 from services.hours.ledger.store import accounts, journals
 from services.hours.ledger_audit.store import seals
@@ -78,6 +79,7 @@ FORMAT = Format(
         rewards_store.INDEXES,
         recognition_store.RECORD_INDEXES,
         reports_store.INDEXES,
+        handovers_store.INDEXES,
         counts.INDEXES,
         {
             batches.BATCHES: batches.INDEXES,

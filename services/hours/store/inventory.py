@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from services.hours.extra_hours.store import reassign_approvals
+from services.hours.handovers.store import describe_line
 from services.hours.statistics.store.counts import LedgerCounts
 from shared.storage.inventory import Inventory, Located, Personal, derived, located
 from shared.storage.mongo import Db
@@ -90,6 +91,15 @@ INVENTORY = Inventory(
             drop=("device", "distance"),
             on_merge="custom",
         ),
+        # A line stays with the profile that the other platform got; a merge is a correction.
+        Personal(
+            "handover_lines",
+            "报送给其他平台的时长",
+            "Hours handed over to other platforms",
+            "pseudonymous",
+            on_merge="stay",
+            describe=describe_line,
+        ),
         derived("people", "_id"),
         derived("registrations", "_id"),
         derived("accounts", "_id", prefix=_ACCOUNT),
@@ -109,6 +119,7 @@ INVENTORY = Inventory(
         "sole_decisions",
         *("case_history", "certificate_prints", "exports", "offers", "reads", "reminders"),
         *("rules", "traces", "trials"),
+        *("handover_templates", "handovers"),
     ),
     exempt=(
         *("counted_blocks", "head_counts", "series"),
@@ -133,14 +144,14 @@ INVENTORY = Inventory(
         ),
         *located("lookup", "issuers", "offers", "purses", "reservations", "signing_keys"),
         *located("lookup", "head_counts", "trainings"),
-        *located("lookup", "api_keys"),
+        *located("lookup", "api_keys", "handover_templates"),
         *located("replicate", "people", "teams"),
         *located("custom", "approvals", "counted_subjects", "series"),
         *located("stay", "case_history", "currency_journals", "journals", "registrations"),
-        *located("stay", "trial_lines", "unidentified"),
+        *located("stay", "handover_lines", "trial_lines", "unidentified"),
     ),
     unlocated=(
-        *("counted_blocks", "left_off_names"),
+        *("counted_blocks", "handovers", "left_off_names"),
         *("calendar", "followed", "knocks", "looks", "reads", "reminders", "seals", "traces"),
         *("proofs", "proofs.chunks", "proofs.files", "proofs.pending"),
         *(
@@ -155,6 +166,7 @@ INVENTORY = Inventory(
     moved_out=("honours", "journals", "trainings"),
     left_behind=(
         *("back_entry_batches", "left_off_names"),
+        *("handover_lines", "handover_templates", "handovers"),
         *("counted_blocks", "counted_subjects", "head_counts", "series"),
         *("accounts", "activities", "api_keys", "approvals", "back_entries", "calendar"),
         *("case_history", "certificate_prints", "certificates", "clock_confirmations"),

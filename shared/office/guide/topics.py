@@ -86,6 +86,8 @@ TOPICS = {
     "/office/rules": Topic("change-hour-rules"),
     "/office/rules/trials": Topic("hours", "Rule simulations"),
     "/office/reports": Topic("hours", "Totals and export"),
+    "/office/reports/templates": Topic("handover"),
+    "/office/reports/handovers": Topic("handover", "Fill it"),
     "/desk/families": Topic("add-a-family"),
     "/desk/families/import": Topic("families", "Add or import families"),
     "/desk/families/export": Topic("families", "Export"),

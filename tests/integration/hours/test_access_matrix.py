@@ -14,7 +14,7 @@ from flask.testing import FlaskClient
 
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from tests.integration.hours.access_matrix import anomalies as findings
-from tests.integration.hours.access_matrix import certificates, rewards, rules
+from tests.integration.hours.access_matrix import certificates, handovers, rewards, rules
 from tests.integration.hours.access_matrix import corrections as late
 from tests.integration.hours.access_matrix import notices as notice
 from tests.integration.hours.access_matrix import time_credits as ledger
@@ -30,7 +30,16 @@ from tests.integration.hours.service import HoursService, organisation, person
 from tests.suites import sample
 from tests.unit.hours.attendances import attendance
 
-FEATURES: tuple[ModuleType, ...] = (certificates, findings, late, ledger, rewards, rules, notice)
+FEATURES: tuple[ModuleType, ...] = (
+    certificates,
+    findings,
+    late,
+    ledger,
+    rewards,
+    rules,
+    notice,
+    handovers,
+)
 MONTHS = "from=2026-05&to=2026-05"
 SECRETS = "/api/v1/health/secrets-confirmation"
 OTHER_ROUTES = {

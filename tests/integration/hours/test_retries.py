@@ -21,8 +21,8 @@ from tests.integration.hours.access_matrix.callers import COUNTY, PATH
 from tests.integration.hours.certificates.test_retries import COMMANDS as CERTIFICATES
 from tests.integration.hours.retry_cases import anomalies as findings
 from tests.integration.hours.retry_cases import corrections as late
+from tests.integration.hours.retry_cases import handovers, rewards, rules
 from tests.integration.hours.retry_cases import notices as notice
-from tests.integration.hours.retry_cases import rewards, rules
 from tests.integration.hours.retry_cases import time_credits as ledger
 from tests.integration.hours.retry_cases.calls import COORDINATOR, Call, Commands, Make
 from tests.integration.hours.service import HoursService, organisation
@@ -30,7 +30,7 @@ from tests.integration.shared.retries import commands_of, retry_after_crash
 from tests.suites import sample
 from tests.unit.hours.attendances import ORGANISATION, attendance
 
-FEATURES: tuple[ModuleType, ...] = (findings, late, ledger, rewards, rules, notice)
+FEATURES: tuple[ModuleType, ...] = (findings, late, ledger, rewards, rules, notice, handovers)
 
 
 def reverse(service: HoursService) -> Call:
@@ -88,4 +88,4 @@ def test_retry_returns_the_first_response(
 
 
 def test_every_command_has_a_retry_case(api: FlaskClient) -> None:
-    assert commands_of(api.application) == {*COMMANDS, *CERTIFICATES}
+    assert commands_of(api.application) == {*COMMANDS, *CERTIFICATES, *handovers.TESTED_APART}

@@ -168,4 +168,4 @@ def import_national_export(county, turn):
     period = f"from={today(county, -360)}&to={today(county)}"
     route = f"GET records/export?organisation_id={organisation.id}&{period}&format=xlsx"
     upload = Upload(kind, organisation, [], county.call(coordinator, route))
-    upload_export(county, coordinator, upload, "the export for the national system")
+    upload_export(county, coordinator, upload, "the export of the five kinds of record")

@@ -1,4 +1,4 @@
-"""The page that exports records for the national system (/office/reports/export)."""
+"""The page that exports the five kinds of record (/office/reports/export)."""
 
 from typing import NamedTuple
 
@@ -106,7 +106,11 @@ def _export_log(by: Identity, context: OfficeContext) -> list[LoggedExport]:
         log.append(
             LoggedExport(
                 f"{unit.get('name', '?')} · {full_date(row['from'])} – {full_date(row['to'])}",
-                [name or t("（未知）", "(unknown)"), when(row["at"]), row["format"].upper()],
+                [
+                    name or t("（未知）", "(unknown)"),
+                    when(row["at"]),
+                    row.get("template") or row["format"].upper(),
+                ],
             )
         )
     return log

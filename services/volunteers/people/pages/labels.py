@@ -3,6 +3,7 @@
 from services.volunteers.people.domain.volunteers import STATUS_LABELS
 from shared.contracts.volunteer_fields import WEEKLY_SLOTS
 from shared.pages import Bilingual
+from shared.people.document_kinds import DOCUMENT_KINDS
 
 SEXES = {"female": Bilingual("女", "Female"), "male": Bilingual("男", "Male")}
 STATUSES = {status: Bilingual(*names) for status, names in STATUS_LABELS.items()}
@@ -20,18 +21,7 @@ RELATIONS = {
     "sibling": Bilingual("兄姐", "Older sibling"),
     "other": Bilingual("其他", "Other"),
 }
-DOCUMENTS = {
-    "resident_card": Bilingual("居民身份证", "Resident identity card"),
-    "passport": Bilingual("护照", "Passport"),
-    "hk_macau_permit": Bilingual(
-        "港澳居民来往内地通行证", "Mainland travel permit, Hong Kong and Macau"
-    ),
-    "taiwan_permit": Bilingual("台湾居民来往大陆通行证", "Mainland travel permit, Taiwan"),
-    "residence_permit": Bilingual(
-        "港澳台居民居住证", "Residence permit, Hong Kong, Macau and Taiwan"
-    ),
-    "foreigner_card": Bilingual("外国人永久居留身份证", "Foreign permanent resident's card"),
-}
+DOCUMENTS = {kind: Bilingual(*names) for kind, names in DOCUMENT_KINDS.items()}
 UNVERIFIED = Bilingual("尚未核验证件", "ID not verified")
 INCOMPLETE = Bilingual("资料不全", "Incomplete")
 MISSING_DETAILS = {

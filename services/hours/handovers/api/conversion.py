@@ -1,0 +1,109 @@
+"""Convert between the schemas and the operations, for both the API and the pages."""
+
+from typing import TypedDict, cast
+
+from flask import Response, current_app
+
+from services.hours.context import Context
+from services.hours.handovers.operations.handing_over import (
+    HandoverRequest,
+    Numbers,
+    download,
+    get_contents,
+)
+from services.hours.handovers.operations.pending import Pending
+from services.hours.handovers.operations.templates import Upload
+from services.hours.handovers.store import Template, TemplateSettings
+from shared.json_types import JsonDict
+from shared.security.identity_tickets import read_ticket
+from shared.spreadsheets.columns import column_name
+from shared.spreadsheets.templates.blanking import Hints
+from shared.web import current
+from shared.web.files import FileName, serve_file
+
+MEDIA_TYPES = {
+    "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+    "csv": "text/csv",
+    "zip": "application/zip",
+}
+
+
+class ColumnRow(TypedDict):
+    letter: str
+    heading: str
+    has_formula: bool
+    holds: str
+    text: str
+
+
+class WaitingRow(TypedDict):
+    volunteer_id: str
+    name: str
+    number: str
+    minutes: int
+    reason: str
+
+
+def to_upload(body: JsonDict) -> Upload:
+    file = body["file"]
+    return Upload(file.filename or "", file.read(), Hints(body["sheet"], body["heading_row"]))
+
+
+def to_settings(body: JsonDict) -> TemplateSettings:
+    return cast("TemplateSettings", {**body, "since": body["since"].isoformat()})
+
+
+def to_request(body: JsonDict, context: Context) -> HandoverRequest:
+    numbers = _read_numbers(body["identity_ticket"], context)
+    return HandoverRequest(body["last"], body["fingerprint"], numbers)
+
+
+def _read_numbers(ticket: str | None, context: Context) -> Numbers | None:
+    if not ticket:
+        return None
+    keys = current_app.extensions["kindhours"].settings.token_public_key
+    return read_ticket(
+        ticket, purpose="handover", by=current(), public_keys=keys, at=context.clock()
+    )
+
+
+def list_columns(template: Template) -> list[ColumnRow]:
+    return [
+        ColumnRow(
+            letter=column_name(place["position"]),
+            heading=place["heading"],
+            has_formula=place["has_formula"],
+            holds=choice["holds"],
+            text=choice["text"],
+        )
+        for place, choice in zip(template["layout"]["columns"], template["columns"], strict=True)
+    ]
+
+
+def list_waiting(pending: Pending) -> list[WaitingRow]:
+    rows = [
+        WaitingRow(
+            volunteer_id=volunteer_id,
+            name=pending.people.get(volunteer_id, {}).get("name", ""),
+            number=pending.people.get(volunteer_id, {}).get("number", ""),
+            minutes=minutes,
+            reason=reason,
+        )
+        for volunteer_id, reason, minutes in pending.waiting
+    ]
+    return sorted(rows, key=lambda row: row["number"])
+
+
+def file_response(handover_id: str, identity_ticket: str | None, context: Context) -> Response:
+    contents = get_contents(handover_id, by=current(), context=context)
+    file = download(
+        contents, _read_numbers(identity_ticket, context), by=current(), context=context
+    )
+    first = contents.handover["first_date"]
+    last = contents.handover["last_date"]
+    name = FileName(
+        f"{contents.template['name']}-{first}至{last}", f"hours-{first}-{last}.{file.extension}"
+    )
+    response = serve_file(file.content, MEDIA_TYPES[file.extension], name)
+    response.content_type = MEDIA_TYPES[file.extension]  # a CSV file keeps its template's encoding
+    return response

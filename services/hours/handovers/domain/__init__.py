@@ -1,0 +1,1 @@
+"""Rules for a template's columns, and for what is new or corrected."""

@@ -1,0 +1,166 @@
+"""The things that a template's column can hold, and the proposal that its heading leads to."""
+
+import re
+import unicodedata
+from collections.abc import Sequence
+from typing import NamedTuple, TypedDict
+
+from services.hours.handovers.domain.refusals import (
+    EssentialColumnMissing,
+    FixedTextMissing,
+    FixedTextUnused,
+    IdentityNumberInTemplate,
+    TemplateColumnsDiffer,
+)
+from shared.parsing.identity_numbers import has_identity_number
+
+EMPTY = "empty"
+FIXED = "fixed"
+IDENTITY_NUMBER = "identity_number"
+DATE_STYLES = {
+    "dashes": "{0.year}-{0.month:02d}-{0.day:02d}",
+    "slashes": "{0.year}/{0.month:02d}/{0.day:02d}",
+    "digits": "{0.year}{0.month:02d}{0.day:02d}",
+    "chinese": "{0.year}年{0.month}月{0.day}日",
+}
+
+
+class Content(NamedTuple):
+    """A content's labels, and the pattern of the whole headings for which it is proposed."""
+
+    zh: str
+    en: str
+    headings: str = ""
+
+
+class ColumnChoice(TypedDict):
+    holds: str  # a key of CONTENTS
+    text: str  # empty unless it holds FIXED
+
+
+_WHOSE = "(?:志愿者|人员|volunteer)?"
+_WHAT = "(?:志愿)?(?:服务|活动|项目|service)?"
+_LENGTH = (
+    f"(?:本[次月期]|认定|录入)?{_WHAT}总?(?:时长|时数|工时|小时数?|分钟数?)|hours|minutes|duration"
+)
+CONTENTS = {
+    EMPTY: Content("不填", "Leave empty"),
+    FIXED: Content("固定文字", "Fixed text"),
+    "serial": Content("序号", "Row number", "序号?|no|#"),
+    "name": Content("姓名", "Name", f"{_WHOSE}(?:真实|full)?(?:姓名|名字|name)|志愿者|volunteer"),
+    IDENTITY_NUMBER: Content(
+        "证件号码",
+        "ID number",
+        f"{_WHOSE}(?:(?:居民|公民)?身份证?件?号码?|身份证|证件号码?|id(?:card)?(?:number|no)|idcard)",
+    ),
+    "identity_kind": Content("证件类型", "Type of ID", "(?:身份)?证件(?:类型|类别|名称)|idtype"),
+    "sex": Content("性别", "Gender", "性别|sex|gender"),
+    "birth_date": Content(
+        "出生日期", "Date of birth", "出生(?:日期|年月日?)|dateofbirth|birthdate"
+    ),
+    "phone": Content(
+        "手机号",
+        "Phone",
+        f"{_WHOSE}(?:手机(?:号码?)?|(?:联系)?电话(?:号码)?|联系方式|phone|mobile)",
+    ),
+    "organisation": Content(
+        "本人所在组织", "Volunteer's organisation", "所[在属](?:村|社区|村社区|村居|组织)|village"
+    ),
+    # Never proposed: a platform's 志愿者编号 is its own number, not ours.
+    "number": Content("本系统的志愿者编号", "Volunteer number in this system"),
+    "activity": Content(
+        "活动名称", "Activity", f"{_WHAT}(?:活动|项目)(?:名称|主题)?|activity|project"
+    ),
+    "kind": Content("活动类别", "Type of activity", f"{_WHAT}(?:类别|类型|领域)"),
+    "role": Content("服务内容", "Service given", f"{_WHAT}(?:内容|岗位(?:名称)?)|role"),
+    "place": Content("服务地点", "Place", f"{_WHAT}地点|(?:服务|活动)地址|place|location"),
+    "host": Content("主办组织", "Host organisation", "(?:主办|组织|举办)(?:单位|方)|host"),
+    "date": Content("服务日期", "Date", f"{_WHAT}(?:日期|date)"),
+    "start": Content(
+        "开始日期和时间", "Start, with date", f"{_WHAT}(?:开始|签到|start)(?:时间|time)?"
+    ),
+    "end": Content("结束日期和时间", "End, with date", f"{_WHAT}(?:结束|签退|end)(?:时间|time)?"),
+    "start_time": Content("开始时间（不含日期）", "Start, time only"),
+    "end_time": Content("结束时间（不含日期）", "End, time only"),
+    "hours": Content("时长（小时，如2.5）", "Hours, such as 2.5", _LENGTH),
+    "minutes": Content("时长（分钟）", "Minutes"),
+    "times": Content("服务次数", "Times served", f"(?:参加|参与)?{_WHAT}次数|times(?:served)?"),
+}
+_PERSONAL = {"name", IDENTITY_NUMBER, "phone"}
+_WHO = {"name", "number", IDENTITY_NUMBER}
+_HOW_LONG = {"hours", "minutes", "end", "end_time"}
+_OF_ONE_SERVICE = {"date", "start", "end", "start_time", "end_time"}
+_REMARK = re.compile(r"[(\[【][^()\[\]【】]*[)\]】]|[必选]填项?|/(?:小时|分钟|h)$")
+_OTHER_HEADING = re.compile("备注|(?:志愿者|项目|活动)(?:编号|号|id)|(?:服务|活动)时间|remarks?")
+_SOMEBODY_ELSE = re.compile("负责人|联系人|监护人|服务对象|证明人|累计|年度|本年|荣誉")
+
+
+def recognise(heading: str) -> str | None:
+    """Return the content that a heading names: "*服务时长（分钟）" holds minutes.
+
+    In a heading of several rows, the lowest counts first: "服务时间 / 开始" holds the start.
+    """
+    if _SOMEBODY_ELSE.search(heading):
+        return None
+    parts = [_normalise(part) for part in heading.split(" / ")]
+    chinese = re.sub("[a-z]", "", "".join(parts))  # of a heading in both languages
+    for text in (parts[-1], "".join(parts), chinese):
+        for name, content in CONTENTS.items():
+            if content.headings and re.fullmatch(content.headings, text):
+                is_minutes = name == "hours" and re.search(
+                    r"分钟|[(（]分[)）]|\bmin", heading, re.I
+                )
+                return "minutes" if is_minutes else name
+    return None
+
+
+def is_known(heading: str) -> bool:
+    """Check for a usual heading. A label such as "活动名称：" above the table is none."""
+    if heading.rstrip().endswith((":", "：")):
+        return False
+    return bool(recognise(heading) or _OTHER_HEADING.fullmatch(_normalise(heading)))
+
+
+def is_personal(heading: str) -> bool:
+    return recognise(heading) in _PERSONAL
+
+
+def _normalise(heading: str) -> str:
+    text = unicodedata.normalize("NFKC", heading[:200]).casefold()
+    return re.sub(r"[\s*★_.:、/]", "", _REMARK.sub("", text))
+
+
+def propose_columns(headings: Sequence[str]) -> list[ColumnChoice]:
+    """Propose each content once. Beside a column of dates, the start and end are only times."""
+    names = [recognise(heading) or EMPTY for heading in headings]
+    names = [EMPTY if name in names[:at] else name for at, name in enumerate(names)]
+    if "date" in names:
+        names = [f"{name}_time" if name in ("start", "end") else name for name in names]
+    return [ColumnChoice(holds=name, text="") for name in names]
+
+
+def propose_row_unit(columns: Sequence[ColumnChoice]) -> str:
+    """Propose a row for each person, unless a column describes one service."""
+    held = {column["holds"] for column in columns}
+    return "service" if held & {*_OF_ONE_SERVICE, "activity"} else "person"
+
+
+def has_identity_column(columns: Sequence[ColumnChoice]) -> bool:
+    return any(column["holds"] in (IDENTITY_NUMBER, "identity_kind") for column in columns)
+
+
+def validate_columns(columns: Sequence[ColumnChoice], headings: Sequence[str]) -> None:
+    """Require a usable entry for each heading, and that a row says who served and how long."""
+    if len(columns) != len(headings):
+        raise TemplateColumnsDiffer(field="columns", count=len(headings))
+    for index, (column, heading) in enumerate(zip(columns, headings, strict=True)):
+        field = f"columns.{index}.text"
+        if column["holds"] == FIXED and not column["text"]:
+            raise FixedTextMissing(field=field, heading=heading)
+        if column["holds"] != FIXED and column["text"]:
+            raise FixedTextUnused(field=field, heading=heading)
+        if has_identity_number(column["text"]):
+            raise IdentityNumberInTemplate(field=field)
+    held = {column["holds"] for column in columns}
+    if not (held & _WHO and held & _HOW_LONG):
+        raise EssentialColumnMissing

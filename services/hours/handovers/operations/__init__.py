@@ -1,0 +1,1 @@
+"""Use cases for templates, hand-overs and their corrections."""

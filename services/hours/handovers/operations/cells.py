@@ -1,0 +1,104 @@
+"""Work out what each column of a hand-over's row holds."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date, datetime, tzinfo
+from decimal import Decimal
+
+from services.hours.handovers.domain.contents import DATE_STYLES, IDENTITY_NUMBER
+from services.hours.handovers.domain.services import Service, count_times, sum_minutes
+from services.hours.reports.domain import decimal_hours, value_label
+from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
+from shared.language.stored_texts import localise_address
+from shared.people.document_kinds import DOCUMENT_KINDS
+from shared.security.identity_tickets import IdentityNumber
+from shared.spreadsheets.templates.values import Moment, Value
+from shared.storage.mongo import Document
+from shared.time.births import is_full_date
+
+SUMMED = ("hours", "minutes", "times")
+
+
+@dataclass(frozen=True)
+class CellSource:
+    """The records that rows are built from, by id, and the template's language and date style.
+
+    ``people`` of another organisation have only their name and number.
+    """
+
+    people: Mapping[str, Document]
+    numbers: Mapping[str, IdentityNumber]
+    activities: Mapping[str, Document]
+    organisations: Mapping[str, Document]
+    language: str
+    date_style: str
+    zone: tzinfo
+
+    def describe(self, services: Sequence[Service]) -> dict[str, Value]:
+        """Return the contents of one person's row, by their names in CONTENTS."""
+        minutes = sum_minutes(services)
+        return {
+            **self._describe_person(services[0]["volunteer_id"]),
+            **self._describe_times(services),
+            "activity": self._join(row["activity_title"] for row in services),
+            "kind": self._join(row["activity_kind"] for row in services),
+            "role": self._join(row["role"] for row in services),
+            "place": self._join(self._place(row["activity_id"]) for row in services),
+            "host": self._join(self._organisation(row["organisation_id"]) for row in services),
+            "hours": Decimal(str(decimal_hours(minutes))),
+            "minutes": minutes,
+            "times": count_times(services),
+        }
+
+    def _describe_person(self, volunteer_id: str) -> dict[str, Value]:
+        person = self.people[volunteer_id]
+        born = person.get("birth_date") or ""
+        cells: dict[str, Value] = {
+            "name": person["name"],
+            "number": person["number"],
+            "sex": value_label(person.get("sex"), self.language),
+            "birth_date": self._date(born) if is_full_date(born) else born,
+            "phone": (person.get("phone") or "").removeprefix("+86"),
+            "organisation": self._organisation(person.get("organisation_id", "")),
+        }
+        if document := self.numbers.get(volunteer_id):
+            cells[IDENTITY_NUMBER] = document.number
+            cells["identity_kind"] = DOCUMENT_KINDS[document.kind][self.language != "zh"]
+        return cells
+
+    def _describe_times(self, services: Sequence[Service]) -> dict[str, Value]:
+        """Give a person's row a period. As on certificates, a visit to a family has no times."""
+        first = self._date(min(row["date"] for row in services))
+        last = self._date(max(row["date"] for row in services))
+        until = "至" if self.language == "zh" else " to "
+        cells: dict[str, Value] = {
+            "date": first if first == last else first.text + until + last.text
+        }
+        if any(row["activity_id"] == VISIT_ACTIVITY_ID for row in services):
+            return cells | {"start": first.text, "end": last.text}
+        moments: dict[str, datetime] = {
+            "start": min(row["check_in_at"] for row in services),
+            "end": max(row["check_out_at"] for row in services),
+        }
+        for name, moment in moments.items():
+            local = moment.astimezone(self.zone)
+            day = DATE_STYLES[self.date_style].format(local)
+            cells[name] = Moment(local, f"{day} {local:%H:%M}")
+            if first == last:
+                cells[f"{name}_time"] = Moment(local.time(), f"{local:%H:%M}")
+        return cells
+
+    def _date(self, iso: str) -> Moment:
+        day = date.fromisoformat(iso)
+        return Moment(day, DATE_STYLES[self.date_style].format(day))
+
+    def _place(self, activity_id: str) -> str:
+        """Return the present address, so that a venue which became a shelter is withheld."""
+        address = self.activities.get(activity_id, {}).get("address") or ""
+        return localise_address(address, self.language)
+
+    def _organisation(self, organisation_id: str) -> str:
+        return str(self.organisations.get(organisation_id, {}).get("name", ""))
+
+    def _join(self, texts: Iterable[str]) -> str:
+        return ("、" if self.language == "zh" else "; ").join(dict.fromkeys(filter(None, texts)))

@@ -1,0 +1,74 @@
+"""List the corrections to what was handed over, and mark them as dealt with."""
+
+from collections.abc import Sequence
+from typing import TypedDict
+
+from pymongo.client_session import ClientSession
+
+from services.hours.context import Context
+from services.hours.handovers.domain.refusals import CorrectionChanged
+from services.hours.handovers.domain.services import Correction, Credit
+from services.hours.handovers.operations.pending import compare
+from services.hours.handovers.operations.templates import get_template
+from shared.context import command_key
+from shared.security.auth import Identity
+
+
+class NamedCredit(Credit):
+    name: str
+    number: str
+
+
+class CorrectionRow(TypedDict):
+    correction_id: str
+    handover_id: str
+    kind: str
+    activity_title: str
+    before: NamedCredit
+    after: NamedCredit
+
+
+def describe_corrections(
+    corrections: Sequence[Correction], context: Context
+) -> list[CorrectionRow]:
+    people = context.store.copies.people(
+        {credit["volunteer_id"] for row in corrections for credit in (row.before, row.after)}
+    )
+
+    def name(credit: Credit) -> NamedCredit:
+        person = people.get(credit["volunteer_id"], {})
+        return {**credit, "name": person.get("name", ""), "number": person.get("number", "")}
+
+    return [
+        CorrectionRow(
+            correction_id=correction.key,
+            handover_id=correction.line["handover_id"],
+            kind=correction.kind,
+            activity_title=correction.line["activity_title"],
+            before=name(correction.before),
+            after=name(correction.after),
+        )
+        for correction in corrections
+    ]
+
+
+def mark_corrections(
+    template_id: str, keys: Sequence[str], *, is_settled: bool, by: Identity, context: Context
+) -> None:
+    """Settle open corrections, or reopen settled ones; all or none. Raises CorrectionChanged."""
+    store = context.store
+    template = get_template(template_id, by=by, context=context)
+    if (command := command_key.get()) and store.handovers.has_settled(template_id, command):
+        return
+    comparison = compare(template, context)
+    candidates = comparison.corrections if is_settled else comparison.settled
+    wanted = set(keys)
+    chosen = [correction for correction in candidates if correction.key in wanted]
+    if len(chosen) != len(wanted):
+        raise CorrectionChanged
+
+    def write(session: ClientSession) -> None:
+        if not store.handovers.set_settled(chosen, session, is_settled=is_settled):
+            raise CorrectionChanged
+
+    store.transaction(write)

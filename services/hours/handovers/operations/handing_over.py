@@ -1,0 +1,205 @@
+"""Record a hand-over, download it, and undo it."""
+
+from collections.abc import Mapping, Sequence
+from datetime import date
+from typing import NamedTuple
+
+from pymongo.client_session import ClientSession
+from pymongo.errors import BulkWriteError, DuplicateKeyError
+
+from services.hours.access.views import log_read
+from services.hours.context import Context
+from services.hours.handovers.domain.refusals import (
+    MAX_SERVICES,
+    HandoverTooLong,
+    HandoverUndone,
+    IdentityTicketMissing,
+    NobodyLeftInHandover,
+    NoSuchHandover,
+    NothingToHandOver,
+    PendingHoursChanged,
+    TemplateNotConfirmed,
+)
+from services.hours.handovers.domain.services import (
+    Line,
+    Service,
+    count_times,
+    list_people,
+    sum_minutes,
+)
+from services.hours.handovers.operations.files import FilledFile, build_file, check_file_count
+from services.hours.handovers.operations.pending import compare, line_id, needs_ticket, preview
+from services.hours.handovers.operations.templates import get_template
+from services.hours.handovers.store import Handover, Template, Undoing
+from shared.ids import command_id, new_id
+from shared.people.shared_names import is_left_off
+from shared.security.auth import Identity
+from shared.security.identity_tickets import TICKET_FIELD, IdentityNumber
+from shared.storage.mongo import Document
+
+_PEOPLE_PER_LOG_ENTRY = 200
+
+Numbers = Mapping[str, IdentityNumber]
+
+
+class HandoverRequest(NamedTuple):
+    """The last day to include, the ``fingerprint`` of the preview, and a ticket's ID numbers."""
+
+    last: date | None = None
+    fingerprint: str | None = None
+    numbers: Numbers | None = None
+
+
+class Contents(NamedTuple):
+    """A hand-over with those of its lines that a new download may have."""
+
+    handover: Handover
+    template: Template
+    lines: list[Line]
+    people: Mapping[str, Document]
+    omitted_people: int
+
+
+def hand_over(
+    template_id: str, request: HandoverRequest, *, by: Identity, context: Context
+) -> Handover:
+    """Record the new services as handed over, all or none. A retry returns the same hand-over."""
+    template = get_template(template_id, by=by, context=context)
+    handover_id = command_id()
+    if existing := context.store.handovers.find(handover_id):
+        return existing
+    pending = preview(template, compare(template, context), request.last, by=by, context=context)
+    if pending.ready and request.fingerprint not in (None, pending.fingerprint):
+        raise PendingHoursChanged
+    services = pending.ready
+    if pending.needs_ticket:
+        numbers = _require(request.numbers)
+        if not template["includes_unidentified"]:
+            services = [service for service in services if service["volunteer_id"] in numbers]
+    check_size(template, services)
+    people_count = len(list_people(services))
+    handover = Handover(
+        _id=handover_id,
+        template_id=template_id,
+        by=by.volunteer_id,
+        at=context.clock(),
+        first_date=min(service["date"] for service in services),
+        last_date=max(service["date"] for service in services),
+        people=people_count,
+        services=count_times(services),
+        minutes=sum_minutes(services),
+        waiting_people=len(pending.waiting) + len(list_people(pending.ready)) - people_count,
+    )
+    return _save(handover, template, services, context)
+
+
+def check_size(template: Template, services: Sequence[Service]) -> None:
+    """Raise NothingToHandOver, HandoverTooLong or TooManyActivityFiles."""
+    if not services:
+        raise NothingToHandOver
+    if len(services) > MAX_SERVICES:
+        raise HandoverTooLong(most=f"{MAX_SERVICES:,}")
+    check_file_count(template, services)
+
+
+def _save(
+    handover: Handover, template: Template, services: Sequence[Service], context: Context
+) -> Handover:
+    store = context.store
+    lines: list[Line] = [
+        {
+            **service,
+            "_id": line_id(template, service),
+            "template_id": template["_id"],
+            "handover_id": handover["_id"],
+        }
+        for service in services
+    ]
+
+    def write(session: ClientSession) -> None:
+        if not store.handover_templates.lock(template, session):
+            raise PendingHoursChanged
+        store.handovers.add(handover, lines, session)
+
+    try:
+        store.transaction(write)
+    except (DuplicateKeyError, BulkWriteError) as error:
+        if existing := store.handovers.find(handover["_id"]):  # a concurrent retry was first
+            return existing
+        raise PendingHoursChanged from error
+    return handover
+
+
+def get_handover(handover_id: str, *, by: Identity, context: Context) -> tuple[Handover, Template]:
+    """Return a hand-over and its template. Raises NoSuchHandover, OutOfScope."""
+    handover = context.store.handovers.find(handover_id)
+    if handover is None:
+        raise NoSuchHandover
+    return handover, get_template(handover["template_id"], by=by, context=context)
+
+
+def get_contents(handover_id: str, *, by: Identity, context: Context) -> Contents:
+    """Load the lines, without the people who have since been deleted or left off shared lists."""
+    handover, template = get_handover(handover_id, by=by, context=context)
+    copies = context.store.copies
+    lines = context.store.handovers.lines_of(handover_id)
+    everyone = copies.people(list_people(lines))
+    holders = copies.people({person.get("merged_into") or "" for person in everyone.values()})
+    left_off_ids = context.store.left_off_names.ids()
+    people = {
+        key: person
+        for key, person in everyone.items()
+        if person.get("closed") != "erased"
+        and not is_left_off(holders.get(person.get("merged_into") or "", person), left_off_ids)
+    }
+    kept = [line for line in lines if line["volunteer_id"] in people]
+    return Contents(handover, template, kept, people, len(list_people(lines)) - len(people))
+
+
+def download(
+    contents: Contents, numbers: Numbers | None, *, by: Identity, context: Context
+) -> FilledFile:
+    """Fill the template as it is set up today with the minutes handed over, and log that."""
+    handover, template, lines, people, _ = contents
+    if "undone" in handover:
+        raise HandoverUndone
+    if not template["is_confirmed"]:
+        raise TemplateNotConfirmed
+    if not lines:
+        raise NobodyLeftInHandover
+    if needs_ticket(template, people.values(), by):
+        _require(numbers)
+    file = build_file(template, lines, numbers or {}, by=by, context=context)
+    volunteer_ids = sorted(people)
+    for start in range(0, len(volunteer_ids), _PEOPLE_PER_LOG_ENTRY):
+        log_read(volunteer_ids[start : start + _PEOPLE_PER_LOG_ENTRY], by, context=context)
+    context.store.people.log_export(
+        {
+            "_id": new_id(),
+            "by": by.volunteer_id,
+            "at": context.clock(),
+            "organisation_id": template["organisation_id"],
+            "from": handover["first_date"],
+            "to": handover["last_date"],
+            "format": file.extension,
+            "rows": len(lines),
+            "made": True,
+            "template": template["name"],
+        }
+    )
+    return file
+
+
+def undo_handover(handover_id: str, *, by: Identity, context: Context) -> Handover:
+    """Make a hand-over's services new again. Undoing it twice changes nothing."""
+    get_handover(handover_id, by=by, context=context)
+    undoing = Undoing(by=by.volunteer_id, at=context.clock())
+    store = context.store
+    store.transaction(lambda session: store.handovers.undo(handover_id, undoing, session))
+    return get_handover(handover_id, by=by, context=context)[0]
+
+
+def _require(numbers: Numbers | None) -> Numbers:
+    if numbers is None:
+        raise IdentityTicketMissing(field=TICKET_FIELD)
+    return numbers

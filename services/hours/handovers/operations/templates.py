@@ -1,0 +1,141 @@
+"""Upload, confirm, replace and delete a template."""
+
+from datetime import date
+from typing import NamedTuple
+
+from pymongo.client_session import ClientSession
+
+from services.hours.access.views import get_authorised_organisation
+from services.hours.context import Context
+from services.hours.handovers.domain import contents
+from services.hours.handovers.domain.refusals import (
+    MAX_TEMPLATES,
+    HandoverDateInvalid,
+    IdentityNumberInTemplate,
+    NoSuchHandoverTemplate,
+    TooManyTemplates,
+)
+from services.hours.handovers.store import Template, TemplateFile, TemplateSettings
+from shared.ids import command_id
+from shared.parsing.identity_numbers import has_identity_number
+from shared.security.auth import Identity
+from shared.spreadsheets.templates.blanking import Hints, make_blank
+from shared.spreadsheets.templates.layout import Layout, Vocabulary
+from shared.storage.repeats import is_retry
+
+VOCABULARY = Vocabulary(contents.is_known, contents.is_personal)
+_EARLIEST = date(2000, 1, 1)
+
+
+class Upload(NamedTuple):
+    file_name: str
+    data: bytes
+    hints: Hints
+
+
+def get_template(template_id: str, *, by: Identity, context: Context) -> Template:
+    """Return a template to a coordinator. Raises NoSuchHandoverTemplate, OutOfScope."""
+    template = context.store.handover_templates.find(template_id)
+    if template is None:
+        raise NoSuchHandoverTemplate
+    get_authorised_organisation(template["organisation_id"], "coordinator", by, store=context.store)
+    return template
+
+
+def list_templates(*, by: Identity, context: Context) -> list[Template]:
+    organisations = context.store.copies.within(by.paths("coordinator"))
+    return context.store.handover_templates.list_for([row["_id"] for row in organisations])
+
+
+def add_template(
+    organisation_id: str, name: str, upload: Upload, *, by: Identity, context: Context
+) -> Template:
+    """Store an upload's blank with proposed settings, which are still to be confirmed."""
+    store = context.store
+    get_authorised_organisation(organisation_id, "coordinator", by, store=store)
+    template_id = command_id()
+    if existing := store.handover_templates.find(template_id):
+        return existing
+    _check_name(name)
+    if len(store.handover_templates.list_for([organisation_id])) >= MAX_TEMPLATES:
+        raise TooManyTemplates(most=MAX_TEMPLATES)
+    file = _read_upload(upload)
+    template: Template = {
+        **file,
+        "_id": template_id,
+        "organisation_id": organisation_id,
+        "by": by.volunteer_id,
+        "at": context.clock(),
+        "revision": 1,
+        "name": name,
+        "since": context.today.replace(month=1, day=1).isoformat(),
+        "row_unit": contents.propose_row_unit(file["columns"]),
+        "file_per_activity": False,
+        "date_style": "dashes",
+        "includes_minors": False,
+        "includes_unidentified": False,
+    }
+    store.handover_templates.add(template)
+    return template
+
+
+def replace_file(template_id: str, upload: Upload, *, by: Identity, context: Context) -> Template:
+    """Take the platform's new file, and keep the history and the choices for unchanged headings."""
+    template = get_template(template_id, by=by, context=context)
+    if is_retry(template):
+        return template
+    file = _read_upload(upload)
+    if template["is_confirmed"]:
+        earlier = dict(zip(list_headings(template["layout"]), template["columns"], strict=True))
+        proposed = zip(list_headings(file["layout"]), file["columns"], strict=True)
+        file["columns"] = [earlier.pop(heading, column) for heading, column in proposed]
+    context.store.handover_templates.update(template_id, file)
+    return get_template(template_id, by=by, context=context)
+
+
+def confirm_template(
+    template_id: str, settings: TemplateSettings, *, by: Identity, context: Context
+) -> Template:
+    template = get_template(template_id, by=by, context=context)
+    if is_retry(template):
+        return template
+    _check_name(settings["name"])
+    if not _EARLIEST <= date.fromisoformat(settings["since"]) <= context.today:
+        raise HandoverDateInvalid(field="since", first=_EARLIEST, last=context.today)
+    contents.validate_columns(settings["columns"], list_headings(template["layout"]))
+    context.store.handover_templates.update(template_id, {**settings, "is_confirmed": True})
+    return get_template(template_id, by=by, context=context)
+
+
+def delete_template(template_id: str, *, by: Identity, context: Context) -> None:
+    """Delete a template with its history. The log of exports stays."""
+    get_template(template_id, by=by, context=context)
+    store = context.store
+
+    def write(session: ClientSession) -> None:
+        store.handover_templates.delete(template_id, session)
+        store.handovers.delete_of_template(template_id, session)
+
+    store.transaction(write)
+
+
+def list_headings(layout: Layout) -> list[str]:
+    return [column["heading"] for column in layout["columns"]]
+
+
+def _check_name(name: str) -> None:
+    if has_identity_number(name):
+        raise IdentityNumberInTemplate(field="name")
+
+
+def _read_upload(upload: Upload) -> TemplateFile:
+    blank = make_blank(upload.file_name, upload.data, VOCABULARY, upload.hints)
+    return TemplateFile(
+        extension=blank.extension,
+        content=blank.content,
+        layout=blank.layout,
+        removed_rows=blank.removed_rows,
+        unpacked_bytes=blank.unpacked_bytes,
+        columns=contents.propose_columns(list_headings(blank.layout)),
+        is_confirmed=False,
+    )

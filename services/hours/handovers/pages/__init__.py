@@ -1,0 +1,1 @@
+"""Office pages for templates and hand-overs."""

@@ -1,0 +1,131 @@
+"""The pages that list templates, take an upload and confirm its columns."""
+
+from datetime import date
+
+from flask import Response, request
+from marshmallow import Schema
+
+from services.hours.handovers.api import conversion, schemas
+from services.hours.handovers.domain.contents import CONTENTS, DATE_STYLES
+from services.hours.handovers.operations import templates
+from services.hours.handovers.pages.urls import TEMPLATES_URL, template_url
+from services.hours.handovers.store import Template
+from services.hours.page_components.pages.office import OfficeContext
+from shared.json_types import JsonDict
+from shared.pages import EditForm, Form, Pages, done, show, t
+from shared.pages.form_data import form_to_json
+from shared.web import allow, current
+from shared.web.revisions import lock_for_edit
+
+
+def upload_pages(context: OfficeContext) -> Pages:
+    routes = Pages("handover_templates", __name__, url_prefix=TEMPLATES_URL)
+
+    @routes.route("", methods=["GET", "POST"])
+    @allow("coordinator", secret=True)
+    def list_templates() -> Response:
+        """List the templates, above the form for a new one."""
+        units, organisation_id = context.select_organisation(current(), "coordinator", None)
+        form = Form({"organisation_id": organisation_id})
+
+        def submit() -> Template:
+            body = _load_upload(schemas.NewHandoverTemplate())
+            upload = conversion.to_upload(body)
+            return templates.add_template(
+                body["organisation_id"], body["name"], upload, by=current(), context=context
+            )
+
+        if form.sent and form.attempt(submit):
+            return _ask_to_confirm(form.result)
+        rows = templates.list_templates(by=current(), context=context)
+        return show(
+            "handovers/templates.html",
+            title=t("按模板报送时长", "Hand hours over"),
+            status=form.status,
+            form=form,
+            units=units,
+            rows=rows,
+            organisations=context.store.copies.organisations(
+                row["organisation_id"] for row in rows
+            ),
+        )
+
+    @routes.route("/<string:template_id>/file", methods=["GET", "POST"])
+    @allow("coordinator", secret=True)
+    def replace_file(template_id: str) -> Response:
+        lock_for_edit(template_id)
+        template = templates.get_template(template_id, by=current(), context=context)
+        form = Form()
+
+        def submit() -> Template:
+            upload = conversion.to_upload(_load_upload(schemas.HandoverTemplateUpload()))
+            return templates.replace_file(template_id, upload, by=current(), context=context)
+
+        if form.sent and form.attempt(submit):
+            return _ask_to_confirm(form.result)
+        return show(
+            "handovers/replace.html",
+            title=t("更换模板文件", "Replace the file"),
+            status=form.status,
+            back=(template_url(template_id), template["name"]),
+            form=form,
+        )
+
+    return routes
+
+
+def settings_pages(context: OfficeContext) -> Pages:
+    routes = Pages("handover_settings", __name__, url_prefix=TEMPLATES_URL)
+
+    @routes.route("/<string:template_id>/columns", methods=["GET", "POST"])
+    @allow("coordinator")
+    def confirm_columns(template_id: str) -> Response:
+        lock_for_edit(template_id)
+        template = templates.get_template(template_id, by=current(), context=context)
+        schema = schemas.HandoverTemplateSettings()
+        stored = dict(template)
+        form = EditForm({name: stored[name] for name in schema.fields}, record=template)
+
+        def submit() -> None:
+            settings = conversion.to_settings(form.load(schema))
+            templates.confirm_template(template_id, settings, by=current(), context=context)
+
+        if form.sent and form.attempt(submit):
+            return done(template_url(template_id), "模板已保存。", "Template saved.")
+        example = date(context.today.year, 5, 4)
+        return show(
+            "handovers/columns.html",
+            title=t("每一列填什么", "What each column holds"),
+            status=form.status,
+            back=(TEMPLATES_URL, t("按模板报送时长", "Hand hours over")),
+            form=form,
+            record=template,
+            href=template_url(template_id),
+            columns=conversion.list_columns(template),
+            contents=[(name, t(content.zh, content.en)) for name, content in CONTENTS.items()],
+            date_styles=[(name, style.format(example)) for name, style in DATE_STYLES.items()],
+        )
+
+    @routes.post("/<string:template_id>/delete")
+    @allow("coordinator")
+    def delete_template(template_id: str) -> Response:
+        templates.delete_template(template_id, by=current(), context=context)
+        return done(TEMPLATES_URL, "模板已删除。", "Template deleted.")
+
+    return routes
+
+
+def _load_upload(schema: Schema) -> JsonDict:
+    values = form_to_json(schema, request.form)
+    if file := request.files.get("file"):
+        values["file"] = file
+    body: JsonDict = schema.load(values)
+    return body
+
+
+def _ask_to_confirm(template: Template) -> Response:
+    return done(
+        f"{template_url(template['_id'])}/columns",
+        "已上传，请核对每一列。",
+        "Uploaded. Check each column.",
+    )

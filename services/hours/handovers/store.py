@@ -1,0 +1,186 @@
+"""The collections of templates, hand-overs and their lines. None holds an ID number."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import datetime
+from typing import NotRequired, TypedDict, cast
+
+from pymongo import DESCENDING, IndexModel, UpdateOne
+from pymongo.client_session import ClientSession
+
+from services.hours.handovers.domain.contents import ColumnChoice
+from services.hours.handovers.domain.services import Correction, Line
+from shared.spreadsheets.templates.layout import Layout
+from shared.storage import paging
+from shared.storage.mongo import Db, Document
+from shared.storage.repeats import command_id_field, push_command_id
+
+TEMPLATES = "handover_templates"
+HANDOVERS = "handovers"
+LINES = "handover_lines"
+_NEWEST_FIRST = paging.by_time("at", DESCENDING)
+INDEXES = {
+    TEMPLATES: [IndexModel("organisation_id", name="organisation")],
+    HANDOVERS: [IndexModel(["template_id", *_NEWEST_FIRST.sort], name="template")],
+    LINES: [
+        IndexModel(["template_id", "date"], name="template"),
+        IndexModel("handover_id", name="handover"),
+        IndexModel("volunteer_id", name="volunteer"),
+    ],
+}
+_BATCH_SIZE = 10_000
+
+
+class TemplateFile(TypedDict):
+    """The blank of an upload, with the columns proposed for it."""
+
+    extension: str
+    content: bytes
+    layout: Layout
+    removed_rows: int
+    unpacked_bytes: int
+    columns: list[ColumnChoice]
+    is_confirmed: bool
+
+
+class TemplateSettings(TypedDict):
+    """The choices that a coordinator confirms once."""
+
+    name: str
+    since: str  # the first day whose services are handed over
+    columns: list[ColumnChoice]
+    row_unit: str  # "service" or "person"
+    file_per_activity: bool
+    date_style: str
+    includes_minors: bool
+    includes_unidentified: bool
+
+
+class Template(TemplateFile, TemplateSettings):
+    _id: str
+    organisation_id: str
+    by: str
+    at: datetime
+    revision: int
+
+
+class Undoing(TypedDict):
+    by: str
+    at: datetime
+
+
+class Handover(TypedDict):
+    _id: str
+    template_id: str
+    by: str
+    at: datetime
+    first_date: str
+    last_date: str
+    people: int
+    services: int
+    minutes: int
+    waiting_people: int  # those whose hours were left for a later hand-over
+    undone: NotRequired[Undoing]
+
+
+class Templates:
+    """Repository of templates. Each method is one round trip."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows = database[TEMPLATES]
+
+    def add(self, template: Template) -> None:
+        """Insert a template, unless its command has already done so."""
+        row = {**template, **command_id_field()}
+        self._rows.update_one({"_id": template["_id"]}, {"$setOnInsert": row}, upsert=True)
+
+    def find(self, template_id: str) -> Template | None:
+        return cast("Template | None", self._rows.find_one({"_id": template_id}, {"locks": 0}))
+
+    def list_for(self, organisation_ids: Sequence[str]) -> list[Template]:
+        """Return the organisations' templates without their files, oldest first."""
+        rows = self._rows.find({"organisation_id": {"$in": list(organisation_ids)}}, {"content": 0})
+        return sorted(cast("Iterable[Template]", rows), key=lambda row: (row["at"], row["_id"]))
+
+    def update(self, template_id: str, values: Mapping[str, object]) -> None:
+        change: Document = {"$set": values, "$inc": {"revision": 1}}
+        if pushed := push_command_id():
+            change["$push"] = pushed
+        self._rows.update_one({"_id": template_id}, change)
+
+    def lock(self, template: Template, session: ClientSession) -> bool:
+        """Return whether it is unchanged. The write makes its other transactions take turns."""
+        query = {"_id": template["_id"], "revision": template["revision"]}
+        result = self._rows.update_one(query, {"$inc": {"locks": 1}}, session=session)
+        return result.matched_count == 1
+
+    def delete(self, template_id: str, session: ClientSession) -> None:
+        self._rows.delete_one({"_id": template_id}, session=session)
+
+
+class Handovers:
+    """Repository of hand-overs and their lines."""
+
+    def __init__(self, database: Db) -> None:
+        self._rows = database[HANDOVERS]
+        self._lines = database[LINES]
+
+    def add(self, handover: Handover, lines: Sequence[Line], session: ClientSession) -> None:
+        """Raise DuplicateKeyError for a retry, or BulkWriteError if a line was handed over."""
+        self._rows.insert_one(dict(handover), session=session)
+        self._lines.insert_many(map(dict, lines), session=session)
+
+    def find(self, handover_id: str) -> Handover | None:
+        return cast("Handover | None", self._rows.find_one({"_id": handover_id}))
+
+    def page(self, template_id: str, cursor: str | None, limit: int) -> paging.Page[Handover]:
+        page = _NEWEST_FIRST.find(self._rows, {"template_id": template_id}, cursor, limit)
+        return cast("paging.Page[Handover]", page)
+
+    def undo(self, handover_id: str, undoing: Undoing, session: ClientSession) -> None:
+        query = {"_id": handover_id, "undone": {"$exists": False}}
+        self._rows.update_one(query, {"$set": {"undone": undoing}}, session=session)
+        self._lines.delete_many({"handover_id": handover_id}, session=session)
+
+    def delete_of_template(self, template_id: str, session: ClientSession) -> None:
+        self._rows.delete_many({"template_id": template_id}, session=session)
+        self._lines.delete_many({"template_id": template_id}, session=session)
+
+    def lines_of(self, handover_id: str) -> list[Line]:
+        return self._find_lines({"handover_id": handover_id})
+
+    def lines_since(self, template_id: str, first_date: str) -> list[Line]:
+        return self._find_lines({"template_id": template_id, "date": {"$gte": first_date}})
+
+    def lines_by_id(self, line_ids: Sequence[str]) -> list[Line]:
+        return self._find_lines({"_id": {"$in": list(line_ids)}}) if line_ids else []
+
+    def has_settled(self, template_id: str, command_id: str) -> bool:
+        """Return whether this command has already settled or reopened corrections."""
+        return bool(self._lines.find_one({"template_id": template_id, "commands": command_id}, {}))
+
+    def set_settled(
+        self, corrections: Sequence[Correction], session: ClientSession, *, is_settled: bool
+    ) -> bool:
+        """Settle or reopen the corrections. Return whether all their lines were as expected."""
+        updates = []
+        for line, _, after in corrections:
+            history = line.get("settled", [])
+            change: Document = {
+                "$set": {"settled": [*history, after] if is_settled else history[:-1]}
+            }
+            if pushed := push_command_id():
+                change["$push"] = pushed
+            query = {"_id": line["_id"], "handover_id": line["handover_id"]}
+            updates.append(UpdateOne({**query, "settled": line.get("settled")}, change))
+        return self._lines.bulk_write(updates, session=session).matched_count == len(updates)
+
+    def _find_lines(self, query: Document) -> list[Line]:
+        return cast("list[Line]", list(self._lines.find(query, batch_size=_BATCH_SIZE)))
+
+
+def describe_line(database: Db, line: Document, _: Sequence[str]) -> Document:
+    """Tell a volunteer, in the download of her data, where and when a service was handed over."""
+    template = database[TEMPLATES].find_one({"_id": line["template_id"]}, ["name"]) or {}
+    handover = database[HANDOVERS].find_one({"_id": line["handover_id"]}, ["at"]) or {}
+    facts = {name: line[name] for name in ("volunteer_id", "date", "activity_title", "minutes")}
+    return {**facts, "name": template.get("name"), "at": handover.get("at")}
