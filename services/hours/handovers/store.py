@@ -113,8 +113,8 @@ class Templates:
         result = self._rows.update_one(query, {"$inc": {"locks": 1}}, session=session)
         return result.matched_count == 1
 
-    def delete(self, template_id: str, session: ClientSession) -> None:
-        self._rows.delete_one({"_id": template_id}, session=session)
+    def delete(self, template_id: str) -> None:
+        self._rows.delete_one({"_id": template_id})
 
 
 class Handovers:
@@ -141,9 +141,9 @@ class Handovers:
         self._rows.update_one(query, {"$set": {"undone": undoing}}, session=session)
         self._lines.delete_many({"handover_id": handover_id}, session=session)
 
-    def delete_of_template(self, template_id: str, session: ClientSession) -> None:
-        self._rows.delete_many({"template_id": template_id}, session=session)
-        self._lines.delete_many({"template_id": template_id}, session=session)
+    def delete_of_template(self, template_id: str) -> None:
+        self._lines.delete_many({"template_id": template_id})
+        self._rows.delete_many({"template_id": template_id})
 
     def lines_of(self, handover_id: str) -> list[Line]:
         return self._find_lines({"handover_id": handover_id})
@@ -164,14 +164,14 @@ class Handovers:
         """Settle or reopen the corrections. Return whether all their lines were as expected."""
         updates = []
         for line, _, after in corrections:
-            history = line.get("settled", [])
+            history = line["settled"]
             change: Document = {
                 "$set": {"settled": [*history, after] if is_settled else history[:-1]}
             }
             if pushed := push_command_id():
                 change["$push"] = pushed
             query = {"_id": line["_id"], "handover_id": line["handover_id"]}
-            updates.append(UpdateOne({**query, "settled": line.get("settled")}, change))
+            updates.append(UpdateOne({**query, "settled": history}, change))
         return self._lines.bulk_write(updates, session=session).matched_count == len(updates)
 
     def _find_lines(self, query: Document) -> list[Line]:

@@ -1,5 +1,6 @@
 """Turn an uploaded template into a blank: a file without examples, and the layout of its table."""
 
+import csv
 import re
 from collections.abc import Sequence
 from typing import Literal, NamedTuple
@@ -11,6 +12,7 @@ from shared.spreadsheets.reading import read_sheets
 from shared.spreadsheets.templates.book import WORKBOOK, Book, Worksheet
 from shared.spreadsheets.templates.csv_file import CsvFile
 from shared.spreadsheets.templates.errors import MAX_MEGABYTES, too_large, unusable
+from shared.spreadsheets.templates.filling import fill
 from shared.spreadsheets.templates.layout import (
     Layout,
     SheetText,
@@ -31,6 +33,8 @@ from shared.spreadsheets.templates.scrubbing import (
 _ZIP = b"PK\x03\x04"
 _OLE = b"\xd0\xcf\x11\xe0"
 _MAX_MERGES = 5_000
+_MAX_FORMULA_CHARACTERS = 2_000_000
+_MAX_ROW_FORMULA_CHARACTERS = 2_000  # these are copied into every row
 _EXPLANATORY_SHEET = re.compile("[示样范]例|说明|样表|example|sample|instruction", re.I)
 _AGGREGATE = re.compile(r"\b(?:SUM|SUBTOTAL|COUNTA?)\((?:\d+,)?([$A-Z\d]+:[$A-Z\d]+)\)")
 _TABLE_TOTAL = re.compile(r"SUBTOTAL\(1\d\d,\w*\[")
@@ -68,13 +72,17 @@ def make_blank(name: str, data: bytes, vocabulary: Vocabulary, hints: Hints) -> 
         )
     try:
         if data.startswith(_ZIP):
-            return _blank_workbook(name, Book(data), vocabulary, hints)
-        return _blank_csv(CsvFile(data), vocabulary, hints)
-    except (LookupError, ValueError, ExpatError, BadZipFile) as error:
+            blank = _blank_workbook(name, Book(data), vocabulary, hints)
+        else:
+            blank = _blank_csv(CsvFile(data), vocabulary, hints)
+        trial = {column["position"]: "0" for column in blank.layout["columns"]}
+        fill(blank.extension, blank.content, blank.layout, [trial, trial], trial)
+    except (LookupError, ValueError, ExpatError, BadZipFile, csv.Error) as error:
         raise unusable(
             "文件已损坏。请用 Excel 或 WPS 打开，另存为 .xlsx 再上传",
             "the file is damaged. Open it in Excel or WPS and save it as .xlsx",
         ) from error
+    return blank
 
 
 def _choose_table(sheets: Sequence[SheetText], vocabulary: Vocabulary, hints: Hints) -> Table:
@@ -177,7 +185,10 @@ def _unshare_formulas(sheet: Worksheet) -> None:
         for number, position, formula in shared
         if formula.text
     }
-    if sum(len(originals[formula.attributes["si"]][2]) for *_, formula in shared) > 2_000_000:
+    if (
+        sum(len(originals[formula.attributes["si"]][2]) for *_, formula in shared)
+        > _MAX_FORMULA_CHARACTERS
+    ):
         raise too_large()
     for number, position, formula in shared:
         row, column, text = originals[formula.attributes["si"]]
@@ -216,19 +227,30 @@ def _find_sum_rows(sheet: Worksheet) -> set[int]:
     return rows
 
 
+def _check_formulas(sheet: Worksheet, body: range, span: range) -> set[int]:
+    """Return the body's columns with a formula. Refuse formulas that cannot be copied down."""
+    lengths: dict[int, int] = {}
+    for number, position, formula in sheet.formulas():
+        if number not in body or position not in span:
+            continue
+        lengths[position] = len(formula.text)
+        is_array = formula.attributes.get("t", "normal") != "normal"
+        if is_array or sum(lengths.values()) > _MAX_ROW_FORMULA_CHARACTERS:
+            raise unusable(
+                f"第 {number} 行有数组公式或过长的公式。请删除后再上传",
+                f"row {number} has an array formula or very long formulas. Delete them",
+            )
+    return set(lengths)
+
+
 def _prepare_body(sheet: Worksheet, table: Table) -> None:
     """Note the formulas, style the examples like the empty rows, and leave a gap to the foot."""
     layout = table.layout
     span = table_span(layout)
     body = range(layout["first_row"], layout["foot_row"] or LAST_ROW + 1)
-    for number, position, formula in sheet.formulas():
-        if number in body and position in span and formula.attributes.get("t"):
-            raise unusable(
-                f"第 {number} 行有数组公式。请删除后再上传",
-                f"row {number} has an array formula. Delete it",
-            )
-        for column in layout["columns"]:
-            column["has_formula"] |= number in body and column["position"] == position
+    with_formula = _check_formulas(sheet, body, span)
+    for column in layout["columns"]:
+        column["has_formula"] = column["position"] in with_formula
     styles = {
         number: {at: cell.attributes.get("s", "0") for at, cell in cells.items() if at in span}
         for number, cells in sorted(sheet.cells.items())

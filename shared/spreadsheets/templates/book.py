@@ -72,6 +72,11 @@ class Worksheet:
                 cell.attributes = {"r": "", **cell.attributes} | {"r": reference}
                 row.children.append(cell)
             self._data.children.append(row)
+        if (
+            dimension := self.root.child("dimension")
+        ) and self.rows:  # some readers stop at its end
+            width = max(max(cells, default=0) for cells in self.cells.values())
+            dimension.attributes["ref"] = f"A1:{column_name(width)}{max(self.rows)}"
 
 
 def _index_cells(row: Node) -> dict[int, Node]:

@@ -7,7 +7,7 @@ from shared.spreadsheets.templates.book import WORKBOOK, Book, Worksheet
 from shared.spreadsheets.templates.references import Growth, format_area, parse_area
 from shared.spreadsheets.templates.xml_tree import Node
 
-_STRETCHING = ("dimension", "autoFilter", "sortState", "sortCondition", "table")
+_STRETCHING = ("autoFilter", "sortState", "sortCondition", "table")
 _RULES = ("formula", "formula1", "formula2", "f")
 _NOTE_ROW = re.compile(rb"(<\w+:Row>)(\d{1,7})(?=</)")
 

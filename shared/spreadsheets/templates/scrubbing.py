@@ -2,7 +2,7 @@
 
 import re
 
-from shared.parsing.identity_numbers import IDENTITY_NUMBER, SPACED_NUMBER
+from shared.parsing.identity_numbers import SPACED_NUMBER
 from shared.spreadsheets.templates.book import WORKBOOK, Book, Worksheet, clear_cell
 from shared.spreadsheets.templates.errors import unusable
 from shared.spreadsheets.templates.layout import Table, table_span
@@ -10,7 +10,6 @@ from shared.spreadsheets.templates.references import LAST_ROW, parse_area
 from shared.spreadsheets.templates.xml_tree import Node
 
 _MASK = "*" * 18
-_DOCUMENT_NUMBER = re.compile(f"{IDENTITY_NUMBER.pattern}|{SPACED_NUMBER.pattern}")
 _NUMBER = re.compile(r"[\d.]+")
 # These parts keep their own copies of cells, or run code.
 _UNSUPPORTED = {
@@ -27,7 +26,7 @@ _UNSUPPORTED = {
 
 
 def mask_identity_numbers(text: str) -> str:
-    return _DOCUMENT_NUMBER.sub(_MASK, text)
+    return SPACED_NUMBER.sub(_MASK, text)
 
 
 def refuse_unsupported_parts(book: Book) -> None:
@@ -123,7 +122,7 @@ def _mask_part(root: Node) -> None:
                     run.text = masked if run is runs[0] else ""
         elif node.name == "c":
             value = node.child("v")
-            if value and _DOCUMENT_NUMBER.fullmatch(value.text):
+            if value and SPACED_NUMBER.fullmatch(value.text):
                 clear_cell(node)
         elif node.name == "dataValidation":
             for key in node.attributes.keys() & {"prompt", "error"}:

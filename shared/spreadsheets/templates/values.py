@@ -49,7 +49,7 @@ class CellWriter:
         self._text_styles: dict[int, int] = {}
         codes = {**BUILT_IN_FORMATS, _TEXT_FORMAT: "@"}
         for node in (styles.child("numFmts") or Node("numFmts")).children:
-            codes[int(node.attributes["numFmtId"])] = node.attributes.get("formatCode", "")
+            codes[int(node.attributes["numFmtId"])] = node.attributes.get("formatCode", "")[:255]
         self._codes = [
             _LITERAL.sub("", codes.get(int(style.attributes.get("numFmtId", 0)), "")).lower()
             for style in self._formats.children

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime, tzinfo
-from typing import Literal, NamedTuple, NotRequired, TypedDict
+from typing import Literal, NamedTuple, TypedDict
 
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import minutes_of
@@ -41,7 +41,7 @@ class Line(Service):
     _id: str  # from the template and the attendance, so that none is handed over twice
     template_id: str
     handover_id: str
-    settled: NotRequired[list[Credit]]  # after each correction that was dealt with, oldest first
+    settled: list[Credit]  # after each correction that was dealt with, oldest first
 
 
 class Correction(NamedTuple):
@@ -99,7 +99,7 @@ def find_corrections(lines: Iterable[Line], current: Mapping[str, Service]) -> l
     """
     corrections = []
     for line in lines:
-        before = (line.get("settled") or [credit_of(line)])[-1]
+        before = (line["settled"] or [credit_of(line)])[-1]
         service = current.get(line["attendance_id"])
         after: Credit = credit_of(service) if service else {**before, "minutes": 0}
         if after != before:
@@ -109,7 +109,7 @@ def find_corrections(lines: Iterable[Line], current: Mapping[str, Service]) -> l
 
 def last_settled(line: Line) -> Correction | None:
     """Return the line's latest correction that was dealt with."""
-    history = [credit_of(line), *line.get("settled", ())]
+    history = [credit_of(line), *line["settled"]]
     return Correction(line, history[-2], history[-1]) if history[1:] else None
 
 

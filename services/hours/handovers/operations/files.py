@@ -116,4 +116,4 @@ def _fill_one(template: Template, services: Sequence[Service], source: CellSourc
 
 
 def _add_up(values: Sequence[Value]) -> Decimal:
-    return sum((value for value in values if isinstance(value, int | Decimal)), Decimal())
+    return sum((Decimal(value) for value in values if isinstance(value, int | Decimal)), Decimal())

@@ -112,6 +112,7 @@ def _save(
             "_id": line_id(template, service),
             "template_id": template["_id"],
             "handover_id": handover["_id"],
+            "settled": [],
         }
         for service in services
     ]

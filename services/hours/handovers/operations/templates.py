@@ -1,9 +1,7 @@
 """Upload, confirm, replace and delete a template."""
 
-from datetime import date
+from datetime import date, timedelta
 from typing import NamedTuple
-
-from pymongo.client_session import ClientSession
 
 from services.hours.access.views import get_authorised_organisation
 from services.hours.context import Context
@@ -68,7 +66,7 @@ def add_template(
         "at": context.clock(),
         "revision": 1,
         "name": name,
-        "since": context.today.replace(month=1, day=1).isoformat(),
+        "since": _propose_first_day(context.today).isoformat(),
         "row_unit": contents.propose_row_unit(file["columns"]),
         "file_per_activity": False,
         "date_style": "dashes",
@@ -108,19 +106,24 @@ def confirm_template(
 
 
 def delete_template(template_id: str, *, by: Identity, context: Context) -> None:
-    """Delete a template with its history. The log of exports stays."""
+    """Delete a template with its history. The log of exports stays.
+
+    Years of lines do not fit into a transaction. The template goes first, so that an interruption
+    cannot make hours new again.
+    """
     get_template(template_id, by=by, context=context)
-    store = context.store
-
-    def write(session: ClientSession) -> None:
-        store.handover_templates.delete(template_id, session)
-        store.handovers.delete_of_template(template_id, session)
-
-    store.transaction(write)
+    context.store.handover_templates.delete(template_id)
+    context.store.handovers.delete_of_template(template_id)
 
 
 def list_headings(layout: Layout) -> list[str]:
     return [column["heading"] for column in layout["columns"]]
+
+
+def _propose_first_day(today: date) -> date:
+    """Return the start of last month's year: in January, December is still to be handed over."""
+    last_month = today.replace(day=1) - timedelta(days=1)
+    return date(last_month.year, 1, 1)
 
 
 def _check_name(name: str) -> None:

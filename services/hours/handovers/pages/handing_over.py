@@ -20,6 +20,7 @@ from services.hours.handovers.pages.urls import (
 )
 from services.hours.handovers.store import Handover, Template
 from services.hours.page_components.pages.office import OfficeContext, get_denial_message
+from shared.json_types import JsonDict
 from shared.pages import Form, Pages, Undo, done, show, t
 from shared.pages.form_data import load_query
 from shared.people.namesakes import Namesakes
@@ -159,7 +160,7 @@ def _render_template(template: Template, context: OfficeContext) -> Response:
     last = load_query(schemas.PendingHoursArgs())["last"] or context.today
     cursor = request.args.get("cursor")
     history, next_cursor = context.store.handovers.page(template["_id"], cursor, _HISTORY_ROWS)
-    view: dict[str, object] = {}
+    view: JsonDict = {}
     try:
         comparison = compare(template, context)
         view["corrections"] = describe_corrections(
@@ -188,8 +189,8 @@ def _render_template(template: Template, context: OfficeContext) -> Response:
     )
 
 
-def _describe_pending(template: Template, pending: Pending) -> dict[str, object]:
-    view: dict[str, object] = {"waiting": conversion.list_waiting(pending)}
+def _describe_pending(template: Template, pending: Pending) -> JsonDict:
+    view: JsonDict = {"waiting": conversion.list_waiting(pending)}
     if not pending.ready:
         return view
     href = template_url(template["_id"])

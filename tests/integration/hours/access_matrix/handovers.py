@@ -19,7 +19,7 @@ ROUTES = {
     "confirming a template": Route("PUT", TEMPLATE, coordinators(200), SETTINGS),
     "deleting a template": Route("DELETE", TEMPLATE, coordinators(204)),
     "pending hours": Route("GET", f"{TEMPLATE}/pending", coordinators(200)),
-    "handing over": Route("POST", f"{TEMPLATE}/handovers", coordinators(201)),
+    "handing hours over": Route("POST", f"{TEMPLATE}/handovers", coordinators(201)),
     "a template's hand-overs": Route("GET", f"{TEMPLATE}/handovers", coordinators(200)),
     "a template's corrections": Route("GET", f"{TEMPLATE}/corrections", coordinators(200)),
     "settling": Route("POST", f"{TEMPLATE}/corrections/settle", coordinators(409), UNKNOWN),

@@ -133,6 +133,7 @@ def test_rules_tables_and_merges_cover_every_row():
     beside = read_parts(filled(forms.list_beside(), 6))[SHEET]
     assert sorted(re.findall('sqref="(.*?)"', beside)) == ["C4:C9", "D4:D9"]
     assert "$G$4:$G$5" in beside
+    assert '<dimension ref="A1:G9"/>' in beside
     table = read_parts(filled(forms.excel_table(), 6))["xl/tables/table1.xml"]
     assert re.findall(' ref="(.*?)"', table) == ["A1:E8", "A1:E7"]
     merged = re.findall('mergeCell ref="(.*?)"', read_parts(filled(forms.wide_cells(), 3))[SHEET])
