@@ -169,7 +169,7 @@ def several_sheets(book: Workbook) -> None:
 def excel_table(book: Workbook) -> None:
     columns = [{"header": heading} for heading in HEADINGS]
     columns[0]["total_string"] = "汇总"
-    columns[4]["total_function"] = "sum"
+    columns[4]["total_function"] = "SUBTOTAL(109,Table1[服务时长（小时）])"
     options = {"columns": columns, "data": [EXAMPLE], "total_row": True}
     _add_sheet(book).add_table("A1:E4", options)
 

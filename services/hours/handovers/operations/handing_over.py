@@ -7,7 +7,6 @@ from typing import NamedTuple
 from pymongo.client_session import ClientSession
 from pymongo.errors import BulkWriteError, DuplicateKeyError
 
-from services.hours.access.views import log_read
 from services.hours.context import Context
 from services.hours.handovers.domain.refusals import (
     MAX_SERVICES,
@@ -173,7 +172,8 @@ def download(
     file = build_file(template, lines, numbers or {}, by=by, context=context)
     volunteer_ids = sorted(people)
     for start in range(0, len(volunteer_ids), _PEOPLE_PER_LOG_ENTRY):
-        log_read(volunteer_ids[start : start + _PEOPLE_PER_LOG_ENTRY], by, context=context)
+        batch = volunteer_ids[start : start + _PEOPLE_PER_LOG_ENTRY]
+        context.store.reads.add(by.volunteer_id, batch, context.clock(), by.key_name)
     context.store.people.log_export(
         {
             "_id": new_id(),

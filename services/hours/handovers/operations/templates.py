@@ -3,7 +3,6 @@
 from datetime import date, timedelta
 from typing import NamedTuple
 
-from services.hours.access.views import get_authorised_organisation
 from services.hours.context import Context
 from services.hours.handovers.domain import contents
 from services.hours.handovers.domain.refusals import (
@@ -36,7 +35,7 @@ def get_template(template_id: str, *, by: Identity, context: Context) -> Templat
     template = context.store.handover_templates.find(template_id)
     if template is None:
         raise NoSuchHandoverTemplate
-    get_authorised_organisation(template["organisation_id"], "coordinator", by, store=context.store)
+    _authorise(template["organisation_id"], by, context)
     return template
 
 
@@ -50,7 +49,7 @@ def add_template(
 ) -> Template:
     """Store an upload's blank with proposed settings, which are still to be confirmed."""
     store = context.store
-    get_authorised_organisation(organisation_id, "coordinator", by, store=store)
+    _authorise(organisation_id, by, context)
     template_id = command_id()
     if existing := store.handover_templates.find(template_id):
         return existing
@@ -124,6 +123,10 @@ def _propose_first_day(today: date) -> date:
     """Return the start of last month's year: in January, December is still to be handed over."""
     last_month = today.replace(day=1) - timedelta(days=1)
     return date(last_month.year, 1, 1)
+
+
+def _authorise(organisation_id: str, by: Identity, context: Context) -> None:
+    by.must_reach("coordinator", context.store.copies.known_organisation(organisation_id)["path"])
 
 
 def _check_name(name: str) -> None:

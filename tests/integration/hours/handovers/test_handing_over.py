@@ -92,6 +92,21 @@ def test_corrections_are_listed_until_dealt_with_and_never_become_new(office_api
     assert desk.get("pending")["services"] == 0
 
 
+def test_a_merge_is_a_correction_and_its_undo_ends_that(office_api, service):
+    desk = Desk(office_api)
+    serve(service, "first", volunteer_id=CHECKER)
+    desk.next_rows()
+    merged = {"merged_into": VOLUNTEER, "merge_chain": [VOLUNTEER], "merge_targets": [VOLUNTEER]}
+    update(service, VOLUNTEER, "王秀英", merged_ids=[CHECKER])
+    update(service, CHECKER, "赵干事", **merged)
+    assert desk.corrections() == [("merged", 148, 148)]
+    assert desk.get("corrections")["items"][0]["after"]["name"] == "王秀英"
+    assert desk.get("pending")["services"] == 0
+    update(service, VOLUNTEER, "王秀英", revision=3, merged_ids=[])
+    update(service, CHECKER, "赵干事", revision=3, merge_chain=[], merge_targets=[VOLUNTEER])
+    assert (desk.corrections(), desk.get("pending")["services"]) == ([], 0)
+
+
 def test_two_people_at_once_hand_the_hours_over_once(office_api, service):
     template_id = Desk(office_api).path.rpartition("/")[2]
     serve(service, "first")
@@ -275,7 +290,10 @@ def test_from_upload_to_correction_and_undo_on_the_pages(office_site, service):
 
 def test_id_numbers_take_an_administrator_through_their_release(office_site, service, ticket):
     serve(service, "first")
+    update(service, FILER, "李无证", identified=False)
+    serve(service, "second", volunteer_id=FILER)
     page = set_up_on_pages(office_site.open(), form_templates.plain())
+    assert "李无证 (2.47 h)" in page.html.select_one("#waiting").text
     assert "an administrator must export it" in page.text
     browser = office_site.open(grants=ADMINISTRATOR)
     form = form_to(browser.get(page.request.path), RELEASE_URL)
