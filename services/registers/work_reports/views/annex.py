@@ -159,7 +159,9 @@ def _breakdown(
         for row in rows
     ]
     note = imported_note(report, language)
-    return _numbered(title, heads, cells, english)._replace(note=note)
+    # English headings are single long words, and their figures alone would make narrow columns.
+    widths = (3, 8, *(7, 4)[: len(periods)] * len(_MEASURES)) if english else ()
+    return _numbered(title, heads, cells, english)._replace(note=note, widths=widths)
 
 
 def _earlier(report: Report) -> Words:
