@@ -76,7 +76,7 @@ def sign_ticket(
         by_kind.setdefault(document.kind, {})[volunteer_id] = document.number
     claims = {
         "aud": _audience(purpose),  # a token with an audience is refused as an access token
-        "sub": by.volunteer_id,
+        "requested_by": by.volunteer_id,
         "exp": int((at + timedelta(minutes=TICKET_MINUTES)).timestamp()),
         "numbers": by_kind,
     }
@@ -97,7 +97,7 @@ def read_ticket(
     except (NotSignedIn, ValueError):
         raise refusal from None
     claims = orjson.loads(base64url_decode(payload))
-    is_for_caller = claims.get("aud") == _audience(purpose) and claims["sub"] == by.own_id
+    is_for_caller = claims.get("aud") == _audience(purpose) and claims["requested_by"] == by.own_id
     if not is_for_caller or at.timestamp() >= claims["exp"]:
         raise refusal
     return {
