@@ -84,6 +84,7 @@ HOW_TOS = (
     Shot("add-a-volunteer", "coordinator", "/office/people", _MAIN_ACTION),
     Shot("import-a-list", "coordinator", "/office/people/import", _SUBMIT),
     Shot("review-hours", "coordinator", "/office/hours"),
+    Shot("send-the-months-hours", "coordinator", "/office/reports", _MAIN_ACTION),
     Shot("print-a-certificate", "coordinator", "/office/people/{volunteer}", _link("print")),
     Shot(
         "reset-a-password",

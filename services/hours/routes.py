@@ -30,6 +30,8 @@ from services.hours.organisation_transfers import api as transfers_api
 from services.hours.organisation_transfers import pages as transfers_pages
 from services.hours.organisation_transfers.cases import SUCCESSIONS, TRANSFERS
 from services.hours.page_components.pages.office import OfficeContext
+from services.hours.person_totals import api as person_totals_api
+from services.hours.person_totals.pages import paper as person_totals_paper
 from services.hours.public_notices import api as notices_api
 from services.hours.public_notices import pages as notices_pages
 from services.hours.recognition import api as recognition_api
@@ -81,6 +83,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         sole_decision_routes.blueprint("hours", context.store.database),
         task_api("hours", partial(list_tasks, context=context)),
         statements_api.blueprint(context),
+        person_totals_api.blueprint(context),
         year_review_api.blueprint(context),
         reversals.blueprint(context),
         rules_api.blueprint(context),
@@ -163,6 +166,7 @@ def _office_blueprints(context: OfficeContext) -> list[Pages]:
         rules.pages(context),
         simulations_pages.pages(context),
         totals.pages(context),
+        person_totals_paper.pages(context),
         export.pages(context),
         handover_setup_pages.upload_pages(context),
         handover_setup_pages.settings_pages(context),

@@ -344,6 +344,7 @@ _HOURS = Section(
             "时长统计",
             "Totals",
             "organiser",
+            _unlisted("/office/reports/paper", "时长统计表", "Table of hours"),
             _unlisted("/office/reports/export", "导出服务记录", "Export records"),
             _unlisted("/office/reports/templates", "按模板报送时长", "Hand hours over"),
         ),

@@ -29,6 +29,8 @@ from services.hours.certificates.domain.period import MAX_YEARS
 from services.hours.certificates.operations.issuing import MAX_SERVICES
 from services.hours.corrections.domain import submissions
 from services.hours.handovers.domain import refusals as handovers
+from services.hours.person_totals.domain import periods as table_periods
+from services.hours.person_totals.domain.table import MAX_ATTENDANCES
 from services.hours.reports import domain as reports_domain
 from services.registers.custom_registers.cases.exporting import MAX_EXCEL_CELLS
 from services.registers.custom_registers.domain import definitions
@@ -41,6 +43,7 @@ from shared.contracts.hours_people import MAX_PRINTED_PEOPLE
 from shared.imports.validation import MAX_PROBLEMS
 from shared.office import search
 from shared.office.tasks import MAX_PER_KIND
+from shared.pages import carried_files
 from shared.spreadsheets.sheets import MAX_BYTES, MAX_COLUMNS, MAX_ROWS, MAX_UNCOMPRESSED
 from shared.spreadsheets.templates import errors as template_errors
 from shared.storage import downloads
@@ -103,6 +106,11 @@ LIMITS = {
         *(template_errors.MAX_MEGABYTES, template_errors.MAX_UNPACKED_MEGABYTES),
         *(template_errors.MAX_TEMPLATE_COLUMNS, handovers.MAX_TEMPLATES, handovers.MAX_SERVICES),
         *(handovers.MAX_FILES, handovers.MAX_COMPARED_SERVICES),
+    ],
+    "[Hours by person](hours-by-person.md)": [
+        table_periods.MAX_YEARS,
+        MAX_ATTENDANCES,
+        carried_files.MAX_BYTES // 1000,
     ],
     "Records export": [reports_domain.MAX_DAYS, reports_domain.MAX_ROWS],
     "[Custom registers](custom-registers.md)": [

@@ -75,6 +75,12 @@ years. Times are measured as for help requests. A list, with its totals, has a t
 
 All 300 villages of a county have answered a notice with six indicators. Times are measured as for
 help requests, and the target for the status and sums is 200 ms.""",
+    "hours_by_person": """## Hours by person
+
+A county has 12 towns, 300 villages, 60 teams and 10,000 volunteers, each of whom served 18 times in
+the year and at least once in December. Each time is the median of three requests after a first one,
+sent to the application in the same process, without nginx. The target is 3,000 ms. A run counts
+only if every page and file has the ledger's total.""",
     "archives": """## Annual archives
 
 A whole local installation archives 1,500 activities, each with 20 volunteers and three photos of

@@ -251,7 +251,8 @@ def test_coordinator_filters_the_annual_totals_by_organisation_and_year(
         open_office_page(page, "/office/reports")
         for table, about in (("#months", month), ("#kinds", "助老"), ("#units", "青禾镇妇联")):
             cells = page.locator(f"{table} tr", has_text=about).locator("td").all()
-            hours, attended = cells[0], cells[-2 if table == "#kinds" else -1]
+            hours = cells[-2 if table == "#units" else 0]
+            attended = cells[{"#months": -1, "#kinds": -2, "#units": -3}[table]]
             expect(hours).to_contain_text(re.compile("[1-9]"))
             expect(attended).to_contain_text(re.compile("[1-9]"))
         bar = page.locator("table.bars tr", has_text="助老").locator("rect")

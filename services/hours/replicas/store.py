@@ -93,6 +93,7 @@ INDEXES = {
         IndexModel([("number", ASCENDING)], name="number"),
         IndexModel([("name", ASCENDING)], name="name"),
         IndexModel([("status", ASCENDING)], name="status"),
+        IndexModel("organisation_id", name="members"),
         IndexModel("roles.organisation_id", name="role_holders"),
     ],
     "activities": [

@@ -120,10 +120,9 @@ def _with_total(lines: Iterable[dict[str, Any]]) -> dict[str, Any]:
 
 
 class YearTotals(NamedTuple):
-    """The annual statistics, each unit's name and sums, and the sums of the year before."""
+    """The annual statistics and the sums of the year before."""
 
     statistics: dict[str, Any]
-    units: list[tuple[str, dict[str, int]]]
     last_year: dict[str, int]
 
 
@@ -142,10 +141,9 @@ def year_totals(organisation_id: str, year: int, by: Identity, *, store: Store) 
     """Read a year from the running counts. Raises NoSuchOrganisation, OutOfScope."""
     home = get_authorised_organisation(organisation_id, READER, by, store=store)
     ids, former_ids = (store.copies.ids_in_year(home["path"], each) for each in (year, year - 1))
-    units = store.copies.units_in_year(home["path"], year)
     with one_snapshot(store.database):
         latest = store.counts.tally_latest([*{*ids, *former_ids}])
-        series = store.counts.series.of_units(year, organisation_id, units, latest)
+        series = store.counts.series.of_units(year, organisation_id, (), latest)
         earlier = store.counts.series.of_units(year - 1, organisation_id, (), latest)
     counts, members = read_counts(series.total), store.memberships.count(ids, year)
     days = (f"{year}-01-01", f"{year}-12-31")
@@ -170,8 +168,7 @@ def year_totals(organisation_id: str, year: int, by: Identity, *, store: Store) 
             for kind, row in counts.by_kind.items()
         ],
     }
-    below = [(name, _series_sums(series.units[key])) for key, name in units.items()]
-    return YearTotals(statistics, below, _series_sums(earlier.total))
+    return YearTotals(statistics, _series_sums(earlier.total))
 
 
 def _series_sums(series: Series) -> dict[str, int]:

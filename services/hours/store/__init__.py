@@ -30,6 +30,7 @@ from services.hours.ledger.store.totals import VolunteerTotals
 from services.hours.ledger_audit.store.seals import Seals
 from services.hours.organisation_transfers import store as transfers_store
 from services.hours.organisation_transfers.store import CustodyChanges
+from services.hours.person_totals.store import PersonTotals
 from services.hours.public_notices import store as notices_store
 from services.hours.public_notices.store import Notices, Objections
 from services.hours.recognition import store as recognition_store
@@ -150,6 +151,7 @@ class Store:
         self.services = ServiceQueries(database)
         self.memberships = Memberships(database)
         self.counts = LedgerCounts(database)
+        self.person_totals = PersonTotals(database)
         self.people = People(database)
         self.handover_templates = Templates(database)
         self.handovers = Handovers(database)

@@ -17,3 +17,8 @@ def count_imported_attendances(database: Db, progress: Progress) -> None:
     if database[journals.COLLECTION].find_one(with_full_date, {"_id": 1}):
         recount_attendances(database)
         LedgerCounts(database).rebuild(progress)
+
+
+def count_volunteers_days(database: Db, progress: Progress) -> None:
+    """Count the ledger afresh, which adds each volunteer's minutes by day."""
+    LedgerCounts(database).rebuild(progress)

@@ -23,7 +23,7 @@ FOR_COORDINATORS = (
     "/office/transfers", "/office/transfers/successions", "/office/hours/freezes",
     "/office/rules/waiting", "/office/rules/change", "/office/rules/trials",
     "/office/rules/trials/new", "/office/reports/export", "/office/records/honours/new",
-    "/office/shop/offers/new", "/office/hours/certificates",
+    "/office/shop/offers/new", "/office/hours/certificates", "/office/reports/paper",
 )  # fmt: skip
 
 

@@ -46,6 +46,7 @@ EXEMPT = {
     "GET exports/registers": _MOVE_OUT,
     "GET exports/volunteers": _MOVE_OUT,
     "GET activities/{activity_id}/rota/export": _NO_IMPORT,
+    "GET hours/by-person/export": _NO_IMPORT,
     "GET rosters/export": _NO_IMPORT,
     "POST registers/{name}/export": _NO_IMPORT,
 }

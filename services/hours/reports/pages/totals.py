@@ -1,4 +1,4 @@
-"""Hours › Totals (/office/reports): a year's statistics by month, type and organisation."""
+"""Hours › Totals (/office/reports): hours by person, then a year's statistics."""
 
 from collections.abc import Mapping
 from typing import Any, NamedTuple
@@ -7,6 +7,9 @@ from flask import Response
 
 from services.hours.page_components.pages.display import format_month
 from services.hours.page_components.pages.office import OfficeContext
+from services.hours.person_totals.pages.filters import load_filters
+from services.hours.person_totals.pages.section import build_section
+from services.hours.person_totals.views.labels import format_hours
 from services.hours.statistics.views import (
     year_totals,
 )
@@ -60,12 +63,23 @@ def pages(context: OfficeContext) -> Pages:
     @routes.get("/office/reports")
     @allow("organiser")
     def show_totals() -> Response:
-        by, args = current(), load_query(OverviewArgs())
+        by = current()
+        args = load_query(OverviewArgs())
         units, key = context.select_organisation(by, "organiser", args["organisation_id"])
+        organisation = context.store.copies.organisation(key)
+        filters = None
+        section = None
+        if organisation and by.reaches("coordinator", organisation["path"]):
+            filters = load_filters(context, "organiser")
+            section = filters.tables and build_section(filters.tables, filters, context)
         year = args["year"] or year_in_review(context.today)
         return show(
             "reports/reports.html",
             title=t("时长统计", "Totals"),
+            status=filters.form.status if filters else 200,
+            filters=filters,
+            by_person=section,
+            hours=format_hours,
             totals=key and _load_totals(key, year, context),
             can_export=by.has("coordinator"),
             format_hours=_format_hours,
@@ -79,18 +93,14 @@ def pages(context: OfficeContext) -> Pages:
 
 def _load_totals(key: str, year: int, context: OfficeContext) -> Totals:
     by, store = current(), context.store
-    statistics, units, last_year = year_totals(key, year, by, store=store)
+    statistics, last_year = year_totals(key, year, by, store=store)
     breakdowns = []
     if statistics["by_month"] or statistics["by_kind"]:
         numbers = [t("人次", "Attendances")]
         months = [_row(format_month(row["month"]), row) for row in statistics["by_month"]]
-        below = [_row(name, sums) for name, sums in units]
         breakdowns = [
             Breakdown("months", t("按月", "By month"), t("月份", "Month"), numbers, months),
             _by_kind(statistics, numbers),
-            Breakdown(
-                "units", t("按组织", "By organisation"), t("组织", "Organisation"), numbers, below
-            ),
         ]
     wallets = organisation_wallets(key, by, store=store)
     time_credits = [
@@ -111,7 +121,7 @@ def _load_totals(key: str, year: int, context: OfficeContext) -> Totals:
 
 
 def _format_hours(total_minutes: int) -> str:
-    return t("{:,.1f}小时", "{:,.1f} h").format(total_minutes / 60)
+    return t("{}小时", "{} h").format(format_hours(total_minutes))
 
 
 def _row(label: str, sums: Statistics) -> Row:

@@ -6,6 +6,9 @@ without a thing is summed. A thing, such as an attendance, counts once in each s
 net amount is positive.
 
 A slot is a month and an activity kind in hexadecimal, as "03:e78eaf". Imported hours have no kind.
+
+A volunteer also has "dated|measure|when" entries, from which her hours in any period are summed.
+They are in no series. ``when`` is a journal's ``day``, or "<date>:<minute of the import>".
 """
 
 from collections import Counter, defaultdict
@@ -14,14 +17,16 @@ from typing import Any, NamedTuple
 
 from services.hours.ledger.domain.claims import BACK_ENTRY
 from services.hours.ledger.domain.imported import IMPORTED_KINDS, imported_attendances
+from services.hours.ledger.domain.times import to_epoch_minute
 from shared.contracts.activity_fields import VISIT_ACTIVITY_ID
 from shared.office.overview.series import Locate, Series, Tally, Target, targets_of
 
 JOURNAL_FIELDS = (
     *("kind", "lines", "void", "checked_in_by", "volunteer_id", "organisation_id"),
     *("organisation_path", "activity_id", "activity_kind", "shift_id", "day"),
-    *("date", "supplementary"),
+    *("date", "supplementary", "imported_at"),
 )
+DATED = "dated"
 _NO_MONTH = "00"
 
 CountedJournal = Mapping[str, Any]
@@ -80,9 +85,14 @@ def _list_entries(journal: CountedJournal, month: str) -> Iterator[tuple[str, st
         yield issuer, f"imported_minutes|{slot}|", minutes
         yield issuer, f"attendances|{slot}|", imported_attendances(journal)
         yield volunteer, served, (minutes > 0) - (minutes < 0)
+        when = f"{journal['date']}:{to_epoch_minute(journal['imported_at'])}"
+        yield volunteer, f"{DATED}|imported_minutes|{when}", minutes
+        yield volunteer, f"{DATED}|imported_attendances|{when}", imported_attendances(journal)
         return
+    yield volunteer, f"{DATED}|minutes|{journal['day']}", minutes
     if journal["checked_in_by"] == BACK_ENTRY:
         yield issuer, f"back_minutes|{slot}|", minutes
+        yield volunteer, f"{DATED}|back_minutes|{journal['day']}", minutes
     if journal["activity_id"] != VISIT_ACTIVITY_ID:
         yield f"activity|{journal['activity_id']}", f"activities|{_NO_MONTH}{kind}|self", minutes
     if not journal["void"]:
@@ -137,7 +147,8 @@ def _by_entry(amounts: Amounts) -> dict[str, dict[str, int]]:
     places: dict[str, dict[str, int]] = {}
     for place, entries in amounts.items():
         for entry, amount in entries.items():
-            places.setdefault(entry, {})[place] = amount
+            if not entry.startswith(DATED):
+                places.setdefault(entry, {})[place] = amount
     return places
 
 

@@ -22,6 +22,7 @@ from services.registers.notices_and_returns.views.labels import format_value, re
 from services.registers.notices_and_returns.views.organisations import active_below
 from shared.json_types import JsonDict
 from shared.pages import Form, t
+from shared.pages.carried_files import read_carried_file
 from shared.pages.form_data import form_to_json
 from shared.storage.mongo import Document
 
@@ -75,6 +76,12 @@ def _files() -> list[JsonDict]:
     return [{"name": upload.filename, "content": upload.read()} for upload in uploads if upload]
 
 
+def _carried_files(form: Form) -> list[JsonDict]:
+    """Return the table of hours that the form brought along, unless it was unticked."""
+    carried = read_carried_file()
+    return [carried._asdict()] if carried and form.ticked("is_attached") else []
+
+
 def load_dispatch(form: Form, schema: Schema, **values: Any) -> JsonDict:
     body: JsonDict = schema.load(
         form_to_json(schema, form.submitted) | {"files": _files()} | values
@@ -112,7 +119,7 @@ def answer_form(opened: OpenReturn) -> Form:
             values["has_no_rows"] = not (previous["rows"] or opened.suggested_rows)
     for index, cells in enumerate(opened.suggested_rows):
         values |= {f"rows.{index}.{position}": cell for position, cell in enumerate(cells)}
-    return Form(values, "answer")
+    return Form(values | {"is_attached": True}, "answer")
 
 
 def count_rows(form: Form, opened: OpenReturn) -> int:
@@ -153,7 +160,7 @@ def load_entry(form: Form, opened: OpenReturn) -> Entry:
         "rows": rows if len(rows) <= MAX_ROWS else [*filter(any, rows)],
         "has_no_rows": form.ticked("has_no_rows"),
         "is_rate_checked": form.ticked("is_rate_checked"),
-        "files": _files(),
+        "files": [*_carried_files(form), *_files()],
         "note": form.value("note"),
         "revision": _integer(form.value("basis")),
     }

@@ -40,7 +40,9 @@ from services.registers.plans.views.progress import progress_of
 from services.registers.work_reports.pages import report_url
 from shared.cases import SYSTEM, CaseRepository
 from shared.cases.repository import PAGE_SIZE
+from shared.office.hours_table_links import attach_table_url
 from shared.pages import Form, Pages, done, show, t
+from shared.pages.carried_files import read_carried_file
 from shared.pages.words import full_date, when
 from shared.web import allow, current
 
@@ -261,6 +263,7 @@ def _return_page(opened: OpenReturn, form: Form, rejection: Form, context: Conte
     grid = sheets.summary_grid(asks, opened.collected)
     has_below = bool(active_below(standing.organisation, context))
     row_count = forms.count_rows(form, opened)
+    carried = read_carried_file() if asks["needs_file"] else None
     form.error_labels = forms.cell_labels(asks, row_count)
     return show(
         "notices_and_returns/return.html",
@@ -287,7 +290,11 @@ def _return_page(opened: OpenReturn, form: Form, rejection: Form, context: Conte
         has_rate_check="is_rate_checked" in form.errors or form.ticked("is_rate_checked"),
         rejection=rejection,
         can_answer=can_answer,
-        has_form=can_answer and (is_due or form.sent or "correct" in request.args),
+        has_form=can_answer and bool(is_due or form.sent or carried or "correct" in request.args),
+        carried=carried,
+        attach_url=attach_table_url(
+            record["_id"], record["organisation_id"], asks["first"], asks["last"]
+        ),
         can_pass_on=is_own and has_below and not (record["passed_on_id"] or record["task_id"]),
         has_below=has_below,
         units=opened.own_part.units,

@@ -110,6 +110,16 @@ REPORTS = {
         f"/api/v1/records/export?organisation_id={TOWN}&from=2026-01-01&to=2026-12-31",
         [401, 403, 403, 403, 403, 200, 403, 200, 200],
     ),
+    "hours by person": Route(
+        "GET",
+        f"/api/v1/hours/by-person?organisation_id={TOWN}&from=2026-05-01&to=2026-05-31",
+        [401, 403, 403, 403, 403, 200, 403, 200, 200],
+    ),
+    "hours by person, as Excel": Route(
+        "GET",
+        f"/api/v1/hours/by-person/export?organisation_id={TOWN}&from=2026-05-01&to=2026-05-31",
+        [401, 403, 403, 403, 403, 200, 403, 200, 200],
+    ),
     "the year's figures": Route(
         "GET", f"/api/v1/records/year?organisation_id={TOWN}&year=2026", OFFICE
     ),

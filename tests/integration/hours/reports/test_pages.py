@@ -43,12 +43,11 @@ def test_annual_report_shows_totals_and_tables(office_site: OfficeSite) -> None:
             [cell.text.strip() for cell in row.select("th, td")]
             for row in page.html.select(f"#{name} tbody tr")
         ]
-        for name in ("months", "kinds", "units")
+        for name in ("months", "kinds")
     }
     # Hours and attendances. Back-entries get a column once there are any.
     assert rows["months"] == [[month, "2.5 h", "1"] for month in ("May", "Jun")]
     assert [row[1:3] for row in rows["kinds"]] == [["4.9 h", "2"]]
-    assert ["镇", "4.9 h", "2"] in rows["units"]
     assert (
         "No hours or activities for this year yet"
         in office_site.open().get("/office/reports?year=2025").text

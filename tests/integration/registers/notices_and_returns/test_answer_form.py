@@ -7,6 +7,7 @@ import pytest
 from webtest import Upload
 
 from services.registers.notices_and_returns.cases import answers
+from shared.pages.carried_files import CarriedFile
 
 PEOPLE = [{"name": "Event", "kind": "text"}, {"name": "参加人数（人）", "kind": "number"}]
 
@@ -32,6 +33,37 @@ def test_coordinator_who_adds_rows_is_asked_for_her_file_until_she_chooses_it_ag
         assert "Choose it again" in page.html.select_one(".alert-warning").text
         assert page.html.find(id="f-files").has_attr("required")
         form = answer_form(page)
+
+
+def carry_table(county, **fields):
+    """Post what the hours service's table posts, and return the page that follows."""
+    browser = county.browser("East")
+    url = f"/desk/{county.return_of('East')}"
+    csrf = answer_form(browser.get(f"{url}?correct=1"))["csrf"].value
+    table = CarriedFile("五月时长.xlsx", b"table").fields
+    return browser.post(url, {"csrf": csrf, "form": "attach", **table, **fields})
+
+
+def test_the_table_of_hours_survives_mistakes_and_is_sent_only_with_the_answer(county):
+    county.send(indicators=["job_posts"], needs_file=True)
+    key = county.return_of("East")
+    link = county.browser("East").get(f"/desk/{key}").html.select_one("#answer a.btn")["href"]
+    assert link.endswith(f"organisation_id={county.ids['East']}&period=2026-01-01_2026-06-30")
+    form = answer_form(carry_table(county))
+    assert county.database.returns.count_documents({"status": "answered"}) == 0
+    form["figures.job_posts"] = "many"
+    form = answer_form(form.submit(status=422))
+    form["figures.job_posts"] = "3"
+    page = form.submit(status=303).follow()
+    assert page.click("五月时长.xlsx").body == b"table"
+
+
+def test_an_unticked_or_damaged_table_is_not_sent(county):
+    county.send(needs_file=True)
+    form = answer_form(carry_table(county))
+    form["is_attached"] = False
+    assert "Choose the file to send" in form.submit(status=422).html.select_one("#trouble").text
+    assert "is_attached" not in answer_form(carry_table(county, carried_content="坏")).fields
 
 
 @pytest.mark.parametrize("language", ["zh", "en"])

@@ -1,0 +1,6 @@
+"""Hours by person: the table that an office signs and sends up each month.
+
+Its *scope* is "hosted" (the hours that an organisation and those below it issued, as in every other
+total) or "members" (the hours of their volunteers, wherever served). A *unit* is the organisation
+itself or one directly below it. A *guest* served here but belongs elsewhere. Nothing is stored.
+"""

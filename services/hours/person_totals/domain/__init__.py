@@ -1,0 +1,1 @@
+"""Periods, places and the rows of the table."""

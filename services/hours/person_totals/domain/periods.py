@@ -1,0 +1,105 @@
+"""The table's period, and its key in an address.
+
+A key is "2026-12", "2026-Q4", "2026-H2", "2026" or "2026-11-26_2026-12-25".
+"""
+
+import re
+from datetime import date, datetime, time, timedelta, tzinfo
+
+from services.hours.certificates.domain.period import DateRange, years_before
+from shared.refusal import Invalid
+from shared.time.dates import add_months
+
+MAX_YEARS = 10
+EARLIEST = date(1950, 1, 1)
+LATEST = date(2099, 12, 31)
+_LAST_DAY_FOR_LAST_MONTH = 15
+_MONTHS_IN = {"": 1, "Q": 3, "H": 6}
+_KEY = re.compile(r"(\d{4})(?:-([QH]?)(\d\d?))?", re.ASCII)
+_DAY = timedelta(days=1)
+
+
+class TablePeriodInvalid(Invalid):
+    """Raised when the period is unreadable, reversed or too long."""
+
+    zh = "请填写开始和结束日期：结束日期不能早于开始日期，最长{years}年。"
+    en = "Enter a first and a last day, in that order and at most {years} years apart."
+
+
+def checked_period(first: date, last: date) -> DateRange:
+    """Return the period. Raises TablePeriodInvalid."""
+    if not EARLIEST <= first <= last <= LATEST or first <= years_before(last, MAX_YEARS):
+        raise TablePeriodInvalid(field="to", years=MAX_YEARS)
+    return DateRange(first, last)
+
+
+def parse_period(key: str) -> DateRange:
+    """Return the period that a key names. Raises TablePeriodInvalid."""
+    try:
+        if match := _KEY.fullmatch(key):
+            length = _MONTHS_IN[match[2]] if match[3] else 12
+            first = date(int(match[1]), (int(match[3] or 1) - 1) * length + 1, 1)
+            return checked_period(first, add_months(first, length) - _DAY)
+        start, _, end = key.partition("_")
+        return checked_period(date.fromisoformat(start), date.fromisoformat(end))
+    except ValueError:
+        raise TablePeriodInvalid(field="to", years=MAX_YEARS) from None
+
+
+def period_key(days: DateRange) -> str:
+    """Return the shortest key: 1 October to 31 December 2026 is "2026-Q4"."""
+    year = days.first.year
+    month = days.first.month
+    keys = (
+        f"{year}-{month:02}",
+        f"{year}-Q{(month + 2) // 3}",
+        f"{year}-H{(month + 5) // 6}",
+        str(year),
+    )
+    return next((key for key in keys if parse_period(key) == days), f"{days.first}_{days.last}")
+
+
+def likely_months(today: date) -> tuple[str, str]:
+    """Return the two months that an office may be reporting on, the likelier first.
+
+    On 3 January that is December, and on 25 January it is January.
+    """
+    this_month = f"{today:%Y-%m}"
+    last_month = f"{add_months(today, -1):%Y-%m}"
+    if today.day <= _LAST_DAY_FOR_LAST_MONTH:
+        return last_month, this_month
+    return this_month, last_month
+
+
+def bounds(days: DateRange, zone: tzinfo) -> tuple[datetime, datetime]:
+    """Return the first instant of the days, and the first after them."""
+    start = datetime.combine(days.first, time(), zone)
+    return start, datetime.combine(days.last + _DAY, time(), zone)
+
+
+def split_by_year(days: DateRange) -> list[DateRange]:
+    return [
+        DateRange(max(days.first, date(year, 1, 1)), min(days.last, date(year, 12, 31)))
+        for year in range(days.first.year, days.last.year + 1)
+    ]
+
+
+def year_so_far(days: DateRange) -> DateRange:
+    """Return the days from New Year to the end of the period."""
+    return DateRange(date(days.last.year, 1, 1), days.last)
+
+
+def split_imprecise_dates(days: DateRange) -> tuple[list[str], list[str]]:
+    """Return the months and the year that lie wholly in a part of one year, and those it cuts.
+
+    For 15 May to 30 June 2026 they are ["2026-06"], and ["2026", "2026-05"].
+    """
+    year = days.first.year
+    months = range(days.first.month, days.last.month + 1)
+    whole: list[str] = []
+    cut: list[str] = []
+    for key in (str(year), *(f"{year}-{month:02}" for month in months)):
+        span = parse_period(key)
+        is_inside = days.first <= span.first and span.last <= days.last
+        (whole if is_inside else cut).append(key)
+    return whole, cut

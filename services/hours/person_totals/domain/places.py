@@ -1,0 +1,74 @@
+"""An organisation's tree at the end of a year, and the village and unit of each place in it."""
+
+from collections.abc import Iterable, Mapping
+from typing import Any, NamedTuple
+
+_LOCAL_LEVELS = ("village", "grid")
+_LEVELS_WITH_TABLES = ("town", "county", "city")
+
+
+class Village(NamedTuple):
+    """A volunteer's village, or her organisation if it is in none. Tuples sort in table order."""
+
+    is_root: bool
+    path: str
+    organisation_id: str
+    names: tuple[str, ...]
+    """Its name, after that of its town if the table spans towns."""
+
+
+def is_local(organisation: Mapping[str, Any]) -> bool:
+    """Return whether the organisation is a village or part of one."""
+    return organisation.get("level") in _LOCAL_LEVELS
+
+
+def host_of(place: str) -> str:
+    """Return the organisation of a place in the running counts: "b" for "2026/a/b/"."""
+    return place.rsplit("/", 2)[1]
+
+
+class Tree:
+    """The organisations in and below ``root_id``, from rows with a ``year_path``."""
+
+    def __init__(self, root_id: str, organisations: Iterable[Mapping[str, Any]]) -> None:
+        self.root_id = root_id
+        self.organisations = {
+            row["_id"]: row for row in organisations if f"/{root_id}/" in row["year_path"]
+        }
+        self._chains = {  # the ids from the root down to each
+            key: [above for above in row["year_path"].split("/") if above in self.organisations]
+            for key, row in self.organisations.items()
+        }
+        self.villages = {key: self._find_village(key) for key in self.organisations}
+
+    @property
+    def root(self) -> Mapping[str, Any]:
+        return self.organisations[self.root_id]
+
+    @property
+    def has_villages(self) -> bool:
+        return any(not village.is_root for village in self.villages.values())
+
+    @property
+    def has_towns(self) -> bool:
+        """Whether offices below make tables of their own."""
+        below = (row for key, row in self.organisations.items() if key != self.root_id)
+        return any(row.get("level") in _LEVELS_WITH_TABLES for row in below)
+
+    def unit_of(self, organisation_id: str) -> str:
+        """Return the root's child that contains the organisation, or the root for itself."""
+        return self._chains[organisation_id][:2][-1]
+
+    def units(self) -> list[str]:
+        return [key for key in self.organisations if self.unit_of(key) == key]
+
+    def subtree(self, organisation_id: str) -> "Tree":
+        return Tree(organisation_id, self.organisations.values())
+
+    def _find_village(self, organisation_id: str) -> Village:
+        chain = [self.organisations[key] for key in self._chains[organisation_id]]
+        depth = next((at for at, row in enumerate(chain) if is_local(row)), len(chain) - 1)
+        home = chain[depth]
+        named = chain[1 : depth + 1][-2:] or [home]
+        names = tuple(row["name"] for row in named)
+        return Village(home["_id"] == self.root_id, home["year_path"], home["_id"], names)

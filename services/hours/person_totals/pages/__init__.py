@@ -1,0 +1,1 @@
+"""The table on Hours › Totals, its printed form and its download."""

@@ -1,0 +1,139 @@
+"""Read the table's filters from the address, and build the addresses that keep them."""
+
+from dataclasses import dataclass
+from datetime import date
+from urllib.parse import urlencode
+
+from flask import request
+from marshmallow import fields
+
+from services.hours.certificates.domain.period import DateRange
+from services.hours.page_components.pages.office import OfficeContext
+from services.hours.person_totals.api import TableChoices
+from services.hours.person_totals.domain.periods import parse_period, period_key
+from services.hours.person_totals.domain.table import Grouping, TableTooLong
+from services.hours.person_totals.views.labels import period_label
+from services.hours.person_totals.views.tables import Tables, read_tables
+from shared.pages import Form, t
+from shared.pages.form_data import load_query
+from shared.time.dates import add_months
+from shared.web import current
+from shared.web.problems import language
+from shared.web.schemas import Id, QueryNumber
+
+Options = list[tuple[str, str]]
+_MONTHS_OFFERED = 15
+
+
+class _Args(TableChoices):
+    organisation_id = Id(load_default=None)
+    return_id = Id(load_default=None)
+    by_unit = fields.Boolean(load_default=False)
+    page = QueryNumber(load_default=1, min=1, max=100_000)
+
+
+@dataclass(frozen=True, slots=True)
+class Filters:
+    """The chosen filters and their tables, which are None after a form error or an obstacle."""
+
+    form: Form
+    tables: Tables | None
+    obstacle: str
+    grouping: Grouping | None
+    by_unit: bool
+    page: int
+    return_id: str
+    query: dict[str, str]
+    organisations: Options
+    periods: Options
+
+    def url(self, path: str, **changes: object) -> str:
+        query = {name: value for name, value in (self.query | changes).items() if value}
+        return f"{path}?{urlencode(query)}"
+
+    @property
+    def scopes(self) -> Options:
+        """The scopes, if they can differ. The empty value is the organisation's default."""
+        if not (self.tables and self.tables.tree.root.get("parent_id")):
+            return []
+        labels = {
+            "hosted": t("本单位组织的服务", "Organised here"),
+            "members": t("本单位志愿者的全部服务", "Our volunteers, anywhere"),
+        }
+        if self.query["scope"]:
+            return [*labels.items()]
+        return [("" if key == self.tables.scope else key, text) for key, text in labels.items()]
+
+    @property
+    def groupings(self) -> Options:
+        """The groupings that have something to group by."""
+        options = []
+        if self.tables and self.tables.tree.has_villages:
+            options.append(("village", t("按村小计", "By village")))
+        has_teams = self.tables and any(row.teams for row in self.tables.whole.rows)
+        if has_teams or self.grouping == "team":
+            options.append(("team", t("按服务队小计", "By team")))
+        return options
+
+
+def load_filters(
+    context: OfficeContext, role: str = "coordinator", *, is_strict: bool = False
+) -> Filters:
+    """Read the tables that the address asks for. Unless strict, a refusal stays on the page.
+
+    The organisations to choose from are those where the user has ``role``.
+    """
+    by = current()
+    args = load_query(_Args())
+    organisations, key = context.select_organisation(by, role, args["organisation_id"])
+    form = Form({name: request.args.get(name, "") for name in ("from", "to")})
+    days = None
+    tables = None
+    obstacle = ""
+    if is_strict or form.attempt(_read_period):
+        form = Form()
+        days = _read_period()
+        try:
+            tables = read_tables(key, days, args["scope"], by=by, context=context)
+            days = tables.days
+        except TableTooLong as refusal:
+            if is_strict:
+                raise
+            obstacle = refusal.text(language())
+    query = {
+        "organisation_id": key,
+        "period": period_key(days) if days else "",
+        "scope": args["scope"] or "",
+        "group_by": args["group_by"] or "",
+    }
+    form.first |= query
+    return Filters(
+        form=form,
+        tables=tables,
+        obstacle=obstacle,
+        grouping=args["group_by"],
+        by_unit=args["by_unit"],
+        page=args["page"],
+        return_id=args["return_id"] or "",
+        query=query,
+        organisations=organisations,
+        periods=_list_periods(context.today, query["period"]),
+    )
+
+
+def _read_period() -> DateRange | None:
+    """Return the typed days or else the chosen period, if any. Raises TablePeriodInvalid."""
+    days = [request.args.get(name, "").strip() for name in ("from", "to")]
+    key = "_".join(days) if any(days) else request.args.get("period")
+    return parse_period(key) if key else None
+
+
+def _list_periods(today: date, chosen: str) -> Options:
+    """List recent months, then the quarters, halves and years that have begun, latest first."""
+    keys = [f"{add_months(today, -back):%Y-%m}" for back in range(_MONTHS_OFFERED)]
+    for year in (today.year, today.year - 1):
+        keys += [f"{year}{part}" for part in ("", "-H2", "-H1", "-Q4", "-Q3", "-Q2", "-Q1")]
+    keys = [key for key in keys if parse_period(key).first <= today]
+    if chosen and chosen not in keys:
+        keys.insert(0, chosen)
+    return [(key, period_label(parse_period(key))) for key in keys]

@@ -1,0 +1,158 @@
+"""Read the volunteers' running counts, their homes, and the hours on notice or still waiting."""
+
+from collections.abc import Iterator, Sequence
+from datetime import datetime, tzinfo
+from typing import Literal, NamedTuple
+
+from services.hours.certificates.domain.period import DateRange
+from services.hours.corrections.store.submissions import BACK_ENTRIES
+from services.hours.crediting.store import COLLECTION as HELD_ATTENDANCES
+from services.hours.extra_hours.store import COLLECTION as APPROVALS
+from services.hours.ledger.domain.imported import IMPORTED_VOLUME
+from services.hours.ledger.domain.times import to_epoch_minute
+from services.hours.ledger.store.accounts import COLLECTION as ACCOUNTS
+from services.hours.ledger.store.journals import COLLECTION as JOURNALS
+from services.hours.person_totals.domain.periods import bounds
+from services.hours.person_totals.domain.places import host_of
+from services.hours.person_totals.domain.table import Sums
+from services.hours.public_notices.store import LISTED, NOTICES
+from services.hours.statistics.domain.counts import Amounts
+from services.hours.statistics.store.counts import SUBJECTS
+from services.hours.statistics.store.memberships import REGISTRATIONS
+from shared.contracts.envelope import format_instant
+from shared.storage.mongo import Db, Document
+
+_BATCH_SIZE = 50_000
+_PERSON = (
+    *("name", "number", "organisation_id", "organisation_path", "team_ids", "closed"),
+    *("birth_date", "adult", "stated_age", "merged_ids", "merge_chain"),
+)
+
+
+class Selection(NamedTuple):
+    """The hours of some hosts, or of some volunteers."""
+
+    field: Literal["organisation_id", "volunteer_id"]
+    ids: Sequence[str]
+    host_paths: Sequence[str] = ()
+    """The hosts' current paths, by which an index skips other offices' records."""
+
+    @property
+    def is_of_hosts(self) -> bool:
+        return self.field == "organisation_id"
+
+    def query(self, prefix: str = "") -> Document:
+        return {prefix + self.field: {"$in": list(self.ids)}}
+
+
+class Part(NamedTuple):
+    """A part of one volunteer's sums at one host."""
+
+    volunteer_id: str
+    host_id: str
+    sums: Sums
+
+
+class PersonTotals:
+    """Read-only queries."""
+
+    def __init__(self, database: Db) -> None:
+        self._database = database
+        self._journals = database[JOURNALS]
+
+    def counted_subjects(self, selection: Selection, year: int) -> Iterator[tuple[str, Amounts]]:
+        """Yield the id and amounts of each selected volunteer's year, with those of other hosts."""
+        subjects = self._database[SUBJECTS]
+        if selection.is_of_hosts:
+            hosts = set(selection.ids)
+            places = [
+                place
+                for place in subjects.distinct("places")
+                if place.startswith(str(year)) and host_of(place) in hosts
+            ]
+            query: Document = {"places": {"$in": places}, "volunteer_id": {"$exists": True}}
+        else:
+            query = {"_id": {"$in": [f"{year}|volunteer|{key}" for key in selection.ids]}}
+        for row in subjects.find(query, ["amounts"], batch_size=_BATCH_SIZE):
+            yield row["_id"], row["amounts"]
+
+    def undated_minutes(self, selection: Selection) -> int:
+        """Sum the imported hours that have no date."""
+        if selection.is_of_hosts:
+            accounts = {"month": "undated", **selection.query()}
+            return -self._total(ACCOUNTS, [{"$match": accounts}], "$minutes")
+        journals = {"volume": IMPORTED_VOLUME, "date": None, **selection.query()}
+        return self._total(JOURNALS, [{"$match": journals}], {"$first": "$lines.minutes"})
+
+    def on_notice(
+        self, selection: Selection, days: DateRange, zone: tzinfo, now: datetime
+    ) -> Iterator[Part]:
+        """Yield the ``notice_due`` of each credit whose public notice has not ended."""
+        query: Document = {"waiting": None, "due": {"$gt": now}, **LISTED}
+        if selection.is_of_hosts:
+            query["organisation_path"] = {"$in": list(selection.host_paths)}
+        else:
+            query |= selection.query("lines.")
+        batches = self._database[NOTICES].find(query, ["due", "lines.journal_id"])
+        ends = {line["journal_id"]: batch["due"] for batch in batches for line in batch["lines"]}
+        if not ends:
+            return
+        start, end = map(to_epoch_minute, bounds(days, zone))
+        query = {"_id": {"$in": list(ends)}, "day": {"$gte": start, "$lt": end}}
+        fields = ["volunteer_id", "organisation_id"]
+        for row in self._journals.find(query | selection.query(), fields, batch_size=_BATCH_SIZE):
+            sums = Sums(notice_due=ends[row["_id"]])
+            yield Part(row["volunteer_id"], row["organisation_id"], sums)
+
+    def waiting_minutes(self, selection: Selection, days: DateRange, zone: tzinfo) -> int:
+        """Sum the held attendances, the undecided back-entries and the hours over a daily limit."""
+        start, end = bounds(days, zone)
+        instants = {"$gte": format_instant(start), "$lt": format_instant(end)}
+        held = {"event.data.shift_start": instants, **selection.query("event.data.")}
+        filed = {"decision.at": None, "status": "filed", **selection.query()}
+        filed["shift_start"] = {"$gte": start, "$lt": end}
+        length = {"startDate": "$check_in_at", "endDate": "$check_out_at", "unit": "minute"}
+        long_days = {"waiting": True, "date": {"$gte": str(days.first), "$lte": str(days.last)}}
+        claims = selection.query("claims." if selection.is_of_hosts else "")
+        extra = [{"$match": long_days}, {"$unwind": "$claims"}, {"$match": claims}]
+        return (
+            self._total(HELD_ATTENDANCES, [{"$match": held}], "$minutes")
+            + self._total(BACK_ENTRIES, [{"$match": filed}], {"$dateDiff": length})
+            + self._total(APPROVALS, extra, "$claims.held")
+        )
+
+    def _total(self, collection: str, stages: Sequence[Document], amount: object) -> int:
+        group = {"$group": {"_id": None, "total": {"$sum": amount}}}
+        return sum(row["total"] for row in self._database[collection].aggregate([*stages, group]))
+
+    def people(self, volunteer_ids: Sequence[str]) -> dict[str, Document]:
+        query = {"_id": {"$in": list(volunteer_ids)}}
+        rows = self._database["people"].find(query, _PERSON, batch_size=_BATCH_SIZE)
+        return {row["_id"]: row for row in rows}
+
+    def current_members(self, organisation_ids: Sequence[str]) -> dict[str, str]:
+        """Return the id of the organisation of each of these organisations' volunteers."""
+        query = {"organisation_id": {"$in": list(organisation_ids)}}
+        rows = self._database["people"].find(query, ["organisation_id"], batch_size=_BATCH_SIZE)
+        return {row["_id"]: row["organisation_id"] for row in rows}
+
+    def homes_of(self, volunteer_ids: Sequence[str], year: int) -> dict[str, str]:
+        """Return the id of each volunteer's organisation at the end of ``year``."""
+        return self._homes({"_id": {"$in": list(volunteer_ids)}}, year, {})
+
+    def members_of(self, organisation_ids: Sequence[str], year: int) -> dict[str, str]:
+        """Return ``homes_of`` everyone who belonged to these organisations."""
+        return self._homes({}, year, {"home": {"$in": list(organisation_ids)}})
+
+    def _homes(self, people: Document, year: int, homes: Document) -> dict[str, str]:
+        """Read the membership history. Before her first year, a volunteer has her first home."""
+        states = {"$objectToArray": "$years"}
+        so_far = {"$filter": {"input": states, "cond": {"$lte": ["$$this.k", str(year)]}}}
+        pipeline: list[Document] = [
+            {"$match": people},
+            {"$project": {"state": {"$ifNull": [{"$max": so_far}, {"$min": states}]}}},
+            {"$project": {"home": "$state.v.organisation_id"}},
+            {"$match": homes},
+        ]
+        rows = self._database[REGISTRATIONS].aggregate(pipeline, batchSize=_BATCH_SIZE)
+        return {row["_id"]: row["home"] for row in rows if "home" in row}

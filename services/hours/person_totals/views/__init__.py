@@ -1,0 +1,1 @@
+"""The table as data, as papers and as a workbook."""

@@ -1,0 +1,232 @@
+"""Word the tables as papers, which the page, the printout and the workbook all show."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import timedelta
+from itertools import count
+from typing import Literal, NamedTuple
+
+from services.hours.context import Context
+from services.hours.person_totals.domain.table import (
+    Group,
+    Grouping,
+    Row,
+    Sums,
+    Table,
+    group_rows,
+    tenths_of_hours,
+)
+from services.hours.person_totals.views import labels
+from services.hours.person_totals.views.labels import format_hours
+from services.hours.person_totals.views.tables import Tables
+from shared.pages.words import full_date, t
+from shared.people.namesakes import Namesakes
+
+_CLOSING_LINES = 3
+
+
+class Line(NamedTuple):
+    """A line of a paper: its number or label, its texts, and then the three figures of ``sums``."""
+
+    number: int | str
+    texts: Sequence[str]
+    sums: Sums
+    kind: Literal["row", "subtotal", "total"] = "row"
+    row: Row | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Paper:
+    """A table with its title, notes and signatures. The last line is the total."""
+
+    name: str
+    title: tuple[str, str]
+    headings: Sequence[str]
+    lines: Sequence[Line]
+    notes: Sequence[str]
+    above: tuple[str, str]
+    signatures: tuple[str, str, str]
+
+    @property
+    def closing_start(self) -> int:
+        """The index of the first line that must stay on the page of the signatures."""
+        return max(0, len(self.lines) - _CLOSING_LINES)
+
+
+def build_papers(
+    tables: Tables, grouping: Grouping | None, *, by_unit: bool, context: Context
+) -> list[Paper]:
+    """Return the organisation's paper or, ``by_unit``, an overview and that of each unit."""
+    writer = PaperWriter(tables, grouping, context)
+    if by_unit:
+        return [writer.overview(), *(writer.people(table) for table in tables.units if table.rows)]
+    return [writer.people(tables.whole)]
+
+
+class PaperWriter:
+    """Words the papers of one request in the caller's language."""
+
+    def __init__(self, tables: Tables, grouping: Grouping | None, context: Context) -> None:
+        self._tables = tables
+        self._grouping = grouping
+        self._context = context
+
+    def people(self, table: Table) -> Paper:
+        headings = [t("姓名", "Name")]
+        if self._grouping == "team":
+            headings.append(t("服务队", "Team"))
+        if table.tree.has_villages:
+            headings.append(t("所在村", "Village"))
+        people = [labels.count_people(len(table.rows)), *("" for _ in headings[1:])]
+        lines = [*self._list_people(table), Line(t("合计", "Total"), people, table.total, "total")]
+        is_shared = self._grouping == "team" and any(len(row.teams) > 1 for row in table.rows)
+        notes = [] if is_shared else _explain_rounding(lines)
+        if is_shared:
+            notes.append(
+                t(
+                    "加入多支服务队的，在各队分别列出，合计只计一次。",
+                    "A member of several teams is listed in each, and counts once in the total.",
+                )
+            )
+        if unnamed := sum(not row.person.is_named for row in table.rows):
+            notes.append(
+                t(
+                    "为保护个人信息，{}不列姓名，时长已计入。",
+                    "Counted but not named, for privacy: {}.",
+                ).format(labels.count_people(unnamed))
+            )
+        subject = t("巾帼志愿服务时长统计表", "Volunteer hours by person")
+        return self._build(table, subject, headings, lines, notes)
+
+    def overview(self) -> Paper:
+        """Word a line for each unit. Its year so far is that of everyone, listed or not."""
+        whole = self._tables.whole
+        lines = [
+            Line(number, (self._name(unit), labels.count_people(len(unit.rows))), unit.everyone)
+            for number, unit in enumerate(self._tables.units, 1)
+        ]
+        people = ("", labels.count_people(len(whole.rows)))
+        lines.append(Line(t("合计", "Total"), people, whole.everyone, "total"))
+        notes = _explain_rounding(lines)
+        if sum(len(table.rows) for table in self._tables.units) > len(whole.rows):
+            notes.append(
+                t(
+                    "在多个单位服务的，合计人数只计一次。",
+                    "Someone who served in several organisations is one person in the total.",
+                )
+            )
+        headings = [t("单位", "Organisation"), t("服务人数", "Volunteers")]
+        subject = t("巾帼志愿服务时长汇总表", "Volunteer hours by organisation")
+        paper = self._build(whole, subject, headings, lines, notes)
+        return replace(paper, name=t("汇总", "Overview"))
+
+    def _name(self, table: Table) -> str:
+        name: str = table.tree.root["name"]
+        if table is not self._tables.whole and table.tree.root_id == self._tables.tree.root_id:
+            return t(f"{name}（本级）", f"{name} (its own)")
+        return name
+
+    def _list_people(self, table: Table) -> Iterator[Line]:
+        names = Namesakes(row.person for row in table.rows if row.person.is_named)
+        unnamed = t("志愿者", "A volunteer")
+        villages = {
+            place: labels.village_label(place) for place in {row.village for row in table.rows}
+        }
+        has_villages = table.tree.has_villages
+        is_by_team = self._grouping == "team"
+        is_grouped = is_by_team or bool(self._grouping and has_villages)
+        groups = [Group(None, False, table.rows)]
+        if self._grouping and is_grouped:
+            groups = group_rows(table.rows, self._grouping)
+        numbers = count(1)
+        for group in groups:
+            label = labels.group_label(group)
+            for row in group.rows:
+                texts = [names.label(row.person) if row.person.is_named else unnamed]
+                if is_by_team:
+                    texts.append(label)
+                if has_villages:
+                    texts.append(villages[row.village])
+                yield Line(next(numbers), texts, row.sums, row=row)
+            if is_grouped:
+                texts = [labels.count_people(len(group.rows)), label]
+                if is_by_team and has_villages:
+                    texts.append("")
+                yield Line(t("小计", "Subtotal"), texts, group.total, "subtotal")
+
+    def _build(
+        self, table: Table, subject: str, headings: list[str], lines: list[Line], notes: list[str]
+    ) -> Paper:
+        days = self._tables.days
+        name = self._name(table)
+        figures = (
+            t("服务次数", "Times served"),
+            labels.hours_heading(days),
+            labels.year_heading(days),
+        )
+        author = self._tables.author if table.tree.root_id == self._tables.tree.root_id else ""
+        return Paper(
+            name=name,
+            title=(t("{}{}", "{}, {}").format(name, labels.period_label(days)), subject),
+            headings=[t("序号", "No."), *headings, *figures],
+            lines=lines,
+            notes=[*self._describe_total(table, lines[-1].sums), *notes],
+            above=(
+                t("填报单位（盖章）：", "Organisation (seal):"),
+                t("单位：次、小时", "In hours"),
+            ),
+            signatures=(
+                t("填表人：", "Prepared by: ") + author,
+                t("负责人：", "Approved by:"),
+                full_date(self._context.today),
+            ),
+        )
+
+    def _describe_total(self, table: Table, total: Sums) -> Iterator[str]:
+        today = self._context.today
+        if self._tables.days.first <= today < self._tables.days.last:
+            yield t("数据截至{}。", "As of {}.").format(full_date(today))
+        if total.back_minutes:
+            text = t("其中补录{}小时。", "Includes {} hours of back-entries.")
+            yield text.format(format_hours(total.back_minutes))
+        if total.imported_minutes:
+            yield t(
+                "其中导入{}小时，未记到具体日期的不计次数。",
+                "Includes {} imported hours, which add to times served only if their day is known.",
+            ).format(format_hours(total.imported_minutes))
+        if total.notice_due:
+            last_day = (
+                total.notice_due.astimezone(self._context.zone) - timedelta(minutes=1)
+            ).date()
+            yield t("公示至{}。", "On public notice until {}.").format(full_date(last_day))
+        if table.rows and table.everyone.year_minutes != total.year_minutes:
+            yield t(
+                "加上本期未参加服务的人员，年度累计共{}小时。",
+                "With those who did not serve in this period, the year so far has {} hours.",
+            ).format(format_hours(table.everyone.year_minutes))
+
+
+def _explain_rounding(lines: Sequence[Line]) -> list[str]:
+    """Return a note if the printed rows do not add up to a printed subtotal or total."""
+    group: list[Sums] = []
+    rows: list[Sums] = []
+    for line in lines:
+        if line.kind == "row":
+            group.append(line.sums)
+            rows.append(line.sums)
+        elif _adds_up(rows if line.kind == "total" else group, line.sums):
+            group = []
+        else:
+            return [
+                t(
+                    "合计按分钟计算，各行因四舍五入，相加后可能略有出入。",
+                    "Totals are exact to the minute, so the rounded rows may not add up.",
+                )
+            ]
+    return []
+
+
+def _adds_up(parts: Sequence[Sums], total: Sums) -> bool:
+    hours = sum(tenths_of_hours(part.minutes) for part in parts)
+    year = sum(tenths_of_hours(part.year_minutes) for part in parts)
+    return (hours, year) == (tenths_of_hours(total.minutes), tenths_of_hours(total.year_minutes))

@@ -1,0 +1,268 @@
+"""Read an organisation's table, and those of its units, from one snapshot."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
+from dataclasses import dataclass, field
+from datetime import date
+from functools import cached_property
+from typing import Any
+
+from services.hours.access.views import COORDINATOR, get_authorised_organisation, log_read
+from services.hours.certificates.domain.period import DateRange
+from services.hours.context import Context
+from services.hours.person_totals.domain.entries import EntrySums
+from services.hours.person_totals.domain.periods import (
+    likely_months,
+    parse_period,
+    split_by_year,
+    year_so_far,
+)
+from services.hours.person_totals.domain.places import Tree, host_of, is_local
+from services.hours.person_totals.domain.table import (
+    MAX_ATTENDANCES,
+    Person,
+    Row,
+    Scope,
+    Sums,
+    Table,
+    TableTooLong,
+    Team,
+    build_table,
+)
+from services.hours.person_totals.store import Part, Selection
+from services.hours.statistics.domain.counts import Amounts, combine
+from shared.people.shared_names import is_left_off, may_be_named
+from shared.security.auth import Identity
+from shared.storage.mongo import Document, one_snapshot
+from shared.time.births import age_of
+from shared.time.dates import ADULT_AGE
+
+Organisation = Mapping[str, Any]
+
+
+@dataclass
+class _Unit:
+    """A unit's sums by volunteer id, and the latest tree of which it is a unit."""
+
+    tree: Tree
+    sums: defaultdict[str, Sums] = field(default_factory=lambda: defaultdict(Sums))
+
+
+@dataclass
+class Tables:
+    """An organisation's hours by person in a period."""
+
+    days: DateRange
+    scope: Scope
+    tree: Tree
+    waiting_minutes: int
+    undated_minutes: int
+    author: str
+    """The caller's name if the organisation is her own, for the line that she signs."""
+    _units: Mapping[str, _Unit]
+    _people: Mapping[str, Person]
+
+    @cached_property
+    def whole(self) -> Table:
+        sums = defaultdict[str, Sums](Sums)
+        for unit in self._units.values():
+            for key, own in unit.sums.items():
+                sums[key].add(own)
+        return build_table(self.tree, sums, self._people)
+
+    @property
+    def unplaced_minutes(self) -> int:
+        """The imported minutes whose date does not say whether they are in the period."""
+        return self.undated_minutes + self.whole.everyone.unplaced_minutes
+
+    @cached_property
+    def units(self) -> list[Table]:
+        """The table of each unit that is open or has hours. The organisation's own is last."""
+        order = sorted(self._units.items(), key=lambda item: item[0] == self.tree.root_id)
+        tables = (
+            build_table(unit.tree.subtree(key), unit.sums, self._people) for key, unit in order
+        )
+        return [table for table in tables if self._is_listed(table)]
+
+    def _is_listed(self, unit: Table) -> bool:
+        if unit.rows or unit.everyone.year_minutes:
+            return True
+        return unit.tree.root_id != self.tree.root_id and unit.tree.root.get("status") == "active"
+
+
+def read_tables(
+    organisation_id: str,
+    days: DateRange | None,
+    scope: Scope | None,
+    *,
+    by: Identity,
+    context: Context,
+) -> Tables:
+    """Read the tables, by default of the month being reported. Follow with ``log_rows``.
+
+    A village's default scope is "members", because its town hosts most activities. Raises
+    NoSuchOrganisation, OutOfScope, TableTooLong.
+    """
+    store = context.store
+    organisation = get_authorised_organisation(organisation_id, COORDINATOR, by, store=store)
+    scope = scope or ("members" if is_local(organisation) else "hosted")
+    hosts = [row["_id"] for row in store.copies.outline([organisation["path"]])]
+    above = organisation["path"].strip("/").split("/") if scope == "members" else []
+    days = days or _choose_month([*hosts, *above], context)
+    _check_size(hosts, days, context)
+    with one_snapshot(store.database):
+        return _Reader(organisation, days, scope, context).read(by)
+
+
+def log_rows(rows: Iterable[Row], by: Identity, context: Context) -> None:
+    """Enter in these volunteers' access logs that the caller is shown their hours."""
+    log_read((row.person.volunteer_id for row in rows), by, context=context)
+
+
+def _choose_month(hosts: Sequence[str], context: Context) -> DateRange:
+    """Return the likelier month, unless only the other has hours."""
+    months = likely_months(context.today)
+    totals = context.store.accounts.issued_totals(hosts, min(months), max(months), "month")
+    with_hours = {row["_id"] for row in totals if row["minutes"]}
+    return parse_period(next((month for month in months if month in with_hours), months[0]))
+
+
+def _check_size(hosts: Sequence[str], days: DateRange, context: Context) -> None:
+    first = f"{min(days.first, year_so_far(days).first):%Y-%m}"
+    totals = context.store.accounts.issued_totals(hosts, first, f"{days.last:%Y-%m}", "month")
+    if sum(row["attendances"] for row in totals) > MAX_ATTENDANCES:
+        raise TableTooLong(limit=f"{MAX_ATTENDANCES:,}")
+
+
+class _Reader:
+    """The queries for one request. Hours count along the tree of their own year."""
+
+    def __init__(
+        self, organisation: Organisation, days: DateRange, scope: Scope, context: Context
+    ) -> None:
+        self._organisation = organisation
+        self._days = days
+        self._scope = scope
+        self._context = context
+        self._queries = context.store.person_totals
+        self._tree = self._load_tree(days.last.year)
+        self._left_off_ids = context.store.left_off_names.ids()
+        self._members = self._load_members() if scope == "members" else {}
+
+    def read(self, by: Identity) -> Tables:
+        units: dict[str, _Unit] = {}
+        waiting_minutes = 0
+        for days in reversed(split_by_year(self._days)):
+            tree = self._tree_for(days)
+            for key in tree.units():
+                units.setdefault(key, _Unit(tree))
+            selection = self._select(tree)
+            for part in self._list_parts(selection, days):
+                place = self._members.get(part.volunteer_id, part.host_id)
+                units[tree.unit_of(place)].sums[part.volunteer_id].add(part.sums)
+            waiting_minutes += self._queries.waiting_minutes(selection, days, self._context.zone)
+        served = {key for unit in units.values() for key in unit.sums if unit.sums[key].has_service}
+        people = self._load_people([*served])
+        undated_minutes = self._queries.undated_minutes(self._select(self._tree))
+        author = self._name_author(by)
+        return Tables(
+            self._days,
+            self._scope,
+            self._tree,
+            waiting_minutes,
+            undated_minutes,
+            author,
+            units,
+            people,
+        )
+
+    def _load_tree(self, year: int) -> Tree:
+        rows = self._context.store.copies.within_year([self._organisation["path"]], year)
+        return Tree(self._organisation["_id"], rows)
+
+    def _tree_for(self, days: DateRange) -> Tree:
+        if self._scope == "members" or days.last == self._days.last:
+            return self._tree
+        return self._load_tree(days.last.year)
+
+    def _load_members(self) -> dict[str, str]:
+        ids = [*self._tree.organisations]
+        if self._days.last.year < self._context.today.year:
+            return self._queries.members_of(ids, self._days.last.year)
+        return self._queries.current_members(ids)
+
+    def _select(self, tree: Tree) -> Selection:
+        if self._scope == "members":
+            return Selection("volunteer_id", [*self._members])
+        paths = [row["path"] for row in tree.organisations.values()]
+        return Selection("organisation_id", [*tree.organisations], paths)
+
+    def _list_parts(self, selection: Selection, days: DateRange) -> Iterator[Part]:
+        zone = self._context.zone
+        summer = EntrySums(days, zone, is_last_year=days.last == self._days.last)
+        hosts = set(selection.ids) if selection.is_of_hosts else None
+        for volunteer_id, amounts in self._list_amounts(selection, days.last.year):
+            for place, entries in amounts.items():
+                host_id = host_of(place)
+                if hosts is None or host_id in hosts:
+                    yield Part(volunteer_id, host_id, summer.sum(entries))
+        yield from self._queries.on_notice(selection, days, zone, self._context.clock())
+
+    def _list_amounts(self, selection: Selection, year: int) -> Iterator[tuple[str, Amounts]]:
+        """Yield each volunteer's running counts, with the journals that they do not have yet."""
+        prefix = f"{year}|volunteer|"
+        latest = self._context.store.counts.count_latest(selection.query())
+        for key, amounts in self._queries.counted_subjects(selection, year):
+            if key in latest:
+                yield (
+                    key.removeprefix(prefix),
+                    combine([*amounts.items(), *latest.pop(key).items()]),
+                )
+            else:
+                yield key.removeprefix(prefix), amounts
+        for key, amounts in latest.items():
+            if key.startswith(prefix):
+                yield key.removeprefix(prefix), amounts
+
+    def _load_people(self, ids: Sequence[str]) -> dict[str, Person]:
+        today = self._context.today
+        replicas = self._queries.people(ids)
+        homes = self._members
+        if not homes and self._days.last.year < today.year:
+            homes = self._queries.homes_of(ids, self._days.last.year)
+        team_ids = {key for replica in replicas.values() for key in replica.get("team_ids", ())}
+        teams = {
+            key: Team(team["name"], key, team["organisation_id"])
+            for key, team in self._context.store.copies.teams(team_ids).items()
+        }
+        people = {key: Person(key, "", "", False, False, "", "", ()) for key in ids}
+        for key, replica in replicas.items():
+            home_id = homes.get(key, replica["organisation_id"])
+            people[key] = _build_person(replica, home_id, teams, self._left_off_ids, today)
+        return people
+
+    def _name_author(self, by: Identity) -> str:
+        own = self._context.store.copies.person(by.volunteer_id)
+        paths = by.paths(COORDINATOR)
+        is_top = "/" in paths and not self._organisation.get("parent_id")
+        if not (own and (is_top or self._organisation["path"] in paths)):
+            return ""
+        return "" if is_left_off(own, self._left_off_ids) else own["name"]
+
+
+def _build_person(
+    replica: Document, home_id: str, teams: Mapping[str, Team], left_off_ids: Set[str], today: date
+) -> Person:
+    is_erased = replica.get("closed") == "erased"
+    is_named = not is_erased and may_be_named(replica, left_off_ids, today)
+    is_hidden = is_erased or is_left_off(replica, left_off_ids)
+    return Person(
+        volunteer_id=replica["_id"],
+        name="" if is_erased else replica["name"],
+        number=replica["number"],
+        is_named=is_named,
+        is_age_unknown=not (is_named or is_hidden or age_of(replica, today).is_under(ADULT_AGE)),
+        home_id=home_id,
+        path=replica["organisation_path"],
+        teams=tuple(teams[key] for key in replica.get("team_ids", ()) if key in teams),
+    )

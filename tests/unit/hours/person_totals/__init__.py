@@ -1,0 +1,1 @@
+"""Tests of the periods, groups and page breaks of hours by person."""
