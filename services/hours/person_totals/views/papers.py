@@ -186,6 +186,8 @@ class PaperWriter:
         today = self._context.today
         if self._tables.days.first <= today < self._tables.days.last:
             yield t("数据截至{}。", "As of {}.").format(full_date(today))
+        if self._tables.scope == "members":
+            yield t("含参加其他单位活动的时长。", "Includes service for other organisations.")
         if total.back_minutes:
             text = t("其中补录{}小时。", "Includes {} hours of back-entries.")
             yield text.format(format_hours(total.back_minutes))

@@ -8,6 +8,7 @@ from __future__ import annotations
 import io
 from collections.abc import Iterator, Sequence
 from datetime import date, datetime, time
+from functools import lru_cache
 from math import ceil
 from typing import TYPE_CHECKING
 
@@ -25,9 +26,9 @@ if TYPE_CHECKING:
 
 XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 _A4 = 9  # Excel's paper code
-_PAGE_WIDTH = 84  # widths are in characters
-_NUMBER_WIDTH = 9
-_FIGURE_WIDTH = 11
+_PAGE_WIDTH = 86  # widths are in characters
+_NUMBER_WIDTH = 8
+_FIGURE_WIDTH = 10
 _FIGURES = 3
 _PAGE_HEIGHT = 700  # heights are in points; A4 has 734 between the margins
 _TEXT_HEIGHT = 15
@@ -62,9 +63,19 @@ def find_page_breaks(heights: Sequence[int], closing_start: int) -> Iterator[int
         used += height
 
 
+@lru_cache(maxsize=1024)
 def _count_lines(text: str, width: float) -> int:
     """Estimate the lines of wrapped text. Chinese characters are a little wider than two digits."""
     return sum(max(1, ceil(display_width(line) * 1.1 / (width - 1))) for line in text.split("\n"))
+
+
+def _share_width(lines: Sequence[Line]) -> list[float]:
+    """Divide the room beside the figures among the text columns, by their longest texts."""
+    columns = zip(*(line.texts for line in lines), strict=True)
+    longest = (max(map(display_width, set(texts))) for texts in columns)
+    needs = [min(max(width, _FIGURE_WIDTH), _PAGE_WIDTH // 3) for width in longest]
+    room = _PAGE_WIDTH - _NUMBER_WIDTH - _FIGURES * _FIGURE_WIDTH
+    return [room * need / sum(needs) for need in needs]
 
 
 class _SheetWriter:
@@ -74,8 +85,7 @@ class _SheetWriter:
         self._sheet = add_sheet(book, paper.name)
         self._heights: list[int] = []
         self._last_column = len(paper.headings) - 1
-        texts = len(paper.headings) - 1 - _FIGURES
-        self._text_width = (_PAGE_WIDTH - _NUMBER_WIDTH - _FIGURES * _FIGURE_WIDTH) / texts
+        self._text_widths = _share_width(paper.lines)
         self._font = {"font_name": t("宋体", "Calibri"), "valign": "vcenter", "text_wrap": True}
         cell = {**self._font, "border": 1, "align": "center"}
         self._cells = {bold: book.add_format({**cell, "bold": bold}) for bold in (False, True)}
@@ -119,7 +129,7 @@ class _SheetWriter:
     def _write_line(self, line: Line) -> None:
         sheet = self._sheet
         texts = [clean_text(text) for text in line.texts]
-        lines = max(_count_lines(text, self._text_width) for text in texts)
+        lines = max(map(_count_lines, texts, self._text_widths))
         row = self._add_row(lines * _TEXT_HEIGHT + _PADDING)
         cell = self._cells[line.kind != "row"]
         hours = self._hours[line.kind != "row"]
@@ -140,19 +150,22 @@ class _SheetWriter:
             self._write_across(row, 0, last, notes, font_size=10)
         author, head, day = self._paper.signatures
         row = self._add_row(_SIGNATURES_HEIGHT)
-        self._write_across(row, 0, 1, author)
-        self._write_across(row, 2, last - 2, head, align="center")
+        middle = 2 if self._text_widths[0] >= 2 * _FIGURE_WIDTH else last - 2
+        self._write_across(row, 0, middle - 1, author)
+        self._write_across(row, middle, last - 2, head)
         self._write_across(row, last - 1, last, day, align="right")
 
     def _set_up_printing(self) -> None:
         """Break the pages by hand, because Excel would leave the signatures on a page alone."""
         sheet = self._sheet
         sheet.set_column(0, 0, _NUMBER_WIDTH)
-        sheet.set_column(1, self._last_column - _FIGURES, self._text_width)
+        for column, width in enumerate(self._text_widths, 1):
+            sheet.set_column(column, column, width)
         sheet.set_column(self._last_column - _FIGURES + 1, self._last_column, _FIGURE_WIDTH)
         sheet.freeze_panes(_HEADING_ROW + 1, 0)
         sheet.set_paper(_A4)
         sheet.set_margins(left=0.5, right=0.5)
+        sheet.fit_to_pages(1, 0)  # column widths depend on the fonts installed
         sheet.center_horizontally()
         sheet.repeat_rows(_HEADING_ROW)
         sheet.set_footer("&C— &P —")
