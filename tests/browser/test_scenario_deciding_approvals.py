@@ -244,17 +244,18 @@ def test_a_coordinator_decides_an_objection_and_a_finding(
 def test_coordinator_filters_the_annual_totals_by_organisation_and_year(
     browsers: Browsers, office: SampleOffice, profile: BrowserProfile
 ) -> None:
-    """The totals show hours and attendances by month, kind and organisation."""
+    """The totals show hours and attendances by person, month and kind."""
     today = office.clock.now() + timedelta(hours=8)
     month = profile.translate(f"{today.month}月", f"{today:%b}")
     with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, "/office/reports")
-        for table, about in (("#months", month), ("#kinds", "助老"), ("#units", "青禾镇妇联")):
+        for table, about in (("#months", month), ("#kinds", "助老")):
             cells = page.locator(f"{table} tr", has_text=about).locator("td").all()
-            hours = cells[-2 if table == "#units" else 0]
-            attended = cells[{"#months": -1, "#kinds": -2, "#units": -3}[table]]
+            hours = cells[0]
+            attended = cells[-2 if table == "#kinds" else -1]
             expect(hours).to_contain_text(re.compile("[1-9]"))
             expect(attended).to_contain_text(re.compile("[1-9]"))
+        expect(page.locator("#people .total-line td").last).to_contain_text(re.compile("[1-9]"))
         bar = page.locator("table.bars tr", has_text="助老").locator("rect")
         assert float(bar.get_attribute("width") or 0) > 0
         town = page.locator("#f-organisation_id option", has_text="青禾镇妇联").first

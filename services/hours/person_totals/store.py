@@ -114,7 +114,7 @@ class PersonTotals:
         length = {"startDate": "$check_in_at", "endDate": "$check_out_at", "unit": "minute"}
         long_days = {"waiting": True, "date": {"$gte": str(days.first), "$lte": str(days.last)}}
         claims = selection.query("claims." if selection.is_of_hosts else "")
-        extra = [{"$match": long_days}, {"$unwind": "$claims"}, {"$match": claims}]
+        extra: list[Document] = [{"$match": long_days}, {"$unwind": "$claims"}, {"$match": claims}]
         return (
             self._total(HELD_ATTENDANCES, [{"$match": held}], "$minutes")
             + self._total(BACK_ENTRIES, [{"$match": filed}], {"$dateDiff": length})

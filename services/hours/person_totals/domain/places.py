@@ -35,7 +35,7 @@ class Tree:
         self.organisations = {
             row["_id"]: row for row in organisations if f"/{root_id}/" in row["year_path"]
         }
-        self._chains = {  # the ids from the root down to each
+        self._chains: dict[str, list[str]] = {  # the ids from the root down to each
             key: [above for above in row["year_path"].split("/") if above in self.organisations]
             for key, row in self.organisations.items()
         }

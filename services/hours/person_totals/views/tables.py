@@ -237,7 +237,7 @@ class _Reader:
         }
         people = {key: Person(key, "", "", False, False, "", "", ()) for key in ids}
         for key, replica in replicas.items():
-            home_id = homes.get(key, replica["organisation_id"])
+            home_id = homes.get(key) or replica["organisation_id"]
             people[key] = _build_person(replica, home_id, teams, self._left_off_ids, today)
         return people
 
