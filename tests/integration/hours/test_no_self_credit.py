@@ -57,8 +57,6 @@ REFUSED = {
     "deciding a transfer": "own-transfer",
     "deciding about a star": "own-application",
     "revoking a certificate": "own-hours",
-    "my certificate with my ID number": "identity-ticket-invalid",
-    "a print with ID numbers": "identity-ticket-invalid",
 }
 """The problem type with which each of these routes refuses the volunteer."""
 NO_GAIN = {
@@ -87,6 +85,8 @@ NO_GAIN = {
     "printing certificates": "only states what is credited",
     "previewing certificates": "only reads",
     "previewing a print": "only reads",
+    "my certificate with my ID number": "only reads",
+    "a print with ID numbers": "only reads",
     "setting signatories": "changes no hours",
     "asking for a transfer": "moves who certifies, no minutes",
     "withdrawing a transfer": "only withdraws the caller's request",
