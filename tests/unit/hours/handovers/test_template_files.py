@@ -1,6 +1,8 @@
 """Varied templates are filled correctly or refused with the cause, and keep no example."""
 
+import io
 import re
+import zipfile
 from datetime import date, time
 from decimal import Decimal
 
@@ -164,6 +166,24 @@ def table_with(*rows, extra=lambda book, sheet: None) -> bytes:
         extra(book, sheet)
 
     return build(draw)
+
+
+def test_the_foots_own_rules_move_and_an_outdated_order_of_calculation_goes():
+    def add_rules(_, sheet):
+        sheet.data_validation("B3", {"validate": "list", "source": ["同意", "退回"]})
+        sheet.set_column("A:A", None, None, {"hidden": True})
+
+    data = table_with(HEADINGS, [], ["审核意见："], extra=add_rules)
+    link = '<Relationship Id="c" Type="x/calcChain" Target="calcChain.xml"/></Relationships>'
+    out = io.BytesIO(
+        forms.replace_in_part(data, "xl/_rels/workbook.xml.rels", "</Relationships>", link)
+    )
+    with zipfile.ZipFile(out, "a") as archive:
+        archive.writestr("xl/calcChain.xml", '<calcChain><c r="E3" i="1"/></calcChain>')
+    parts = read_parts(filled(out.getvalue(), 4))
+    assert 'sqref="B6"' in parts[SHEET]
+    assert 'hidden="1"' in parts[SHEET]
+    assert "calcChain" not in str(parts)
 
 
 def add_chart(book, sheet):
