@@ -306,7 +306,7 @@ def _add_writing_routes(routes: Blueprint, context: Context) -> None:
         """Publish the text as a public news item, or replace the item that it was published as."""
         view = load_view(bulletin_id, context)
         news_id = operations.publish_as_news(
-            view.bulletin, view.paper, body["photo_id"], current(), context=context
+            view.bulletin, view.paper, view.place_ids, body["photo_id"], current(), context=context
         )
         return {"news_id": news_id}
 

@@ -155,7 +155,13 @@ def delete_bulletin(bulletin_id: str, by: Identity, *, context: Context) -> None
 
 
 def publish_as_news(
-    bulletin: Bulletin, paper: Paper, photo_id: str | None, by: Identity, *, context: Context
+    bulletin: Bulletin,
+    paper: Paper,
+    place_ids: Sequence[str],
+    photo_id: str | None,
+    by: Identity,
+    *,
+    context: Context,
 ) -> str:
     """Publish the text, with one of its photos if chosen, and return the news item's id.
 
@@ -179,6 +185,7 @@ def publish_as_news(
         picture=stored["data"] if stored else b"",
         news_id=news_id if store.news.get(news_id) else None,
         key=news_id,
+        place_ids=place_ids,
     )
     write_news(message, by=by, context=context)
     if not stored:

@@ -1,5 +1,6 @@
 """Create, edit and withdraw news items, and replace default illustrations with uploads."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -24,6 +25,7 @@ class WriteNews:
 
     ``about`` is the picture's alternative text. ``news_id`` is given when editing.
     ``key`` is the id for a new item, if it is not to be derived from the command.
+    ``place_ids`` are the venues that it reveals; it is deleted if one becomes a shelter.
     """
 
     title: str
@@ -33,6 +35,7 @@ class WriteNews:
     picture: bytes = b""
     news_id: str | None = None
     key: str | None = None
+    place_ids: Sequence[str] | None = None
 
 
 def write_news(command: WriteNews, *, by: Identity, context: Context) -> str:
@@ -49,6 +52,8 @@ def write_news(command: WriteNews, *, by: Identity, context: Context) -> str:
     texts = {"title": command.title, "text": command.text, "about": command.about}
     shown_from = command.shown_from or before.get("shown_from", now)
     news = {**before, **texts, "shown_from": shown_from, "by": by.volunteer_id, "at": now}
+    if command.place_ids is not None:
+        news["place_ids"] = list(command.place_ids)
     store.save(news)
     if picture:
         store.set_picture(f"news/{news['_id']}", picture)

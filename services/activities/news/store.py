@@ -1,7 +1,7 @@
 """The ``news`` and ``pictures`` collections: content for the home page.
 
 news      _id, title, text, about (the picture's alt text), shown_from, taken_back (withdrawn),
-          organisation_id, organisation_path, by, at
+          organisation_id, organisation_path, by, at, and from a bulletin place_ids (its venues)
 pictures  _id, derived from place and data so that a URL always serves the same picture;
           place = "front" | "kind/<kind>" | "news/<id>" | "activity/<id>", unique;
           data: resized JPEG

@@ -1,4 +1,4 @@
-"""Replicate cases, and erase a shelter's location from its duties, activities and sign-ups."""
+"""Replicate cases, and erase a shelter's location from duties, activities, sign-ups and news."""
 
 from collections.abc import Sequence
 from functools import partial
@@ -8,7 +8,12 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.programme.domain.records import ActivityChanges
 from services.activities.programme.store.writer import Announcement
-from services.activities.shelters.store import revealing_ids, revealing_sign_ups, shelter_ids
+from services.activities.shelters.store import (
+    delete_revealing_news,
+    revealing_ids,
+    revealing_sign_ups,
+    shelter_ids,
+)
 from services.activities.sign_ups.store.changes import Change
 from shared.contracts.activity_fields import WITHHELD_ADDRESS, is_withheld
 from shared.replicas.volunteers import State
@@ -25,6 +30,7 @@ def erase_shelter_locations(*, context: Context) -> None:
     """Also a job, for a record that was being saved while its venue became a shelter."""
     store = context.store
     for key in shelter_ids(store.database):
+        delete_revealing_news(store.database, key)
         for collection, erase in (("duties", _erase_duty), ("activities", _erase_activity)):
             for record_id in revealing_ids(store.database, collection, key):
                 store.transaction(partial(erase, record_id, key, context))

@@ -13,6 +13,7 @@ _REVEALING = {"address": {"$ne": WITHHELD_ADDRESS}}
 _WITHHELD = {"address": WITHHELD_ADDRESS}
 INDEXES = {
     "cases": [IndexModel("address", name="shelters", partialFilterExpression=_WITHHELD)],
+    "news": [IndexModel("place_ids", name="at_venue", sparse=True)],
     "activities": [
         IndexModel("place_id", name="at_venue", partialFilterExpression={"place_id": {"$gt": ""}})
     ],
@@ -35,3 +36,10 @@ def revealing_ids(database: Db, collection: str, place_id: str) -> list[str]:
 def revealing_sign_ups(database: Db, activity_id: str, session: ClientSession) -> list[SignUp]:
     query = {"activity_id": activity_id, **_REVEALING}
     return cast(list[SignUp], [*database["sign_ups"].find(query, {"outbox": 0}, session=session)])
+
+
+def delete_revealing_news(database: Db, place_id: str) -> None:
+    """Delete the news items that were written from a venue's activities, their pictures first."""
+    for news_id in database["news"].distinct("_id", {"place_ids": place_id}):
+        database["pictures"].delete_many({"place": f"news/{news_id}"})
+        database["news"].delete_one({"_id": news_id})

@@ -64,7 +64,7 @@ def pages(context: Context) -> Pages:
         def publish() -> str:
             photo_id = form.load(BulletinNews())["photo_id"]
             return operations.publish_as_news(
-                view.bulletin, view.paper, photo_id, current(), context=context
+                view.bulletin, view.paper, view.place_ids, photo_id, current(), context=context
             )
 
         if not form.attempt(publish):

@@ -46,6 +46,13 @@ class BulletinView:
         return "year" in self.bulletin
 
     @property
+    def place_ids(self) -> list[str]:
+        """The venues that the text may name and the photos may show."""
+        open_subjects = [subject for subject in self.subjects if not subject.is_shelter]
+        keys = {row.get("place_id") for subject in open_subjects for row in subject.activities}
+        return sorted(filter(None, keys))
+
+    @property
     def shelter_ids(self) -> list[str]:
         return [subject.section_id for subject in self.subjects if subject.is_shelter]
 

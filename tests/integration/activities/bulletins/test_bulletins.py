@@ -244,6 +244,24 @@ def test_venue_that_becomes_a_shelter_leaves_no_trace_in_the_bulletin(service):
     assert checked.json["text"].endswith("讲了法律。")
 
 
+def test_venue_that_becomes_a_shelter_takes_its_news_item_off_the_site(service):
+    service.put_case(VENUE, "place", address="柳巷7号")
+    activity_id = log_activity(service, closed=False, place_id=VENUE, address="柳巷7号")
+    photo_id = add_photo(service, activity_id)
+    bulletin = start(service, activity_id)
+    news_id = call(service, "PUT", bulletin, "/news", {"photo_id": photo_id}).json["news_id"]
+    page = browser_for(service).get(f"/news/{news_id}")
+    assert "柳巷7号" in page.text
+
+    service.put_case(VENUE, "place", address=WITHHELD_ADDRESS, revision=2)
+
+    browser_for(service).get(f"/news/{news_id}", status=404)
+    browser_for(service).get(page.html.select_one("article img")["src"], status=404)
+    call(service, "PUT", bulletin, "/news", {})
+    service.put_case(VENUE, "place", address=WITHHELD_ADDRESS, revision=3)
+    assert "柳巷" not in browser_for(service).get(f"/news/{news_id}").text
+
+
 @pytest.mark.parametrize("reason", ["minor", "left off"])
 def test_protected_person_is_neither_named_nor_shown_unasked(service, reason):
     scenario = hold_activity(service, title="河道清洁", description="捡垃圾。", kind="环保")
