@@ -2,7 +2,6 @@
 
 from tests.simulation.feature import Feature
 from tests.simulation.features.duties import has_changed
-from tests.simulation.features.field_values import today
 from tests.simulation.violations import Violation
 
 feature = Feature()
@@ -10,13 +9,13 @@ feature = Feature()
 _SUMS = ("minutes", "back_minutes", "imported_minutes", "attendances")
 
 
-def _read_table(county, organisation_id, first, last, scope="hosted"):
-    query = f"organisation_id={organisation_id}&from={first}&to={last}&scope={scope}"
+def _read_table(county, organisation_id, year, scope):
+    query = f"organisation_id={organisation_id}&from={year}-01-01&to={year}-12-31&scope={scope}"
     return county.call(county.administrator, f"GET hours/by-person?{query}&group_by=village")
 
 
-def _read_ledger(county, organisation_id, first, last):
-    query = f"organisation_id={organisation_id}&from={first[:7]}&to={last[:7]}"
+def _read_ledger(county, organisation_id, year):
+    query = f"organisation_id={organisation_id}&from={year}-01&to={year}-12"
     return county.call(county.administrator, f"GET hours/totals?{query}")["total"]
 
 
@@ -30,20 +29,18 @@ def _compare(name, parts, ledger):
 
 @feature.check
 def tables_equal_the_ledger(county):
-    """Compare the last ten years, and for each town this year, with the issuing accounts."""
-    heads = county.db.hours["accounts"].find({"_id": {"$regex": "^chain:"}})
-    if not (blocks := list(heads)) or not has_changed(county, "hours by person", blocks):
+    """Compare each year's rows, villages and towns with the accounts that issued the hours."""
+    accounts = list(county.db.hours["accounts"].find({"month": {"$regex": "^2"}}))
+    if not accounts or not has_changed(county, "hours by person", accounts):
         return
     root_id = county.db.hours["organisations"].find_one({"parent_id": None})["_id"]
-    year = int(today(county)[:4])
-    decade = (f"{year - 9}-01-01", f"{year}-12-31")
-    ledger = _read_ledger(county, root_id, *decade)
-    for scope in ("hosted", "members"):
-        table = _read_table(county, root_id, *decade, scope)
-        yield from _compare("the total", [table["total"]], ledger)
-        for name in ("items", "groups", "units"):
-            yield from _compare(f"the {name}", table[name], ledger)
-    this_year = (f"{year}-01-01", f"{year}-12-31")
-    for unit in _read_table(county, root_id, *this_year)["units"]:
-        if unit["id"] != root_id:
-            yield from _compare("a town", [unit], _read_ledger(county, unit["id"], *this_year))
+    for year in sorted({account["month"][:4] for account in accounts}):
+        ledger = _read_ledger(county, root_id, year)
+        hosted = _read_table(county, root_id, year, "hosted")
+        for table in (hosted, _read_table(county, root_id, year, "members")):
+            yield from _compare("the total", [table["total"]], ledger)
+            for name in ("items", "groups", "units"):
+                yield from _compare(f"the {name}", table[name], ledger)
+        for unit in hosted["units"]:
+            if unit["id"] != root_id and unit["people"]:
+                yield from _compare("a town", [unit], _read_ledger(county, unit["id"], year))
