@@ -6,7 +6,7 @@ python -m tests.benchmarks.hours_by_person [--people 10000] [--cpu]
 import statistics
 import time
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from random import Random
 
@@ -23,6 +23,7 @@ from services.hours.person_totals.views.labels import format_hours
 from services.hours.rules.domain.values import Rules
 from services.hours.statistics.store.counts import LedgerCounts
 from services.hours.store import Store
+from shared.garbage_collection import freeze_loaded_objects
 from shared.hour_counting import Count
 from shared.ids import id_from
 from shared.pages import cookies
@@ -117,9 +118,8 @@ def plant_ledger(database: Db, count: int) -> Counter[str]:
     return totals
 
 
-def cpu_seconds() -> float:
+def cpu_seconds(processes: Sequence[Process]) -> float:
     """Return the CPU time of this process and MongoDB, which a busy machine hardly changes."""
-    processes = [Process(), *Process().children(recursive=True)]
     return sum(sum(process.cpu_times()[:2]) for process in processes)
 
 
@@ -140,6 +140,7 @@ def run(uri: str, count: int, clock: Callable[[], float]) -> Iterator[Row]:
     plant_people(store, count)
     totals = plant_ledger(store.database, count)
     client = wsgi.create(settings, own=SETTINGS).test_client()
+    freeze_loaded_objects()  # as a web process does
     user = Identity(id_from("person", "0"), "", (Grant("coordinator", f"/{COUNTY}/"),))
     client.set_cookie(cookies.SESSION, sign(user, private_key, at=system_clock(), minutes=60))
     for title, (period, url) in _READS.items():
@@ -160,7 +161,8 @@ def run(uri: str, count: int, clock: Callable[[], float]) -> Iterator[Row]:
 def main(count: int, cpu: bool, publish: bool) -> None:
     check_publishable(publish, full_size=count == FULL_SIZE and not cpu)
     with temporary_mongo(durable=False) as uri:
-        rows = list(run(uri, count, cpu_seconds if cpu else time.perf_counter))
+        cpu_clock = partial(cpu_seconds, [Process(), *Process().children(recursive=True)])
+        rows = list(run(uri, count, cpu_clock if cpu else time.perf_counter))
     report_feature("hours_by_person", rows, publish=publish)
     raise SystemExit(any(map(is_missed, rows)))
 

@@ -19,6 +19,12 @@ class EntrySums:
         self._first = str(days.first)
         self._last = str(days.last)
         self._is_last_year = is_last_year
+        self._earlier: set[str] = set()
+        self._other_months = tuple(
+            f"attendances|{month:02}"
+            for month in range(1, 13)
+            if not days.first.month <= month <= days.last.month
+        )
         self._whole, self._cut = split_imprecise_dates(days)
         self._whole_in_year, self._cut_by_year = split_imprecise_dates(year_so_far(days))
 
@@ -27,6 +33,11 @@ class EntrySums:
         sums = Sums()
         credits_: dict[str, int] = {}
         for entry, amount in entries.items():
+            if entry in self._earlier:  # most entries of a year, and the same for everyone
+                sums.year_minutes += amount
+                continue
+            if entry.startswith(self._other_months):
+                continue
             name, slot, thing = entry.split("|")
             if name == "attendances":
                 if self._start <= int(thing.rpartition(":")[2]) < self._end:
@@ -35,6 +46,8 @@ class EntrySums:
                 self._add_imported(sums, slot, thing, amount)
             elif name == DATED:
                 self._add_served(sums, slot, int(thing), amount)
+                if slot == "minutes" and int(thing) < self._start:
+                    self._earlier.add(entry)
         sums.attendances += sum(net > 0 for net in credits_.values())
         if not self._is_last_year:
             sums.year_minutes = 0

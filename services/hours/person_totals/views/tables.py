@@ -31,6 +31,7 @@ from services.hours.person_totals.domain.table import (
 )
 from services.hours.person_totals.store import Part, Selection
 from services.hours.statistics.domain.counts import Amounts, combine
+from shared.garbage_collection import collecting_rarely
 from shared.people.shared_names import is_left_off, may_be_named
 from shared.security.auth import Identity
 from shared.storage.mongo import Document, one_snapshot
@@ -90,6 +91,7 @@ class Tables:
         return unit.tree.root_id != self.tree.root_id and unit.tree.root.get("status") == "active"
 
 
+@collecting_rarely()
 def read_tables(
     organisation_id: str,
     days: DateRange | None,
