@@ -19,9 +19,9 @@ from services.hours.person_totals.domain.table import (
 from services.hours.person_totals.views import labels
 from services.hours.person_totals.views.labels import format_hours
 from services.hours.person_totals.views.tables import Tables
-from shared.garbage_collection import collecting_rarely
 from shared.pages.words import full_date, t
 from shared.people.namesakes import Namesakes
+from shared.precedence import giving_way
 
 _CLOSING_LINES = 3
 
@@ -54,7 +54,7 @@ class Paper:
         return max(0, len(self.lines) - _CLOSING_LINES)
 
 
-@collecting_rarely()
+@giving_way()
 def build_papers(
     tables: Tables, grouping: Grouping | None, *, by_unit: bool, context: Context
 ) -> list[Paper]:

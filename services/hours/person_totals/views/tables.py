@@ -31,8 +31,8 @@ from services.hours.person_totals.domain.table import (
 )
 from services.hours.person_totals.store import Part, Selection
 from services.hours.statistics.domain.counts import Amounts, combine
-from shared.garbage_collection import collecting_rarely
 from shared.people.shared_names import is_left_off, may_be_named
+from shared.precedence import giving_way
 from shared.security.auth import Identity
 from shared.storage.mongo import Document, one_snapshot
 from shared.time.births import age_of
@@ -91,7 +91,7 @@ class Tables:
         return unit.tree.root_id != self.tree.root_id and unit.tree.root.get("status") == "active"
 
 
-@collecting_rarely()
+@giving_way()
 def read_tables(
     organisation_id: str,
     days: DateRange | None,

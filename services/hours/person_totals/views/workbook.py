@@ -15,7 +15,6 @@ from typing import TYPE_CHECKING
 from services.hours.certificates.domain.period import DateRange
 from services.hours.person_totals.domain.periods import period_key
 from services.hours.person_totals.views.papers import Line, Paper
-from shared.garbage_collection import collecting_rarely
 from shared.pages.words import t
 from shared.parsing.text import clean_text
 from shared.precedence import giving_way
@@ -44,7 +43,6 @@ def file_name(papers: Sequence[Paper], days: DateRange) -> FileName:
 
 
 @giving_way()
-@collecting_rarely()
 def write_workbook(papers: Sequence[Paper], today: date) -> bytes:
     """Write a sheet for each paper. The same papers give the same bytes all day."""
     out = io.BytesIO()
