@@ -1,5 +1,8 @@
 """Exact: the table of hours by person has the ledger's total, whatever happened to its people."""
 
+from unittest.mock import patch
+
+from services.hours.person_totals import api
 from tests.simulation.feature import Feature
 from tests.simulation.features.duties import has_changed
 from tests.simulation.violations import Violation
@@ -11,7 +14,9 @@ _SUMS = ("minutes", "back_minutes", "imported_minutes", "attendances")
 
 def _read_table(county, organisation_id, year, scope):
     query = f"organisation_id={organisation_id}&from={year}-01-01&to={year}-12-31&scope={scope}"
-    return county.call(county.administrator, f"GET hours/by-person?{query}&group_by=village")
+    # A check must write nothing, and the route would enter this read in everybody's access log.
+    with patch.object(api, "log_rows"):
+        return county.call(county.administrator, f"GET hours/by-person?{query}&group_by=village")
 
 
 def _read_ledger(county, organisation_id, year):
