@@ -96,6 +96,12 @@ def test_download_and_erasure_tell_her_own_row_from_one_that_mentions_her(regist
     county.browser("County").get(register.url).click(href=own[-24:])
 
 
+def test_a_deleted_account_cannot_be_linked_afterwards(register, county):
+    person = register.add_person("王芳")
+    county.database.people.update_one({"_id": person}, {"$set": {"closed": "erased"}})
+    assert problem(register.post(c6=person)) == "unknown-person"
+
+
 def test_erasure_leaves_no_digest_that_would_confirm_a_guess(register, county):
     person, rows = register.add_person("王芳"), county.database.custom_rows
     register.add("王芳", c5="住东街", c6=person)
