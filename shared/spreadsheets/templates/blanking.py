@@ -13,6 +13,7 @@ from shared.spreadsheets.templates.book import WORKBOOK, Book, Worksheet
 from shared.spreadsheets.templates.csv_file import CsvFile
 from shared.spreadsheets.templates.errors import MAX_MEGABYTES, too_large, unusable
 from shared.spreadsheets.templates.filling import fill
+from shared.spreadsheets.templates.first_row import skip_uncounted_rows
 from shared.spreadsheets.templates.layout import (
     Layout,
     SheetText,
@@ -159,6 +160,7 @@ def _blank_workbook(name: str, book: Book, vocabulary: Vocabulary, hints: Hints)
             removed += len(own.example_rows)
         if is_target:
             _prepare_body(sheet, table)
+            skip_uncounted_rows(book, sheet, table)
     remove_traces(book)
     return Blank("xlsx", book.to_bytes(), _masked(table.layout), removed, book.size)
 

@@ -90,6 +90,20 @@ class Growth:
         return _replace_areas(formula, adjust_area)
 
 
+def list_areas(formula: str, own_sheet: str, sheet: str) -> list[Merge]:
+    """Return the ranges of ``sheet`` that a formula of the sheet ``own_sheet`` refers to."""
+    areas = []
+
+    def collect(named_sheet: str, text: str) -> str:
+        area = parse_area(text)
+        if area and (named_sheet or own_sheet).casefold() == sheet.casefold():
+            areas.append(area)
+        return text
+
+    _replace_areas(formula, collect)
+    return areas
+
+
 def _replace_areas(formula: str, change: Callable[[str, str], str]) -> str:
     """Replace each reference by ``change(sheet, area)``; the sheet is empty if it is not named."""
 

@@ -83,6 +83,36 @@ def test_the_table_is_found_and_filled_without_its_examples(name):
         assert named == list(range(first_row, first_row + count))
 
 
+@pytest.mark.parametrize(
+    ("formulas", "first_row"),
+    [
+        ({"时长!E6": "=SUM(E3:E5)"}, 3),
+        ({"汇总!A1": "=SUM(时长!E3:E99)"}, 3),
+        ({"时长!A3": "=ROW()-2", "时长!A4": "=ROW()-2"}, 3),
+        ({"时长!E6": "=SUM(E2:E5)"}, 2),
+        ({"时长!A3": "=A2+1", "时长!A4": "=A3+1"}, 2),
+        ({"汇总!A1": "=SUM(E3:E99)"}, 2),
+    ],
+)
+def test_nobody_goes_into_an_examples_row_that_the_formulas_leave_out(formulas, first_row):
+    def draw(book):
+        sheets = {name: book.add_worksheet(name) for name in ("时长", "汇总")}
+        sheets["时长"].write_row("A1", HEADINGS)
+        sheets["时长"].write_row("A2", EXAMPLE)
+        sheets["时长"].write("A6", "合计")
+        for address, formula in formulas.items():
+            name, _, cell = address.partition("!")
+            sheets[name].write_formula(cell, formula)
+
+    data = filled(build(draw), 7)
+
+    rows = read_rows(data, "时长")
+    named = [number for number, cells in rows.items() if "王秀英" in cells]
+    assert named == list(range(first_row, first_row + 7))
+    assert rows[first_row + 7][4] == "17.5"
+    assert ('hidden="1"' in read_parts(data)[SHEET]) == (first_row == 3)
+
+
 def test_the_foot_moves_down_with_its_total_merges_picture_and_print_area():
     data = filled(forms.county_form(), 15)
     rows = read_rows(data)
