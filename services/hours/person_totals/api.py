@@ -68,7 +68,11 @@ class ServiceSums(Schema):
     minutes = fields.Integer()
     back_minutes = fields.Integer()
     imported_minutes = fields.Integer()
-    year_minutes = fields.Integer(metadata={"description": "From 1 January to the period's end."})
+    year_minutes = fields.Integer(
+        metadata={
+            "description": "From 1 January to the period's end. A total is the whole office's."
+        }
+    )
 
 
 class PersonTotal(ServiceSums):
@@ -203,4 +207,4 @@ def _serialise_group(group: Group) -> JsonDict:
 
 
 def _serialise_total(table: Table) -> JsonDict:
-    return {"people": len(table.rows), **asdict(table.total)}
+    return {"people": len(table.rows), **asdict(table.everyone)}

@@ -94,14 +94,19 @@ def _render_figures(home: Document, by: Identity, week: Markup, context: Context
     if numbers.is_empty:
         return ""
     href = f"{HREF}?organisation_id={home['_id']}&year={year}"
+    month = f"period={context.today:%Y-%m}&scope=hosted"
+    table_href = f"/office/reports?organisation_id={home['_id']}&{month}"
     return render_template(
         "overview/today_figures.html",
         organisation=home,
         is_whole_scope=all(path.startswith(home["path"]) for path in by.paths("organiser")),
         stats=[
-            _month_stat("hours", t("本月时长", "Hours this month"), numbers.hours, href),
+            _month_stat("hours", t("本月时长", "Hours this month"), numbers.hours, table_href),
             _month_stat(
-                "volunteers", t("本月参与志愿者", "Active volunteers"), numbers.volunteers, href
+                "volunteers",
+                t("本月参与志愿者", "Active volunteers"),
+                numbers.volunteers,
+                f"{href}#volunteers",
             ),
         ],
         week=week,
@@ -122,7 +127,7 @@ def _describe_period(year: int, today: date) -> str:
 def _month_stat(name: str, label: str, figure: MonthFigure, href: str) -> Stat:
     note, change = compare(name, figure.comparison, t("上年同期", "last year"))
     value = format_headline(name, figure.comparison["current"])
-    return Stat(label, value, note, f"{href}#{name}", change, figure.trend)
+    return Stat(label, value, note, href, change, figure.trend)
 
 
 def _plan_stat(plan: PlanProgress, organisation_id: str, year: int) -> Stat:

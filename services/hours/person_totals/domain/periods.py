@@ -20,16 +20,22 @@ _DAY = timedelta(days=1)
 
 
 class TablePeriodInvalid(Invalid):
-    """Raised when the period is unreadable, reversed or too long."""
+    zh = "{cause_zh}"
+    en = "{cause_en}"
 
-    zh = "请填写开始和结束日期：结束日期不能早于开始日期，最长{years}年。"
-    en = "Enter a first and a last day, in that order and at most {years} years apart."
+
+def _refuse(zh: str, en: str) -> TablePeriodInvalid:
+    return TablePeriodInvalid(field="to", cause_zh=zh, cause_en=en)
 
 
 def checked_period(first: date, last: date) -> DateRange:
     """Return the period. Raises TablePeriodInvalid."""
-    if not EARLIEST <= first <= last <= LATEST or first <= years_before(last, MAX_YEARS):
-        raise TablePeriodInvalid(field="to", years=MAX_YEARS)
+    if last < first:
+        raise _refuse("结束日期早于开始日期，请检查。", "The last day is before the first day.")
+    if first < EARLIEST or last > LATEST:
+        raise _refuse("年份有误，请检查。", "Check the year of both days.")
+    if first <= years_before(last, MAX_YEARS):
+        raise _refuse(f"期间最长{MAX_YEARS}年。", f"Choose at most {MAX_YEARS} years.")
     return DateRange(first, last)
 
 
@@ -43,7 +49,10 @@ def parse_period(key: str) -> DateRange:
         start, _, end = key.partition("_")
         return checked_period(date.fromisoformat(start), date.fromisoformat(end))
     except ValueError:
-        raise TablePeriodInvalid(field="to", years=MAX_YEARS) from None
+        raise _refuse(
+            "请填写开始和结束日期，格式如 2026-11-01。",
+            "Enter a first and a last day, such as 2026-11-01.",
+        ) from None
 
 
 def period_key(days: DateRange) -> str:

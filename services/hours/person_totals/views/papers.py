@@ -32,7 +32,7 @@ class Line(NamedTuple):
     number: int | str
     texts: Sequence[str]
     sums: Sums
-    kind: Literal["row", "subtotal", "total"] = "row"
+    kind: Literal["row", "others", "subtotal", "total"] = "row"
     row: Row | None = None
 
 
@@ -79,8 +79,15 @@ class PaperWriter:
             headings.append(t("服务队", "Team"))
         if table.tree.has_villages:
             headings.append(t("所在村", "Village"))
-        people = [labels.count_people(len(table.rows)), *("" for _ in headings[1:])]
-        lines = [*self._list_people(table), Line(t("合计", "Total"), people, table.total, "total")]
+        blanks = ["" for _ in headings[1:]]
+        lines = list(self._list_people(table))
+        # Without this line, the column of the year would not add up to the office's own figure.
+        other_minutes = table.everyone.year_minutes - table.total.year_minutes
+        if lines and other_minutes:
+            texts = [t("本期未服务的人员", "Others this year"), *blanks]
+            lines.append(Line("", texts, Sums(year_minutes=other_minutes), "others"))
+        people = [labels.count_people(len(table.rows)), *blanks]
+        lines.append(Line(t("合计", "Total"), people, table.everyone, "total"))
         is_shared = self._grouping == "team" and any(len(row.teams) > 1 for row in table.rows)
         notes = [] if is_shared else _explain_rounding(lines)
         if is_shared:
@@ -172,7 +179,7 @@ class PaperWriter:
             title=(t("{}{}", "{}, {}").format(name, labels.period_label(days)), subject),
             headings=[t("序号", "No."), *headings, *figures],
             lines=lines,
-            notes=[*self._describe_total(table, lines[-1].sums), *notes],
+            notes=[*self._describe_total(lines[-1].sums), *notes],
             above=(
                 t("填报单位（盖章）：", "Organisation (seal):"),
                 t("单位：次、小时", "In hours"),
@@ -184,7 +191,7 @@ class PaperWriter:
             ),
         )
 
-    def _describe_total(self, table: Table, total: Sums) -> Iterator[str]:
+    def _describe_total(self, total: Sums) -> Iterator[str]:
         today = self._context.today
         if self._tables.days.first <= today < self._tables.days.last:
             yield t("数据截至{}。", "As of {}.").format(full_date(today))
@@ -203,11 +210,6 @@ class PaperWriter:
                 total.notice_due.astimezone(self._context.zone) - timedelta(minutes=1)
             ).date()
             yield t("公示至{}。", "On public notice until {}.").format(full_date(last_day))
-        if table.rows and table.everyone.year_minutes != total.year_minutes:
-            yield t(
-                "加上本期未参加服务的人员，年度累计共{}小时。",
-                "With those who did not serve in this period, the year so far has {} hours.",
-            ).format(format_hours(table.everyone.year_minutes))
 
 
 def _explain_rounding(lines: Sequence[Line]) -> list[str]:
@@ -215,7 +217,7 @@ def _explain_rounding(lines: Sequence[Line]) -> list[str]:
     group: list[Sums] = []
     rows: list[Sums] = []
     for line in lines:
-        if line.kind == "row":
+        if line.kind in ("row", "others"):
             group.append(line.sums)
             rows.append(line.sums)
         elif _adds_up(rows if line.kind == "total" else group, line.sums):

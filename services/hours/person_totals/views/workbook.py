@@ -131,8 +131,9 @@ class _SheetWriter:
         texts = [clean_text(text) for text in line.texts]
         lines = max(map(_count_lines, texts, self._text_widths))
         row = self._add_row(lines * _TEXT_HEIGHT + _PADDING)
-        cell = self._cells[line.kind != "row"]
-        hours = self._hours[line.kind != "row"]
+        is_bold = line.kind in ("subtotal", "total")
+        cell = self._cells[is_bold]
+        hours = self._hours[is_bold]
         if isinstance(line.number, str):
             sheet.write_string(row, 0, line.number, cell)
         else:

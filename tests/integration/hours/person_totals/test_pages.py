@@ -49,6 +49,8 @@ def test_typed_days_replace_the_period_and_bad_ones_are_explained(town):
     refused = form.submit(status=422)
     assert "请填写开始和结束日期" in refused.html.select_one("#trouble").text
     form = find_form(refused, "period", "from")
+    form["to"] = "2026-04-25"
+    assert "结束日期早于开始日期" in form.submit(status=422).html.select_one("#trouble").text
     form["to"] = "2026-05-25"
     paper = form.submit().click("打印统计表")
     assert "2026年4月26日至2026年5月25日" in paper.html.select_one(".hours-paper h2").text

@@ -42,7 +42,10 @@ def test_hours_hosted_by_the_town_are_grouped_by_the_volunteers_own_villages(tow
         ("西山村妇联", 148),
         ("Elsewhere", 148),
     ]
-    assert "年度累计共14.8小时" in town.open("/paper", "period=2026-05").text
+    paper = town.open("/paper", "period=2026-05").html
+    assert paper.select_one(".others-line").text.split() == ["本期未服务的人员", "0", "0.0", "2.5"]
+    assert paper.select_one(".total-line").text.split()[-1] == "14.8"
+    assert table["total"]["year_minutes"] == 888
     path = f"hours/totals?organisation_id={TOWN}&from=2026-05&to=2026-05"
     ledger = town.site.request("GET", path, by=town.site.approver).json["total"]
     assert pick([table["total"]], *ledger) == [tuple(ledger.values())]

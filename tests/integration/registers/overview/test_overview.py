@@ -153,5 +153,6 @@ def test_todays_figures_appear_once_there_are_hours(app, visitor, deliver):
         "Hours this month 2 up 100% on last year (1)",
         "Active volunteers 2 up 1 on last year (1)",
     ]
+    assert browser.get(path).html.select("a[href^='/office/reports?'][href*='period=2026-']")
     notes = browser.get(path.replace("=en", "=zh")).html.select(".stat-note")
     assert [note.text.strip() for note in notes] == ["同比增长100%", "同比增加1人"]
