@@ -6,6 +6,12 @@ from shared.pages import Bilingual
 
 def describe_sent_message(recipients: int, unreachable: int) -> Bilingual:
     """Say how many people got the message, and what to do about those who cannot read it."""
+    if unreachable == recipients:
+        return Bilingual(
+            "消息已保存，但接收人都没有账号，看不到站内消息。请复制内容，用微信转告。",
+            "The message is saved, but no recipient has an account to read it in. "
+            "Copy the text and send it by WeChat.",
+        )
     zh = f"消息已发给{recipients}人。"
     en = agree(f"Message sent to {recipients} [person|people].", recipients)
     if unreachable:

@@ -5,6 +5,7 @@ from typing import Any
 
 import pytest
 
+from shared.office.group_messages import describe_sent_message
 from tests.integration.activities.browsers import (
     browser_for,
     form_posting_to,
@@ -138,3 +139,8 @@ def test_a_message_counts_who_has_no_account_and_offers_its_text(service, activi
     assert "其中1人没有账号" in main_text(sent)
     assert sent.html.select_one("#sent [data-copy]")["data-copy"] == TEXT
     assert send(service, activity).json["unreachable"] == 1
+
+
+def test_a_message_that_nobody_can_read_is_not_called_sent():
+    assert "已发给" not in describe_sent_message(3, unreachable=3).zh
+    assert "已发给3人" in describe_sent_message(3, unreachable=2).zh
