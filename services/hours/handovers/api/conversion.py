@@ -101,8 +101,11 @@ def file_response(handover_id: str, identity_ticket: str | None, context: Contex
     )
     first = contents.handover["first_date"]
     last = contents.handover["last_date"]
+    period = first if first == last else f"{first}至{last}"
+    made_at = f"{contents.handover['at'].astimezone(context.zone):%m%d-%H%M}"
     name = FileName(
-        f"{contents.template['name']}-{first}至{last}", f"hours-{first}-{last}.{file.extension}"
+        f"{contents.template['name']}-{period}（{made_at}报送）",
+        f"hours-{first}-{last}-made-{made_at}.{file.extension}",
     )
     response = serve_file(file.content, MEDIA_TYPES[file.extension], name)
     response.content_type = MEDIA_TYPES[file.extension]  # a CSV file keeps its template's encoding

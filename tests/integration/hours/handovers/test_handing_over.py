@@ -294,7 +294,7 @@ def test_id_numbers_take_an_administrator_through_their_release(office_site, ser
     serve(service, "second", volunteer_id=FILER)
     page = set_up_on_pages(office_site.open(), form_templates.plain())
     assert "李无证 (2.47 h)" in page.html.select_one("#waiting").text
-    assert "an administrator must export it" in page.text
+    assert "only an administrator can download it" in page.text
     browser = office_site.open(grants=ADMINISTRATOR)
     form = form_to(browser.get(page.request.path), RELEASE_URL)
     assert form["volunteer_ids"].value == VOLUNTEER
