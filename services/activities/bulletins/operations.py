@@ -12,9 +12,9 @@ from services.activities.bulletins.domain.records import (
     NotUnderIssuer,
     Paper,
     TooLongForNews,
+    edit_choices,
     house_style,
     news_id_of,
-    with_changes,
 )
 from services.activities.context import Context
 from services.activities.news.domain import MAX_ABOUT, MAX_TEXT, MAX_TITLE
@@ -114,18 +114,15 @@ def save_bulletin(
     is_issued = "year" in bulletin
     if is_retry(bulletin) or (is_issued and not changes):
         return
-    choices = with_changes(bulletin["choices"], changes)
+    choices = edit_choices(bulletin, changes)
     fields: Document = {"choices": choices, "shelter_ids": [*shelter_ids]}
-    if is_issued:
-        choices.setdefault("number", bulletin["choices"]["number"])
-        choices.setdefault("issued_on", bulletin["choices"]["issued_on"])
-    elif issue:
+    if not (is_issued or issue):
+        bulletins.update(bulletin, fields)
+        return
+    if not is_issued:
         choices = house_style(bulletins.get_latest(bulletin["organisation_id"])) | choices
         choices.setdefault("issued_on", context.today.isoformat())
         fields["issued_by"] = by.volunteer_id
-    else:
-        bulletins.update(bulletin, fields)
-        return
     _save_numbered(bulletin, choices, fields, context)
 
 
@@ -167,29 +164,52 @@ def publish_as_news(
 
     Publishing again replaces that item. Raises OutOfScope, TooLongForNews, NotInBulletin.
     """
+    by.must_reach("coordinator", bulletin["organisation_path"])
+    if not is_retry(bulletin):
+        message = prepare_news(bulletin, paper, place_ids, photo_id, by, context=context)
+        publish_prepared_news(bulletin, message, by, context=context)
+    return news_id_of(bulletin)
+
+
+def prepare_news(
+    bulletin: Bulletin,
+    paper: Paper,
+    place_ids: Sequence[str],
+    photo_id: str | None,
+    by: Identity,
+    *,
+    context: Context,
+) -> WriteNews:
+    """Check a publication without writing. Raises OutOfScope, TooLongForNews, NotInBulletin."""
     store = context.store
     by.must_reach("coordinator", bulletin["organisation_path"])
     news_id = news_id_of(bulletin)
-    if is_retry(bulletin):
-        return news_id
+    if published := store.news.get(news_id):
+        by.must_reach("coordinator", published["organisation_path"])
     if len(paper.headline) > MAX_TITLE or len(paper.body) > MAX_TEXT:
         raise TooLongForNews(title=MAX_TITLE, text=MAX_TEXT)
     photo = next((photo for photo in paper.photos if photo.photo_id == photo_id), None)
     stored = store.photos.get(photo.activity_id, photo.photo_id) if photo else None
     if photo_id and not stored:
         raise NotInBulletin(field="photo_id")
-    message = WriteNews(
+    return WriteNews(
         title=paper.headline,
         text=paper.body,
         about=photo.caption[:MAX_ABOUT] if photo else "",
         picture=stored["data"] if stored else b"",
-        news_id=news_id if store.news.get(news_id) else None,
+        news_id=news_id if published else None,
         key=news_id,
         place_ids=place_ids,
     )
-    write_news(message, by=by, context=context)
-    if not stored:
-        store.news.set_picture(f"news/{news_id}", None)
+
+
+def publish_prepared_news(
+    bulletin: Bulletin, message: WriteNews, by: Identity, *, context: Context
+) -> str:
+    """Publish the result of ``prepare_news`` and return the news item's id."""
+    news_id = write_news(message, by=by, context=context)
+    if not message.picture:
+        context.store.news.set_picture(f"news/{news_id}", None)
     set_news_withdrawn(news_id, False, by=by, context=context)
-    store.bulletins.note_command(bulletin["_id"])
+    context.store.bulletins.note_command(bulletin["_id"])
     return news_id

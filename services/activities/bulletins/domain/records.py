@@ -108,6 +108,15 @@ def with_changes(choices: Choices, changes: Mapping[str, Any]) -> Choices:
     return cast(Choices, {name: value for name, value in merged.items() if value is not None})
 
 
+def edit_choices(bulletin: Bulletin, changes: Mapping[str, Any]) -> Choices:
+    """Return a bulletin's choices after an edit. An issued one always has a number and a date."""
+    choices = with_changes(bulletin["choices"], changes)
+    if "year" in bulletin:
+        choices.setdefault("number", bulletin["choices"]["number"])
+        choices.setdefault("issued_on", bulletin["choices"]["issued_on"])
+    return choices
+
+
 def house_style(latest: Bulletin | None) -> Choices:
     """Return the choices that a new bulletin takes over from the organisation's latest."""
     choices: Mapping[str, Any] = latest["choices"] if latest else {}
@@ -157,8 +166,8 @@ class BulletinNotIssued(Conflict):
 class NotInBulletin(Invalid):
     """Raised for a photo or section that the bulletin does not offer."""
 
-    zh = "所选照片或活动不能用于这份简报，可能已被删除。"
-    en = "That photo or activity is not available for this bulletin. It may have been deleted."
+    zh = "所选照片或活动不能用于这份简报，可能没有勾选，或已被删除。"
+    en = "That photo or activity is not in this bulletin. It may be unticked or deleted."
 
 
 class TooLongForNews(Invalid):

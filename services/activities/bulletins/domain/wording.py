@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import Protocol
 
 from services.activities.bulletins.domain import titles
@@ -14,6 +15,8 @@ _NAMED_TITLES = 3
 _MIN_FROM_ONE_VILLAGE = 3  # the village of fewer people would nearly name them
 _FEDERATION = re.compile("(?:妇联|妇女联合会)$")
 _GOODS_WITH_UNIT = re.compile(r"(.+?) ?[(（]([份本册袋箱件套个张盒桶瓶斤条台包只双]|公斤)[)）]")
+_ENGLISH_GOODS_WITH_UNIT = re.compile(r"(.+?) ?\((bag|bottle|box|pack|pair|set)(?:e?s)?\)")
+_ENGLISH_PLURAL = re.compile(r"[A-Za-z][A-Za-z -]*[^su ]s")
 
 
 class Wording(Protocol):
@@ -95,7 +98,8 @@ class Chinese:
             subject = occasions[0].host
         names = dict.fromkeys(titles.tidy_title(row.title, row.host) for row in occasions)
         examples = "、".join(map(titles.quote, [*names][:_NAMED_TITLES])).replace("”、“", "”“")
-        predicate = f"开展了{examples}等{len(occasions)}项活动"
+        link = "等" if len(names) > _NAMED_TITLES else "共"
+        predicate = f"开展了{examples}{link}{len(occasions)}项活动"
         return self._sentence([word_span(_months(occasions), year, "zh"), subject + predicate])
 
     def figures(self, turnout: Turnout, volunteers: Volunteers, host: str) -> str:
@@ -186,8 +190,14 @@ class English:
         subject = f"{issuer} and its branches" if issuer in hosts else f"{issuer}'s branches"
         if len(hosts) == 1:
             subject = occasions[0].host
-        examples = _and([*dict.fromkeys(map(self._title, occasions))][:_NAMED_TITLES])
-        sentence = f"{subject} held the {len(occasions)} activities below, including {examples}"
+        names = [*dict.fromkeys(map(self._title, occasions))]
+        count = f"{len(occasions)} activities"
+        if len(names) > _NAMED_TITLES:
+            sentence = f"{subject} held {count}, including {_and(names[:_NAMED_TITLES])}"
+        elif len(names) < len(occasions):  # some have the same title
+            sentence = f"{subject} held {_and(names)}, {count} in all"
+        else:
+            sentence = f"{subject} held {count}: {_and(names)}"
         return self._dated(word_span(_months(occasions), year, "en"), sentence)
 
     def figures(self, turnout: Turnout, volunteers: Volunteers, host: str) -> str:
@@ -200,14 +210,14 @@ class English:
             hours = _hours(turnout.minutes)
             served = f" and served {hours} {agree('hour[s]', float(hours))}" if hours else ""
             sentences.append(f"In all, {people}{served}.")
-        given = [f"{name} ({count:,})" for name, count in turnout.goods.items()]
+        given = [self._goods(name, count) for name, count in turnout.goods.items()]
         if turnout.fen:
             given.append(f"{_yuan(turnout.fen)} yuan")
         results = [f"reached {_count(turnout.guests, '[person|people]')}"] if turnout.guests else []
         if given:
-            results.append(f"distributed {_and(given)}")
+            results.append(f"handed out {_and(given)}")
         if results:
-            sentences.append(f"The work {' and '.join(results)}.")
+            sentences.append(f"The team {' and '.join(results)}.")
         return "".join(f" {sentence}" for sentence in sentences)
 
     def _volunteers(self, turnout: Turnout, volunteers: Volunteers, host: str) -> str:
@@ -221,11 +231,29 @@ class English:
         people = _count(len(turnout.volunteer_ids), "volunteer[s]")
         return f"{people} from {origin} took part" if origin else f"{people} took part"
 
+    def _goods(self, name: str, count: int) -> str:
+        """Write 756 leaflets, 5 bags of rice for "rice (bags)", or else 5 units of rice."""
+        if match := _ENGLISH_GOODS_WITH_UNIT.fullmatch(name):
+            unit = "[box|boxes]" if match[2] == "box" else f"{match[2]}[s]"
+            return f"{_count(count, unit)} of {match[1]}"
+        if count > 1 and _ENGLISH_PLURAL.fullmatch(name):
+            return f"{count:,} {name}"
+        return f"{_count(count, 'unit[s]')} of {name}"
+
     def _title(self, occasion: Occasion) -> str:
         return occasion.title if '"' in occasion.title else titles.quote(occasion.title)
 
     def _dated(self, dates: str, sentence: str) -> str:
         return f"{dates}, {sentence}." if dates else f"{sentence}."
+
+
+def word_overall_figures(
+    wording: Wording, turnout: Turnout, volunteers: Volunteers, issuer: str
+) -> str:
+    """Sum up several activities: the volunteers and their work first, then the learners."""
+    work = replace(turnout, learner_ids=frozenset())
+    lessons = Turnout(learner_ids=turnout.learner_ids)
+    return "".join(wording.figures(part, volunteers, issuer) for part in (work, lessons))
 
 
 def get_wording(language: str) -> Wording:

@@ -9,15 +9,23 @@ from services.activities.bulletins.api import BulletinNews, docx_response, load_
 from services.activities.bulletins.domain.records import news_id_of
 from services.activities.bulletins.pages.form import build_form, read_changes
 from services.activities.bulletins.pages.listing import LIST_URL
-from services.activities.bulletins.views.bulletin import BulletinView
+from services.activities.bulletins.views.bulletin import BulletinView, load_bulletin
 from services.activities.bulletins.views.notes import Note
 from services.activities.context import Context
 from services.activities.programme.domain.lifecycle import is_archive_editable
-from shared.pages import EditForm, Form, Pages, Undo, done, show, t
+from shared.pages import EditForm, Pages, Undo, done, show, t
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 
 _WARNINGS = ("shelter", "children", "protected_person", "names", "numbers", "dropped")
+_SUPPLIED_IN_FORM = ("no_summary", "no_captions")
+
+
+class Link(NamedTuple):
+    """A label and its URL, which is empty if there is nothing to open."""
+
+    label: str
+    href: str
 
 
 class Remark(NamedTuple):
@@ -25,7 +33,8 @@ class Remark(NamedTuple):
 
     text: str
     is_warning: bool
-    links: list[tuple[str, str]]  # a label and its URL, which may be empty
+    remedies: list[Link]  # in a bulletin about one activity
+    activities: list[Link]  # those that it concerns, among several
 
 
 def pages(context: Context) -> Pages:
@@ -41,8 +50,11 @@ def pages(context: Context) -> Pages:
         if not form.sent or not form.attempt(
             lambda: save_changes(view, read_changes(form, view), context, issue=issue)
         ):
-            return _show(view, form, Form(name="news"), context)
+            return _show(view, form, context)
         url = f"{LIST_URL}/{bulletin_id}"
+        if request.form.get("do") == "copy":  # a browser copies only in answer to a click
+            zh = "修改已保存，还没有复制。请再点一次“复制文字”。"
+            return done(url, zh, "Your changes are saved but not copied. Choose Copy text again.")
         if not issue:
             return done(url, "已保存。", "Saved.")
         number = context.store.bulletins.require(bulletin_id)["choices"]["number"]
@@ -59,16 +71,9 @@ def pages(context: Context) -> Pages:
     def publish_news(bulletin_id: str) -> Response:
         lock_for_edit(bulletin_id)
         view = load_view(bulletin_id, context)
-        form = Form()
-
-        def publish() -> str:
-            photo_id = form.load(BulletinNews())["photo_id"]
-            return operations.publish_as_news(
-                view.bulletin, view.paper, view.place_ids, photo_id, current(), context=context
-            )
-
-        if not form.attempt(publish):
-            return _show(view, build_form(view, sent=False), form, context)
+        form = build_form(view, sent=True)
+        if not form.attempt(lambda: _save_and_publish(view, form, context)):
+            return _show(view, form, context)
         undo = Undo(f"/office/front/news/{form.result}/back")
         url = f"{LIST_URL}/{bulletin_id}"
         return done(url, "已发布，首页会显示。", "Published on the home page.", undo=undo)
@@ -82,25 +87,39 @@ def pages(context: Context) -> Pages:
     return routes
 
 
-def _show(view: BulletinView, form: EditForm, news_form: Form, context: Context) -> Response:
+def _save_and_publish(view: BulletinView, form: EditForm, context: Context) -> str:
+    """Publish the text in the form. Whichever step is refused, nothing has been written."""
+    by = current()
+    changes = read_changes(form, view)
+    photo_id = form.load(BulletinNews())["photo_id"]
+    edited = load_bulletin(view.bulletin["_id"], by, view.paper.language, context, changes)
+    message = operations.prepare_news(
+        view.bulletin, edited.paper, edited.place_ids, photo_id, by, context=context
+    )
+    save_changes(view, changes, context)
+    return operations.publish_prepared_news(view.bulletin, message, by, context=context)
+
+
+def _show(view: BulletinView, form: EditForm, context: Context) -> Response:
     bulletin = view.bulletin
     url = f"{LIST_URL}/{bulletin['_id']}"
     news = context.store.news.get(news_id_of(bulletin))
+    is_downloading = view.is_issued and request.method == "GET" and "download" in request.args
     response = show(
         "bulletins/bulletin.html",
         title=t("活动简报", "Bulletin"),
-        status=max(form.status, news_form.status),
+        status=form.status,
         back=(f"{LIST_URL}?organisation_id={bulletin['organisation_id']}", t("简报", "Bulletins")),
         url=url,
         view=view,
         paper=view.paper,
         form=form,
-        news_form=news_form,
+        is_downloading=is_downloading,
         remarks=_group_notes(view, context),
         news_url=f"/news/{news['_id']}" if news and not news["taken_back"] else "",
         can_publish=current().reaches("coordinator", bulletin["organisation_path"]),
     )
-    if view.is_issued and request.method == "GET" and "download" in request.args:
+    if is_downloading:
         response.headers["Refresh"] = f"0; url={url}/bulletin.docx"
     return response
 
@@ -110,13 +129,24 @@ def _group_notes(view: BulletinView, context: Context) -> list[Remark]:
     remarks: dict[str, Remark] = {}
     for note in view.notes:
         text = note.text(view.paper.language)
-        remark = remarks.setdefault(text, Remark(text, note.code in _WARNINGS, []))
-        label, href = _find_remedy(note, view, context)
+        remark = remarks.setdefault(text, Remark(text, note.code in _WARNINGS, [], []))
+        remedy = Link(*_find_remedy(note, view, context))
         if note.title and (len(view.subjects) > 1 or note.code == "dropped"):
-            label = note.title
-        if label:
-            remark.links.append((label, href))
+            remark.activities.append(Link(note.title, remedy.href or _locate(note, view)))
+        elif remedy.href:
+            remark.remedies.append(remedy)
     return sorted(remarks.values(), key=lambda remark: not remark.is_warning)
+
+
+def _locate(note: Note, view: BulletinView) -> str:
+    """Return the URL of the activity's part of the form, or else of its own page."""
+    for subject in view.subjects:
+        if subject.activities[-1]["_id"] != note.activity_id:
+            continue
+        if note.code in _SUPPLIED_IN_FORM:
+            return f"#f-summaries-{subject.section_id}"
+        return f"/organise/{note.activity_id}"
+    return ""
 
 
 def _find_remedy(note: Note, view: BulletinView, context: Context) -> tuple[str, str]:

@@ -31,7 +31,7 @@ def read_changes(form: Form, view: BulletinView) -> JsonDict:
     if "number" in typed:
         typed["number"] = typed["number"].strip().removeprefix("第")
     values = schema.load(form_to_json(schema, typed))
-    if {*values.get("photo_ids", ())} == {*proposed["photo_ids"]}:
+    if "photo_ids" in values and {*values["photo_ids"]} == {*proposed["photo_ids"]}:
         values["photo_ids"] = None
     changes: JsonDict = {name: _unless(value, proposed[name]) for name, value in values.items()}
     for group, field in TEXTS_BY_ID.items():

@@ -1,5 +1,7 @@
 """The page on which a month's activities are chosen, with the year's bulletins."""
 
+from datetime import date
+
 from flask import Response, make_response, redirect, request
 
 from services.activities.bulletins.api import NewBulletin
@@ -43,6 +45,10 @@ def pages(context: Context) -> Pages:
     return routes
 
 
+def _name_month(first: date) -> str:
+    return t(f"{first.year}年{first.month}月", f"{first:%B %Y}")
+
+
 def _show(form: Form, context: Context) -> Response:
     query = load_query(NewBulletin(exclude=["activity_ids"]))
     issuer = listing.get_issuer(query["organisation_id"], current(), context)
@@ -50,8 +56,9 @@ def _show(form: Form, context: Context) -> Response:
     month = first_day(query["month"]) if query["month"] else this_month
     candidates = listing.list_candidates(issuer, month, context)
     if not (candidates or query["month"]):  # a month's bulletin is often written just after it
-        month = add_months(this_month, -1)
-        candidates = listing.list_candidates(issuer, month, context)
+        last_month = add_months(this_month, -1)
+        if candidates := listing.list_candidates(issuer, last_month, context):
+            month = last_month
     months = {month, *(add_months(this_month, -back) for back in range(_OFFERED_MONTHS))}
     proposed = [row.activity_id for row in candidates if row.is_proposed]
     if len(proposed) > MAX_ACTIVITIES:
@@ -65,10 +72,8 @@ def _show(form: Form, context: Context) -> Response:
         form=form,
         filters=filters,
         issuer=issuer,
-        months=[
-            (f"{first:%Y-%m}", t(f"{first.year}年{first.month}月", f"{first:%B %Y}"))
-            for first in sorted(months, reverse=True)
-        ],
+        months=[(f"{first:%Y-%m}", _name_month(first)) for first in sorted(months, reverse=True)],
+        month_name=_name_month(month),
         previous_month=f"{add_months(month, -1):%Y-%m}",
         organisations=organisation_options(current(), context.store),
         candidates=candidates[:_MAX_SHOWN],

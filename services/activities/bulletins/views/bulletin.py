@@ -14,10 +14,11 @@ from services.activities.bulletins.domain.records import (
     NotInBulletin,
     Paper,
     Section,
+    edit_choices,
     house_style,
     with_changes,
 )
-from services.activities.bulletins.domain.wording import get_wording
+from services.activities.bulletins.domain.wording import get_wording, word_overall_figures
 from services.activities.bulletins.views.notes import Note, list_gaps, list_omissions
 from services.activities.bulletins.views.people import People
 from services.activities.bulletins.views.subjects import Subject, load_subjects
@@ -76,11 +77,22 @@ def get_bulletin(bulletin_id: str, by: Identity, context: Context) -> Bulletin:
     return bulletin
 
 
-def load_bulletin(bulletin_id: str, by: Identity, language: str, context: Context) -> BulletinView:
-    """Raises NoSuchBulletin, OutOfScope, NothingToReport."""
+def load_bulletin(
+    bulletin_id: str,
+    by: Identity,
+    language: str,
+    context: Context,
+    unsaved: Mapping[str, Any] | None = None,
+) -> BulletinView:
+    """Return the bulletin, as it would read after the ``unsaved`` changes if there are any.
+
+    Raises NoSuchBulletin, OutOfScope, NothingToReport.
+    """
     stored = get_bulletin(bulletin_id, by, context)
     subjects, dropped = load_subjects(stored, by, context)
     bulletin = _without_texts_about_shelters(stored, subjects)
+    if unsaved:
+        bulletin = {**bulletin, "choices": edit_choices(bulletin, unsaved)}
     writer = _Writer(
         bulletin, subjects, bulletin.get("issued_by", by.volunteer_id), language, context
     )
@@ -209,7 +221,7 @@ class _Writer:
         volunteers = self.people.describe(turnout.volunteer_ids)
         if any(subject.is_shelter for subject in self._subjects):
             volunteers = replace(volunteers, villages=())
-        return opening + self._wording.figures(turnout, volunteers, name)
+        return opening + word_overall_figures(self._wording, turnout, volunteers, name)
 
     def _known_year(self) -> int:
         """Return the year that a section need not name: the introduction's, if it has only one."""

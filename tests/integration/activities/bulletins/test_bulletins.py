@@ -62,6 +62,16 @@ def hold_activity(service, **fields):
     return scenario
 
 
+def publish(form, **options):
+    """Press the form's button for the news, whose ``formaction`` WebTest would ignore."""
+    form.action = form.html.select_one("button[formaction]")["formaction"]
+    return form.submit(**options)
+
+
+def open_page(service, bulletin):
+    return cadres_browser(service).get(f"/organise/bulletins/{bulletin['bulletin_id']}")
+
+
 def codes(bulletin):
     return {note["code"] for note in bulletin["notes"]}
 
@@ -170,10 +180,10 @@ def test_month_is_one_bulletin_without_what_did_not_take_place(service):
     service.request("POST", f"/activities/{voided}/void", {"reason": "重复"}, by=cadre(service))
     bulletin = call(service, "GET", bulletin).json
     assert [row["heading"] for row in bulletin["sections"]] == ["一、普法讲座", "二、河道清洁"]
-    assert "开展了“普法讲座”“河道清洁”等2项活动。2名巾帼志愿者参加，" in bulletin["introduction"]
+    assert "开展了“普法讲座”“河道清洁”共2项活动。2名巾帼志愿者参加，" in bulletin["introduction"]
     assert "dropped" in codes(bulletin)
     english = cadres_browser(service, "en").get(f"/organise/bulletins/{bulletin['bulletin_id']}")
-    assert "held the 2 activities below" in main_text(english)
+    assert "held 2 activities: " in main_text(english)
 
 
 def attend(service, shift, volunteer_id):
@@ -212,7 +222,7 @@ def test_month_has_a_duty_once_and_only_its_part_of_a_course(service):
     text = page.forms["choice"].submit().follow().html.select_one("[data-copy]")["data-copy"]
     assert text.split("\n\n") == [
         "青山镇妇联12月活动综述",
-        "12月，青山镇妇联开展了“妇女之家值班”“急救培训”等2项活动。1名学员参加学习，1名巾帼志愿者提供服务。",
+        "12月，青山镇妇联开展了“妇女之家值班”“急救培训”共2项活动。1名巾帼志愿者参加。1名学员参加学习。",
         "一、妇女之家值班",
         "12月2日、9日，青山镇妇联在东风村妇女之家开展妇女之家值班。1名巾帼志愿者参加。",
         "二、急救培训",
@@ -295,11 +305,73 @@ def test_photo_of_childrens_activity_reaches_the_news_only_when_chosen_twice(ser
     news_id = call(service, "PUT", bulletin, "/news", {"photo_id": photo_id}).json["news_id"]
     assert browser_for(service).get(f"/news/{news_id}").html.select("article img")
     page = cadres_browser(service).get(f"/organise/bulletins/{bulletin['bulletin_id']}")
-    form_posting_to(page, "/news").submit().follow()
+    publish(page.forms["bulletin"]).follow()
     [item] = service.store.news.list_latest(9)
     assert f"{item['title']}\n\n{item['text']}" == page.html.select_one("[data-copy]")["data-copy"]
     assert not browser_for(service).get(f"/news/{news_id}").html.select("article img")
     assert not call(service, "GET", bulletin).json["issued"]
+
+
+def test_news_has_what_she_typed_and_takes_no_number(service):
+    activity_id = log_activity(service)
+    bulletin = start(service, activity_id)
+    form = open_page(service, bulletin).forms["bulletin"]
+    form["headline"] = "新标题"
+    form[f"summaries-{activity_id}"] = "请拨13800138000。"
+    page = publish(form).follow()
+    [item] = service.store.news.list_latest(9)
+    assert (item["title"], item["text"].splitlines()[-1]) == ("新标题", "请拨***。")
+    assert call(service, "GET", bulletin).json["text"] == f"新标题\n\n{item['text']}"
+    assert "未编号" in main_text(page)
+    public = browser_for(service).get(f"/news/{item['_id']}")
+    assert public.html.select_one("main a[href='/activities']").get_text(strip=True) == "找活动"
+
+
+@pytest.mark.parametrize(
+    ("field", "value", "status"), [("headline", "长" * 150, 422), ("number", "1", 409)]
+)
+def test_refused_news_writes_nothing_and_keeps_her_typing(service, field, value, status):
+    other, bulletin = (start(service, log_activity(service)) for _ in range(2))
+    assert [issue(service, other), issue(service, bulletin)] == [1, 2]
+    before = call(service, "GET", bulletin).json
+    form = open_page(service, bulletin).forms["bulletin"]
+    form[field] = value
+    page = publish(form, status=status)
+    assert page.forms["bulletin"][field].value == value
+    assert page.html.select("#save-to-copy[data-unsaved]")
+    assert call(service, "GET", bulletin).json == before
+    assert service.store.news.list_latest(9) == []
+
+
+def test_copying_an_edited_text_saves_it_and_says_that_it_is_not_copied_yet(service):
+    form = open_page(service, start(service, log_activity(service))).forms["bulletin"]
+    form["headline"] = "新标题"
+    page = form.submit("do", value="copy").follow()
+    assert "还没有复制" in page.text
+    assert page.html.select_one("[data-copy]")["data-copy"].startswith("新标题")
+    assert not page.html.select("#save-to-copy[data-unsaved]")
+
+
+def test_remarks_introduce_and_link_the_activities_that_they_concern(service):
+    ids = [log_activity(service, title=title, summary="") for title in ("义诊", "理发")]
+    page = open_page(service, start(service, *ids)).html
+    lists = page.select("#missing li p")
+    sentences = {row.get_text().strip() for row in lists}
+    assert sentences in ({"涉及的活动：义诊、理发。"}, {"涉及的活动：理发、义诊。"})
+    assert {len(row.select("a")) for row in lists} == {2}
+    targets = [page.select_one(link["href"]) for link in page.select("#missing a[href^='#']")]
+    assert {target["name"] for target in targets} == {f"summaries-{key}" for key in ids}
+
+
+def test_list_opens_on_last_month_only_if_that_has_activities(service):
+    def open_list():
+        return cadres_browser(service).get("/organise/bulletins")
+
+    today = service.context.today
+    assert f"{today.year}年{today.month}月没有已结束的活动。" in main_text(open_list())
+    held = hold_activity(service, title="河道清洁").row()["start"]
+    service.clock.now = held.astimezone(service.context.zone).replace(day=15) + timedelta(days=30)
+    assert "河道清洁" in main_text(open_list())
 
 
 @pytest.mark.parametrize(

@@ -5,7 +5,7 @@ import pytest
 from services.activities.bulletins.domain.facts import Occasion, Turnout, Volunteers
 from services.activities.bulletins.domain.privacy import Censor
 from services.activities.bulletins.domain.titles import break_headline, build_headline
-from services.activities.bulletins.domain.wording import Chinese, English
+from services.activities.bulletins.domain.wording import Chinese, English, word_overall_figures
 
 HOST = "青山镇妇联"
 ELEVEN = frozenset("abcdefghijk")
@@ -130,8 +130,44 @@ def test_figures_leave_out_what_is_not_known(turnout, volunteers, sentence):
 def test_english_figures_agree_in_number():
     turnout = Turnout(frozenset("a"), minutes=60, guests=1)
     assert English().figures(turnout, Volunteers(), HOST) == (
-        " In all, 1 volunteer took part and served 1 hour. The work reached 1 person."
+        " In all, 1 volunteer took part and served 1 hour. The team reached 1 person."
     )
+
+
+@pytest.mark.parametrize(
+    ("goods", "words"),
+    [
+        ({"leaflets": 756}, "756 leaflets"),
+        ({"rice (bags)": 5, "milk (boxes)": 1}, "5 bags of rice and 1 box of milk"),
+        ({"cooking oil": 5}, "5 units of cooking oil"),
+    ],
+)
+def test_english_counts_goods_before_naming_them(goods, words):
+    sentence = English().figures(Turnout(guests=378, goods=goods), Volunteers(), HOST)
+    assert sentence == f" The team reached 378 people and handed out {words}."
+
+
+@pytest.mark.parametrize(
+    ("titles", "zh", "en"),
+    [
+        ("ABC", "“A”“B”“C”共3项活动", "3 activities: “A”, “B” and “C”"),
+        ("ABA", "“A”“B”共3项活动", "“A” and “B”, 3 activities in all"),
+        ("ABCD", "“A”“B”“C”等4项活动", "4 activities, including “A”, “B” and “C”"),
+    ],
+)
+def test_opening_implies_other_activities_only_if_some_are_not_named(titles, zh, en):
+    occasions = [Occasion(title, "甲", ["2026-12-01"]) for title in titles]
+    assert Chinese().overall_opening("甲", occasions, 2026) == f"12月，甲开展了{zh}。"
+    assert English().overall_opening("甲", occasions, 2026).endswith(f"甲 held {en}.")
+
+
+def test_volunteers_come_first_among_several_activities():
+    turnout = Turnout(ELEVEN, learner_ids=frozenset("xy"), minutes=120)
+    assert word_overall_figures(Chinese(), turnout, Volunteers(), HOST) == (
+        "11名志愿者参加，累计服务2小时。2名学员参加学习。"
+    )
+    english = word_overall_figures(English(), turnout, Volunteers(), HOST)
+    assert english.startswith(" In all, 11 volunteers")
 
 
 @pytest.mark.parametrize(
