@@ -212,7 +212,7 @@ class Office:
         assert reported == [
             annual["active"],
             annual["attendances"],
-            round(annual["minutes"] / 60, 1),
+            (annual["minutes"] + 3) // 6 / 10,
         ]
         sessions = numbers["held.sessions"].value
         for rows in (
@@ -309,7 +309,7 @@ def imported_row(date, title, is_honorary=False):
 
 
 def hours_by(rows, name):
-    return {row[name]: round(row["minutes"] / 60, 1) for row in rows if row["minutes"]}
+    return {row[name]: (row["minutes"] + 3) // 6 / 10 for row in rows if row["minutes"]}
 
 
 def deliver(handlers, events):

@@ -76,8 +76,13 @@ class Figure:
         if self.denominator:
             return round(value, 2)
         if self.aggregate == "sum:minutes":
-            return round(value / 60, 1)
+            return round_to_hours(value)
         return value / 100 if self.aggregate == "sum:fen" else value
+
+
+def round_to_hours(minutes: float) -> float:
+    """Round half up to a tenth of an hour, as Excel does: 20,475 minutes are 341.3 hours."""
+    return (minutes + 3) // 6 / 10
 
 
 def _reported(*kinds: str) -> Figure:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 from datetime import date, timedelta
-from decimal import Decimal
+from decimal import ROUND_HALF_UP, Decimal
 from typing import Any, NamedTuple
 
 from services.registers.documents.domain import format_quantity
@@ -14,6 +14,7 @@ from shared.parsing.numbers import PERCENT
 from shared.refusal import Conflict, Invalid
 
 POINTS = ("个百分点", " percentage point[s]")
+_ALMOST_ALL = 99.9
 _NUMERAL_ORDER = str.maketrans("一二三四五六七八九十、", "abcdefghij ")
 
 
@@ -102,8 +103,10 @@ class Progress(NamedTuple):
 
     @property
     def percent(self) -> float:
-        """Return the completion rate, rounded down so that a missed target never reads 100%."""
-        return int(1000 * Decimal(str(self.reached)) / Decimal(str(self.wanted))) / 10
+        """Return the completion rate, rounded half up. A missed target never reads 100%."""
+        exact = 100 * Decimal(str(self.reached)) / Decimal(str(self.wanted))
+        rounded = float(exact.quantize(Decimal("0.1"), ROUND_HALF_UP))
+        return min(rounded, _ALMOST_ALL) if self.reached < self.wanted else rounded
 
     @property
     def remaining(self) -> float:

@@ -19,7 +19,7 @@ from services.registers.figures.domain.figures import Figure
 from services.registers.figures.domain.service_rows import IMPORTED
 from services.registers.plans.domain import Progress
 from services.registers.work_reports.domain.pieces import CHANGE, Number
-from services.registers.work_reports.domain.precision import round_rate
+from services.registers.work_reports.domain.precision import rate_of_change, round_rate
 from services.registers.work_reports.domain.sentences import Clause, Words
 from shared.language.english import agree
 
@@ -51,7 +51,7 @@ LABELS: dict[str, Words] = {
     "children.gifts": ("赠物折款", "value of gifts"),
     "children.children": ("受益儿童", "children helped"),
     "schools.schools": ("家长学校", "schools in use"),
-    "places.children": ("儿童之家", "children's homes"),
+    "places.children": ("儿童之家", "children's centres"),
     "units.share": ("组建率", "coverage"),
     "committee.members": ("执委", "committee members"),
     "committee.delegates": ("妇女代表", "delegates"),
@@ -201,8 +201,8 @@ class Fact(NamedTuple):
 
 
 def source_of(figure: Figure) -> str:
-    """Return a figure's source: checked_in, counted (by hand at closing), reported (entered from a
-    document) or recorded.
+    """Return a figure's source: checked_in (attendance, also if recorded afterwards), counted (a
+    sum of typed numbers), reported (entered from a document) or recorded.
     """
     if figure.filters["what"] == "reported" or figure.filters.get("kind") == IMPORTED:
         return "reported"
@@ -237,7 +237,7 @@ def comparison_facts(name: str, fact: Fact, before: Number, lines: str) -> dict[
         )
     }
     if before.value:
-        change = Number(round(100 * (now / before.value - 1), 1), CHANGE)
+        change = Number(rate_of_change(now, before.value), CHANGE)
         facts[f"{name}.change"] = fact._replace(
             number=change, label=(f"{zh}同比", f"change in {en}")
         )

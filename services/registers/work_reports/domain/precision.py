@@ -28,6 +28,11 @@ def round_rate(percent: float) -> float:
     return rounded or percent
 
 
+def rate_of_change(now: float, before: float) -> float:
+    """Return the change in percent, rounded half away from zero: 16 to 17 is 6.3."""
+    return _round_to_tenths(float(100 * Decimal(str(now)) / Decimal(str(before)) - 100))
+
+
 def format_value(value: float, unit: str, language: str) -> str:
     """Format a value for the text. Only money includes its unit: 52.75万元, 1,200.50 yuan."""
     if unit == PERCENT:

@@ -8,7 +8,7 @@ Rows are in calendar or tree order and are deliberately not ranked.
 from collections import defaultdict
 from typing import TypedDict
 
-from services.registers.figures.domain.figures import Sums
+from services.registers.figures.domain.figures import Sums, round_to_hours
 from services.registers.figures.domain.rows import organisation_id_of
 from services.registers.figures.domain.series import slots_of
 from services.registers.figures.views.figures import FigureScope
@@ -185,4 +185,4 @@ def _zero_totals() -> JsonDict:
 def _service_totals(series: Series, slots: Slots) -> JsonDict:
     """Return the attendances and hours, or nothing if nobody served."""
     people, minutes = (series.total(name, slots) for name in _SERVICE_COUNTS)
-    return {"presences": people, "hours": round(minutes / 60, 1)} if people or minutes else {}
+    return {"presences": people, "hours": round_to_hours(minutes)} if people or minutes else {}

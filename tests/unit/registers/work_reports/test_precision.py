@@ -2,7 +2,14 @@
 
 import pytest
 
-from services.registers.work_reports.domain.precision import format_cell, format_value, table_unit
+from services.registers.figures.domain.figures import Figure
+from services.registers.plans.domain import Progress
+from services.registers.work_reports.domain.precision import (
+    format_cell,
+    format_value,
+    rate_of_change,
+    table_unit,
+)
 
 
 @pytest.mark.parametrize(
@@ -24,3 +31,19 @@ from services.registers.work_reports.domain.precision import format_cell, format
 def test_text_and_annex_have_one_precision(value, unit, language, text, cell):
     assert format_value(value, unit, language) == text
     assert format_cell(value, unit, language, table_unit(value, unit, language)) == cell
+
+
+@pytest.mark.parametrize(("minutes", "hours"), [(20_475, 341.3), (9, 0.2), (20_474, 341.2)])
+def test_hours_round_half_up(minutes, hours):
+    assert Figure("sum:minutes").to_display_units(minutes) == hours
+
+
+@pytest.mark.parametrize(
+    ("reached", "wanted", "percent"), [(487, 480, 101.5), (1, 16, 6.3), (9996, 10_000, 99.9)]
+)
+def test_a_completion_rate_rounds_half_up_but_not_to_all(reached, wanted, percent):
+    assert Progress("people", wanted, reached, reached).percent == percent
+
+
+def test_a_rate_of_change_rounds_half_away_from_zero():
+    assert [rate_of_change(17, 16), rate_of_change(15, 16)] == [6.3, -6.3]
