@@ -85,7 +85,7 @@ _VENUES = MenuPage(
     "Venues",
     "organiser",
     icon="geo-alt",
-    about=("妇女之家、儿童之家等活动场所", "Women's homes, children's homes and other venues"),
+    about=("妇女之家、儿童之家等活动场所", "Women's centres, children's centres and other venues"),
     once_used=_once("venues", "organiser"),
 )
 _KIOSKS = MenuPage(

@@ -1,4 +1,4 @@
-"""Venues (阵地): women's homes, shelters and the other types, including an office's own.
+"""Venues (阵地): women's centres, shelters and the other types, including an office's own.
 
 A *venue* is a permanent site for activities. Stored data and URLs call it a *place*.
 A shelter's address and coordinates are never stored, so that nothing can disclose them.

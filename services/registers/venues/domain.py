@@ -20,8 +20,8 @@ class VenueType(NamedTuple):
 
 
 PRESETS = {
-    "women": VenueType("妇女之家", "Women's home"),
-    "children": VenueType("儿童之家", "Children's home"),
+    "women": VenueType("妇女之家", "Women's centre"),
+    "children": VenueType("儿童之家", "Children's centre"),
     "station": VenueType("志愿服务站", "Service station"),
     "school": VenueType("家长学校", "Parenting school"),
     "rights": VenueType("妇女维权站", "Rights station"),
@@ -29,8 +29,8 @@ PRESETS = {
     "shelter": VenueType("庇护所", "Shelter", is_shelter=True),
 }
 SYNONYMS = {
-    "women": ("村妇女之家", "社区妇女之家", "妇女之家阵地"),
-    "children": ("村儿童之家", "社区儿童之家", "留守儿童之家"),
+    "women": ("村妇女之家", "社区妇女之家", "妇女之家阵地", "Women's home"),
+    "children": ("村儿童之家", "社区儿童之家", "留守儿童之家", "Children's home"),
     "station": ("巾帼志愿服务站", "志愿者服务站", "巾帼志愿者服务站", "志愿服务站点"),
     "school": ("村家长学校", "社区家长学校"),
     "rights": ("维权站", "维权服务站", "妇女儿童维权站"),

@@ -1,4 +1,4 @@
-"""Venues (阵地) where activities are held: women's homes, children's homes, service stations."""
+"""Venues (阵地) where activities are held: women's and children's centres, service stations."""
 
 from services.registers.case_forms.cases.options import (
     OFFICE_RECORD,
@@ -263,7 +263,7 @@ PLACES = CaseType(
     **OFFICE_RECORD,
     description=(
         "登记妇女之家等活动阵地，发布活动时可直接选用。",
-        ("List Women's Homes and other venues, so that organisers can choose them for activities."),
+        "List women's centres and other venues, so that organisers can choose them for activities.",
     ),
 )
 
