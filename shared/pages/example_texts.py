@@ -31,6 +31,7 @@ _TEXT_FIELD = re.compile(
 _NAME = re.compile(r'\sname="([^"]*)')
 _TRANSLATED_FIELDS = "example_translated"
 _LABEL = re.compile(r'(\s(?:aria-label|alt|title)=")([^"]*)')
+_INNER_QUOTES = str.maketrans("“”", "‘’")  # as a phrase reads inside quotation marks
 _HAN = "\u3400-\u9fff"
 _MASK = re.compile(rf"([{_HAN}])\*+[{_HAN}]?")
 _NO_LONGER_CHINESE = re.compile(rf' lang="zh-CN"(?=\s*>[A-Za-z][^<{_HAN}]*</)')
@@ -51,7 +52,8 @@ class Translator:
         self.originals = {text: source for source, text in pairs}
         self._initials = {source[0]: text[0] if text.istitle() else "*" for source, text in pairs}
         self._source_letter = _SOURCE_LETTER[target]
-        self._escaped = {str(escape(source)): str(escape(text)) for source, text in pairs}
+        quoted = [(source.translate(_INNER_QUOTES), text) for source, text in pairs]
+        self._escaped = {str(escape(source)): str(escape(text)) for source, text in quoted + pairs}
         longest_first = sorted(self._escaped, key=len, reverse=True)
         choices = "|".join(map(re.escape, longest_first))
         self._pattern = re.compile(_WHOLE_PHRASE[target].format(choices))

@@ -68,8 +68,8 @@ _YEARS = 8
 _SAME_PERIOD = ("去年同期", "the same period last year")
 _WHOLE_PERIOD = ("去年整个时段", "the whole period last year")
 _SOURCES = {
-    "checked_in": ("来自签到记录：", "From check-ins: "),
-    "counted": ("来自现场清点：", "Counted by organisers: "),
+    "checked_in": ("来自服务和培训记录：", "From service and training records: "),
+    "counted": ("来自登记的数量：", "From recorded amounts: "),
     "reported": ("来自填报数据：", "From reported figures: "),
     "recorded": ("来自系统记录：", "From system records: "),
 }

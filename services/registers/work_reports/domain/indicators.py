@@ -105,5 +105,23 @@ def _clause(indicator: Indicator, answer: Answer) -> Clause:
         PERCENT if is_ratio and answer.is_suppressed else indicator.unit,
         indicator.figure,
         is_shown=is_current and (answer.has_value or (answer.is_suppressed and not is_ratio)),
-        en_object=wording_of(indicator).en_object,
+        statement=_statement(indicator),
+        register=indicator.register_id,
+        subject="" if indicator.column else wording_of(indicator).zh,
     )
+
+
+def _statement(indicator: Indicator) -> Words:
+    """Put a verb after the name, which may be any phrase: 美丽庭院共计65户, 挂牌率为46%."""
+    wording = wording_of(indicator)
+    zh = "共计"
+    en = "totalled"
+    if indicator.kind == "ratio" or indicator.unit == PERCENT:
+        zh = "为"
+        en = "stood at"
+    elif indicator.kind == "stock":
+        zh = "共有"
+        en = "stood at"
+    if not wording.en_unit and indicator.unit != YUAN:
+        en = "numbered"
+    return wording._replace(zh=wording.zh + zh, en=f"{wording.en} {en}").templates

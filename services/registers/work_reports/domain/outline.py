@@ -96,11 +96,14 @@ def spare_section(sections: Sequence[Section]) -> str:
 
 
 def add_numbering(sections: Sequence[Section], language: str) -> None:
-    """Number the included sections (一、) and paragraphs (一是), unless their author did."""
+    """Number the included sections (一、) and paragraphs (一是), unless their author did.
+
+    An only section or paragraph has no number, since no 二 follows.
+    """
     by_name = {section["name"]: section for section in sections}
-    titled = (section for section in included(sections) if section["title"])
+    titled = [section for section in included(sections) if section["title"]]
     for number, section in enumerate(titled, 1):
-        if not _NUMBERED.match(section["title"]):
+        if titled[1:] and not _NUMBERED.match(section["title"]):
             prefix = f"{number}. " if language == "en" else f"{chinese_numeral(number)}、"
             by_name[section["name"]]["heading"] = prefix + section["title"]
         points = [row for row in section["paragraphs"] if not row["text"].startswith(BESIDES)]

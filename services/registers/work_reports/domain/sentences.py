@@ -43,6 +43,12 @@ class Clause:
     """Overrides the rule that omits zero, for a figure that tells zero from no answer."""
     en_object: str = ""
     """The English wording after a verb, if ``en`` cannot stand there."""
+    statement: Words | None = None
+    """The wording with a subject and a verb of its own, for an indicator."""
+    register: str = ""
+    """The id of the custom register that it counts or sums."""
+    subject: str = ""
+    """The Chinese name of what it counts, which its register's next clauses do not repeat."""
 
     def is_reportable(self, number: Number) -> bool:
         """Reject zero, and rates above 100%, whose denominator has not been fully reported."""

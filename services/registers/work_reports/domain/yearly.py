@@ -148,14 +148,14 @@ PLACES = Sentence(
         Clause(
             "model",
             "打造{}个妇女之家示范点",
-            "{} new model women's home[s]",
+            "{} new model women's centre[s]",
             "个",
             _figure("place", kind="women_model"),
         ),
         Clause(
             "children",
             "建有儿童之家{}个",
-            "{} children's home[s]",
+            "{} children's centre[s]",
             "个",
             _figure("place", timing="standing", kind="children"),
             "；",
@@ -168,7 +168,7 @@ HOMES = Sentence(
         Clause(
             "women",
             "妇女之家{}个",
-            "{} women's home[s]",
+            "{} women's centre[s]",
             "个",
             _figure("place", timing="standing", kind="women"),
         ),
@@ -195,8 +195,8 @@ MODELS = Sentence(
             "、",
         )
         for kind, zh, en, unit in (
-            ("women", "妇女之家", "women's home", "个"),
-            ("children", "儿童之家", "children's home", "个"),
+            ("women", "妇女之家", "women's centre", "个"),
+            ("children", "儿童之家", "children's centre", "个"),
             ("school", "家长学校", "parents' school", "所"),
             ("station", "志愿服务站", "volunteer station", "个"),
         )
@@ -431,6 +431,7 @@ def plan_item_sentence(key: str, title: str, goods: tuple[str, ...]) -> Sentence
                     f"{{}} item[s] of “{name.translate(NO_MARKUP)}”",
                     "份",
                     _figure("session", f"sum:goods.{name}", ids=key),
+                    en_object=f"{name.translate(NO_MARKUP)} ({{}} item[s])",
                 )
                 for name in goods
             ),

@@ -15,11 +15,17 @@ from shared.json_types import JsonDict
 from shared.parsing.numbers import PERCENT, YUAN
 
 _SERIAL = ("序号", "No.")
+_WORK_RECORDS = ("工作台账", "Work records")
 _SOURCES = {
-    "checked_in": ("签到记录", "Sign-in records"),
-    "counted": ("现场统计", "Counted on site"),
+    "checked_in": ("志愿服务记录", "Service records"),
+    "counted": _WORK_RECORDS,
     "reported": ("单位填报", "Reported"),
-    "recorded": ("工作台账", "Work records"),
+    "recorded": _WORK_RECORDS,
+}
+"""The records that hold a figure. None says how it was taken, since any may be entered later."""
+_SOURCES_BY_MEASURE = {
+    **dict.fromkeys(("sessions", "guests"), ("活动记录", "Activity records")),
+    **dict.fromkeys(("courses", "learners"), ("培训记录", "Training records")),
 }
 _MEASURES = {
     "sessions": ("开展活动（场）", "Sessions"),
@@ -27,13 +33,13 @@ _MEASURES = {
     "presences": ("志愿服务（人次）", "Attendances"),
     "hours": ("服务时长（小时）", "Hours"),
 }
-_WIDTHS = {"zh": (7, 20, 20, 8, 11, 12, 13), "en": (5, 22, 26, 11, 9, 10, 17)}
+_WIDTHS = {"zh": (7, 18, 18, 8, 11, 12, 17), "en": (5, 22, 26, 11, 9, 10, 17)}
 """The relative widths of the main table's columns, which keep words and units on one line."""
 _RECORD_KINDS = {
     "task": ("工作计划", "Work plan"),
     "project": ("项目台账", "Projects"),
     "activity": ("活动档案", "Activities"),
-    "team": ("队员签到记录", "Team members' check-ins"),
+    "team": ("团队服务记录", "Teams' service records"),
     "honour": ("荣誉台账", "Honours"),
 }
 
@@ -109,13 +115,20 @@ def _main_figures(report: Report, english: bool) -> Table:
                 unit,
                 now,
                 *([before] * compared),
-                _SOURCES[figure["source"]][english],
+                _source(figure)[english],
             ]
     heads = [("类别", "Area"), ("项目", "Item"), ("单位", "Unit"), ("数量", "Amount")]
     heads += [*([_earlier(report)] * compared), ("数据来源", "Source")]
     ordered = [rows[name] for name in _in_order_of_text(rows, paper_of(report, language))]
     table = _numbered(("主要数据统计表", "Main figures"), heads, ordered, english)
     return table._replace(widths=(*_WIDTHS[language][: 5 + compared], _WIDTHS[language][-1]))
+
+
+def _source(figure: JsonDict) -> Words:
+    measure = figure["name"].rpartition(".")[2]
+    if figure["source"] != "reported" and measure in _SOURCES_BY_MEASURE:
+        return _SOURCES_BY_MEASURE[measure]
+    return _SOURCES[figure["source"]]
 
 
 def _amounts(

@@ -147,7 +147,7 @@ def test_lecture_figures_are_rounded_and_follow_a_correction(api: Api, deliver: 
     events = talks(item, split(1312, 12), split(9800, 12))
     deliver(events)
     text = "男女平等基本国策讲座12场，受益1312人次，发放资料9800份。"
-    assert figures_of(api, text, "举办12场，受益1312人次，发放资料9800份。") == [12, 1312, 9800]
+    assert figures_of(api, text, "举办讲座12场，受益1312人次，发放资料9800份。") == [12, 1312, 9800]
     text = "男女平等基本国策讲座12场，参与1300多人，发放资料近万份。"
     rewrite_sentence(
         api, "男女平等", "男女平等基本国策讲座{sessions}场，参与{~guests}人，发放资料{~资料}份。"
@@ -179,12 +179,9 @@ def test_course_figures_follow_a_voided_attendance(api: Api, deliver: Deliver) -
 
 def test_help_sentence_states_manual_figures_and_the_handled_rate(api: Api) -> None:
     enter_figures(api, visits=50, calls=45, legal_aid=20, handled=95)
-    assert figures_of(api, "接待来信来访50人次、来电45人次，法律援助20人，处理率100%。") == [
-        50,
-        45,
-        20,
-        100,
-    ]
+    text = "接待来信来访50人次、来电45人次，法律援助20人，处理率100%。"
+    in_word = "接待来信来访50人次、来电45人次，信访处理率100%，为20人提供法律援助。"
+    assert figures_of(api, text, in_word) == [50, 45, 20, 100]
 
 
 def test_gift_sentence_states_money_in_ten_thousands(api: Api) -> None:
@@ -195,11 +192,9 @@ def test_gift_sentence_states_money_in_ten_thousands(api: Api) -> None:
 
 def test_children_sentence_rounds_manual_figures(api: Api) -> None:
     enter_figures(api, children_visits=55, children_money=713_000, children=505)
-    assert figures_of(api, "儿童慰问与结对活动55次，赠物71.3万元，受益505人。") == [
-        55,
-        713_000,
-        505,
-    ]
+    text = "儿童慰问与结对活动55次，赠物71.3万元，受益505人。"
+    in_word = "儿童慰问与结对活动55次，赠送价值71.3万元的物品，惠及儿童505人。"
+    assert figures_of(api, text, in_word) == [55, 713_000, 505]
     text = "儿童慰问与结对活动55次，赠物70多万元，受益505人。"
     rewrite_sentence(
         api, "儿童慰问", "儿童慰问与结对活动{visits}次，赠物{~gifts}，受益{children}人。"
@@ -241,13 +236,13 @@ def test_lecture_figures_drop_a_cancelled_session(api: Api, deliver: Deliver) ->
     item = add_plan_item(api, "家教巡回讲座")
     events = talks(item, split(9617, 40))
     deliver(shuffled_twice(events))
-    assert figures_of(api, "家教巡回讲座40场，受益9617人次。", "举办40场，受益9617人次。") == [
+    assert figures_of(api, "家教巡回讲座40场，受益9617人次。", "举办讲座40场，受益9617人次。") == [
         40,
         9617,
     ]
     cancelled = activity(f"{item}-0", NEW_YEAR, revision=3, status="cancelled")
     deliver([cancelled, *events])
-    assert figures_of(api, "家教巡回讲座39场，受益9376人次。", "举办39场，受益9376人次。") == [
+    assert figures_of(api, "家教巡回讲座39场，受益9376人次。", "举办讲座39场，受益9376人次。") == [
         39,
         9376,
     ]

@@ -116,7 +116,7 @@ def test_the_draft_states_the_records(call):
         "共有1名志愿者参与志愿服务，累计出勤1人次，服务时长2小时。现将有关情况总结如下。",
         "一、关爱服务",
         (
-            "助老行动。累计开展活动2场，受益384人次。活动场次完成年度目标的66.6%。"
+            "助老行动。累计开展活动2场，受益384人次。活动场次完成年度目标的66.7%。"
             "3月，我会主办的“义诊”活动在礼堂举行，服务群众300人次。为400位老人量了{血压}。"
             "同月，“理发”活动在礼堂举行，84人次受益。青禾队的队员参与服务。"
         ),
@@ -255,7 +255,7 @@ def test_a_running_item_is_behind_and_a_completed_one_has_missed(call, clock, it
     assert "尚差1场" in rows["missed"]["text"]
     assert "2场（去年全年1场）" in rows["held"]["text"]
     page = visitor(app, "0" * 24, [("coordinator", VILLAGE_PATH)]).get(f"/desk/tasks/{item}")
-    page.mustcontain("<span>66.6%</span>", "尚差1场")
+    page.mustcontain("<span>66.7%</span>", "尚差1场")
 
 
 @pytest.mark.system

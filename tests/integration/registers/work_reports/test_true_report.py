@@ -109,7 +109,7 @@ def test_no_verb_is_put_before_a_title(call, deliver):
 def test_a_category_gives_its_totals_before_its_events(call, deliver):
     deliver([talk(f"晚会{number}", 10, kind="文艺") for number in range(6)])
     [text] = [row["text"] for row in paragraphs(call()).values() if "晚会" in row["text"]]
-    assert text.startswith("文艺类活动。共开展6场，服务群众60人次。")
+    assert text.startswith("文艺类活动。共开展活动6场，服务群众60人次。")
 
 
 def test_parents_schools_are_reported_with_their_sessions(call, deliver):

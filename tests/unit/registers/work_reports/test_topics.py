@@ -22,6 +22,8 @@ from services.registers.work_reports.domain.themes import follow_order, group_to
 
 PLURAL_AFTER_ONE = r"\b1 (?!rights )(\w+s|people|women|children)\b(?!')"
 OWN = Indicator("own", "美丽庭院", "Fine courtyards", "户", organisation_id="town")
+SHOPS = Indicator("shops", "工坊", "Workshops", "处", "stock", organisation_id="t", register_id="r")
+JOBS = SHOPS._replace(key="jobs", zh="工坊带动就业", en="Jobs", unit="人", column="c3")
 MATERIAL = Material(
     organisation="镇妇联",
     year=2026,
@@ -47,7 +49,7 @@ def templates(values):
     fixed = [
         yearly.homes_sentence([]) if row is yearly.HOMES else row for row in yearly.AFTER_THE_PLAN
     ]
-    indicators = [*INDICATORS.values(), OWN]
+    indicators = [*INDICATORS.values(), SHOPS, JOBS, OWN]
     answers = {
         row.key: Answer(f"indicators.value_{row.key}" in values, False, False, False)
         for row in indicators
@@ -106,7 +108,7 @@ def test_a_small_town_gets_one_paragraph_for_each_section():
     }
     assert write(values, "en")["teams-homes"] == (
         "At the end of the year, the federation had 2 volunteer teams. "
-        "As for venues, it had 1 women's home."
+        "As for venues, it had 1 women's centre."
     )
     assert write({}) == {}
 
@@ -159,12 +161,36 @@ def test_sections_of_one_line_share_a_paragraph_under_other_work():
     values = {"help.calls": 2, "places.children": 1, "indicators.value_own": 1}
     assert write(values) == {
         "other-help-places-indicators": (
-            "全年接待来电2人次。阵地方面，建有儿童之家1个。据统计，美丽庭院1户。"
+            "全年接待来电2人次。阵地方面，建有儿童之家1个。据统计，美丽庭院共计1户。"
         )
     }
     figures = {"help": 1, "places": 1}
     assert [*group_topics(figures, {"other-help-places"})] == ["other-help-places"]
     assert [*group_topics(figures, (), {"care"})] == ["help", "places"]
+
+
+def test_indicators_have_verbs_and_a_register_is_named_once():
+    values = {"indicators.value_shops": 3, "indicators.value_jobs": 73, "indicators.value_own": 65}
+    assert write(values)["indicators"] == (
+        "据统计，工坊共有3处，带动就业共有73人；美丽庭院共计65户。"
+    )
+    assert write(values, "en")["indicators"] == (
+        "According to the records, “Workshops” numbered 3, “Jobs” stood at 73 people "
+        "and “Fine courtyards” totalled 65 households."
+    )
+
+
+def test_unrelated_facts_are_kept_apart():
+    values = {f"indicators.value_{key}": 2 for key in ("job_posts", "proposals", "womens_groups")}
+    assert write(values)["indicators"] == (
+        "全年通过招聘会提供岗位2个；提交议案提案和建议2件。基层组织方面，共有妇女小组2个。"
+    )
+
+
+def test_a_rate_and_a_gift_say_what_they_are():
+    values = {"help.calls": 4, "help.legal_aid": 1, "help.handled": 75}
+    assert write(values)["help"] == "全年接待来电4人次，信访处理率75%，为1人提供法律援助。"
+    assert write({"children.gifts": 120})["children"] == "全年向儿童赠送价值120元的物品。"
 
 
 def test_a_stored_order_applies_to_regrouped_paragraphs():

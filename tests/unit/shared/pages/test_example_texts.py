@@ -70,3 +70,8 @@ def test_a_text_can_be_translated_line_by_line_before_it_is_shortened(monkeypatc
 def test_each_english_phrase_of_the_example_has_one_chinese_original():
     phrases = list(tomllib.loads(CATALOGUE.read_text(encoding="utf-8")).values())
     assert [phrase for phrase in phrases if phrases.count(phrase) > 1] == []
+
+
+def test_a_phrase_with_quotation_marks_is_translated_inside_others():
+    translator = Translator({"“两癌”讲座": "Cancer talk"}, "en")
+    assert translator.translate_page("<p>Under “‘两癌’讲座”</p>") == "<p>Under “Cancer talk”</p>"

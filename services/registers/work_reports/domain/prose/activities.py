@@ -12,9 +12,12 @@ from services.registers.work_reports.domain.pieces import Text
 from services.registers.work_reports.domain.prose.writer import Writer, prefix, quote, rotate
 from services.registers.work_reports.domain.sentences import Words
 
-COUNTABLE = ("讲座", "报告", "报告会", "宣讲", "讲堂", "课堂", "演出", "比赛")
-"""Endings of titles that a number of sessions can count directly."""
-_EVENT_NOUNS = (*COUNTABLE, "班", "会", "会议", "仪式", "活动", "行动", "服务", "培训")
+COUNTABLE = ("讲座", "报告会", "演出", "比赛")
+"""Endings of titles that a number of sessions can count directly: 举办讲座3场."""
+_EVENT_NOUNS = (
+    *COUNTABLE,
+    *("报告", "宣讲", "讲堂", "课堂", "班", "会", "会议", "仪式", "活动", "行动", "服务", "培训"),
+)
 """Endings of titles that need no 活动 after them."""
 _DESCRIBED = 3
 """The number of a paragraph's activities that get a sentence each; the others are only named."""
@@ -81,7 +84,7 @@ def _event(writer: Writer, activity: Highlight, earlier: Sequence[Highlight], tu
 def _english_event(writer: Writer, activity: Highlight, turn: int) -> str:
     template = rotate(_ENGLISH_EVENTS, turn)
     if activity.is_course:  # it is dated by its last lesson
-        template = "{When}, {host} completed the course {title}{where}"
+        template = "{When}, {host} held the last lesson of {title}{where}"
     when = _months(writer, activity)
     return template.format(
         when=when,
@@ -104,8 +107,10 @@ def _chinese_event(
         when = "同月" if activity.first_month == activity.last_month else "同期"
         if is_same_time[-2:] == [True, True]:
             when = "此外"
+    if not activity.location:  # 举行 needs a place before it
+        template = "{when}，{host}了{title}"
     if earlier and earlier[-1].host == activity.host:
-        template = "{when}，{title}{where}举行"
+        template = "{when}，{title}{where}举行" if activity.location else "{when}，还举办了{title}"
     title = quote(activity.title)
     if activity.is_course:
         template = "{host}的{title}于{when}{where}结课"

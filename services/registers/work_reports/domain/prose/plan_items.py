@@ -1,7 +1,7 @@
 """A plan item's paragraph: its totals, its completion rates and its largest activities.
 
-助老行动。累计开展活动2场，受益384人次。活动场次完成年度目标的66.6%。3月，……
-Under “助老行动”, the federation held 2 sessions and reached 384 people. The result was 66.6% of
+助老行动。累计开展活动2场，受益384人次。活动场次完成年度目标的66.7%。3月，……
+Under “助老行动”, the federation held 2 sessions and reached 384 people. The result was 66.7% of
 the annual target for sessions held. In March, …
 """
 
@@ -28,14 +28,8 @@ from services.registers.work_reports.domain.prose.writer import (
 
 _TRAINING = ("courses", "learners")
 _SESSIONS = ("累计开展活动{}场", "共组织活动{}场", "举办相关活动{}场")
-_CLASSES_ONLY = (
-    "以上场次和受益人次含群众培训班，不含志愿者培训课程。",
-    "The sessions and people reached exclude volunteers' courses. ",
-)
-_ALL_COURSES = (
-    "以上场次和受益人次已含培训班。",
-    "The sessions and people reached include the classes. ",
-)
+_WITH_CLASSES = ("（含群众培训班）", " (including public classes)")
+_WITH_VOLUNTEERS = ("（含志愿者培训）", " (including those for volunteers)")
 
 
 def plan_item_paragraph(writer: Writer, item: PlanItem, section: str, turn: int) -> DraftParagraph:
@@ -90,36 +84,43 @@ def _lead(writer: Writer, item: PlanItem) -> str:
 
 
 def _totals(writer: Writer, item: PlanItem, turn: int) -> Text:
-    """State what was held and handed out, then the indicators, then how classes are counted."""
+    """State what was held and handed out, then the training and the indicators.
+
+    A class counts as both a session and a course, which the brackets say:
+    累计开展活动1场（含群众培训班），受益120人次；举办培训2期（含志愿者培训），参训129人次。
+    """
     actions = _actions(writer, item, turn)
-    note: Text = []
     if classes := writer.material.class_sessions.get(item.id):
         has_own_target = any(row.name in ("sessions", "people") for row in item.targets)
         if classes == writer.value(f"{item.id}.sessions") and not has_own_target:
             del actions["sessions"], actions["guests"]  # they would repeat courses and learners
-        elif writer.value(f"{item.id}.courses") > classes:
-            note = [writer.t(*_CLASSES_ONLY)]
         else:
-            note = [writer.t(*_ALL_COURSES)]
-    done = prefix(writer.t("", "the federation "), writer.series(actions.values(), "，"))
+            actions["sessions"].append(writer.t(*_WITH_CLASSES))
+            if writer.value(f"{item.id}.courses") > classes:
+                actions["courses"].append(writer.t(*_WITH_VOLUNTEERS))
+    phrases = [*actions.values()]
+    if actions.get("sessions") and not writer.is_english:
+        training = writer.series([actions.pop(name) for name in _TRAINING], "，")
+        phrases = [writer.series([writer.series(actions.values(), "，"), training], "；")]
+    done = prefix(writer.t("", "the federation "), writer.series(phrases, "，"))
     results = [_result(writer, item, progress) for progress in item.targets]
-    totals = writer.sentence(writer.series([done, *results], "，"))
-    return totals and totals + note
+    return writer.sentence(writer.series([done, *results], "，"))
 
 
 def _actions(writer: Writer, item: PlanItem, turn: int) -> dict[str, Text]:
     """Return the clauses on what was held and handed out, in order."""
     sessions = rotate(_SESSIONS, turn)
-    if item.title.endswith(COUNTABLE) and not stated_targets(item.title):
-        sessions = writer.during_period + "举办{}场"
+    noun = next(filter(item.title.endswith, COUNTABLE), "")
+    if noun and not stated_targets(item.title):
+        sessions = f"{writer.during_period}举办{noun}{{}}场"
     people = ("受益{}人次", "reached {} [person|people]")
     if writer.material.has_meeting(item.id):
         people = ("参加{}人次", "had {} participant[s]")
     wordings = {
         "sessions": sessions_wording(writer, item.id, sessions),
+        "guests": people,
         "courses": ("举办培训{}期", "ran {} course[s]"),
         "learners": ("参训{}人次", "trained {} learner[s]"),
-        "guests": people,
     }
     actions = {name: writer.clause(f"{item.id}.{name}", *words) for name, words in wordings.items()}
     handouts = (
@@ -178,6 +179,13 @@ def _completion(writer: Writer, item: PlanItem, turn: int, *, follows_totals: bo
     if writer.material.half == 2:
         names = f"全年{names}"
         en = f"whole year's {en}"
+    if each and all(target.reached == target.wanted for target in targets):
+        # Without a figure: in an edited paragraph, one rate could not go on standing for all.
+        if not writer.is_english:
+            return writer.sentence([f"{names}均已完成年度目标"])
+        listed = writer.names(wording.en for wording in wordings)
+        lead = "The annual targets for " if follows_totals else "the annual targets for "
+        return writer.sentence([lead, *listed, " were met"])
     en = f"The {en}" if follows_totals else f"the {en}"
     zh = (f"{names}{each}完成年度目标的", f"对照年度计划，{names}完成率{each}为")
     return writer.sentence([writer.t(rotate(zh, turn), en), *writer.series(rates)])

@@ -1,7 +1,7 @@
 """The paragraphs on work outside the plan: one for each project and each main category.
 
 暖心银龄项目。全年开展活动6次，参与志愿者24人。该项目资金来源为省级公益创投资金。10月，……
-文艺类活动。共开展6场，服务群众60人次。3月，……
+文艺类活动。共开展活动6场，服务群众60人次。3月，……
 """
 
 from services.registers.work_reports.domain.material import Citation, Project
@@ -27,7 +27,9 @@ def project_paragraph(writer: Writer, project: Project, turn: int) -> DraftParag
     text = writer.sentence(writer.series(actions, "，"))
     if text:
         title = bare(project.title)
-        lead = writer.t(f"{title}。{writer.during_period}", f"The project {quote(title)} ")
+        lead = writer.t(
+            f"{title}。{writer.during_period}", f"Under {quote(title)}, the federation "
+        )
         text = [lead, *text, *_about(writer, project), *described]
     own = Citation(kind="project", id=key, title=project.title)
     return DraftParagraph(key, "projects", text, [own, *records])
@@ -38,10 +40,10 @@ def _about(writer: Writer, project: Project) -> Text:
     details = (
         (writer.t("合作单位为{}", "is run with {}"), project.partner),
         (writer.t("资金来源为{}", "is funded by {}"), project.fund),
-        (writer.t("目标是“{}”", "has the purpose “{}”"), purpose),
+        (writer.t("目标是“{}”", "has set itself this goal: “{}”"), purpose),
     )
     clauses = writer.series(([form.format(value)] for form, value in details if value), "，")
-    return writer.sentence(prefix(writer.t("该项目", "It "), clauses))
+    return writer.sentence(prefix(writer.t("该项目", "The project "), clauses))
 
 
 def category_paragraph(writer: Writer, name: str, turn: int) -> DraftParagraph:
@@ -53,7 +55,7 @@ def category_paragraph(writer: Writer, name: str, turn: int) -> DraftParagraph:
     if material.has_meeting(name):
         people = ("参加{}人次", "had {} participant[s]")
     actions = (
-        writer.clause(f"{name}.sessions", *sessions_wording(writer, name, "共开展{}场")),
+        writer.clause(f"{name}.sessions", *sessions_wording(writer, name, "共开展活动{}场")),
         writer.clause(f"{name}.guests", *people),
     )
     totals = writer.series(actions, "，")

@@ -2,7 +2,7 @@
 
 A statement becomes one sentence of those items that have a figure to report:
 
-    全年接待来信来访3人次、来电4人次，法律援助1人。
+    全年接待来信来访3人次、来电4人次，为1人提供法律援助。
     During the year, the federation received 3 help requests by letter or in person and 4 help
     calls, and gave legal aid to 1 person.
 
@@ -35,6 +35,8 @@ class Statement(NamedTuple):
     is_always_linked: bool = False
     has_subject: bool = False
     """Whether the English link and items make a sentence without "the federation"."""
+    joint: str = "，"
+    """The Chinese separator of its items: a semicolon if they are unrelated."""
 
 
 _RECEIVED = ("接待", "received ")
@@ -52,18 +54,13 @@ _HELP = Statement(
         ),
         Item("help.calls", "来电{}人次", "{} call[s] for help", _RECEIVED),
         Item(
-            "help.legal_aid",
-            "法律援助{}人",
-            "gave legal aid to {} [person|people]",
-            opening=("为{}人提供法律援助", "gave legal aid to {} [person|people]"),
-        ),
-        Item("help.mediated", "调解纠纷{}件", "mediated {} dispute[s]"),
-        Item(
             "help.handled",
-            "处理率{}%",
+            "信访处理率{}%",
             "handled {}% of the requests",
             opening=("信访处理率为{}%", "handled {}% of its help requests"),
         ),
+        Item("help.legal_aid", "为{}人提供法律援助", "gave legal aid to {} [person|people]"),
+        Item("help.mediated", "调解纠纷{}件", "mediated {} dispute[s]"),
     ),
     _ALSO,
 )
@@ -98,13 +95,13 @@ _CHILDREN = Statement(
         ),
         Item(
             "children.gifts",
-            "赠物{}",
+            "赠送价值{}的物品",
             "gave gifts worth {}",
-            opening=("向儿童赠物{}", "gave children gifts worth {}"),
+            opening=("向儿童赠送价值{}的物品", "gave children gifts worth {}"),
         ),
         Item(
             "children.children",
-            "受益{}人",
+            "惠及儿童{}人",
             "helped {} [child|children]",
             opening=("帮扶儿童{}人", "helped {} [child|children]"),
         ),
@@ -167,8 +164,8 @@ _COURSES = Statement(
     ),
     ("教育培训方面，", "In training, "),
 )
-_NEW_MODELS = Item("places.model", "打造{}个妇女之家示范点", "set up {} model women's home[s]")
-_CHILDRENS_HOMES = Item("places.children", "儿童之家{}个", "{} children's home[s]", _BUILT)
+_NEW_MODELS = Item("places.model", "打造{}个妇女之家示范点", "set up {} model women's centre[s]")
+_CHILDRENS_HOMES = Item("places.children", "儿童之家{}个", "{} children's centre[s]", _BUILT)
 _AWARDS = Statement(
     (
         *(
@@ -201,9 +198,13 @@ _PRESETS = Statement(
             "提交议案提案和建议{}件",
             "submitted {} [motion or proposal|motions and proposals]",
         ),
-        Item("indicators.value_womens_groups", "妇女小组{}个", "{} women's group[s]", _HAD),
     ),
     _ALSO,
+    joint="；",
+)
+_GROUPS = Statement(
+    (Item("indicators.value_womens_groups", "妇女小组{}个", "{} women's group[s]", _HAD),),
+    ("基层组织方面，", "At the grassroots, "),
 )
 
 
@@ -214,7 +215,7 @@ def statements(sentences: Mapping[str, Sentence]) -> list[Statement]:
         others = others._replace(link=("据统计，", "The returns show that "))
     womens_homes, *other_venues = _items(sentences["homes"], _BUILT)
     venues = (_NEW_MODELS, womens_homes, _CHILDRENS_HOMES, *other_venues)
-    worded = {item.figure for item in _PRESETS.items}
+    worded = {item.figure for item in (*_PRESETS.items, *_GROUPS.items)}
     indicators = [
         item for item in _items(sentences["indicators"], ("", "")) if item.figure not in worded
     ]
@@ -231,8 +232,13 @@ def statements(sentences: Mapping[str, Sentence]) -> list[Statement]:
         Statement(venues, ("阵地方面，", "As for venues, ")),
         Statement([*_items(sentences["models"], _BUILT)], ("示范阵地方面，", "In addition, ")),
         _PRESETS,
+        _GROUPS,
         Statement(
-            indicators, ("据统计，", "The records show "), is_always_linked=True, has_subject=True
+            indicators,
+            ("据统计，", "According to the records, "),
+            is_always_linked=True,
+            has_subject=True,
+            joint="；",
         ),
         _AWARDS,
     ]
@@ -241,4 +247,5 @@ def statements(sentences: Mapping[str, Sentence]) -> list[Statement]:
 def _items(sentence: Sentence, verb: Words) -> Iterator[Item]:
     """Word the clauses of a sentence that only lists things."""
     for name, clause in sentence.by_figure_name.items():
-        yield Item(name, clause.zh, clause.en_object or clause.en, verb)
+        zh, en = clause.statement or (clause.zh, clause.en_object or clause.en)
+        yield Item(name, zh, en, verb)

@@ -74,7 +74,8 @@ def _state(writer: Writer, clauses: dict[str, Clause], *, is_dated: bool) -> Tex
                 opening = writer.during_period + writer.t("", "the federation ")
             else:
                 opening = "The federation "
-            text += writer.sentence([opening, *_predicate(writer, items)])
+            runs = [_predicate(writer, run) for run in _runs(writer, items, clauses, statement)]
+            text += writer.sentence([opening, *writer.series(runs, statement.joint)])
     return text
 
 
@@ -91,6 +92,22 @@ def _is_stock(clause: Clause) -> bool:
     preset = INDICATORS.get(clause.figure.filters.get("kind", ""))
     is_reported_stock = preset is not None and preset.kind == "stock"
     return clause.figure.timing == "standing" or is_reported_stock
+
+
+def _runs(
+    writer: Writer, items: Sequence[Item], clauses: dict[str, Clause], statement: Statement
+) -> Iterator[Sequence[Item]]:
+    """Group the related items. Those of one register name their subject once.
+
+    巾帼共富工坊共有3处，带动就业共计73人 is one run, and 美丽庭院共计65户 another.
+    """
+    if writer.is_english or statement.joint == "，":
+        yield items
+        return
+    for _, group in groupby(items, lambda item: clauses[item.figure].register or item.figure):
+        first, *others = group
+        subject = clauses[first.figure].subject
+        yield [first, *(item._replace(zh=item.zh.removeprefix(subject)) for item in others)]
 
 
 def _predicate(writer: Writer, items: Sequence[Item]) -> Text:
