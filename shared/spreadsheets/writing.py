@@ -71,11 +71,15 @@ def write_xlsx(
     return out.getvalue()
 
 
-def workbook(out: io.BytesIO) -> Workbook:
-    """Create a workbook that does not convert text to formulas or links."""
+def workbook(out: io.BytesIO, *, in_memory: bool = False) -> Workbook:
+    """Create a workbook that does not convert text to formulas or links.
+
+    ``in_memory`` is faster than temporary files, but too costly for an export of all records.
+    """
     from xlsxwriter import Workbook  # 2 MB that most processes never need
 
-    return Workbook(out, {"strings_to_formulas": False, "strings_to_urls": False})
+    options = {"strings_to_formulas": False, "strings_to_urls": False, "in_memory": in_memory}
+    return Workbook(out, options)
 
 
 def display_width(text: str) -> int:

@@ -1,7 +1,9 @@
 """Sum a period from a volunteer's entries in the running counts (statistics/domain/counts.py)."""
 
-from collections.abc import Mapping
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
 from datetime import tzinfo
+from typing import Any
 
 from services.hours.certificates.domain.period import DateRange
 from services.hours.ledger.domain.times import to_epoch_minute
@@ -19,51 +21,48 @@ class EntrySums:
         self._first = str(days.first)
         self._last = str(days.last)
         self._is_last_year = is_last_year
-        self._earlier: set[str] = set()
-        self._other_months = tuple(
-            f"attendances|{month:02}"
-            for month in range(1, 13)
-            if not days.first.month <= month <= days.last.month
-        )
+        # Everyone who served on a day has the same entries for it, so each is parsed only once.
+        self._fields: dict[str, tuple[str, ...]] = {}
         self._whole, self._cut = split_imprecise_dates(days)
         self._whole_in_year, self._cut_by_year = split_imprecise_dates(year_so_far(days))
 
     def sum(self, entries: Mapping[str, int]) -> Sums:
         """Sum one volunteer's entries at one place."""
-        sums = Sums()
-        credits_: dict[str, int] = {}
+        totals: defaultdict[str, Any] = defaultdict(int)
+        credits_: defaultdict[str, int] = defaultdict(int)
         for entry, amount in entries.items():
-            if entry in self._earlier:  # most entries of a year, and the same for everyone
-                sums.year_minutes += amount
-                continue
-            if entry.startswith(self._other_months):
-                continue
-            name, slot, thing = entry.split("|")
-            if name == "attendances":
-                if self._start <= int(thing.rpartition(":")[2]) < self._end:
-                    credits_[thing] = credits_.get(thing, 0) + amount
-            elif name == DATED and slot.startswith("imported"):
-                self._add_imported(sums, slot, thing, amount)
-            elif name == DATED:
-                self._add_served(sums, slot, int(thing), amount)
-                if slot == "minutes" and int(thing) < self._start:
-                    self._earlier.add(entry)
-        sums.attendances += sum(net > 0 for net in credits_.values())
+            fields = self._fields.get(entry)
+            if fields is None:
+                name, slot, thing = entry.split("|")
+                if name == "attendances":  # "<shift>:<day>", which few people share
+                    if self._start <= int(thing.rpartition(":")[2]) < self._end:
+                        credits_[thing] += amount
+                    continue
+                fields = self._list_fields(name, slot, thing)
+                self._fields[entry] = fields
+            for field in fields:
+                totals[field] += amount
+        totals["attendances"] += len([net for net in credits_.values() if net > 0])
         if not self._is_last_year:
-            sums.year_minutes = 0
-        return sums
+            totals["year_minutes"] = 0
+        return Sums(**totals)
 
-    def _add_served(self, sums: Sums, slot: str, began: int, minutes: int) -> None:
-        if began >= self._end:
-            return
-        if slot == "minutes":
-            sums.year_minutes += minutes
-            if began >= self._start:
-                sums.minutes += minutes
-        elif began >= self._start:
-            sums.back_minutes += minutes
+    def _list_fields(self, name: str, slot: str, thing: str) -> tuple[str, ...]:
+        """Return the fields of ``Sums`` to which an entry's amount is added."""
+        if name != DATED:
+            return ()
+        if slot.startswith("imported"):
+            return tuple(self._list_imported_fields(slot, thing))
+        return tuple(self._list_served_fields(slot, int(thing)))
 
-    def _add_imported(self, sums: Sums, slot: str, thing: str, amount: int) -> None:
+    def _list_served_fields(self, slot: str, began: int) -> Iterator[str]:
+        """``slot`` is "minutes", or "back_minutes" for the part of them that was back-entered."""
+        if self._start <= began < self._end:
+            yield slot
+        if slot == "minutes" and began < self._end:
+            yield "year_minutes"
+
+    def _list_imported_fields(self, slot: str, thing: str) -> Iterator[str]:
         """Hours dated "2026" and imported in May are not in June, but in June's year so far."""
         dated, _, imported_at = thing.partition(":")
         if is_day(dated):
@@ -74,12 +73,12 @@ class EntrySums:
             is_earlier = dated in self._cut_by_year and int(imported_at) < self._end
             is_in_year = is_earlier or dated in self._whole_in_year
         if slot == "imported_attendances":
-            sums.attendances += amount if is_inside else 0
+            if is_inside:
+                yield "attendances"
             return
         if is_inside:
-            sums.minutes += amount
-            sums.imported_minutes += amount
+            yield from ("minutes", "imported_minutes")
         elif dated in self._cut:
-            sums.unplaced_minutes += amount
+            yield "unplaced_minutes"
         if is_in_year:
-            sums.year_minutes += amount
+            yield "year_minutes"

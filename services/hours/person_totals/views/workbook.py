@@ -33,6 +33,7 @@ _FIGURES = 3
 _PAGE_HEIGHT = 700  # heights are in points; A4 has 734 between the margins
 _TEXT_HEIGHT = 15
 _PADDING = 6
+_ROW_HEIGHT = _TEXT_HEIGHT + _PADDING
 _TITLE_TEXT_HEIGHT = 24
 _SIGNATURES_HEIGHT = 42
 _HEADING_ROW = 2
@@ -46,7 +47,7 @@ def file_name(papers: Sequence[Paper], days: DateRange) -> FileName:
 def write_workbook(papers: Sequence[Paper], today: date) -> bytes:
     """Write a sheet for each paper. The same papers give the same bytes all day."""
     out = io.BytesIO()
-    with workbook(out) as book:
+    with workbook(out, in_memory=True) as book:
         book.set_properties({"created": datetime.combine(today, time())})
         for paper in papers:
             _SheetWriter(book, paper).write()
@@ -66,6 +67,8 @@ def find_page_breaks(heights: Sequence[int], closing_start: int) -> Iterator[int
 @lru_cache(maxsize=1024)
 def _count_lines(text: str, width: float) -> int:
     """Estimate the lines of wrapped text. Chinese characters are a little wider than two digits."""
+    if len(text) * 2.2 <= width - 1 and "\n" not in text:  # nearly every name
+        return 1
     return sum(max(1, ceil(display_width(line) * 1.1 / (width - 1))) for line in text.split("\n"))
 
 
@@ -95,6 +98,7 @@ class _SheetWriter:
         }
 
     def write(self) -> None:
+        self._sheet.set_default_row(_ROW_HEIGHT)
         self._write_top()
         for line in self._paper.lines:
             self._write_line(line)
@@ -104,7 +108,8 @@ class _SheetWriter:
     def _add_row(self, height: int) -> int:
         row = len(self._heights)
         self._heights.append(height)
-        self._sheet.set_row(row, height)
+        if height != _ROW_HEIGHT:
+            self._sheet.set_row(row, height)
         return row
 
     def _write_across(self, row: int, first: int, last: int, text: str, **style: object) -> None:
