@@ -34,6 +34,7 @@ def add_history(office: SampleOffice) -> None:
     _team(office)
     over = _finished_shift(office)
     _requests(office, over)
+    _bulletin(office, over)
     _finding(office)
     _rules(office)
     _rewards_and_certificates(office)
@@ -93,10 +94,13 @@ def _finished_shift(office: SampleOffice) -> Plain:
     line = office.get("hours/me/statement", volunteer)["items"][0]
     office.known["journal_id"] = line["journal_id"]
     office.known["attendance_id"] = line["attendance_id"]
+    return over
+
+
+def _bulletin(office: SampleOffice, over: Plain) -> None:
     chosen = {"activity_ids": [over["activity_id"]]}
     bulletin = office.post("activities/bulletins", chosen, office.organiser)
     office.known["bulletin_id"] = bulletin["bulletin_id"]
-    return over
 
 
 def _requests(office: SampleOffice, over: Plain) -> None:
