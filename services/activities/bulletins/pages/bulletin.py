@@ -54,7 +54,8 @@ def pages(context: Context) -> Pages:
         url = f"{LIST_URL}/{bulletin_id}"
         if request.form.get("do") == "copy":  # a browser copies only in answer to a click
             zh = "修改已保存，还没有复制。请再点一次“复制文字”。"
-            return done(url, zh, "Your changes are saved but not copied. Choose Copy text again.")
+            en = "Your changes are saved but not copied. Choose Copy text again."
+            return done(url, zh, en, is_refusal=True)
         if not issue:
             return done(url, "已保存。", "Saved.")
         number = context.store.bulletins.require(bulletin_id)["choices"]["number"]
