@@ -3,11 +3,16 @@
 import re
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
-from itertools import pairwise
+from itertools import pairwise, takewhile
 from typing import NamedTuple
 
 from services.registers.plans.domain.outline import Block, Source, Years
-from services.registers.plans.domain.outline_text import fold, mask_quotes, read_whole_number
+from services.registers.plans.domain.outline_text import (
+    fold,
+    mask_quotes,
+    read_whole_number,
+    with_digit_years,
+)
 
 _ENGLISH_MONTHS = (
     *("January", "February", "March", "April", "May", "June", "July", "August", "September"),
@@ -54,8 +59,6 @@ _PLANNED_YEARS = (
     re.compile(rf"\b(?:[Pp]lan for|^In) {_ANY_YEAR}(?=[.:]|,? we will)"),
 )
 _AIMS = re.compile("指导思想|(?:总体|工作)(?:要求|思路|目标)")
-_HAN_YEAR = re.compile("二[〇○零O0][〇○零O0一二三四五六七八九]{2}(?=年)")
-_HAN_DIGITS = str.maketrans("〇○零O一二三四五六七八九", "0000123456789")
 
 
 class Period(NamedTuple):
@@ -126,20 +129,34 @@ def find_years(blocks: Sequence[Block]) -> Years | None:
     for at, (heading, block) in enumerate(pairwise(blocks[:12]), 1):
         if heading.kind == "heading" and _AIMS.match(heading.text):
             return _years_in(block, at, _PLANNED_YEARS)
+    # A range that the user chose has no title or introduction, but may open as one does.
+    if all(block.kind not in ("title", "introduction") for block in blocks):
+        for at, block in enumerate(takewhile(lambda block: not block.marker, blocks[:3])):
+            if years := _years_in(block, at, _PLANNED_YEARS):
+                return years
     return None
 
 
 def _years_in(block: Block, at: int, patterns: Sequence[re.Pattern[str]]) -> Years | None:
-    text = fold(block.text) if block.kind == "title" else mask_quotes(block.text)
-    text = _HAN_YEAR.sub(lambda year: year[0].translate(_HAN_DIGITS), text)
+    written = fold(block.text) if block.kind == "title" else mask_quotes(block.text)
+    text = with_digit_years(written)
     for pattern in patterns:
         # The last year is the planned one in 2025年工作总结暨2026年工作计划.
         for match in reversed(list(pattern.finditer(text))):
             first, last = int(match[1]), int(match[2] or match[1])
             if 0 <= last - first <= 15:
-                words = block.text[match.start(1) : max(match.end(1), match.end(2))]
-                return Years(first, last, Source(at, match.start(1), words))
+                start = _position_in(written, match.start(1))
+                end = _position_in(written, max(match.end(1), match.end(2)))
+                return Years(first, last, Source(at, start, block.text[start:end]))
     return None
+
+
+def _position_in(written: str, position: int) -> int:
+    """Convert a position in ``with_digit_years(written)``, which has each lost 〇 restored."""
+    found = position
+    while found and len(with_digit_years(written[: found + 1])) > position + 1:
+        found -= 1
+    return found
 
 
 def _read(match: re.Match[str]) -> Iterator[Period]:

@@ -32,6 +32,11 @@ _BYLINE = re.compile(  # what a web page or a speech puts below its title
     r"|(?:浏览|点击|阅读|访问).{0,2}:|^(?:时间|日期) ?: ?20[0-9]{2}[-/.]|^\(.*\)$|^--"
     r"|(?:主席|主任|书记)[ :]+[一-鿿 xX×]{2,4}$"
 )
+_CREDIT = re.compile(  # 江南网记者 韩梅; (通讯员 李红 王芳); 文/图 韩梅; but not 记者走基层活动
+    r"[(【]?(?:[^ 。,;:]{0,12}(?:记者|通讯员|实习生)[ :]+"
+    r"|(?:文|图|文/图|图/文|摄影|撰稿|供稿)[ :/]+)"
+    r"[一-鿿]{2,4}(?:[ 、,/]+[一-鿿]{1,4}){0,6}[)】]?"
+)
 _MAX_BYLINES = 6
 _ANNOUNCES = re.compile("如下|以下|下列")
 _DATE = (
@@ -104,6 +109,11 @@ def is_greeting(text: str) -> bool:
     return bool(_GREETING.fullmatch(fold(text[:60])))
 
 
+def is_credit(text: str) -> bool:
+    """Return whether a line only names the reporters of a news item."""
+    return bool(_CREDIT.fullmatch(fold(text[:60])))
+
+
 def _addressee_length(line: Paragraph) -> int:
     text = fold(line.text[:100])
     match = _ADDRESSEE.match(text) or _GREETING.match(text)
@@ -123,7 +133,7 @@ def _count_bylines(lines: Sequence[Paragraph], above: Sequence[Block]) -> int:
             break
         is_repeated = any(line.text in block.text for block in above) and _PLAN_WORD.search(text)
         is_byline = _BYLINE.search(text) or _LETTERHEAD.search(text) or _is_office(line)
-        if at == count and (is_repeated or is_byline or _is_date(line)):
+        if at == count and (is_repeated or is_byline or is_credit(text) or _is_date(line)):
             count += 1
     return count
 

@@ -12,7 +12,7 @@ from services.registers.plans.domain.outline import (
     Source,
 )
 from services.registers.plans.domain.outline_dates import find_periods, has_period, is_schedule
-from services.registers.plans.domain.outline_frame import is_greeting
+from services.registers.plans.domain.outline_frame import is_credit, is_greeting
 from services.registers.plans.domain.outline_levels import STOCK_HEADING
 from services.registers.plans.domain.outline_markers import is_contents_line, leading_marker
 from services.registers.plans.domain.outline_targets import find_targets
@@ -20,6 +20,7 @@ from services.registers.plans.domain.outline_text import (
     fold,
     is_page_number,
     mask_quotes,
+    with_digit_years,
 )
 from services.registers.plans.domain.outline_titles import cut_title, explains, skip_explanation
 
@@ -84,7 +85,7 @@ def find_reviews(blocks: Sequence[Block], first_year: int | None) -> set[int]:
             level = 0
         is_short_heading = block.kind == "heading" and len(block.text) <= 20
         is_work = re.match("做好|开展|完成|搞好|进行", block.text)
-        year = _YEAR_OF_SECTION.match(block.text)
+        year = _YEAR_OF_SECTION.match(with_digit_years(block.text))
         is_past = _REVIEW.search(block.text) or (year and int(year[1]) < (first_year or 0))
         if not level and is_short_heading and not is_work and is_past:
             level = block.level
@@ -269,7 +270,7 @@ def _has_title(blocks: Sequence[Block], at: int) -> bool:
 
 def _is_work(block: Block, *, is_framed: bool) -> bool:
     text = fold(block.text)
-    is_aside = _REMARK.match(text) or _CLOSING.match(text) or is_greeting(text)
+    is_aside = _REMARK.match(text) or _CLOSING.match(text) or is_greeting(text) or is_credit(text)
     if block.kind != "prose":
         return False
     return not (is_framed or is_aside or is_contents_line(text) or text.endswith(":"))

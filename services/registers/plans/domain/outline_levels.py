@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from services.registers.plans.domain.outline import Block
 from services.registers.plans.domain.outline_dates import is_schedule
-from services.registers.plans.domain.outline_frame import is_greeting
+from services.registers.plans.domain.outline_frame import is_credit, is_greeting
 from services.registers.plans.domain.outline_markers import (
     OUTERMOST,
     SECTION_STYLES,
@@ -125,7 +125,9 @@ def _open_lines(pieces: Sequence[Piece]) -> Iterator[tuple[int, str]]:
 
 
 def _is_open(line: str) -> bool:
-    if width_of(line) > MAX_HEADING or is_page_number(line) or is_greeting(line):
+    if width_of(line) > MAX_HEADING or is_page_number(line):
+        return False
+    if is_greeting(line) or is_credit(line):
         return False
     text = mask_quotes(line).removesuffix(":")
     is_sentence = re.search("[。;:!?]|[.,]$", text) or ANNOUNCES.search(text)

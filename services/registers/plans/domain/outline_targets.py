@@ -99,6 +99,9 @@ _FREQUENCY = re.compile("每个?(?:月|季度?|半年)")
 _EACH_PERSON = re.compile(" ?每[名位]")  # the subject of the rest of its sentence
 _ENGLISH_NAME = re.compile(r"(?:[A-Z][a-z]+day|Article|No\.|Phase|Step|aged|the) $")
 _ENGLISH_EACH = re.compile(r"\b(?:each|every|per|a) [a-z]+|annually")
+_OCCASIONS = ("期", "场", "次", "场次", "堂")
+_COUNTS_ONE = re.compile(f"{_BOUNDS['at_least']}|{_BOUNDS['at_most']}|{_EACH}|新增|各$")
+_BECOMES = re.compile("(?:[办变形]成|[成作]为|打造成|建设成|是)$")
 _MAX_SUBJECT = 60
 
 
@@ -238,6 +241,8 @@ def _read_chinese(
         return None
     if _NOT_BEFORE.match(after) and not (match["low"].isdigit() and low > 9):
         return None
+    if _is_article(match, before, after):
+        return None
     is_spelt = not match["low"][0].isdigit() and not match["percent"]
     low, high = _without_zeros(low), high and _without_zeros(high)
     return (
@@ -247,13 +252,24 @@ def _read_chinese(
     )
 
 
+def _is_article(match: re.Match[str], before: str, after: str) -> bool:
+    """Return whether 一个 only means "a", even after 确保 or 力争.
+
+    It does in 确保办成一个鼓舞人心的盛会, but not in 每村至少建一个有特色的阵地.
+    """
+    if match["low"] != "一" or match["high"] or match["scale"] or _unit(match) in _OCCASIONS:
+        return False
+    is_counted = match["edge"] or _COUNTS_ONE.search(before)
+    return not is_counted and bool("的" in after or _BECOMES.search(before))
+
+
 def _without_zeros(amount: Decimal) -> Decimal:
     return amount if amount % 1 else Decimal(int(amount))
 
 
 def _is_count(amount: Decimal, unit: str, before: str, after: str) -> bool:
     """Return whether a Chinese numeral counts something. 一个 and 一支 mostly just mean "a"."""
-    if amount == 1 and unit not in ("期", "场", "次", "场次", "堂"):
+    if amount == 1 and unit not in _OCCASIONS:
         is_described = "的" in after or _QUALIFIER.match(after)  # 一支有责任心的队伍
         is_founded = re.search("(?:建立|建成|创建|组建|成立|新建|培育)$", before)
         return bool(is_founded) and not is_described and unit != "批"

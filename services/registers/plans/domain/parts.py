@@ -7,7 +7,7 @@ from typing import Literal, TypedDict
 
 from services.registers.plans.domain.outline import MAX_TITLE_LENGTH, Block, Years
 from services.registers.plans.domain.outline_markers import leading_marker
-from services.registers.plans.domain.outline_text import fold, width_of
+from services.registers.plans.domain.outline_text import fold, width_of, with_digit_years
 
 PartKind = Literal["plan", "review", "notice"]
 _MAX_PARTS, _LOOK_AHEAD = 30, 50
@@ -23,7 +23,10 @@ _OUTLOOK = re.compile(f"(?:思路|打算|安排|任务|重点|工作|目标|设�
 _REVIEW = re.compile(f"(?:总结|回顾|情况|成[绩效就]){_END}|(?i:^review of|in review$)")
 _REPORT = re.compile("总结|回顾|报告|汇报|述职|(?i:report|review)")
 _STILL_REVIEW = re.compile("问题|不足|困难|体会|经验|成[绩效就]|做法|亮点")
-_YEAR = re.compile("20[0-9xX×_]{2}|二[〇○零][〇○零一二三四五六七八九]{2}")
+# 二三年工作回顾 is dated, although its year has lost both 〇 and cannot be read.
+_YEAR = re.compile(
+    "20[0-9xX×_]{2}|二[〇○零][〇○零一二三四五六七八九]{2}|二[一二三四](?=年度?(?:工作|主要))"
+)
 _WORK_OF_YEAR = re.compile(f"(20[0-9]{{2}})年[^0-9]{{0,8}}(?:工作|做法|亮点){_END}")
 _PAST = re.compile("回顾|去年|上半?年|过去|年来")
 _AHEAD = re.compile("下一?步|下一?阶段|明年|来年|今后|未来|下半?年|新一年|今年")
@@ -50,7 +53,7 @@ def find_parts(blocks: Sequence[Block]) -> list[Part]:
         if block.is_run_in or block.rows or (not block.marker and block.text == title and at < 4):
             continue
         if 0 < block.level <= review_level and block.marker:
-            is_past = _STILL_REVIEW.search(block.text) or _is_review(fold(block.text))
+            is_past = _STILL_REVIEW.search(block.text) or _is_review(_plain(block.text))
             kind: PartKind | None = None if is_past else "plan"
         else:
             kind = _kind_begun_at(blocks, at, current)
@@ -88,7 +91,7 @@ def divide_range(parts: Sequence[Part], first: int, last: int) -> Iterator[tuple
 def standing_alone(blocks: Sequence[Block]) -> list[Block]:
     """Return a part's blocks as a plan of their own, with its title and introduction."""
     head, *body = blocks
-    text = fold(head.text)
+    text = _plain(head.text)
     has_peers = head.marker and any(0 < block.level <= head.level for block in body)
     is_named = _DOCUMENT.search(text) or _is_review(text) or _is_outlook(text)
     if body and not has_peers and (head.kind == "title" or (_is_heading(text) and is_named)):
@@ -102,6 +105,10 @@ def standing_alone(blocks: Sequence[Block]) -> list[Block]:
     return [block._replace(level=max(block.level - depth, 0)) for block in (head, *body)]
 
 
+def _plain(text: str) -> str:
+    return with_digit_years(fold(text))
+
+
 def _label(text: str) -> str:
     return " ".join(text.split())[:MAX_TITLE_LENGTH]
 
@@ -109,11 +116,11 @@ def _label(text: str) -> str:
 def _opening_kind(title: str) -> PartKind:
     if title.endswith("通知"):
         return "notice"
-    return "review" if _is_heading(fold(title)) and _REPORT.search(title) else "plan"
+    return "review" if _is_heading(_plain(title)) and _REPORT.search(title) else "plan"
 
 
 def _kind_begun_at(blocks: Sequence[Block], at: int, current: Part) -> PartKind | None:
-    block, text = blocks[at], fold(blocks[at].text)
+    block, text = blocks[at], _plain(blocks[at].text)
     is_after_review = current["kind"] == "review"
     if at + 1 == len(blocks) or (at and blocks[at - 1].kind == "schedule"):
         return None
@@ -140,14 +147,14 @@ def _kind_begun_at(blocks: Sequence[Block], at: int, current: Part) -> PartKind 
 
 def _names_last_years_work(blocks: Sequence[Block], at: int) -> bool:
     """Return whether a text opens with 2030年主要工作, and only 2031 has such a heading later."""
-    work = _WORK_OF_YEAR.search(fold(blocks[at].text))
+    work = _WORK_OF_YEAR.search(_plain(blocks[at].text))
     if (
         not work
         or at > _LOOK_AHEAD
         or any(row.marker or "规划" in row.text[-12:] for row in blocks[:at])
     ):
         return False
-    later = (fold(block.text) for block in blocks[at + 1 :])
+    later = (_plain(block.text) for block in blocks[at + 1 :])
     headings = (text for text in later if _is_heading(text) and _is_outlook(text))
     return {year for text in headings for year in _YEAR.findall(text)} == {str(int(work[1]) + 1)}
 
@@ -184,6 +191,6 @@ def _is_opening(blocks: Sequence[Block], part: Part, end: int) -> bool:
     own = blocks[part["first"] : end]
     if any(block.marker or block.rows or block.kind == "schedule" for block in own):
         return False
-    if part["first"] or _is_review(fold(part["title"])):
+    if part["first"] or _is_review(_plain(part["title"])):
         return not any("。" in block.text for block in own)
     return sum(len(block.text) for block in own) <= _MAX_OPENING
