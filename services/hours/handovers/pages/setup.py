@@ -103,7 +103,7 @@ def settings_pages(context: OfficeContext) -> Pages:
             href=template_url(template_id),
             columns=conversion.list_columns(template),
             contents=[(name, t(content.zh, content.en)) for name, content in CONTENTS.items()],
-            date_styles=[(name, style.format(example)) for name, style in DATE_STYLES.items()],
+            date_styles=[(name, _show_date_style(name, example)) for name in DATE_STYLES],
         )
 
     @routes.post("/<string:template_id>/delete")
@@ -129,3 +129,8 @@ def _ask_to_confirm(template: Template) -> Response:
         "已上传，请核对每一列。",
         "Uploaded. Check each column.",
     )
+
+
+def _show_date_style(name: str, example: date) -> str:
+    text = DATE_STYLES[name].format(example)
+    return t(text, "In Chinese characters") if name == "chinese" else text
