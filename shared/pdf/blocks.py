@@ -25,7 +25,7 @@ class Block(NamedTuple):
 
 
 class TextStyle(NamedTuple):
-    """Type of ``size`` points. ``spacing`` between characters and ``leading`` are relative to it."""
+    """Type of ``size`` points, to which character ``spacing`` and ``leading`` are relative."""
 
     size: float
     colour: tuple[int, int, int]
