@@ -46,13 +46,18 @@ class Credits:
         rows = self._rows.find(
             {"_id": {"$in": [_sign_up_id(credit) for credit in new_credits]}}, {"intervals": 1}
         )
+        # A merge may have moved one credit's attendance into the sign-up of another in the batch.
         known = {
-            interval["attendance_id"]
+            (row["_id"], interval["attendance_id"])
             for row in rows
             for interval in row["intervals"]
             if interval["checked_in_by"] != BACK_ENTRY
         }
-        return [credit for credit in new_credits if credit.attendance_id not in known]
+        return [
+            credit
+            for credit in new_credits
+            if (_sign_up_id(credit), credit.attendance_id) not in known
+        ]
 
     def save_back_entry(self, change: Change) -> bool:
         """Store a back-entry, which may create its sign-up. Return False on a conflict."""
