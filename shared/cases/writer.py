@@ -443,8 +443,6 @@ class CaseWriter:
             paths = tuple(policy.people_paths(self.authoriser.caller))
             if person is None or not person["organisation_path"].startswith(paths):
                 raise UnknownPerson(field=item.input_name)
-            if person.get("closed") == "erased":  # her deletion has run, and would miss this link
-                raise UnknownPerson(field=item.input_name)
 
     def _check_links(self, fields: Iterable[CaseField], change: CaseChange) -> None:
         for item in walk_values(fields, change.values):

@@ -40,7 +40,7 @@ from shared.cases import (
     Transition,
 )
 from shared.cases.indexes import ATTACHMENTS
-from shared.cases.refusals import FieldMissing
+from shared.cases.refusals import FieldMissing, UnknownPerson
 from shared.fields import Kind
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
@@ -267,7 +267,14 @@ def _check_values(register: Register, change: CaseChange) -> None:
             get_member(register, value, key, context)
         elif kind == "volunteer" and earlier and kept.get(earlier) == value:
             row[key] = earlier
+        elif kind == "volunteer" and _is_erased(value, context):
+            raise UnknownPerson(field=key)
         else:
             row[key] = clean_value(register, column, value, change.today)
     if not any(row.get(column["key"]) for column in columns):
         raise errors.RegisterRowEmpty(field=columns[0]["key"])
+
+
+def _is_erased(volunteer_id: str, context: Context) -> bool:
+    """Return whether the account was deleted. Nothing would then remove a new link to it."""
+    return (context.store.copies.person(volunteer_id) or {}).get("closed") == "erased"
