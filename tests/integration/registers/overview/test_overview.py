@@ -81,7 +81,7 @@ def test_retention_judges_only_newcomers_who_have_had_ninety_days(deliver, measu
 
 
 def test_report_table_rounds_hours_only_after_adding_the_minutes(deliver, app, visitor):
-    """50 and 67 minutes are 1.95 hours, but their sum as fractions of an hour is slightly more."""
+    """50 and 67 minutes are 1.95 hours, which is 2.0. Rounded one by one, they would be 1.9."""
     other = id_from("other village")
     place = {"organisation_id": other, "path": f"{VILLAGE_PATH}{other}/", "level": "village"}
     deliver([event(sample_events.volunteers.OrganisationChanged, **place, status="active")])
@@ -91,7 +91,7 @@ def test_report_table_rounds_hours_only_after_adding_the_minutes(deliver, app, v
     deliver([first, second])
     page = visitor(app, "0" * 24, [("coordinator", TOWN_PATH)]).get("/desk/report/2026")
     rows = [row.select("td")[-1].text.split() for row in page.html.select("tbody tr")]
-    assert rows == [["1.9"], ["1.9"]]
+    assert rows == [["2.0"], ["2.0"]]
 
 
 def test_leap_day_is_compared_with_the_end_of_february(deliver, measures, clock):

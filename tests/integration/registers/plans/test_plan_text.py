@@ -271,7 +271,7 @@ def test_a_five_year_plan_adds_amounts_and_takes_the_latest_stock(
     ] == [
         ["50", "1", "1", "–", "–", "–", "2", "4%"],
         ["30", "10", "25", "–", "–", "–", "25", "83.3%"],
-        ["90", "10", "25", "–", "–", "–", "35", "38.8%"],
+        ["90", "10", "25", "–", "–", "–", "35", "38.9%"],
     ]
     assert [row["title"] for row in call("GET", "plans/2026").json["items"]] == [TASK["title"]]
 

@@ -145,7 +145,7 @@ def test_co_hosts_are_named_but_nothing_that_locates_a_shelter(call, deliver, it
 
 def test_the_opening_announces_only_what_follows(call):
     without_sessions = paragraphs(call("?half=2"))["held"]["text"]
-    assert without_sessions == "现将村妇联2026年下半年工作情况总结如下。"
+    assert without_sessions == "现将村妇联工作情况总结如下。"
     url = "/api/v1/reports/2025"
     assert paragraphs(call(url))["held"]["text"].endswith("总结如下。")
     call(f"{url}/sections", {"name": "activities", "left": True})

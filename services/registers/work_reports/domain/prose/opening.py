@@ -26,13 +26,10 @@ def opening_paragraphs(writer: Writer, *, has_body: bool) -> list[DraftParagraph
     if has_body and (last := served or held):
         last.append(writer.t("现将有关情况总结如下。", ""))
     elif has_body:
-        zh, en = _period_name(writer)
+        # The title has the period. A cut-off date here would change an archive from day to day.
         name = writer.material.organisation
         held = [
-            writer.t(
-                f"现将{name}{zh}工作情况总结如下。",
-                f"This report sums up the work of {name} in {en}.",
-            )
+            writer.t(f"现将{name}工作情况总结如下。", f"This report sums up the work of {name}.")
         ]
     return [DraftParagraph("held", OPENING, held), DraftParagraph("volunteers", OPENING, served)]
 
