@@ -249,6 +249,8 @@ def test_coordinator_filters_the_annual_totals_by_organisation_and_year(
     month = profile.translate(f"{today.month}月", f"{today:%b}")
     with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, "/office/reports")
+        with page.expect_navigation():
+            page.locator("#show-year a").click()
         for table, about in (("#months", month), ("#kinds", "助老")):
             cells = page.locator(f"{table} tr", has_text=about).locator("td").all()
             hours = cells[0]

@@ -53,6 +53,23 @@ class Part(NamedTuple):
     sums: Sums
 
 
+class LeftOut(NamedTuple):
+    waiting: int
+    """Held attendances, undecided back-entries and hours over a daily limit, in the period."""
+    undated: int
+    """Imported hours that have no date."""
+
+
+def _read_undated(selection: Selection) -> Document:
+    if selection.is_of_hosts:
+        accounts = {"month": "undated", **selection.query()}
+        issued = {"undated": {"$multiply": ["$minutes", -1]}}
+        return {"coll": ACCOUNTS, "pipeline": [{"$match": accounts}, {"$project": issued}]}
+    journals = {"volume": IMPORTED_VOLUME, "date": None, **selection.query()}
+    credited = {"undated": {"$first": "$lines.minutes"}}
+    return {"coll": JOURNALS, "pipeline": [{"$match": journals}, {"$project": credited}]}
+
+
 class PersonTotals:
     """Read-only queries."""
 
@@ -76,14 +93,6 @@ class PersonTotals:
         for row in subjects.find(query, ["amounts"], batch_size=_BATCH_SIZE):
             yield row["_id"], row["amounts"]
 
-    def undated_minutes(self, selection: Selection) -> int:
-        """Sum the imported hours that have no date."""
-        if selection.is_of_hosts:
-            accounts = {"month": "undated", **selection.query()}
-            return -self._total(ACCOUNTS, [{"$match": accounts}], "$minutes")
-        journals = {"volume": IMPORTED_VOLUME, "date": None, **selection.query()}
-        return self._total(JOURNALS, [{"$match": journals}], {"$first": "$lines.minutes"})
-
     def on_notice(
         self, selection: Selection, days: DateRange, zone: tzinfo, now: datetime
     ) -> Iterator[Part]:
@@ -104,8 +113,8 @@ class PersonTotals:
             sums = Sums(notice_due=ends[row["_id"]])
             yield Part(row["volunteer_id"], row["organisation_id"], sums)
 
-    def waiting_minutes(self, selection: Selection, days: DateRange, zone: tzinfo) -> int:
-        """Sum the held attendances, the undecided back-entries and the hours over a daily limit."""
+    def left_out_minutes(self, selection: Selection, days: DateRange, zone: tzinfo) -> LeftOut:
+        """Sum in one query the minutes that a table leaves out."""
         start, end = bounds(days, zone)
         instants = {"$gte": format_instant(start), "$lt": format_instant(end)}
         held = {"event.data.shift_start": instants, **selection.query("event.data.")}
@@ -115,15 +124,18 @@ class PersonTotals:
         long_days = {"waiting": True, "date": {"$gte": str(days.first), "$lte": str(days.last)}}
         claims = selection.query("claims." if selection.is_of_hosts else "")
         extra: list[Document] = [{"$match": long_days}, {"$unwind": "$claims"}, {"$match": claims}]
-        return (
-            self._total(HELD_ATTENDANCES, [{"$match": held}], "$minutes")
-            + self._total(BACK_ENTRIES, [{"$match": filed}], {"$dateDiff": length})
-            + self._total(APPROVALS, extra, "$claims.held")
-        )
-
-    def _total(self, collection: str, stages: Sequence[Document], amount: object) -> int:
-        group = {"$group": {"_id": None, "total": {"$sum": amount}}}
-        return sum(row["total"] for row in self._database[collection].aggregate([*stages, group]))
+        back_entries = [{"$match": filed}, {"$project": {"minutes": {"$dateDiff": length}}}]
+        over_limit = [*extra, {"$project": {"minutes": "$claims.held"}}]
+        stages: list[Document] = [
+            {"$match": held},
+            {"$project": {"minutes": 1}},
+            {"$unionWith": {"coll": BACK_ENTRIES, "pipeline": back_entries}},
+            {"$unionWith": {"coll": APPROVALS, "pipeline": over_limit}},
+        ]
+        sums = {name: {"$sum": f"${name}"} for name in ("minutes", "undated")}
+        stages += [{"$unionWith": _read_undated(selection)}, {"$group": {"_id": None, **sums}}]
+        row: Document = next(self._database[HELD_ATTENDANCES].aggregate(stages), {})
+        return LeftOut(waiting=row.get("minutes", 0), undated=row.get("undated", 0))
 
     def people(self, volunteer_ids: Sequence[str]) -> dict[str, Document]:
         query = {"_id": {"$in": list(volunteer_ids)}}

@@ -110,8 +110,10 @@ def read_tables(
     scope = scope or ("members" if is_local(organisation) else "hosted")
     hosts = [row["_id"] for row in store.copies.outline([organisation["path"]])]
     above = organisation["path"].strip("/").split("/") if scope == "members" else []
-    days = days or _choose_month([*hosts, *above], context)
-    _check_size(hosts, days, context)
+    if days:
+        _check_size(_read_months(hosts, days, context), days)
+    else:
+        days = _choose_month([*hosts, *above], context)
     with one_snapshot(store.database):
         return _Reader(organisation, days, scope, context).read(by)
 
@@ -122,17 +124,29 @@ def log_rows(rows: Iterable[Row], by: Identity, context: Context) -> None:
 
 
 def _choose_month(hosts: Sequence[str], context: Context) -> DateRange:
-    """Return the likelier month, unless only the other has hours."""
+    """Return the likelier month, unless only the other has hours. Raises TableTooLong."""
     months = likely_months(context.today)
-    totals = context.store.accounts.issued_totals(hosts, min(months), max(months), "month")
+    both = DateRange(parse_period(min(months)).first, parse_period(max(months)).last)
+    totals = _read_months(hosts, DateRange(both.first.replace(month=1), both.last), context)
     with_hours = {row["_id"] for row in totals if row["minutes"]}
-    return parse_period(next((month for month in months if month in with_hours), months[0]))
+    days = parse_period(next((month for month in months if month in with_hours), months[0]))
+    _check_size(totals, days)
+    return days
 
 
-def _check_size(hosts: Sequence[str], days: DateRange, context: Context) -> None:
-    first = f"{min(days.first, year_so_far(days).first):%Y-%m}"
-    totals = context.store.accounts.issued_totals(hosts, first, f"{days.last:%Y-%m}", "month")
-    if sum(row["attendances"] for row in totals) > MAX_ATTENDANCES:
+def _first_month(days: DateRange) -> str:
+    """Return the first month that a table reads, for its period or for its year so far."""
+    return f"{min(days.first, year_so_far(days).first):%Y-%m}"
+
+
+def _read_months(hosts: Sequence[str], days: DateRange, context: Context) -> list[Document]:
+    accounts = context.store.accounts
+    return list(accounts.issued_totals(hosts, _first_month(days), f"{days.last:%Y-%m}", "month"))
+
+
+def _check_size(totals: Sequence[Document], days: DateRange) -> None:
+    read = [row for row in totals if _first_month(days) <= row["_id"] <= f"{days.last:%Y-%m}"]
+    if sum(row["attendances"] for row in read) > MAX_ATTENDANCES:
         raise TableTooLong(limit=f"{MAX_ATTENDANCES:,}")
 
 
@@ -153,7 +167,7 @@ class _Reader:
 
     def read(self, by: Identity) -> Tables:
         units: dict[str, _Unit] = {}
-        waiting_minutes = 0
+        left_out = []
         for days in reversed(split_by_year(self._days)):
             tree = self._tree_for(days)
             for key in tree.units():
@@ -162,11 +176,13 @@ class _Reader:
             for part in self._list_parts(selection, days):
                 place = self._members.get(part.volunteer_id, part.host_id)
                 units[tree.unit_of(place)].sums[part.volunteer_id].add(part.sums)
-            waiting_minutes += self._queries.waiting_minutes(selection, days, self._context.zone)
+            left_out.append(self._queries.left_out_minutes(selection, days, self._context.zone))
         served = {key for unit in units.values() for key in unit.sums if unit.sums[key].has_service}
-        people = self._load_people([*served])
-        undated_minutes = self._queries.undated_minutes(self._select(self._tree))
-        author = self._name_author(by)
+        replicas = self._queries.people([*served, by.volunteer_id])
+        people = self._load_people({key: replicas.get(key) for key in served})
+        waiting_minutes = sum(minutes.waiting for minutes in left_out)
+        undated_minutes = left_out[0].undated  # along the tree of the period's last year
+        author = self._name_author(by, replicas.get(by.volunteer_id))
         return Tables(
             self._days,
             self._scope,
@@ -226,9 +242,10 @@ class _Reader:
             if key.startswith(prefix):
                 yield key.removeprefix(prefix), amounts
 
-    def _load_people(self, ids: Sequence[str]) -> dict[str, Person]:
+    def _load_people(self, served: Mapping[str, Document | None]) -> dict[str, Person]:
         today = self._context.today
-        replicas = self._queries.people(ids)
+        ids = list(served)
+        replicas = {key: replica for key, replica in served.items() if replica}
         homes = self._members
         if not homes and self._days.last.year < today.year:
             homes = self._queries.homes_of(ids, self._days.last.year)
@@ -243,8 +260,7 @@ class _Reader:
             people[key] = _build_person(replica, home_id, teams, self._left_off_ids, today)
         return people
 
-    def _name_author(self, by: Identity) -> str:
-        own = self._context.store.copies.person(by.volunteer_id)
+    def _name_author(self, by: Identity, own: Document | None) -> str:
         paths = by.paths(COORDINATOR)
         is_top = "/" in paths and not self._organisation.get("parent_id")
         if not (own and (is_top or self._organisation["path"] in paths)):

@@ -73,6 +73,8 @@ def pages(context: OfficeContext) -> Pages:
             filters = load_filters(context, "organiser")
             section = filters.tables and build_section(filters.tables, filters, context)
         year = args["year"] or year_in_review(context.today)
+        # Beside the table, which the office opens every month, the year is read only on request.
+        shows_year = bool(args["year"]) or section is None
         return show(
             "reports/reports.html",
             title=t("时长统计", "Totals"),
@@ -80,7 +82,8 @@ def pages(context: OfficeContext) -> Pages:
             filters=filters,
             by_person=section,
             hours=format_hours,
-            totals=key and _load_totals(key, year, context),
+            totals=key and shows_year and _load_totals(key, year, context),
+            year=year,
             can_export=by.has("coordinator"),
             format_hours=_format_hours,
             units=units,

@@ -115,7 +115,8 @@ def test_invalid_export_period_is_refused(office_site: OfficeSite) -> None:
 def test_annual_statistics_open_on_the_year_just_ended_until_march(office_site, clock):
     def heading(*day):
         clock.now = datetime(*day, tzinfo=ZoneInfo("Asia/Shanghai"))
-        return office_site.open().get("/office/reports").html.select_one("#scope").text
+        page = office_site.open().get("/office/reports").click(href="#year$")
+        return page.html.select_one("#scope").text
 
     assert heading(2027, 1, 1).endswith("2026")
     assert heading(2028, 2, 29).endswith("2027")
