@@ -44,7 +44,8 @@ def caller(expected: list[int]) -> str:
     served = [name for name, status in statuses.items() if 200 <= status < 300]
     in_conflict = [name for name, status in statuses.items() if status == 409]
     finds_nothing = [name for name, status in statuses.items() if status == 404]
-    return (served or in_conflict or finds_nothing)[0]
+    lacks_ticket = [name for name, status in statuses.items() if status == 422]
+    return (served or in_conflict or finds_nothing or lacks_ticket)[0]
 
 
 def invalid_bodies(body: Mapping[str, Any]) -> Iterator[tuple[str, Any, dict[str, Any]]]:

@@ -187,6 +187,7 @@ class Office:
             address=text[:200],
             contact=text[:50],
             qualifications=[text[:50], "社工"],
+            co_hosts=["司法所", "青禾村委会"],
             bodily_risk=True,
             minimum_age=18,
             maximum_age=65,
