@@ -182,7 +182,11 @@ def _build_rows(people: list[Document], period: list[str], context: Context) -> 
     rows = []
     for person, key in zip(people, keys, strict=True):
         total = accounts.get(key, {}).get("minutes", 0)
-        reason = "not_active" if person["status"] != "active" else "" if total else "no_hours"
+        reason = ""
+        if person["status"] != "active":
+            reason = "not_active"
+        elif not total:
+            reason = "no_hours"
         is_limited = any(period) and not reason
         certified = _minutes_within(person["_id"], period, context) if is_limited else None
         names = person["_id"], person["name"], person["number"]

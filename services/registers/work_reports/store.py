@@ -152,8 +152,10 @@ class Items:
         """Return the public part of each nomination's result."""
         query = {"_id": {"$in": [*nomination_ids]}}
         fields = ["honour", "nominee_type", "name", "has_consent"]
+        if not nomination_ids:
+            return {}
         awards = {}
-        for row in self._nominations.find(query, fields) if nomination_ids else ():
+        for row in self._nominations.find(query, fields):
             is_named = row["nominee_type"] in ("group", "workplace") and row.get("has_consent")
             awards[row["_id"]] = AwardWon(row["honour"], row["name"] if is_named else "")
         return awards

@@ -261,8 +261,9 @@ def _prepare_body(sheet: Worksheet, table: Table) -> None:
     styled = [number for number, row in styles.items() if set(row.values()) - {"0"}]
     examples = set(table.example_rows)
     empty = [row for row in styled if row not in examples and len(styles[row]) == len(span)]
-    for number in examples if empty else ():
-        for position, style in styles[empty[0]].items():
-            sheet.cell(number, position).attributes["s"] = style
+    if empty:
+        for number in examples:
+            for position, style in styles[empty[0]].items():
+                sheet.cell(number, position).attributes["s"] = style
     if layout["foot_row"] and styled and layout["foot_row"] != layout["total_row"]:
         layout["foot_row"] = max(*styled, *examples, layout["first_row"]) + 1

@@ -92,7 +92,9 @@ def _style_of(sheet: Worksheet, number: int, position: int) -> str:
     if (style := sheet.rows[number].attributes.get("s", "0")) != "0":
         return style
     listed = sheet.root.child("cols")
-    for column in listed.children if listed else ():
+    if not listed:
+        return "0"
+    for column in listed.children:
         if int(column.attributes["min"]) <= position + 1 <= int(column.attributes["max"]):
             return column.attributes.get("style", "0")
     return "0"

@@ -86,7 +86,9 @@ def _repeat_merges(sheet: Worksheet, growth: Growth) -> None:
     model = [merge for merge in merges if merge.top == growth.first_row]
     taken = {merge.top for merge in merges}
     for number in range(growth.first_row, growth.last_row + 1):
-        for merge in () if number in taken else model:
+        if number in taken:
+            continue
+        for merge in model:
             area = format_area(Merge(number, merge.left, number, merge.right))
             listed.children.append(listed.new("mergeCell", {"ref": area}))
     listed.attributes["count"] = str(len(listed.children))

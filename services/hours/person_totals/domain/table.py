@@ -81,7 +81,7 @@ class Person(NamedTuple):
     """Whether her name may leave the office."""
     is_age_unknown: bool
     home_id: str
-    """Her organisation at the end of the period's last year."""
+    """The volunteer's organisation at the end of the period's last year."""
     path: str
     """The path of her organisation today, whose coordinators may open her record."""
     teams: tuple[Team, ...]

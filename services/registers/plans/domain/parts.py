@@ -120,7 +120,8 @@ def _opening_kind(title: str) -> PartKind:
 
 
 def _kind_begun_at(blocks: Sequence[Block], at: int, current: Part) -> PartKind | None:
-    block, text = blocks[at], _plain(blocks[at].text)
+    block = blocks[at]
+    text = _plain(block.text)
     is_after_review = current["kind"] == "review"
     if at + 1 == len(blocks) or (at and blocks[at - 1].kind == "schedule"):
         return None

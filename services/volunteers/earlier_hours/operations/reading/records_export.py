@@ -24,8 +24,9 @@ _PARTS = (
 
 def settle_records_export(layouts: Sequence[Layout]) -> list[Layout]:
     """Skip its training and evaluations, whose numbers are not hours served. Return the others."""
-    for layout in layouts if layouts[1:] else ():
-        if _has_headings(layout, _NO_SERVICE):
+    has_several_sheets = len(layouts) > 1
+    for layout in layouts:
+        if has_several_sheets and _has_headings(layout, _NO_SERVICE):
             layout.problem = SheetSkipped(field="file")
     for layout in layouts:
         if _has_headings(layout, [_ENGLISH_MINUTES]):
