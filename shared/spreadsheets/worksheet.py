@@ -7,12 +7,15 @@ from shared.parsing.cells import UNCALCULATED, clean_cell
 from shared.spreadsheets.columns import column_index
 from shared.spreadsheets.grid import Grid
 from shared.spreadsheets.number_formats import NumberFormats
+from shared.spreadsheets.plain_rows import PlainRows, find_plain_rows
 from shared.spreadsheets.sheets import Merge
 from shared.spreadsheets.xml_reader import Attributes, XmlReader, is_true, local_name
 
 _MAX_KNOWN = 100_000
 _ESCAPE = re.compile(r"_x([0-9A-Fa-f]{4})_")
 _RANGE = re.compile(r"([A-Z]{1,3})(\d{1,7}):([A-Z]{1,3})(\d{1,7})")
+
+_CellKey = tuple[str | None, str | None, str]  # type, style and value
 
 
 class SharedStrings(XmlReader):
@@ -70,14 +73,31 @@ class SheetReader(XmlReader):
         self._runs: list[str] = []
         self._is_formula = self._is_phonetic = self._has_results = False
         self._zero_results: list[tuple[int, int]] = []
-        self._known: dict[tuple[str | None, str | None, str], str] = {}  # holds each text once
+        self._known: dict[_CellKey, str] = {}  # holds each text once
 
     def fill(self, part: bytes) -> None:
         """Put the part's cells into the grid."""
+        if rows := find_plain_rows(part):
+            self.read(rows.surroundings())
+            self._put_plain_rows(rows)
+            return
         self.read(part)
         if self._context.awaits_calculation and not self._has_results:
             for place in self._zero_results:  # some programs store 0 for every formula
                 self._grid.put(*place, UNCALCULATED)
+
+    def _put_plain_rows(self, rows: PlainRows) -> None:
+        put = self._grid.put
+        for letters, number, style, kind, value in rows.cells():
+            if value:
+                key = (kind or None, style, value)
+                put(int(number), column_index(letters), self._known.get(key) or self._learn(key))
+
+    def _learn(self, key: _CellKey) -> str:
+        if len(self._known) > _MAX_KNOWN:
+            self._known.clear()
+        self._known[key] = self._to_text(*key)
+        return self._known[key]
 
     def start(self, tag: str, attributes: Attributes) -> None:
         self.depth += 1
@@ -135,12 +155,7 @@ class SheetReader(XmlReader):
             self._note_formula(kind, value)
         if value:
             key = (kind, cell.get("s"), value)
-            text = self._known.get(key)
-            if text is None:
-                if len(self._known) > _MAX_KNOWN:
-                    self._known.clear()
-                text = self._known[key] = self._to_text(*key)
-            self._grid.put(self._number, self._column, text)
+            self._grid.put(self._number, self._column, self._known.get(key) or self._learn(key))
 
     def _note_formula(self, kind: str | None, value: str) -> None:
         if value == "0":
