@@ -16,6 +16,7 @@ from typing import Any, Generic, TypeVar, cast
 
 from pymongo import ASCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
+from pymongo.errors import BulkWriteError
 
 from shared.contracts.volunteer_fields import MERGE_FIELDS
 from shared.messaging.batch import Batch, Handler
@@ -40,6 +41,7 @@ ORGANISATION_FIELDS = (
 )
 MAX_CHOICES = 500
 _TREE_BATCH = 10_000
+_MANY_NEW = 20  # fewer are not worth a round trip of their own
 TEAM_FIELDS = ("name", "organisation_id", "organisation_path", "leader_ids", "status")
 INDEXES = {
     "organisations": [
@@ -79,13 +81,28 @@ class TypedReplica(Generic[Row]):
 
     def keep(self, states: Iterable[State]) -> None:
         """Store each state unless a newer revision is already stored."""
-        writes = [self._upsert_if_newer({**_LEGACY_DEFAULTS, **state}) for state in states]
-        if writes:
-            self.rows.bulk_write(writes, ordered=False)
+        complete = [{**_LEGACY_DEFAULTS, **state} for state in states]
+        first = [state for state in complete if state["revision"] == 1]
+        if len(first) >= _MANY_NEW and not self._derived and self._insert(first):
+            complete = [state for state in complete if state["revision"] != 1]
+        if complete:
+            self.rows.bulk_write(list(map(self._upsert_if_newer, complete)), ordered=False)
+
+    def _insert(self, states: Sequence[State]) -> bool:
+        """Insert records, at a fifth of the cost of upserts. Return False if one was stored."""
+        rows = [{"_id": state[self._key], **self._own, **self._copy(state)} for state in states]
+        try:
+            self.rows.insert_many(rows)
+        except BulkWriteError:
+            return False
+        return True
+
+    def _copy(self, state: State) -> Document:
+        return {name: state[name] for name in self._fields if name in state}
 
     def _upsert_if_newer(self, state: State) -> UpdateOne:
         """Build the conditional upsert. $literal is needed as a name may begin with "$"."""
-        copy = {name: state[name] for name in self._fields if name in state}
+        copy = self._copy(state)
         newer = {"$gt": [state["revision"], {"$ifNull": ["$revision", -1]}]}
         merged = {"$mergeObjects": [{"$literal": self._own}, "$$ROOT", {"$literal": copy}]}
         # Replaying the stored revision adds the fields that an earlier release did not copy.

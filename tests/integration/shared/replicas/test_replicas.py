@@ -61,3 +61,21 @@ def test_a_new_service_gets_each_replica_with_one_line(
         *store.organisations([organisation["organisation_id"]]).values()
     ]
     assert store.teams([team["team_id"]])[team["team_id"]]["leader_ids"] == team["leader_ids"]
+
+
+@pytest.mark.parametrize("service", ["loans", "registers"])  # registers writes in a transaction
+def test_many_new_people_at_once_never_replace_a_later_revision(
+    make_database: Callable[[str], Db], service: str
+) -> None:
+    replica = Replicas(make_database(service), people=("name",)).kept["people"]
+
+    def states(numbers: range, revision: int) -> list[dict[str, object]]:
+        return [{"volunteer_id": f"{n:02}", "name": "$王", "revision": revision} for n in numbers]
+
+    replica.keep(states(range(1), 2) + states(range(30), 1))
+    replica.keep(states(range(45, 46), 3))
+    replica.keep(states(range(30, 60), 1))
+    later = {0: 2, 45: 3}
+    assert list(replica.rows.find(sort=[("_id", 1)])) == [
+        {"_id": f"{n:02}", "name": "$王", "revision": later.get(n, 1)} for n in range(60)
+    ]
