@@ -24,6 +24,7 @@ from deploy.local.service_environment import (
     web_concurrency,
 )
 from deploy.local.supervisor import Supervisor
+from shared import live_work
 from shared.contracts.catalogue import SERVICES
 
 TextCallback = Callable[[str], None]
@@ -213,8 +214,9 @@ class Stack:
         self.on_status("starting the services")
         shutil.rmtree(self.folder / "tmp", ignore_errors=True)
         (self.folder / "tmp").mkdir()
+        more = {live_work.SETTING: str(self.folder.absolute() / "tmp/live-work"), **self._extra_env}
         environments = self._environments = ServiceEnvironments(
-            secrets, uris.mongo_uris, uris.amqp_uris, self.public_url, self._extra_env
+            secrets, uris.mongo_uris, uris.amqp_uris, self.public_url, more
         )
         for service in SERVICES:  # web processes need only MongoDB, so do not wait for RabbitMQ
             self._running.supervise(self._web(service, webs, environments.for_service(service)))

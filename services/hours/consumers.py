@@ -53,6 +53,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
     import_pace = Pace(POSTING_SHARE)
 
     def credit(batch: Batch) -> list[Outcome]:
+        import_pace.note_live_work()
         return credit_or_hold(batch.events, credit_now, context=context)
 
     def people(batch: Batch) -> None:
@@ -71,6 +72,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         follow_merges(volunteer_ids_in(batch.events), context=context)
 
     def back_entries(batch: Batch) -> None:
+        import_pace.note_live_work()
         receive_batches(batch.events, context=context)
         ids = {line["volunteer_id"] for event in batch.events for line in event["data"]["lines"]}
         follow_merges(ids, context=context)

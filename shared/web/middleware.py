@@ -9,6 +9,7 @@ from flask import Flask
 
 from shared.context import request_id
 from shared.ids import new_id
+from shared.live_work import announce_live_work
 from shared.observability import logs
 from shared.observability.metrics import REQUESTS
 from shared.storage.read_cache import cached_reads
@@ -26,6 +27,7 @@ _HEADERS = (
 )
 _API_POLICY = ("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'")
 _HSTS = ("Strict-Transport-Security", "max-age=31536000")
+_READING_METHODS = ("GET", "HEAD", "OPTIONS")
 _VALID_REQUEST_ID = re.compile(r"[A-Za-z0-9_-]{8,64}")
 _histogram = cache(REQUESTS.labels)
 
@@ -51,6 +53,8 @@ class RequestMiddleware:
         supplied_id = environ.get("HTTP_X_REQUEST_ID", "")
         current_id = supplied_id if _VALID_REQUEST_ID.fullmatch(supplied_id) else new_id()
         request_id.set(current_id)
+        if environ["REQUEST_METHOD"] not in _READING_METHODS:  # open pages poll, even unattended
+            announce_live_work()
 
         def start_with_headers(line: str, headers: list[tuple[str, str]], *exc_info: Any) -> Any:
             self._log_request(environ, int(line[:3]), time.perf_counter() - started)

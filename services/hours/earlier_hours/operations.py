@@ -44,8 +44,9 @@ from shared.storage.outbox import pack_events
 from shared.storage.pacing import Pace
 
 _ROWS_PER_TRANSACTION = 500  # check-outs are credited in between
+_IDLE_FACTOR = 4  # for transactions while nobody else is working
 POSTING_SHARE = 0.2
-"""Of the worker's time. The directory, the statistics and the inbox need the rest to keep up."""
+"""Of the worker's time, during live work. The directory and the statistics must keep up too."""
 
 
 class ImportPosting(NamedTuple):
@@ -58,7 +59,7 @@ class ImportPosting(NamedTuple):
 
 def post_earlier_hours(events: Sequence[Event], pace: Pace, *, context: Context) -> None:
     """Write the ledger entries for approved or reversed imports, atomically for each event."""
-    for batch in _split(events):
+    for batch in _split(events, pace):
         with pace.batch(sum(len(event["data"]["rows"]) for event in batch)):
             context.store.transaction(partial(_apply_decisions, batch, context))
 
@@ -92,12 +93,14 @@ def entry_id_of(decision: Mapping[str, Any], row: Mapping[str, Any]) -> str:
     return id_from(decision["import_id"], decision["volunteer_id"], row["key"])
 
 
-def _split(events: Sequence[Event]) -> Iterator[Sequence[Event]]:
+def _split(events: Sequence[Event], pace: Pace) -> Iterator[Sequence[Event]]:
     """Group events into batches small enough for one transaction."""
-    start = rows = 0
+    start = rows = limit = 0
     for end, event in enumerate(events, 1):
+        if end == start + 1:
+            limit = _ROWS_PER_TRANSACTION * (1 if pace.is_giving_way() else _IDLE_FACTOR)
         rows += len(event["data"]["rows"])
-        if rows >= _ROWS_PER_TRANSACTION or end == len(events):
+        if rows >= limit or end == len(events):
             yield events[start:end]
             start, rows = end, 0
 
@@ -146,7 +149,7 @@ def _write(
             change.attendances += imported_attendances(journal)
             change.journals += 1
     people = list({journal["volunteer_id"] for journal in journals})
-    accounts = store.accounts.get_many([volunteer_account(person) for person in people], session)
+    accounts = store.accounts.get_many(list(changes), session)
     thresholds = star_thresholds(people, context.settings.stars, context.today, store, session)
     new_stars: dict[str, int] = {}
     for person in filter(thresholds.get, people):

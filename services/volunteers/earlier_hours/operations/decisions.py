@@ -46,7 +46,8 @@ from shared.storage.outbox import outbox_entry
 from shared.storage.pacing import Pace
 from shared.storage.repeats import is_retry
 
-PEOPLE_PER_BATCH, _ROWS_PER_BATCH = 50, 2_000
+PEOPLE_PER_BATCH = 100
+_ROWS_PER_BATCH = 2_000
 _TIME_SHARE = 0.25
 _OUTCOMES = {
     "approve": ("已通过", "Approved"),
@@ -271,7 +272,7 @@ def import_hours(*, context: Context) -> None:
     store, pace = context.store, Pace(_TIME_SHARE)
     while True:
         if store.earlier_hours.has_running():
-            with pace.batch(_ROWS_PER_BATCH // 4):  # a typical batch
+            with pace.batch(_ROWS_PER_BATCH // 2):  # a typical batch
                 store.transaction(partial(_publish_batch, context))
         elif not run_next(HoursImporter(context), database=store.database, clock=context.clock):
             return
