@@ -41,11 +41,15 @@ the target is 1,000 ms. A check-in must be shown and counted within 3,000 ms."""
     "imports": """## Importing people and hours
 
 A workbook of 10,000 people and one of 100,000 rows of hours go through the API of a whole local
-installation, while a volunteer checks in or out every 2.5 seconds. The time runs from the first
-upload until balances, messages, the directory and the statistics are complete. Memory is the peak
-growth of the services' processes (PSS, sampled each second), without MongoDB and RabbitMQ. A run
-counts only if `verify` then finds no faults. Both files are also previewed, which counts towards
-the memory but not the time; a review page's time is the slower of its first and last page.""",
+installation in which nobody else works. The time runs from the first upload until balances,
+messages, the directory and the statistics are complete. Commit 3dae2b96 imports the same files in
+the same run, and the target is 0.4 times its time. A second import, of a quarter of that size, runs
+while volunteers of another county check in eight times a second; the target is 100 ms at p99.
+
+Memory is the peak growth of the services' processes (PSS, sampled every two seconds), without
+MongoDB and RabbitMQ. A run counts only if `verify` then finds no faults. Both files are also
+previewed, which counts towards the memory but not the time; a review page's time is the slower of
+its first and last page. `--people` sets the size, and `--brief` measures only the two targets.""",
     "duties": """## A month of duty
 
 A duty has two shifts of three people on 25 days, and 60 people with their own weekdays, limits and

@@ -1,195 +1,67 @@
-"""Time an office's move: ``python -m tests.benchmarks.imports --people 10000``.
+"""Time an office's move in two releases: ``python -m tests.benchmarks.imports --people 10000``.
 
-It imports a workbook of people and one with ten rows of hours for each through the API of a whole
-stack, while volunteers check in and out. Memory is the growth of the services' processes (PSS),
-without MongoDB and RabbitMQ. ``--kill`` also kills the workers in every phase of the hours import.
+Each imports a workbook of people and one with ten rows of hours for each, while nobody else works.
+The working tree then imports more, while another county checks in. Memory is the growth of the
+services' processes (PSS), without MongoDB and RabbitMQ.
 """
 
+import os
+import tempfile
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
-from datetime import date, timedelta
+from contextlib import contextmanager, suppress
+from pathlib import Path
 
 import click
 import psutil
-import requests
-from rich.console import Console
+from pymongo import MongoClient
 
-from deploy.demo.temporary_stack import open_demo_stack
+from deploy.county import actions
+from deploy.demo.rehearsal_clock import RehearsalClock
+from deploy.local.first_people import ensure_initial_accounts
 from deploy.local.stack import Stack
-from deploy.verify.idle import verify_when_idle
-from deploy.verify.verifier import Evidence
 from shared.contracts.catalogue import SERVICES
 from shared.json_types import JsonDict
-from shared.pages import cookies
-from shared.spreadsheets import write_xlsx
-from tests.benchmarks import volunteers
-from tests.benchmarks.features import is_missed, row
+from tests.benchmarks import releases, volunteers
+from tests.benchmarks.crowd import send_all, sign_ups
+from tests.benchmarks.decade.builder import find_county, sign_in
+from tests.benchmarks.features import Row, is_missed, row
+from tests.benchmarks.installation import Installation, install
+from tests.benchmarks.move import ROWS_EACH, Move, Workbooks, build_workbooks
+from tests.benchmarks.parts import ROOT
 from tests.benchmarks.publish import check_publishable, publish_option, report_feature
 from tests.benchmarks.result import percentile
 from tests.benchmarks.table_reading import measure_reading
-from tests.browser.sample_office import SampleOffice
 from tests.moments import START
+from tests.rush import Rush, rush_settings
 
-_ROWS_EACH, _MINUTES, _PATIENCE = 10, 150, 900
-
-
-def build_workbooks(size: int) -> tuple[bytes, bytes]:
-    """Return the people and their hours, which are sorted by year as a register would be."""
-    people = [volunteers.person(index) for index in range(size)]
-    headings = ("姓名", "身份证号", "手机号")
-    hours = (
-        (*person, f"{2015 + year}-{index % 12 + 1:02}-05", f"敬老探访{index % 50}", _MINUTES / 60)
-        for year in range(_ROWS_EACH)
-        for index, person in enumerate(people)
-    )
-    return (
-        volunteers.build_workbook(range(size)),
-        write_xlsx((*headings, "服务日期", "活动名称", "服务时长"), hours, "时长"),
-    )
+_FULL_SIZE = 10_000
+_MAX_RATIO = 0.4
+_CHECK_IN_SECONDS = 0.125
+_MEMORY_SECONDS = 2
+_MIN_CROWD = 50
 
 
-class Move:
-    """One run on a started stack."""
-
-    def __init__(self, office: SampleOffice, *, kill: bool) -> None:
-        self.office, self._kill, self._stack = office, kill, office.live_system.stack
-        self.finished = threading.Event()
-        self.idle_memory = self.peak_memory = service_memory(self._stack)
-        self._started = time.monotonic()
-        self.review_seconds: dict[int, float] = {}
-
-    def run(self, people: bytes, hours: bytes, size: int) -> float:
-        """Return the seconds until every service has the imported hours."""
-        office, rows = self.office, size * _ROWS_EACH
-        databases = office.live_system.county.databases
-        path = self._upload("volunteers", people)
-        self._wait("people written", lambda: self._get(path)["written"], size)
-        before_reviews = time.monotonic()
-        self._review("volunteers", "/office/people/import", people, size)
-        self._review("hours", "/office/people/import-hours", hours, rows, source="志愿汇")
-        self._started += time.monotonic() - before_reviews
-        path = self._upload("hours", hours, source="志愿汇")
-        self._wait("rows checked", lambda: self._get(path)["done"], rows, "volunteers")
-        self._wait("rows submitted", lambda: self._get(path)["written"], rows, "volunteers")
-        self._wait("job finished", lambda: int(self._get(path)["state"] == "done"), 1)
-        office.post(f"{path}/approve", None, office.people["administrator"])
-        self._wait(
-            "people approved",
-            lambda: self._get(f"{path}/approval")["credited_people"],
-            size,
-            "volunteers",
-        )
-        exact, message = (
-            {"imported_minutes": _ROWS_EACH * _MINUTES},
-            {"kind": "earlier_hours_credited"},
-        )
-        self._wait(
-            "people credited",
-            lambda: databases.hours["accounts"].count_documents(exact),
-            size,
-            "hours",
-        )
-        self._wait(
-            "people notified",
-            lambda: databases.notifications["messages"].count_documents(message),
-            size,
-        )
-        listed = {
-            "ancestors": office.coordinator.organisation_id,
-            "service.minutes": _ROWS_EACH * _MINUTES,
-        }
-        self._wait(
-            "people with hours in the directory",
-            lambda: databases.volunteers["people"].count_documents(listed),
-            size,
-            "volunteers",
-        )
-        self._wait(
-            "rows in the statistics",
-            lambda: sum(
-                month["rows"] for month in databases.registers["months"].find({"kind": "imported"})
-            ),
-            rows,
-            "registers",
-        )
-        return time.monotonic() - self._started
-
-    def check_one_person(self, rows: int) -> float:
-        """Return the worker's CPU seconds for checking one volunteer's hours on ``rows`` days."""
-        days = (date(2010, 1, 1) + timedelta(days=index) for index in range(rows))
-        table = ((*volunteers.person(0), day.isoformat(), 1) for day in days)
-        file = write_xlsx(("姓名", "身份证号", "手机号", "服务日期", "服务时长"), table, "时长")
-        worker = psutil.Process(self._stack.process("volunteers.worker").pid)
-        started = sum(worker.cpu_times()[:2])
-        path = self._upload("hours", file, source="台账", dry_run="true")
-        self._wait("check of one person", lambda: int(self._get(path)["state"] == "done"), 1)
-        return float(sum(worker.cpu_times()[:2]) - started)
-
-    def check_in_and_out(self, activity: JsonDict, sign_ups: list[JsonDict]) -> list[float]:
-        """Call each volunteer in and out in turn until the end; return the response times."""
-        seconds: list[float] = []
-        while not self.finished.wait(2.5) and len(seconds) < 6 * len(sign_ups):  # 3 visits a day
-            turn, is_out = divmod(len(seconds), 2)
-            started = time.monotonic()
-            self.office.call(activity, "out" if is_out else "in", [sign_ups[turn % len(sign_ups)]])
-            seconds.append(time.monotonic() - started)
-        return seconds
-
-    def watch_memory(self) -> None:
-        while not self.finished.wait(1):
-            self.peak_memory = max(self.peak_memory, service_memory(self._stack))
-
-    def _review(self, kind: str, href: str, file: bytes, rows: int, **form: str) -> None:
-        """Preview a file, and time the first and the last page of its review."""
-        path = self._upload(kind, file, preview="true", **form)
-        self._wait("preview checked", lambda: int("kept_until" in self._get(path)), 1)
-        url, seconds = f"{self.office.url}{href}/{path.rpartition('/')[2]}", []
-        session = {cookies.SESSION: self.office.coordinator.token}
-        for page in (1, rows):
-            started = time.monotonic()
-            response = requests.get(url, {"page": page}, cookies=session, timeout=60)
-            seconds.append(time.monotonic() - started)
-            if 'class="sheet"' not in response.text:
-                raise click.ClickException(f"no review at {url}: {response.status_code}")
-        self.review_seconds[rows] = max(seconds)
-
-    def _upload(self, kind: str, file: bytes, **form: str) -> str:
-        by = self.office.coordinator
-        response = requests.post(
-            f"{self.office.url}/api/v1/imports/{kind}",
-            data={"organisation_id": by.organisation_id, **form},
-            files={"file": (f"{kind}.xlsx", file)},
-            headers={"Authorization": f"Bearer {by.token}"},
-            timeout=120,
-        )
-        if not response.ok:
-            raise click.ClickException(response.text)
-        self._report(f"{kind} uploaded")
-        return f"imports/{kind}/{response.json()['id']}"
-
-    def _get(self, path: str) -> JsonDict:
-        job = self.office.get(path, self.office.coordinator)
-        if job.get("state") in ("refused", "failed"):
-            raise click.ClickException(f"{job['state']}: {job['problems'][:3]}")
-        return job
-
-    def _wait(self, label: str, progress: Callable[[], int], total: int, service: str = "") -> None:
-        while (count := progress()) < total:
-            if time.monotonic() - self._started > _PATIENCE:
-                raise click.ClickException(f"stalled at {count:,} {label}")
-            if self._kill and service and count:
-                psutil.Process(self._stack.process(f"{service}.worker").pid).kill()
-                self._report(f"killed the {service} worker at {count:,} {label}")
-                service = ""
-            time.sleep(0.05 if self._kill else 1)
-        self._report(f"{total:,} {label}")
-
-    def _report(self, text: str) -> None:
-        grown = (self.peak_memory - self.idle_memory) / 1e6
-        click.echo(f"{time.monotonic() - self._started:6.1f} s  +{grown:3.0f} MB  {text}")
+@contextmanager
+def open_working_tree() -> Iterator[tuple[Installation, Stack]]:
+    """Run what ``install`` runs, but under this process, which can then find a restarted worker."""
+    with tempfile.TemporaryDirectory() as temporary:
+        clock = RehearsalClock(Path(temporary, "clock.json"), START)
+        with Stack(Path(temporary, "var"), environment=rush_settings(clock)) as stack:
+            ensure_initial_accounts(stack)
+            system = Installation(
+                release=releases.WORKING_TREE,
+                folder=stack.folder,
+                rush=Rush(stack.url, stack.folder, clock),
+                host_pid=os.getpid(),
+                url=stack.url,
+                mongo_uri=stack.run.mongo_uri,
+                amqp_uri=stack.run.amqp_uri,
+                pids={name: stack.process(name).pid for name in stack.names},
+            )
+            yield system, stack
 
 
 def service_memory(stack: Stack) -> int:
@@ -201,52 +73,169 @@ def service_memory(stack: Stack) -> int:
     return total
 
 
-@click.command()
-@click.option("--people", type=click.IntRange(1, 10_000), default=10_000, show_default=True)
-@click.option("--kill", is_flag=True, help="Kill the workers in the middle.")
-@publish_option
-def main(people: int, kill: bool, publish: bool) -> None:
-    """Import people and their hours, then verify every invariant."""
-    check_publishable(publish, full_size=people == 10_000 and not kill)
-    workbooks = build_workbooks(people)
-    with (
-        open_demo_stack(0, Console(quiet=True), begins=START) as demo,
-        ThreadPoolExecutor(2) as pool,
-    ):
-        office = SampleOffice(demo)
-        present = [office.register_volunteer() for _ in range(20)]
-        activity = office.publish("巡河", begins=timedelta(minutes=10), lasts=timedelta(hours=3))
-        sign_ups = office.sign_up(activity, *present)
-        office.advance_clock(minutes=10)
-        move = Move(office, kill=kill)
-        pool.submit(move.watch_memory)
-        calls = pool.submit(move.check_in_and_out, activity, sign_ups)
+def run_with_details(move: Move, files: Workbooks, stack: Stack) -> tuple[float, list[Row]]:
+    """Return the import's seconds, and the figures of its memory and its review pages."""
+    samples = [service_memory(stack)]
+    finished = threading.Event()
+
+    def watch() -> None:
+        while not finished.wait(_MEMORY_SECONDS):
+            samples.append(service_memory(stack))
+
+    with ThreadPoolExecutor(1) as pool:
+        pool.submit(watch)
         try:
-            elapsed = move.run(*workbooks, people)
+            seconds = move.run(files, reviews=True)
         finally:
-            move.finished.set()
-        seconds = calls.result()
-        verdict, _ = verify_when_idle(
-            demo.county.databases, demo.stack.run.amqp_uri, Evidence(), patience=120
-        )
-        if not verdict.exact:
-            raise click.ClickException(str(verdict.findings[:5]))
-        click.echo(f"verify found no faults; seconds: {verdict.seconds}")
-        few, many = move.check_one_person(400), move.check_one_person(4_000)
-    rows = [
-        row(f"{people:,} people and {people * _ROWS_EACH:,} rows of hours", elapsed, "s", 300),
-        row("Additional memory", (move.peak_memory - move.idle_memory) / 1e6, "MB", 300),
-        *(
-            row(f"The review page of {count:,} rows", 1000 * taken, "ms", 1000)
-            for count, taken in move.review_seconds.items()
-        ),
+            finished.set()
+    reviews = (
+        row(f"The review page of {count:,} rows", 1000 * taken, "ms", 1000)
+        for count, taken in move.review_seconds.items()
+    )
+    return seconds, [
+        row("Additional memory", (max(samples) - samples[0]) / 1e6, "MB", 300),
+        *reviews,
+    ]
+
+
+def gather_other_county(system: Installation, indexes: range) -> list[str]:
+    """Sign these people up for a shift of a new county, and return their tokens."""
+    administrator = sign_in(system, "administrator")
+    city_id = administrator.get(f"organisations/{find_county(system)}")["parent_id"]
+    county_id = actions.add_organisation(administrator, "越城区妇联", "county", city_id, "330602")
+    staff = {role: sign_in(system, role) for role in ("coordinator", "organiser")}
+    for role, user in staff.items():
+        user.token()
+        actions.grant_role(administrator, user, role, county_id)
+    tokens = volunteers.add_volunteers(system, indexes, county_id)
+    system.rush.organiser = staff["organiser"].token()
+    system.rush.town_id = county_id
+    system.rush.publish_shift(len(tokens))
+    send_all(system, sign_ups(system.rush, tokens))
+    system.rush.check_in(tokens.pop())  # so that none is timed cold
+    system.wait_until_quiet()
+    return tokens
+
+
+def measure_check_ins(system: Installation, move: Move, indexes: range) -> list[Row]:
+    """Import these people and their hours, while those of another county check in."""
+    files = build_workbooks(indexes)
+    crowd = range(indexes.stop, indexes.stop + max(_MIN_CROWD, files.size // 5))
+    tokens = gather_other_county(system, crowd)
+    finished = threading.Event()
+    times: list[float] = []
+
+    def check_in() -> None:
+        while tokens and not finished.wait(_CHECK_IN_SECONDS):
+            code = system.rush.code()
+            started = time.perf_counter()
+            system.rush.client.send_ok("POST", "/api/v1/check-ins", code, token=tokens.pop())
+            times.append(1000 * (time.perf_counter() - started))
+
+    with ThreadPoolExecutor(1) as pool:
+        checking = pool.submit(check_in)
+        try:
+            seconds = move.run(files)
+        finally:
+            finished.set()
+        checking.result()
+    if not tokens:
+        click.echo("everybody had checked in before the import ended")
+    return [
+        row(f"{_describe(files.size)}, during {len(times)} check-ins", seconds, "s"),
+        row("Those check-ins, median", percentile(times, 0.5), "ms"),
+        row("Those check-ins, p99", percentile(times, 0.99), "ms", 100),
+    ]
+
+
+def measure_one_person(move: Move) -> list[Row]:
+    few = move.check_one_person(400)
+    many = move.check_one_person(4_000)
+    return [
         row("Checking 4,000 rows of one person, CPU", many, "s"),
         row("The same, compared with 400 rows", many / max(few, 0.01), "times", 15),
-        row("Check-in or check-out meanwhile, median", 1000 * percentile(seconds, 0.5), "ms"),
-        row(f"The slowest of these {len(seconds)}", 1000 * max(seconds), "ms"),
-        row("`verify` afterwards", sum(verdict.seconds.values()), "s"),
-        *measure_reading(),
     ]
+
+
+def verify(system: Installation) -> Row:
+    started = time.monotonic()
+    if findings := system.verify():
+        raise click.ClickException(str(findings))
+    return row("`verify` afterwards", time.monotonic() - started, "s")
+
+
+def time_baseline(files: Workbooks, folder: Path) -> float:
+    release = releases.prepare(releases.BASELINE, folder.absolute())
+    with (
+        install(release, ROOT / "var/imports-benchmark.log") as system,
+        MongoClient[JsonDict](system.mongo_uri) as mongo,
+    ):
+        system.wait_until_quiet()
+        return Move(system, mongo).run(files)
+
+
+def kill_workers(files: Workbooks) -> Row:
+    with open_working_tree() as (system, stack), MongoClient[JsonDict](system.mongo_uri) as mongo:
+
+        def kill(service: str) -> None:
+            psutil.Process(stack.process(f"{service}.worker").pid).kill()
+
+        Move(system, mongo, kill).run(files)
+        return verify(system)
+
+
+def compare(files: Workbooks, live_people: int, folder: Path, *, is_brief: bool) -> list[Row]:
+    with open_working_tree() as (system, stack), MongoClient[JsonDict](system.mongo_uri) as mongo:
+        system.wait_until_quiet()
+        move = Move(system, mongo)
+        seconds, rows = (move.run(files), []) if is_brief else run_with_details(move, files, stack)
+        rows += measure_check_ins(system, move, range(files.size, files.size + live_people))
+        rows.append(verify(system))
+        if not is_brief:
+            rows += measure_one_person(move)
+    earlier = time_baseline(files, folder)
+    ratio = row("Compared with that commit", seconds / earlier, "times", _MAX_RATIO)
+    ratio["value"] = round(seconds / earlier, 3)
+    return [
+        row(_describe(files.size), seconds, "s", 300),
+        row(f"The same with commit {releases.BASELINE}", earlier, "s"),
+        ratio,
+        *rows,
+        *([] if is_brief else measure_reading()),
+    ]
+
+
+def _describe(people: int) -> str:
+    return f"{people:,} people and {people * ROWS_EACH:,} rows of hours"
+
+
+@click.command()
+@click.option("--people", type=click.IntRange(1, _FULL_SIZE), default=_FULL_SIZE, show_default=True)
+@click.option(
+    "--live-people",
+    type=click.IntRange(1, _FULL_SIZE),
+    help="The size of the import during check-ins; by default a quarter.",
+)
+@click.option("--brief", is_flag=True, help="Measure only the ratio and the check-ins.")
+@click.option("--kill", is_flag=True, help="Only kill the workers in every phase, and verify.")
+@click.option(
+    "--releases",
+    "folder",
+    type=click.Path(file_okay=False, path_type=Path),
+    default=releases.FOLDER,
+    help="Where earlier releases are installed.",
+)
+@publish_option
+def main(
+    people: int, live_people: int | None, brief: bool, kill: bool, folder: Path, publish: bool
+) -> None:
+    """Import people and their hours, then verify every invariant."""
+    check_publishable(publish, full_size=people == _FULL_SIZE and not (kill or brief))
+    files = build_workbooks(range(people))
+    if kill:
+        rows = [kill_workers(files)]
+    else:
+        rows = compare(files, live_people or max(people // 4, 1), folder, is_brief=brief)
     report_feature("imports", rows, publish=publish)
     raise SystemExit(any(map(is_missed, rows)))
 

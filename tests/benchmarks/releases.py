@@ -9,6 +9,7 @@ from pathlib import Path
 from tests.benchmarks.parts import ROOT
 
 CURRENT, BASELINE = "current", "3dae2b96"
+FOLDER = ROOT / "var/releases"
 
 
 @dataclass(frozen=True)
@@ -26,17 +27,15 @@ class Release:
 WORKING_TREE = Release(CURRENT, ROOT)
 
 
-def prepare(name: str) -> Release:
+def prepare(name: str, folder: Path = FOLDER) -> Release:
     """Return a release, first installing it with the working tree's interpreter.
 
     Raises RuntimeError if git does not have it or its locked packages cannot be installed.
     """
     if name == CURRENT:
         return WORKING_TREE
-    release, interpreter = (
-        Release(name, ROOT / "var/releases" / name),
-        WORKING_TREE.python.resolve(),
-    )
+    release = Release(name, folder / name)
+    interpreter = WORKING_TREE.python.resolve()
     stamp = release.root / ".installed"
     if stamp.exists() and release.python.resolve() == interpreter:
         return release
