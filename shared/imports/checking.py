@@ -1,6 +1,7 @@
 """Check a job's file: validate its rows, and store its review and its open questions."""
 
-from collections.abc import Iterator
+import time
+from collections.abc import Callable, Iterator
 from itertools import chain
 
 from shared.ids import new_id
@@ -20,6 +21,7 @@ from shared.storage.mongo import Db, Document
 from shared.time.clock import Clock
 
 _MAX_EDITS = 500
+_PROGRESS_SECONDS = 0.5
 _ANSWERS = ("answers", "confirmed")
 
 
@@ -54,10 +56,7 @@ def check_file(
     if table.problem:
         validation.questions.add(table.problem.questions)
     else:
-        collection, job_filter = database[jobs.COLLECTION], {"_id": job["_id"]}
-        validation.run(
-            table.rows, lambda done: collection.update_one(job_filter, {"$set": {"done": done}})
-        )
+        validation.run(table.rows, _progress_recorder(job["_id"], database))
     validation.questions.add(table.proposals)
     outcome = validation.outcome() | {"unmapped": True if table.problem else None}
     outcome["ignored"] = table.ignored  # a register may have gained a column since the upload
@@ -80,6 +79,19 @@ def check_file(
     if is_imported and job.get("layout"):
         remembered.remember(database, importer, job["layout"], choices, clock())
     return validation.entries, outcome
+
+
+def _progress_recorder(job_id: str, database: Db) -> Callable[[int], None]:
+    """Record the rows checked so far, but seldom: each write copies the job with its file."""
+    due = 0.0
+
+    def record(done: int) -> None:
+        nonlocal due
+        if time.monotonic() >= due:
+            database[jobs.COLLECTION].update_one({"_id": job_id}, {"$set": {"done": done}})
+            due = time.monotonic() + _PROGRESS_SECONDS
+
+    return record
 
 
 def is_refused(job: Document, outcome: Document) -> bool:

@@ -90,7 +90,7 @@ def normalise_code(text: str) -> str:
 
 def has_text(text: str) -> bool:
     """Return whether a cell has content. Placeholders such as / and - count as empty."""
-    return bool(text) and not _PLACEHOLDER.fullmatch(text)
+    return bool(text) and (text[0].isalnum() or not _PLACEHOLDER.fullmatch(text))
 
 
 def text_up_to(max_length: int) -> Parse:

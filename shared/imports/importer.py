@@ -1,7 +1,7 @@
 """The interface that a service implements to import records from tables."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
@@ -123,6 +123,10 @@ class Importer(ABC):
     def is_final(self, entry: Entry) -> bool:
         """Return whether no later row can change the record, so that it can be held encoded."""
         return False
+
+    def combine(self, entries: Iterable[Entry]) -> Iterable[Entry]:
+        """Join valid entries that are cheaper to stage and write as one."""
+        return entries
 
     def summary(self) -> Mapping[str, Any]:
         """Return the totals and warnings of the entries built so far, to be stored in the job."""

@@ -75,6 +75,8 @@ class FieldMap:
 
     def includes_row(self, cells: Mapping[str, str]) -> bool:
         """Return whether the row passes the ``where`` filter."""
+        if not self.where:
+            return True
         return all(cells[n] in ws or (cells[n] and "*" in ws) for n, ws in self.where.items())
 
     def names(self, name: str) -> list[str]:
@@ -111,8 +113,10 @@ class FieldMap:
 
     def source_text(self, name: str, cells: Mapping[str, str]) -> str:
         """Return a field's text before any replacement."""
-        texts = (_evaluate_source(source, cells) for source in self.fields.get(name, ()))
-        return next(filter(None, texts), self.constants.get(name, ""))
+        for source in self.fields.get(name, ()):
+            if text := _evaluate_source(source, cells):
+                return text
+        return self.constants.get(name, "")
 
     def replace(self, name: str, text: str) -> str:
         """Apply the field's ``values`` to a text, or to each item of a list."""

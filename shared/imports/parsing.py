@@ -1,7 +1,8 @@
 """Parse the cells of rows into the values of an import's fields."""
 
 import re
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Hashable, Sequence
 from typing import Any
 
 from shared.imports.columns import Column, normalise_code
@@ -15,6 +16,7 @@ from shared.refusal import Conflict, Invalid, Refusal
 
 _MASKED = re.compile(r"(?:\+?\d[\d -]*[*×x#•●]{2,}|\*{3,})[\dx* -]*", re.I)
 _LEAVE_OUT = "leave out"
+_MAX_KNOWN_TEXTS = 20_000  # for each column
 
 
 class NumberMasked(Invalid):
@@ -34,6 +36,8 @@ class RowParser:
         self._blank_values: dict[str, Any] = {column.name: None for column in columns}
         self._field_map: FieldMap | None = None
         self._active: list[Column] = []
+        self._known: defaultdict[str, dict[str, Any]] = defaultdict(dict)
+        """The values of the current table, by column and text."""
 
     def parse(self, row: Row) -> tuple[ParsedRow, list[CellProblem]]:
         """Return the row's values and all of its problems. An invalid cell's value is None."""
@@ -50,7 +54,7 @@ class RowParser:
                 if not text and (text := row.stated.get(column.name, "")):
                     text = field_map.replace(column.name, text)
                     captioned.append(column.name)
-                values[column.name] = _parse_cell(text, column, field_map, self._is_strict)
+                values[column.name] = self._parse_once(text, column, field_map)
             except Refusal as error:
                 problems.append(CellProblem(error, tuple(field_map.names(column.name))))
         inherited = {
@@ -75,6 +79,16 @@ class RowParser:
         )
         return parsed, problems
 
+    def _parse_once(self, text: str, column: Column, field_map: FieldMap) -> Any:
+        """Parse a text that its column has not had yet. Rows never share a list or an error."""
+        known = self._known[column.name]
+        if text in known:
+            return known[text]
+        value = _parse_cell(text, column, field_map, self._is_strict)
+        if isinstance(value, Hashable) and len(known) < _MAX_KNOWN_TEXTS:
+            known[text] = value
+        return value
+
     def _columns_in(self, field_map: FieldMap) -> list[Column]:
         """Return the columns to parse in a table: those that it has, and the required ones."""
         if field_map is not self._field_map:
@@ -85,11 +99,14 @@ class RowParser:
                 if column.required or not present.isdisjoint((column.name, *column.variants))
             ]
             self._field_map = field_map
+            self._known.clear()
         return self._active
 
 
 def is_masked(text: str | None) -> bool:
-    return bool(text and _MASKED.fullmatch(normalise_code(text)))
+    if not text or text.isdecimal() or text.isalpha():
+        return False
+    return bool(_MASKED.fullmatch(normalise_code(text)))
 
 
 def _parse_cell(text: str, column: Column, field_map: FieldMap, is_strict: bool) -> Any:

@@ -78,7 +78,7 @@ def _validate_and_stage(importer: Importer, job: Document, database: Db, clock: 
             return _finish_job(job, {"state": "refused", **outcome}, database, clock)
         if job["dry_run"] or not entries:
             return _finish_job(job, {"state": "done", **outcome}, database, clock)
-        staged = _stage(job, entries, database)
+        staged = _stage(job, list(importer.combine(entries)), database)
     except (Busy, PyMongoError) as error:
         if not is_data_error(error):  # infrastructure errors do not count as attempts
             jobs.update_one(job_filter, {"$inc": {"tries": -1}})

@@ -104,6 +104,10 @@ class Row:
         """Return whether only one of several mapped cells is filled in."""
         return len(self.filled_cells()) == 1 and len(self.field_map.used) > _NARROW_TABLE_COLUMNS
 
+    def is_filled(self) -> bool:
+        """Return whether any mapped column has text."""
+        return any(has_text(self.cells.get(name, "")) for name in self.field_map.used)
+
     def filled_cells(self) -> dict[str, str]:
         """Return the non-empty cells of mapped columns."""
         cells, used = self.cells, self.field_map.used

@@ -2,12 +2,14 @@
 
 import re
 import unicodedata
+from functools import cache
 
 import phonenumbers
 
 from shared.refusal import Invalid
 
 _INPUT_PATTERN = re.compile(r"\+?[\d\s().\-‐-―/]{3,30}")
+_CHINA = "+86"
 
 
 class PhoneUnreadable(Invalid):
@@ -27,6 +29,9 @@ def parse_phone(value: object, region: str, *, field: str = "phone") -> str:
     also if a spreadsheet has rounded the number.
     """
     text = _to_text(value)
+    is_chinese = region == "CN" or text.startswith(_CHINA)
+    if is_chinese and _is_chinese_mobile(digits := text.removeprefix(_CHINA)):
+        return _CHINA + digits
     if not _INPUT_PATTERN.fullmatch(text):
         raise PhoneUnreadable(field=field)
     try:
@@ -40,6 +45,8 @@ def parse_phone(value: object, region: str, *, field: str = "phone") -> str:
 
 def national_digits(phone: str) -> str:
     """Return the national digits, without the country code but with a landline's leading 0."""
+    if phone.startswith(_CHINA) and _is_chinese_mobile(digits := phone.removeprefix(_CHINA)):
+        return digits
     number = phonenumbers.parse(phone)
     text = phonenumbers.format_number(number, phonenumbers.PhoneNumberFormat.NATIONAL)
     return re.sub(r"\D", "", text)
@@ -60,6 +67,18 @@ def mask_phone(phone: str | None) -> str | None:
     tail = 4 if len(digits) > 7 else 2
     start = 3 if len(digits) > 7 else 0
     return digits[:start] + "*" * (len(digits) - start - tail) + digits[-tail:]
+
+
+def _is_chinese_mobile(digits: str) -> bool:
+    """Recognise the usual kind of number, in a hundredth of the time that parsing it takes."""
+    return bool(_chinese_mobile_pattern().fullmatch(digits))
+
+
+@cache
+def _chinese_mobile_pattern() -> re.Pattern[str]:
+    china = phonenumbers.PhoneMetadata.metadata_for_region("CN")
+    pattern = china and china.mobile and china.mobile.national_number_pattern
+    return re.compile(pattern or "(?!)", re.ASCII)
 
 
 def _to_text(value: object) -> str:

@@ -18,6 +18,8 @@ _WITH_ACCENTS = (range(0xC0, 0x250), range(0x1E00, 0x1F00), range(0xFF10, 0xFF5B
 def normalise_name(text: str) -> str:
     """Reduce text to its letters and digits, in lower case and without accents."""
     decomposed = unicodedata.normalize("NFKD", text.casefold())
+    if decomposed.isalnum():
+        return decomposed
     return "".join(char for char in decomposed if unicodedata.category(char)[0] in "LN")
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import date, datetime
+from functools import lru_cache
 from sys import intern
 from typing import Literal, NamedTuple, NotRequired, TypedDict
 
@@ -199,9 +200,11 @@ def check_possible(amount: Amount, birth_date: str, today: date) -> None:
         raise TooManyHours(field=amount.column, hours=hours)
 
 
-def enclosing_periods(period: str) -> list[str]:
+@lru_cache(maxsize=4_096)
+def enclosing_periods(period: str) -> tuple[str, ...]:
     """List a period and those that contain it. The unknown one, "", contains all."""
-    return [period[:length] for length in (UNDATED, YEAR, MONTH, DAY) if length <= len(period)]
+    lengths = (length for length in (UNDATED, YEAR, MONTH, DAY) if length <= len(period))
+    return tuple(intern(period[:length]) for length in lengths)
 
 
 class Periods:
@@ -213,11 +216,13 @@ class Periods:
             self.add(period)
 
     def add(self, period: str) -> None:
-        for key in map(intern, enclosing_periods(period)):
+        for key in enclosing_periods(period):
             self._flags[key] = self._flags.get(key, 0) | (_OWN if key == period else _ENCLOSING)
 
     def overlaps(self, period: str, *, counts_equal: bool = True) -> bool:
         """Return whether a period contains one of the set, lies within one, or equals one."""
+        if not self._flags:
+            return False
         around = enclosing_periods(period)[: None if counts_equal else -1]
         is_within = any(self._flags.get(key, 0) & _OWN for key in around)
         return is_within or bool(self._flags.get(period, 0) & _ENCLOSING)

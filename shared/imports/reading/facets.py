@@ -70,6 +70,9 @@ class RowContradicted(Invalid):
 def keep_counted(rows: Iterable[Row], layout: Layout) -> Iterator[Row]:
     """Leave out the rows with a value that does not count, and record why."""
     filters = {name: part for name, part in layout.choices.counted.items() if SKIP in part.values()}
+    if not filters:
+        yield from rows
+        return
     for row in rows:
         values = ((name, _value_of(row.cells[name])) for name in filters if name in row.cells)
         if name := next((n for n, value in values if _choice(filters[n], value) == SKIP), ""):

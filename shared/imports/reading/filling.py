@@ -80,7 +80,7 @@ class RowBuilder:
                 row = self._build(line, previous, stated, " / ".join(sections.values()))
                 if line.number not in data:  # 同上 under a skipped row still refers to it
                     previous = row
-                elif row.filled_cells() or not self._field_map.used:
+                elif row.is_filled() or not self._field_map.used:
                     yield (previous := row)
                 else:
                     layout.skipped[line.number] = UNUSED_ONLY
@@ -134,7 +134,7 @@ class RowBuilder:
             return
         if any(row.cells[name] not in ("", previous.cells[name]) for name in names):
             return
-        if not any(previous.cells[name] for name in names) or not row.filled_cells():
+        if not any(previous.cells[name] for name in names) or not row.is_filled():
             return
         choice = next((self._blanks[name] for name in names if name in self._blanks), None)
         if not any(row.cells[name] for name in names):

@@ -57,6 +57,8 @@ _SIGNATURE = re.compile(
 _BLANK_OF_FORM = re.compile(
     r"[^:：\d]{0,8}(?:单位|日期|时间|电话|年度|date)\S{0,4}[:：]|.*[:：]$", re.I
 )
+# A quick test, as every line is checked. Each form of the two patterns above contains one of these.
+_FORM_WORD = re.compile("[:：签章注]|说明|空白|note", re.I)
 _SENTENCE = re.compile(r".*[。；]|[^:：\d]{1,20}[:：]|\d{1,2}[.、．]\s*\D|.{31}", re.S)
 _DATE = re.compile(r"[\d〇零一二三四五六七八九]{4}\s*[-/.年].{1,8}|[年月日\s]{3,}")
 _ISSUER = re.compile(r"妇联$|联合会$|委员会$|政府$|办公室$|办事处$|制$")
@@ -75,6 +77,8 @@ def is_signature(text: str) -> bool:
 
 def is_form_line(texts: Sequence[str]) -> bool:
     """Check for a line such as 填表人：王芳, 日期：2026年12月1日."""
+    if not _FORM_WORD.search(" ".join(texts)):
+        return False
     labels = [text for text in texts if is_signature(text) or _BLANK_OF_FORM.match(text)]
     if not labels or (labels[0] != texts[0] and any(map(_PHONE_OR_ID.search, texts))):
         return False
@@ -173,6 +177,8 @@ class LineSorter:
 
     def _is_total_row(self, line: Line, filled: dict[int, str]) -> bool:
         """Tell a total from a record with such a word. An unclear line is recorded as such."""
+        if not _TOTAL_WORD.search(" ".join(filled.values())):
+            return False
         labels = {at: text for at, text in filled.items() if is_total(text)}
         if not labels:
             return False

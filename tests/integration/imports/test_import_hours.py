@@ -29,6 +29,7 @@ from deploy.verify.readers import Databases
 from services.hours.earlier_hours.operations import move_imported_hours
 from services.hours.public_notices.operations import open_new_notices
 from services.volunteers.earlier_hours.operations import decisions
+from services.volunteers.earlier_hours.operations.importer import HoursImporter
 from shared.contracts.volunteers import OrganisationChanged, VolunteerRegistered
 from shared.messaging.batch import process_events
 from shared.messaging.outcomes import Done
@@ -144,21 +145,43 @@ def test_hours_count_after_a_second_person_approves(services):
         assert card(2)[:14] not in stored
 
 
-@pytest.mark.parametrize("is_large", [False, True])
-def test_only_a_large_import_rests_and_does_so_at_every_stage(services, monkeypatch, is_large):
+@pytest.mark.parametrize("has_live_work", [False, True])
+def test_a_large_import_rests_at_every_stage_but_only_during_live_work(
+    services, monkeypatch, tmp_path, has_live_work
+):
     rests = []
+    signal = tmp_path / "live"
+    monkeypatch.setenv("LIVE_WORK_FILE", str(signal))
+    monkeypatch.setattr("shared.live_work.LASTS_SECONDS", 3_600 * has_live_work)
+    services.imports.get("template")
+    assert not signal.exists()  # only commands, such as the upload, are live work
     clock = SimpleNamespace(monotonic=partial(next, count(step=0.01)), sleep=rests.append)
     monkeypatch.setattr("shared.storage.pacing.time", clock)
     monkeypatch.setattr("shared.imports.processing._TIME_SHARE", 0.1)  # a rest of several ticks
     monkeypatch.setattr("services.hours.earlier_hours.operations._ROWS_PER_TRANSACTION", 1)
-    if is_large:
-        monkeypatch.setattr("shared.storage.pacing.UNPACED_RECORDS", 0)
+    monkeypatch.setattr("shared.storage.pacing.UNPACED_RECORDS", 0)
     stages = (lambda: services.decide(services.upload()), services.imports.work, services.deliver)
     for stage in stages:
         rests.clear()
         stage()
-        assert bool(rests) == is_large, stage
+        assert bool(rests) == has_live_work, stage
     assert services.balances() == [7_950, 180]
+
+
+def test_a_volunteers_rows_are_staged_together_and_counted_singly(services, monkeypatch):
+    rows = [f"{person},2019-03-{day:02},探访,1" for day in range(1, 13) for person in (SHEN, LI)]
+    write = HoursImporter.write
+    sizes = []
+
+    def note_sizes(importer, records, *rest):
+        sizes.extend(len(record["rows"]) for record in records)
+        write(importer, records, *rest)
+
+    monkeypatch.setattr(HoursImporter, "write", note_sizes)
+    job = services.upload(HEADINGS + "\n".join(rows))
+    assert (sizes, job["written"]) == ([10, 2, 10, 2], 24)
+    services.apply(job)
+    assert services.balances() == [720, 720]
 
 
 ADD_PEOPLE = 'answers = { "unknown people" = "add with consent" }'

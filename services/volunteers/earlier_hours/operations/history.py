@@ -9,7 +9,7 @@ amounts with a day or a record ID. Others are questioned if they come from anoth
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
-from functools import cached_property
+from functools import cached_property, lru_cache
 from sys import intern
 from typing import NamedTuple
 
@@ -178,7 +178,8 @@ class History:
             seen[content] += 1
             if position := self._free_position(amount, content, seen[content], row):
                 new.append((amount, content, position, seen[content]))
-        new = [item for item in new if not self._is_resized(item[0], row)]
+        if self._stored:
+            new = [item for item in new if not self._is_resized(item[0], row)]
         if new and self._stored and not reference:
             # Approval leaves out what a pending import brings first.
             pending = [item for item in new if f"{item[1]}.{item[2]}" in self._pending_keys]
@@ -193,7 +194,8 @@ class History:
         rows = []
         for amount, content, position, occurrence in new:
             minutes = self._net_balance(amount, row) if amount.is_balance else amount.minutes
-            stored = _build_row(amount._replace(minutes=minutes), f"{content}.{position}", source)
+            stored = _build_row(amount, f"{content}.{position}", source)
+            stored["minutes"] = minutes
             is_shared = any(counts[content] >= occurrence for counts in others)
             rows += [NewRow(stored, occurrence > 1, is_shared)] * bool(minutes)
         return rows
@@ -380,10 +382,12 @@ def _is_sum(minutes: int, parts: Sequence[Amount | StoredRow]) -> bool:
     return len(parts) > 1 and abs(sum(part.minutes for part in parts) - minutes) <= ROUNDING_MINUTES
 
 
+@lru_cache(maxsize=4_096)
 def _clean_title(amount: Amount) -> str:
     return " ".join(redact(amount.title).split())
 
 
+@lru_cache(maxsize=4_096)
 def _hash(amount: Amount, reference: str | None) -> str:
     parts = (amount.period, normalise_name(_clean_title(amount)), str(amount.minutes))
     return id_from(*parts, reference or "") + "h" * amount.is_honorary

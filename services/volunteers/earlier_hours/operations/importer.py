@@ -41,6 +41,7 @@ from shared.storage.mongo import Document
 MAX_ROWS_PER_VOLUNTEER = 4_000  # they share one document and one event
 
 _MAX_DESCRIBED = 4
+_MAX_COMBINED = 10  # amounts in a staged record, so that a batch of them fits in a transaction
 
 
 class TooManyRowsForVolunteer(Invalid):
@@ -87,7 +88,8 @@ class HoursImporter(Importer):
         self._preview.add_notes(row)
         if not (amounts := read_amounts(row)) or not (person := finder.require(row)):
             return None
-        self._load_histories([person], job)
+        if person.volunteer_id not in self._histories:
+            self._load_histories([person], job)
         history = self._histories[person.volunteer_id]
         if history.counts[person.named_id] + len(amounts) > MAX_ROWS_PER_VOLUNTEER:
             raise TooManyRowsForVolunteer(field="name", limit=MAX_ROWS_PER_VOLUNTEER)
@@ -166,6 +168,20 @@ class HoursImporter(Importer):
     def summary(self) -> Summary:
         return self._preview.summary()
 
+    def combine(self, entries: Iterable[Entry]) -> Iterator[Entry]:
+        """Join a volunteer's consecutive rows, which are stored in one document anyway."""
+        held: Entry | None = None
+        for entry in entries:
+            if held and _can_join(held.record, entry.record):
+                record = held.record | {"rows": held.record["rows"] + entry.record["rows"]}
+                held = Entry([], record, held.rows + entry.rows)
+                continue
+            if held:
+                yield held
+            held = entry
+        if held:
+            yield held
+
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
         """Add the rows to the import, which awaits approval, and store its new people."""
         rows: dict[str, list[EarlierRow]] = {}
@@ -238,6 +254,13 @@ class HoursImporter(Importer):
             recorded = self._store.earlier_hours.recorded_days(list(records))
             for key, stored in self._store.earlier_hours.stored_rows(records, job["_id"]).items():
                 self._histories[key] = History(recorded.get(key, ()), stored, self._imports)
+
+
+def _can_join(first: Document, second: Document) -> bool:
+    """Check for two records of a known volunteer that differ only in their amounts."""
+    if "person" in first or len(first["rows"]) + len(second["rows"]) > _MAX_COMBINED:
+        return False
+    return first | {"rows": None} == second | {"rows": None}
 
 
 def _describe(period: str, title: str, minutes: int, undated: str, unit: str) -> str:

@@ -7,6 +7,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
+from operator import itemgetter
 from typing import Any, NamedTuple, cast
 
 from services.volunteers.context import Context
@@ -61,6 +62,9 @@ class NamedPerson(NamedTuple):
         return cls(*(None if is_masked(text) else text for text in map(values.get, cls._fields)))
 
 
+_naming_cells = itemgetter(*NamedPerson._fields)
+
+
 class MatchedPerson(NamedTuple):
     volunteer_id: str
     birth_date: str
@@ -96,6 +100,7 @@ class PersonFinder:
         self._unknown = UnknownPeople(context, job)
         self._added: dict[tuple[NamedPerson, str | None], MatchedPerson | None] = {}
         self._results: dict[NamedPerson, MatchedPerson | Invalid] = {}
+        self._named: dict[tuple[str | None, ...], NamedPerson] = {}
         self._previous: ParsedRow | None = None
         self._job_ids: list[str] = job.get("same_file_jobs", [])
         lookups = context.store.import_lookups
@@ -103,12 +108,18 @@ class PersonFinder:
 
     def look_up(self, rows: Iterable[ParsedRow]) -> list[MatchedPerson]:
         """Match a batch, and return the volunteers that its cells prove."""
-        return self._find({NamedPerson.from_values(row.values) for row in rows})
+        return self._find(set(map(self._named_in, rows)))
+
+    def _named_in(self, row: ParsedRow) -> NamedPerson:
+        cells = _naming_cells(row.values)
+        if cells not in self._named:
+            self._named[cells] = NamedPerson.from_values(row.values)
+        return self._named[cells]
 
     def require(self, row: ParsedRow) -> MatchedPerson | None:
         """Return the person of a row of the current batch, or None to skip it. Raises Invalid."""
         row = self._previous = with_place_above(row, self._previous)
-        result = self._results[NamedPerson.from_values(row.values)]
+        result = self._results[self._named_in(row)]
         if isinstance(result, MatchedPerson):
             if self._namesakes.contradicts(row, result.volunteer_id):
                 return self._choose(row, MaskDisagrees(field="name"))

@@ -1,6 +1,7 @@
 """Generate pinyin spellings and initials of names for searching and sorting."""
 
 import re
+from functools import lru_cache
 from itertools import islice, product
 
 from services.volunteers.records.domain.formats import is_chinese, name_suffixes
@@ -60,9 +61,10 @@ def _split_name(name: str) -> list[str]:
     return re.findall(r"[㐀-鿿\U00020000-\U0003ffff]|[^\s·\-.㐀-鿿]+", name)
 
 
-def _readings_of(piece: str, *, first: bool) -> list[str]:
+@lru_cache(maxsize=2_000)
+def _readings_of(piece: str, *, first: bool) -> tuple[str, ...]:
     raw_readings = character_readings(piece) if len(piece) == 1 else ()
     variants = [normalise_name(reading) or reading for reading in raw_readings or [piece]]
     if first and piece in SURNAME_READINGS:
         variants.insert(0, SURNAME_READINGS[piece])
-    return list(dict.fromkeys(variants))
+    return tuple(dict.fromkeys(variants))

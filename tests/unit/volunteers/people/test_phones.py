@@ -51,3 +51,20 @@ def test_landline_and_foreign_numbers_are_parsed_and_mobiles_masked() -> None:
     assert national_digits("+8657188001234") == "057188001234"
     assert mask_phone("+8613800138000") == "138****8000"
     assert mask_phone(None) is None
+
+
+@pytest.mark.parametrize("region", ["CN", "US"])
+def test_every_mobile_prefix_is_read_as_the_library_reads_it(region: str) -> None:
+    def read(text: str) -> tuple[str, str] | None:
+        try:
+            phone = parse_phone(text, region)
+        except PhoneUnreadable:
+            return None
+        return phone, national_digits(phone)
+
+    for prefix in range(1200, 2000, 5):
+        for code in ("", "+86"):
+            found = read(f"{code}{prefix}0138000")
+            assert found == read(f"{code}{prefix} 0138000")  # a space leaves it to the library
+            if found:
+                assert found[1] == national_digits(f"{found[0][:-1]} 0")
