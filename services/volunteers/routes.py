@@ -40,6 +40,8 @@ from services.volunteers.import_export import api as moving_api
 from services.volunteers.import_export import pages as moving_pages
 from services.volunteers.listed_people import api as listed_people_api
 from services.volunteers.listed_people import pages as listed_people_pages
+from services.volunteers.office_notes import api as office_notes_api
+from services.volunteers.office_notes import pages as office_notes_pages
 from services.volunteers.organisations import api as organisations_api
 from services.volunteers.organisations.pages import tree
 from services.volunteers.powers import api as powers_api
@@ -103,6 +105,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         claims_api.blueprint(context),
         profiles_api.guardians_blueprint(context),
         listed_people_api.blueprint(context),
+        office_notes_api.blueprint(context),
         identity_tickets_api.blueprint(context),
         account_invitations_api.blueprint(context),
         powers_api.blueprint(context),
@@ -163,6 +166,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         duplicates_pages.pages(context),
         office.guardians_pages(context),
         listed_people_pages.pages(context),
+        office_notes_pages.pages(context),
         identity_tickets_pages.pages(context),
         account_invitations_pages.office_pages(context),
         account_invitations_pages.invitee_pages(context),

@@ -104,6 +104,10 @@ def text_up_to(max_length: int) -> Parse:
     return parse
 
 
+def parse_remark(text: str, _formats: Sequence[str] = ()) -> str:
+    return unquote(text)
+
+
 def parse_code(text: str, _formats: Sequence[str] = ()) -> str:
     """Parse an ID number, phone number or area code. Raises CellShortened if truncated."""
     if (literal := unquote(text)) != text:
@@ -194,6 +198,8 @@ class Column:
     """Recognises a value in an unused column, which then rivals the default or a caption."""
     further: "Column | None" = None
     """The field of a second column that adds to this one's list, rather than replacing it."""
+    is_remark: bool = False
+    """Whether it takes the unused columns of remarks, and never refuses a row. It ``repeats``."""
 
     @property
     def labels(self) -> Mapping[str, tuple[str, ...]]:
@@ -216,6 +222,8 @@ class Column:
         """Parse a cell, returning None if it is empty. Raises Invalid, naming this column."""
         text = clean_text(text).strip() if text else text
         is_none = _NONE.fullmatch(text) and not self.keeps_none and self.parse is not parse_yes_no
+        if self.is_remark and (_FORMULA_ERROR.fullmatch(text) or text == UNCALCULATED):
+            return None
         try:
             if _FORMULA_ERROR.fullmatch(text):
                 raise CellFailed

@@ -22,10 +22,12 @@ from shared.imports.reading.cells import edit_cells, remove_merged_copies
 from shared.imports.reading.defaults import propose_home, review_defaults
 from shared.imports.reading.facets import is_settled_name, keep_counted, list_facets
 from shared.imports.reading.filling import RowBuilder
+from shared.imports.reading.foregone import leave_out_masked_numbers
 from shared.imports.reading.lines import ABOVE_HEADER, BY_CHOICE, HIDDEN_SHEET, LineSorter
 from shared.imports.reading.name_lists import split_rows
 from shared.imports.reading.other_people import ask_about_other_people
 from shared.imports.reading.proposals import list_proposals, propose_name
+from shared.imports.reading.remarks import find_remarks
 from shared.imports.reading.tables import find_tables
 from shared.imports.rows import Row, format_ranges, mask_long_numbers
 from shared.imports.sheets import GUIDE
@@ -117,10 +119,12 @@ def extract_table(
     inferred = [(t, rows) for t, rows in read if rows and not (t.is_mapped or t.is_verbatim)]
     for layout, rows in inferred:
         table.defaults = dict(review_defaults(layout, rows, columns, places)) | table.defaults
+        table.defaults |= layout.assumed
     table.proposals = list_proposals([layout for layout, _ in inferred], columns)
-    table.proposals += list_facets(inferred, has_amounts=any(c.unit for c in columns))
+    table.proposals += list_facets(inferred, columns)
     tables = Counter(layout.sheet for layout in layouts)
     for layout in layouts:
+        layout.fields |= find_remarks(layout, columns)
         _report_unused(table, layout, is_alone=tables[layout.sheet] == 1)
     problem = _find_problem(layouts)
     if not (problem or table.rows):
@@ -237,6 +241,7 @@ class _Reader:
         for layout in layouts:
             ask_about_other_people(layout, self._columns)
             meanings.settle_fields(layout, self._columns, self.index)
+            leave_out_masked_numbers(layout, self._columns)
             if (
                 places
                 and not layout.is_verbatim
@@ -271,8 +276,9 @@ def _apply_mapping(layout: Layout, rules: FieldMap, variants: dict[str, str]) ->
 
 def _build_field_map(layout: Layout, columns: Sequence[Column], rules: FieldMap | None) -> FieldMap:
     sources: dict[str, list[dict[str, str]]] = {}
+    remarks = find_remarks(layout, columns)
     for heading in layout.headings:
-        if name := layout.fields.get(heading.name):
+        if name := layout.fields.get(heading.name) or remarks.get(heading.name):
             sources.setdefault(name, []).append({"in": heading.name})
     base, choices = rules or FieldMap(sources, checks_twins=False), layout.choices
     native = {column.name: column.unit for column in columns}
@@ -290,6 +296,7 @@ def _build_field_map(layout: Layout, columns: Sequence[Column], rules: FieldMap 
         sheet=layout.sheet,
         answers=choices.answers,
         findings=layout.findings,
+        remarks=frozenset(remarks),
     )
 
 

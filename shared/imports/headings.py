@@ -55,7 +55,7 @@ class HeadingIndex:
         self._matches: dict[str, HeadingMatch] = {}
         self.words: set[str] = set()
         """The known headings as they are spelt."""
-        for column in columns:
+        for column in (column for column in columns if not column.is_remark):
             own_names = (column.zh, column.en, column.name)
             for word in (*own_names, *column.also):
                 match = HeadingMatch(column.name, word in own_names)

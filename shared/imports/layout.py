@@ -115,6 +115,8 @@ class Layout:
     """By heading name, how a proposal words the column's ``sample``. {} is the usual wording."""
     uncounted: list[tuple[str, str, Mapping[str, str]]] = field(default_factory=list)
     """The heading, value and cells of each row that is left out for that value."""
+    assumed: dict[str, Reason] = field(default_factory=dict)
+    """The readings that need no question, worded for the review's defaults."""
 
     @property
     def key(self) -> str:
@@ -208,6 +210,11 @@ class Layout:
         """Have a reading confirmed that is already applied, and is the question's first option."""
         self.proposals.append(question)
         self.covered.update(covers)
+
+    def assume(self, key: str, value: str, wording: Reason) -> None:
+        """Answer a question that has only one answer, and say so among the defaults."""
+        self.choices = Choices(answers={key: value}) | self.choices
+        self.assumed[key] = wording
 
     def sample(self, heading: Heading) -> Line | None:
         """Return the first record in which a column is filled."""

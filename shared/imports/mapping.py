@@ -64,6 +64,8 @@ class FieldMap:
     sheet: str = ""
     answers: Mapping[str, str] = field(default_factory=dict)
     findings: object = None
+    remarks: frozenset[str] = frozenset()
+    """The headings that are read without counting as ``used``."""
 
     def with_values(self, values: Mapping[str, Mapping[str, str]]) -> "FieldMap":
         """Return this map with further replacements."""
@@ -97,7 +99,8 @@ class FieldMap:
     @cached_property
     def used(self) -> set[str]:
         """All source columns that the mapping reads."""
-        return {heading for name in self.fields for heading in self.names(name)} | self.where.keys()
+        headings = {heading for name in self.fields for heading in self.names(name)}
+        return (headings - self.remarks) | self.where.keys()
 
     def text(self, name: str, cells: Mapping[str, str]) -> str:
         """Return a row's unparsed text for the import column ``name``. Raises TwinsDiffer."""

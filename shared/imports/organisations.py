@@ -9,9 +9,16 @@ from typing import Any, Generic, TypeVar
 from shared.imports.captions import SHEET_NAME, TITLE
 from shared.imports.columns import Column, parse_code
 from shared.imports.layout import Layout
+from shared.imports.place_names import (
+    level_of,
+    place_in_title,
+    place_of,
+    possible_places,
+    without_level,
+)
 from shared.imports.place_names import name_key as name_key
-from shared.imports.place_names import place_in_title, place_of, possible_places, without_level
 from shared.imports.questions import Question, unknown_value
+from shared.people.sounds import measure_sound_distance
 from shared.refusal import Invalid
 
 Node = TypeVar("Node", bound=Mapping[str, Any])
@@ -166,7 +173,11 @@ class OrganisationNames(Generic[Node]):
         return next(unique, spellings[-1])
 
     def _ask(self, field: str, text: str | None, candidates: Sequence[Node]) -> list[Question]:
-        """Ask which organisation a text means: one of the candidates, or of the most similar."""
+        """Ask which organisation a text means: one of the candidates, or of the most similar.
+
+        Only a name that sounds the same comes before the selected organisation, so that the first
+        option never puts somebody into another village.
+        """
         if text and (field, text) not in self._questions:
             letters = set(without_level(place_of(text)))
             nodes = candidates or nlargest(
@@ -175,8 +186,31 @@ class OrganisationNames(Generic[Node]):
             labels = ((self.label(node["path"]), node["name"]) for node in nodes)
             shown = {label: name if label == SELECTED else label for label, name in labels}
             options = [(label, name, name) for label, name in shown.items()]
-            self._questions[field, text] = unknown_value(field, text, options, typed=True)
+            if not candidates:
+                root = self._by_id[self._root_id]["name"]
+                likely = [*self._list_sounding_like(text), (SELECTED, root, root)]
+                taken = {option[0] for option in likely}
+                options = likely + [option for option in options if option[0] not in taken]
+            kind = "村（社区）" if level_of(text) == "village" else "组织"
+            question = unknown_value(field, text, options, typed=True)
+            self._questions[field, text] = question._replace(
+                zh=f"“{text}”是哪个{kind}？", en=f"Which organisation is “{text}”?"
+            )
         return [self._questions[field, text]] if text else []
+
+    def find_sounding_like(self, text: str) -> list[Node]:
+        """List the active organisations that a text may misspell, as 东风村 does 东丰村."""
+        written = without_level(place_of(text))
+        return [
+            node
+            for node in self.descendants()
+            if node["status"] == "active"
+            and measure_sound_distance(written, without_level(place_of(node["name"]))) == 0
+        ]
+
+    def _list_sounding_like(self, text: str) -> list[tuple[str, str, str]]:
+        labels = (self.label(node["path"]) for node in self.find_sounding_like(text))
+        return [(label, f"{label}（读音相同）", f"{label} (sounds the same)") for label in labels]
 
     def _add_place(self, node: Node, name: str) -> None:
         """Index a place, also without the places above it that its name repeats."""

@@ -15,8 +15,9 @@ from shared.imports.rows import HOME, CellProblem, Row
 from shared.refusal import Conflict, Invalid, Refusal
 
 _MASKED = re.compile(r"(?:\+?\d[\d -]*[*×x#•●]{2,}|\*{3,})[\dx* -]*", re.I)
-_LEAVE_OUT = "leave out"
 _MAX_KNOWN_TEXTS = 20_000  # for each column
+MASKED_NUMBERS = "masked numbers"
+LEAVE_OUT = "leave out"
 
 
 class NumberMasked(Invalid):
@@ -109,18 +110,22 @@ def is_masked(text: str | None) -> bool:
     return bool(_MASKED.fullmatch(normalise_code(text)))
 
 
+def is_stored_number(column: Column) -> bool:
+    is_stored = not (column.identifies or column.is_hint)
+    return is_stored and column.name.endswith(("phone", "identity_number"))
+
+
 def _parse_cell(text: str, column: Column, field_map: FieldMap, is_strict: bool) -> Any:
     """Parse a cell. A masked number that ``identifies`` is kept, as it tells namesakes apart."""
     if is_own_phone(column) and not (text.isdecimal() or is_masked(text)):
         text = own_phone(text, column.name, field_map.answers, is_strict=is_strict)
-    is_stored = not (column.identifies or column.is_hint)
-    if not (is_stored and column.name.endswith(("phone", "identity_number")) and is_masked(text)):
+    if not (is_stored_number(column) and is_masked(text)):
         return column.value(text, field_map.dates)
-    if field_map.answers.get(key := "masked numbers") == _LEAVE_OUT:
+    if field_map.answers.get(MASKED_NUMBERS) == LEAVE_OUT:
         return None
     zh, en = "有的号码被隐去了几位。是否不填这些号码？", "Some numbers are masked. Leave them out?"
-    option = answer(key, _LEAVE_OUT, "不填，其余照常导入", "Import the rows without them")
-    raise NumberMasked(field=column.name).asking(Question(key, zh, en, [option]))
+    option = answer(MASKED_NUMBERS, LEAVE_OUT, "不填，其余照常导入", "Import the rows without them")
+    raise NumberMasked(field=column.name).asking(Question(MASKED_NUMBERS, zh, en, [option]))
 
 
 def _parse_parts(

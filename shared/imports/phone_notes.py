@@ -18,6 +18,11 @@ _HARMLESS = re.compile(
 )
 _PLACE, _LOCAL = "(?:办公?室?|单位|宅电?|家庭?)", r"(?<!\d)(?:0\d{2,3}\W?)?[2-9]\d{6,7}(?!\d)"
 _LANDLINE = re.compile(rf"{_PLACE}:?{_LOCAL}|{_LOCAL}\({_PLACE}\)")
+_WHOLE_NUMBER = re.compile(r"\d(?:\W?\d){6,12}")
+_ANOTHER = re.compile(
+    r"丈夫|老[公伴]|爱人|配偶|儿[子媳]|女[儿婿]|媳妇|孙[子女]|邻居|非本人|\b(?:son|daughter|husband)\b",
+    re.I,
+)
 _LABELS = {SKIP: ("不填这个电话", "Leave the phone out"), KEEP: ("是本人的", "It is their own")}
 
 
@@ -39,15 +44,24 @@ def own_phone(text: str, field: str, answers: Mapping[str, str], *, is_strict: b
         return re.sub(r"[^\d+-]+", " ", normalise_code(text)).strip() * (choice == KEEP)
     if is_strict:
         raise PhoneHasNote(field=field).asking(question)
-    return text
+    return "" if _is_anothers(text) else text
 
 
 def propose_noted_phones(layout: Layout, columns: Sequence[Column]) -> Iterator[Question]:
-    """List the notes for the API. Unless it is strict it keeps these phones, as 0.4 did."""
+    """List the notes for the API. Unless it is strict, it drops only the phones of others."""
     for heading in layout.headings_of(*(c.name for c in columns if is_own_phone(c))):
         for text in filterfalse(str.isdecimal, layout.texts(heading)):
             if (question := _ask_about(text)) and question.key not in layout.answers:
-                yield question._replace(options=question.options[::-1], group=None)
+                options = question.options if _is_anothers(text) else question.options[::-1]
+                yield question._replace(options=options, group=None)
+
+
+def _is_anothers(text: str) -> bool:
+    """Check 138…（儿子） or 老伴：138…, but not 138… 儿子139…, whose first number is hers."""
+    before, after, *more = _WHOLE_NUMBER.split(normalise_code(text))
+    if more:  # what follows may introduce the next number
+        after = "".join(re.findall(r"^\s*\(.*?\)", after))
+    return bool(_ANOTHER.search(before + after))
 
 
 def _ask_about(text: str) -> Question | None:

@@ -94,9 +94,9 @@ def test_the_questions_about_a_list_come_first_and_say_what_they_ask(
             page.get_by_label(profile.translate("是: 儿子电话", "Yes: 儿子电话"))
         ).to_be_visible()
         values = page.get_by_role("group", name="意向", exact=True)
-        rare = profile.translate("请选择 暂不考虑（1 行）", "Choose 暂不考虑 (1)")
+        rare = profile.translate("周红的意向是“暂不考虑”", "周红: “暂不考虑” under 意向")
         expect(values).to_contain_text(rare)
-        expect(values.get_by_role("radio", checked=False)).to_have_count(2)
+        expect(values.get_by_role("checkbox", checked=False)).to_have_count(1)
         meaning = page.locator("#f-column_2 option:checked")
         expect(meaning).to_have_text(profile.translate("待确认：性别", "Proposed: Sex"))
         assert page_checks.layout(page) == []

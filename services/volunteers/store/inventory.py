@@ -8,6 +8,8 @@ _SECRETS = (
     *("former_identities", "former_account_ids", "set_aside", "unconfirmed", "check_number"),
     "invitation",
 )
+# A relative who holds her phone could download a note that says 家暴.
+_NOTES = ("office_notes", "imported_remarks")
 _SEARCH_FIELDS = ("sort_name", "name_pieces", "phone_reversed", "ancestors")
 
 _POWERS = (
@@ -54,7 +56,7 @@ INVENTORY = Inventory(
             "Profile",
             "pseudonymous",
             owner=("_id",),
-            hidden=(*_SECRETS, *_SEARCH_FIELDS, "claimant_ids"),
+            hidden=(*_SECRETS, *_SEARCH_FIELDS, "claimant_ids", *_NOTES),
             on_merge="stay",
         ),
         Personal(

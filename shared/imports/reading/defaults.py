@@ -16,12 +16,19 @@ from shared.imports.masking import mask_ids, mask_numbers
 from shared.imports.organisations import KnownPlaces
 from shared.imports.questions import Tick, Words, ask_to_choose
 from shared.imports.reading.meanings import read_caption, units_in_heading
+from shared.imports.reading.naming import name_row, name_some
 from shared.imports.reading.other_people import ANOTHERS
 from shared.imports.reading.proposals import offer_column
+from shared.imports.reading.void_values import Subject, Verdict, find_subject, judge_text
 from shared.imports.rows import HOME, Row
 
 _PLACES = ("organisation", "parent_id")
 _SIGNED = re.compile(r"(?:[人字名]|日期|时间)[:：]\s*[\w./-]+")
+_CREDIT = re.compile(r"\w{1,8}[:：][\w、，, ]{2,4}(?:[、，, ]+\w{2,4})*")
+_SET_APART = re.compile(
+    "外出|[候替]补|[后储预]备|[拟待原未不非暂停]|[往上历]届|历任|受助|儿童|老人"
+)
+_OTHER_CODE = re.compile("邮|[短编工卡学]号")
 _MAX_VALUES, _MAX_NOTES, _MAX_MENTIONED = 500, 50, 40
 
 
@@ -53,7 +60,7 @@ def review_defaults(
     """Yield by field each default with a row that gets it, and add its rivals to ``offers``."""
     layout.offers += (*_offer_texts(layout, rows, columns), *_offer_corrections(layout, columns))
     if places and any(column.name == "organisation" for column in columns):
-        layout.offers += _settle_other_places(layout, rows, places)
+        layout.offers += _settle_other_places(layout, rows, columns, places)
     subjects = layout.headings_of("name") or layout.headings_of("title")
     for column in (c for c in columns if c.default or c.looks_like):
         name, needed = column.name, layout.headings_of(*column.default_with)
@@ -69,7 +76,9 @@ def review_defaults(
         is_stated = name in {*layout.stated, *layout.section_fields} or (is_place and layout.home)
         if not (default := ("按标题", "as in the title") if is_stated else column.default):
             continue
-        for tick in _list_rivals(layout, column, places if is_place else None):
+        for tick in _list_rivals(
+            layout, column, name_row(row, columns), places if is_place else None
+        ):
             zh, en = f"{tick.zh}；否则：{default[0]}", f"{tick.en}; otherwise: {default[1]}"
             layout.offers.append(Tick(zh, en, tick.on, tick.off, is_on=False, is_open=True))
         if not is_stated:
@@ -79,7 +88,7 @@ def review_defaults(
 
 
 def _settle_other_places(
-    layout: Layout, rows: Sequence[Row], places: KnownPlaces
+    layout: Layout, rows: Sequence[Row], columns: Sequence[Column], places: KnownPlaces
 ) -> Iterator[Tick]:
     """Ask about the rows that name another place than their caption, and move them if told to."""
     headings, find = layout.headings_of("address") + layout.headings_of(""), cache(places.matches)
@@ -97,11 +106,12 @@ def _settle_other_places(
                 break
     for (home, target), (quoted, own) in groups.items():
         if not target:
-            yield from _offer_rows(layout, f"{home} ≠ {quoted}", own)
+            yield from _offer_rows(layout, f"{home} ≠ {quoted}", own, columns)
         elif (key := f"place of {digest(layout.key, target)}") not in layout.answers:
             name = places.find(target)["name"]
-            zh = f"{quoted}（{len(own)} 行）→ 所属组织 {name}；否则与其他行相同"
-            en = f"{quoted} (rows: {len(own)}) → {name}; otherwise as the other rows"
+            who_zh, who_en = name_some(own, lambda row: name_row(row, columns))
+            zh = f"{who_zh}（{quoted}）→ 所属组织 {name}；否则与其他行相同"
+            en = f"{who_en} ({quoted}) → {name}; otherwise as the other rows"
             on, off = (Choices(answers={key: value}) for value in (target, SKIP))
             yield Tick(zh, en, on, off, is_on=False, is_open=True)
         elif layout.answers[key] == target:
@@ -109,18 +119,29 @@ def _settle_other_places(
                 row.stated = {**row.stated, HOME: target}
 
 
-def _list_rivals(layout: Layout, column: Column, places: KnownPlaces | None) -> Iterator[Tick]:
-    """Offer the cell above a blank one, or else each unused column with a value of the field."""
+def _list_rivals(
+    layout: Layout, column: Column, who: Words, places: KnownPlaces | None
+) -> Iterator[Tick]:
+    """Offer the cell above a blank one, or else each unused column with a value of the field.
+
+    A detail of one person, such as 队长 or 户主, never holds for the rows below her.
+    """
+    is_personal = bool(column.default_with) or column.name == "relation"
     for heading in filter(layout.sample, layout.headings_of(column.name)):
         name, texts = heading.name, layout.texts(heading)
         is_settled = name in (column.zh, column.en, *layout.choices.blanks) or all(texts)
+        is_settled |= is_personal
         if texts[0] and not (is_settled or any(a and a == b for a, b in pairwise(texts))):
             on, off = (Choices(blanks={name: rule}) for rule in (ABOVE, EMPTY))
-            yield Tick(f"“{name}”空白的 → 同上一行", f"A blank “{name}” → as above", on, off)
+            above = mask_numbers(texts[texts.index("") - 1])[:_MAX_MENTIONED]
+            others_zh, others_en = ("等", " and others") if texts.count("") > 1 else ("", "")
+            zh = f"{who[0]}{others_zh}未填“{name}” → 同上一行（{above}）"
+            en = f"{who[1]}{others_en}: no “{name}” → as above ({above})"
+            yield Tick(zh, en, on, off)
         return
     labels = {label for labels in column.choices.values() for label in labels}
     suits = places.is_below if places else column.looks_like or labels.__contains__
-    for heading in list_free(layout):
+    for heading in (item for item in list_free(layout) if not _OTHER_CODE.search(item.label)):
         for text in _find_value(layout.texts(heading), suits):
             yield offer_column(layout, heading, column, text)
 
@@ -163,7 +184,8 @@ def _offer_corrections(layout: Layout, columns: Sequence[Column]) -> Iterator[Ti
 
 
 def _offer_texts(layout: Layout, rows: Sequence[Row], columns: Sequence[Column]) -> Iterator[Tick]:
-    """Ask about the rows under an unread section title, or whose name or date a note mentions."""
+    """Ask about the rows that an unread section title or a note may speak against."""
+    subject = find_subject(columns)
     lines = (line for line in layout.below if line.number in layout.skipped and not line.hidden)
     notes = ["".join(line.cells) for line in lines if sum(map(bool, line.cells)) == 1]
     titles = {*layout.sections.values()}
@@ -171,6 +193,7 @@ def _offer_texts(layout: Layout, rows: Sequence[Row], columns: Sequence[Column])
     for column in (c for c in columns if c.name in layout.section_fields):
         is_chosen = layout.choices.headings.get(SECTION_TITLE) == column.name
         titles = {text for text in titles if not read_caption(column, text, is_chosen)}
+    titles = {text for text in titles if _sets_apart(text, subject)}
     mentioned: dict[str, list[Row]] = defaultdict(list)
     if layout.label != layout.sheet:  # of tables side by side, one may list relatives
         for title in filter(ANOTHERS.search, map(layout.headings[0].text_in, layout.above[-1:])):
@@ -178,13 +201,35 @@ def _offer_texts(layout: Layout, rows: Sequence[Row], columns: Sequence[Column])
     for row in rows if titles else ():
         for title in titles.intersection(row.section.split(" / ")):
             mentioned[f"“{title}”"].append(row)
-    for field, texts in (("name", [*layout.titles, *notes]), ("date", notes)):
+    about_people = [text for text in (*layout.titles, *notes) if _may_matter(text, columns)]
+    for field, texts in (("name", about_people), ("date", notes)):
         for heading in layout.headings_of(field)[:1] if texts else ():
             found = _find_mentions({row.cells[heading.name] for row in rows}, texts)
             for row in (row for row in rows if row.cells[heading.name] in found):
                 mentioned[found[row.cells[heading.name]]].append(row)
     for text, own in mentioned.items():
-        yield from _offer_rows(layout, text, own)
+        yield from _offer_rows(layout, text, own, columns)
+
+
+def _sets_apart(title: str, subject: Subject) -> bool:
+    """Tell 二、已退出人员 or 三、家属 from 一、助老组, whose rows count like any other."""
+    return bool(judge_text(title, subject) or _SET_APART.search(title) or _is_about_others(title))
+
+
+def _is_about_others(title: str) -> bool:
+    return bool(ANOTHERS.search(title)) and not re.search("[组队]长|干部|领导|负责人", title)
+
+
+def _may_matter(note: str, columns: Sequence[Column]) -> bool:
+    """Check whether a note that names someone could change her row. 领队：王兰 cannot."""
+    subject = find_subject(columns)
+    label = re.split("[:：]", note)[0]
+    posts = (column for column in columns if column.name == "post")
+    if judge_text(note, subject) or any(read_caption(column, label, False) for column in posts):
+        return True
+    if subject is Subject.SERVICE:
+        return bool(re.match("备?注|说明", note)) or not _CREDIT.fullmatch(note)
+    return mask_numbers(note) != note  # her new number
 
 
 def _find_mentions(cells: set[str], texts: Sequence[str]) -> dict[str, str]:
@@ -199,8 +244,14 @@ def _find_mentions(cells: set[str], texts: Sequence[str]) -> dict[str, str]:
     return found
 
 
-def _offer_rows(layout: Layout, text: str, rows: Sequence[Row]) -> Iterator[Tick]:
+def _offer_rows(
+    layout: Layout, text: str, rows: Sequence[Row], columns: Sequence[Column]
+) -> Iterator[Tick]:
     if (key := f"note {digest(layout.key, text)}") not in layout.answers:
         skips, quoted = {row.reference: SKIP for row in rows}, mask_numbers(text)[:200]
-        zh, en = f"{quoted}（{len(skips)} 行）", f"{quoted} (rows: {len(skips)})"
-        yield Tick(zh, en, Choices(answers={key: KEEP}), Choices(rows=skips), is_open=True)
+        who_zh, who_en = name_some(rows, lambda row: name_row(row, columns))
+        quoted = quoted.removeprefix(f"{who_zh} · ")
+        is_likely = judge_text(text, find_subject(columns)) <= Verdict.UNCLEAR
+        on = Choices(answers={key: KEEP})
+        off = Choices(rows=skips)
+        yield Tick(f"{who_zh}：{quoted}", f"{who_en}: {quoted}", on, off, is_likely, is_open=True)

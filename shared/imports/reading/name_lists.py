@@ -13,6 +13,7 @@ from shared.imports.mapping import FieldMap
 from shared.imports.masking import mask_ids, mask_secret
 from shared.imports.questions import Option, Question, Tick, answer
 from shared.imports.quoting import OPENING, quote
+from shared.imports.reading.void_values import Subject, Verdict, find_subject, judge_text
 from shared.imports.rows import Row, Share
 from shared.parsing.cells import split_list, strip_list_marker
 from shared.people.details import HAN
@@ -107,12 +108,17 @@ def split_rows(rows: Iterable[Row], layout: Layout, columns: Sequence[Column]) -
         count = len(layout.headings_of(column.name))
         if column.names_person and (count == 1 or (count and layout.is_mapped)):
             has_phone = column.name == "name" and any(c.name == "phone" for c in columns)
-            rows = _NameColumn(layout, column, has_phone=has_phone).read(rows)
+            rows = _NameColumn(layout, column, find_subject(columns), has_phone=has_phone).read(
+                rows
+            )
     return iter(rows)
 
 
 class _NameColumn:
-    def __init__(self, layout: Layout, column: Column, *, has_phone: bool) -> None:
+    def __init__(
+        self, layout: Layout, column: Column, subject: Subject, *, has_phone: bool
+    ) -> None:
+        self._subject = subject
         self._layout, self._column = layout, column
         heading = layout.headings_of(column.name)[0]
         self._heading = heading.name
@@ -139,7 +145,7 @@ class _NameColumn:
             else:
                 yield self._ask(row, SeveralNames)
         if self._trimmed:
-            self._propose_trimming()
+            self._report_trimming()
 
     def _take_phone(self, row: Row) -> Row:
         """Propose the phone beside a name as hers, unless the row gives another."""
@@ -208,6 +214,10 @@ class _NameColumn:
         text, field = self._text(row), self._column.name
         options = [Option(name, name, self._replacing({text: name}))] * bool(name)
         options.append(Option("跳过该行", "Skip the row", Choices(rows={row.reference: SKIP})))
+        is_void = name and judge_text(text.partition(name)[2], self._subject) >= Verdict.DOUBTFUL
+        if is_void:  # 杨丽（已退出）
+            options.reverse()
+        is_skipped = is_void or not name
         if not name or self._column.keeps_distinctions:
             kept = self._replacing({text: quote(text)})
             options.append(Option("是一个人的姓名", "It is one person's name", kept))
@@ -216,18 +226,19 @@ class _NameColumn:
             f"{row.place:zh}的“{text[:40]}”应如何导入？",
             f"How should “{text[:40]}” in row {row.place} be imported?",
             options,
-            group=("都去掉备注", "Drop every remark") if name else ("都跳过", "Skip them all"),
+            group=("都跳过", "Skip them all")
+            if is_skipped
+            else ("都去掉备注", "Drop every remark"),
         )
         row.doubt(
             error(field=field).asking(*[question] * (mask_ids(text) == text)), (self._heading,)
         )
         return row
 
-    def _propose_trimming(self) -> None:
+    def _report_trimming(self) -> None:
         pairs = [f"{text} → {name}" for text, name in self._trimmed.items()]
         shown = "; ".join(pairs[:3]) + " …" * (len(pairs) > 3)
-        on, off = self._replacing(self._trimmed), Choices(answers={_REMARKS: "ask"})
-        self._layout.offers.append(Tick(f"只保留姓名：{shown}", f"Names only: {shown}", on, off))
+        self._layout.assumed[_REMARKS] = f"只保留姓名：{shown}", f"Names only: {shown}"
 
     def _replacing(self, texts: dict[str, str]) -> Choices:
         return Choices(values={self._column.name: texts})

@@ -21,6 +21,7 @@ _BACKGROUND = re.compile(
 )
 _PERSON = re.compile(".*(?:姓名|[人员者童师妈亲长]|干部|领导|主任|对象|配偶|家属|执委|name)")
 _NO_SECOND_PERSON = re.compile("曾用名|别名|昵称|拼音|签[名字]|特长|籍贯|是否|[党团]员$")
+_NOBODYS_GROUP = re.compile("(?:基本|其他|个人|本人|联系|家庭)(?:信息|情况|方式)?")
 CONTACTS = re.compile("家属|亲属|配偶|丈夫|紧急联系|介绍人|推荐人")
 ANOTHERS = re.compile(
     "紧急|[父母夫妻]|子女|家[属长人]|配偶|对象|监护|单位|办公|备用|干部|领导|[组队]长"
@@ -83,7 +84,24 @@ def ask_about_other_people(layout: Layout, columns: Sequence[Column]) -> None:
             layout.covered.add(heading.name)
         return
     for name in others:
+        _drop_details_in_group(layout, own, name)
         _ask_whose(layout, own, name, blocks[name], is_looked_up=column.identifies)
+
+
+def _drop_details_in_group(layout: Layout, own: Heading, name: Heading) -> None:
+    """Leave out what stands under another person's upper heading: 爱心妈妈信息 / 联系电话."""
+    group = name.parts[:-1]
+    if not group or group == own.parts[:-1] or name.name in layout.fields:
+        return
+    if _NOBODYS_GROUP.fullmatch("".join(group)):
+        return
+    for heading in (item for item in layout.headings if item.parts[:-1] == group):
+        is_detail = _starts_with(_DETAIL, heading) or _starts_with(_BACKGROUND, heading)
+        field = layout.fields.get(heading.name)
+        is_confirmed = layout.choices.confirmed.get(f"{name.name} / {heading.name}") == field
+        if is_detail and field and not is_confirmed and heading.position > name.position:
+            layout.assign(heading, "")
+            layout.covered.add(heading.name)
 
 
 def _whole(heading: Heading) -> str:

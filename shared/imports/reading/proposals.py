@@ -26,6 +26,9 @@ UNUSUAL = "values of "
 _SAMPLE_SIZE, _MAX_QUOTED, _MAX_EXAMPLES = 200, 40, 3
 _CARED_FOR = re.compile("(?<![用账])户|儿童|孩|老人|妈|受[助益]|帮扶|慰问")
 _QUALIFIED = re.compile("[(（]|.(?<!联系|移动)(?:电话|手机|联系方式)")
+_OWN_GROUP = re.compile(
+    "(?:[本个]人|人员|志愿者|队员|执委|儿童)?(?:基[本础])?(?:信息|情况|资料)|本人|联[系络]方式"
+)
 _KINDS = {
     "phone": (r"(?:\+?86)?1[3-9]\d{9}(?!\d)|0\d{9,11}$", ""),
     "identity_number": (r"\d{6}(?:19|20)\d{9}[\dxX]$", ""),
@@ -140,6 +143,7 @@ def _check_column(layout: Layout, heading: Heading, column: Column) -> Tick | No
         layout.is_chosen(heading)
         or confirmed.get(heading.label) == column.name
         or (is_declared(heading, column) and name not in layout.uncertain)
+        or (_is_in_own_group(layout, heading, column) and name not in layout.uncertain)
     )
     unfit = [text for text in texts if not column.fits(text)] if column.fits else []
     is_unusual = 2 * len(unfit) >= len(texts) and confirmed.get(UNUSUAL + name) != column.name
@@ -155,6 +159,19 @@ def _check_column(layout: Layout, heading: Heading, column: Column) -> Tick | No
     options = [Option("不使用此列", "Leave it out", tick.off), Option("是的", "Yes", tick.on)]
     layout.ask(Question(UNUSUAL + name, zh, en, options))
     return None
+
+
+def _is_in_own_group(layout: Layout, heading: Heading, column: Column) -> bool:
+    """Check for a declared heading under a line that adds nothing, as in 基本信息 / 性别."""
+    if len(heading.parts) != 2 or column.unit or not _OWN_GROUP.fullmatch(heading.parts[0]):
+        return False
+    group, title = heading.parts
+    if not is_declared(heading._replace(parts=(title,)), column):
+        return False
+    if column.names_person:
+        return sum(other.parts[-1:] == (title,) for other in layout.headings) == 1
+    is_beside_name = any(name.parts[:1] == (group,) for name in layout.headings_of("name"))
+    return is_beside_name or is_own_detail(layout, heading)
 
 
 def _check_unit(layout: Layout, heading: Heading, column: Column) -> Tick | None:

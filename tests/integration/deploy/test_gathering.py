@@ -2,17 +2,21 @@
 
 from collections.abc import Iterator
 from threading import Barrier, Event, Thread
+from urllib.parse import quote, unquote
 
 import pytest
 import requests
+from bs4 import BeautifulSoup
 from flask import Flask, abort, request
 from werkzeug.serving import make_server
 
 from deploy.local import nginx, ports
 from deploy.local.processes import wait_until
 from shared.contracts.catalogue import SERVICES
+from shared.office import notes
 from shared.pages import gathering
 from shared.pages.gathering import contribute, gather, gathered
+from shared.security.auth import Grant, Identity
 
 STOPPED = "registers"
 RUNNING = [service for service in SERVICES if service != STOPPED]
@@ -25,6 +29,16 @@ def build_app(released: Event) -> Flask:
     def page():
         word, topics = request.args.get("word", ""), request.args.getlist("topic")
         return f"[{','.join(gather(topic, SERVICES, word=word) for topic in topics)}]"
+
+    @app.get("/office/people")
+    def rota():
+        ids = [f"{number:024}" for number in range(notes.MAX_IDS + 1)]
+        return str(notes.load_notes(ids)) + "".join(f"[{notes.note_of(key)}]" for key in ids[-3:])
+
+    @app.get(notes.NOTES_PATH)
+    def supply():
+        last = request.args["ids"].split(".")[-1]
+        return notes.supply_notes({last: unquote(request.cookies.get("note") or abort(403))})
 
     @app.get("/<service>/parts/<topic>")
     def part(service, topic):
@@ -86,6 +100,14 @@ def test_a_hanging_or_failing_service_is_missing_although_it_answered_another_li
 def test_each_service_gets_the_users_cookie_and_exact_text(url, word):
     [result] = open_lists(url, "plain", word=word)
     assert result["contributions"] == {name: [name, "hers", word] for name in RUNNING}
+
+
+@pytest.mark.parametrize("note", ["周末有空", """' --><!--# echo var="host" -->$host\\<b>""", ""])
+def test_a_note_appears_at_its_name_as_text_or_not_at_all(url, note, monkeypatch):
+    monkeypatch.setattr(notes, "current", lambda: Identity("", "", (Grant("coordinator", "/"),)))
+    page = requests.get(f"{url}/office/people", cookies={"note": quote(note)}, timeout=30)
+    page.encoding = "utf-8"
+    assert BeautifulSoup(page.text, "lxml").get_text() == f"[][{note}][{note}]"
 
 
 def test_large_parts_arrive_whole(url):

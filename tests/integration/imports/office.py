@@ -115,6 +115,7 @@ class Office:
             qualifications=[text[:40], "社工"],
             qualification_expiry=[{"name": text[:40], "until": "2031-06-30"}],
         )
+        self._send("PUT", f"volunteers/{person}/note", note=text[:2000])
         preferences = {"accepts_messages": False, "accepts_invitations": False}
         self._installation.database("volunteers")["people"].update_one(  # only she can set these
             {"_id": person}, {"$set": preferences | {"availability": ["sat_morning"]}}

@@ -155,17 +155,17 @@ def test_an_expired_access_token_is_renewed(run, tmp_path, clock, monkeypatch):
 
 def test_proposals_are_printed_and_stop_a_strict_import(run: Run, tmp_path: Path) -> None:
     file = tmp_path / "people.csv"
-    file.write_bytes("姓名,同意,标记\n王芳,是,甲\n李梅,是,乙\n".encode())
+    file.write_bytes("姓名,同意,状态\n王芳,是,甲\n李梅,是,乙\n".encode())
     held, result = run("volunteers", file, "--strict"), run("volunteers", file)
     assert "nothing was written: answer the questions" in held.output
     assert "2 rows imported" in result.output
-    assert "assumed: By “标记”, which rows count? 甲 (1); 乙 (1)" in result.output
+    assert "assumed: Import 王芳, 李梅? Import them all" in result.output
 
 
 def test_strict_command_asks_for_each_tick_on_a_terminal(
     run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     file, marks = tmp_path / "people.csv", {2: "甲", 4: "甲", 6: "乙"}
-    file.write_bytes(write_csv((*HEADER, "标记"), [(*person_row(n), marks[n]) for n in marks]))
+    file.write_bytes(write_csv((*HEADER, "状态"), [(*person_row(n), marks[n]) for n in marks]))
     monkeypatch.setattr(import_questions, "is_interactive", lambda: True)
-    assert "2 rows imported" in run("volunteers", file, "--strict", input="y\nn\n").output
+    assert "2 rows imported" in run("volunteers", file, "--strict", input="n\ny\n").output

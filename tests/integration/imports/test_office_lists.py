@@ -292,6 +292,16 @@ def test_a_team_goes_to_the_village_in_the_title_despite_a_namesake(
     assert (job["accepted"], teams(volunteers)["助老队"]["organisation_id"]) == (1, VILLAGE)
 
 
+def test_an_office_without_an_area_code_imports_id_numbers_and_no_residence(
+    volunteers: ImportClient,
+) -> None:
+    volunteers.store.database["organisations"].update_many({}, {"$set": {"code": None}})
+    job = volunteers.run_import(f"姓名,身份证号,同意\n王芳,{card(2)},是\n")
+    [person] = people(volunteers)
+    assert (job["accepted"], person["residence_code"]) == (1, None)
+    assert person["identity"]["kind"] == "resident_card"
+
+
 def test_the_plain_api_keeps_a_phone_with_a_note_and_lists_that(volunteers: ImportClient) -> None:
     table = "姓名,手机号,本人同意\n王芳,13800000001（白天打）,是\n"
     assert load(volunteers, table, strict="true")["state"] == "refused"

@@ -145,7 +145,7 @@ def test_row_with_an_unreadable_cell_also_reports_its_other_problems(
     assert sorted(problem["cell"] for problem in job["problems"]) == ["B2", "C2", "D2"]
 
 
-MARKED = "姓名,手机号,同意,标记\n王芳,13800138001,是,甲类\n李梅,13800138002,是,乙类\n"
+MARKED = "姓名,手机号,同意,状态\n王芳,13800138001,是,甲类\n李梅,13800138002,是,乙类\n"
 
 
 def test_proposals_are_listed_and_hold_up_only_a_strict_import(volunteers: ImportClient) -> None:
@@ -158,13 +158,13 @@ def test_proposals_are_listed_and_hold_up_only_a_strict_import(volunteers: Impor
 
 
 def test_counted_values_are_remembered_and_a_new_one_asks_again(volunteers: ImportClient) -> None:
-    choices = {"counted": {"标记": {"甲类": "keep", "乙类": "skip"}}}
+    choices = {"counted": {"状态": {"甲类": "keep", "乙类": "skip"}}}
     first = preview(volunteers, MARKED, remembered="true")
     confirm(volunteers, choose(volunteers, first, choices=choices))
     [stored] = volunteers.store.database["imports_layouts"].find()
     assert "乙类" not in zlib.decompress(stored["choices"]).decode()
     again = preview(volunteers, MARKED, remembered="true")
     assert (again["total"], again["proposals"]) == (1, [])
-    assert again["edits"][0]["en"] == "“标记”: some rows left out"
+    assert again["edits"][0]["en"] == "“状态”: some rows left out"
     later = preview(volunteers, MARKED.replace("甲类", "丙类"), remembered="true")
-    assert later["proposals"][0]["ticks"][0]["en"] == "New: 丙类 (1)"
+    assert later["proposals"][0]["ticks"][0]["en"] == "王芳: “丙类” under 状态"

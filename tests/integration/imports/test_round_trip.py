@@ -49,7 +49,7 @@ NOT_CARRIED = {
     " had_own_password claim_asked_at not_before generation grants role_history guardian_links"
     # A profile's history, and when consent was given
     " standings former_homes former_identities former_account_ids messaged consents consented_at"
-    " withdrawn_qualifications"
+    " withdrawn_qualifications imported_remarks"
     # Statements about a person, which the new office makes itself, and unchecked pairs
     " adult stated_age entry_confirmed claimant_ids"
     # A death or deletion

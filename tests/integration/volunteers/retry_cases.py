@@ -195,6 +195,11 @@ def dismiss(factory):
     return prepare_request(factory, "POST", path, "coordinator", **request)
 
 
+def write_note(factory: Factory) -> Send:
+    path = f"/volunteers/{factory.new_volunteer()}/note"
+    return prepare_request(factory, "PUT", path, "coordinator", json={"note": "周末有空"})
+
+
 def suspend(factory: Factory) -> Send:
     path = f"/volunteers/{factory.new_volunteer()}/suspend"
     return prepare_request(factory, "POST", path, "coordinator", json={"reason": "查实"})
@@ -603,6 +608,7 @@ COMMANDS: dict[str, RetryCase] = {
     "POST /volunteers/<volunteer_id>/invitation": RetryCase("mark", [invite_listed]),
     "DELETE /volunteers/<volunteer_id>/invitation": RetryCase("mark", [withdraw_listed_invitation]),
     "POST /volunteers/invitations/accept": RetryCase("mark", [accept_as_listed]),
+    "PUT /volunteers/<volunteer_id>/note": RetryCase(SAME_VALUES, [write_note]),
     "POST /volunteers/entry-confirmations": RetryCase("mark", [confirm_entry]),
     "POST /volunteers/identity-tickets": RetryCase(
         NEW_SECRET, [release_id_number], new=("identity_ticket",), noted=("accesses", "move_outs")

@@ -116,7 +116,7 @@ def import_ticked_teams(county, turn):
         county.report(Violation("Still true", "an import writes before its proposal is answered"))
         return
     [proposal] = county.call(coordinator, f"GET {path}")["proposals"]
-    answers = (tick["on" if ticked in tick["zh"] else "off"] for tick in proposal["ticks"])
+    answers = (tick["on" if f"“{ticked}”" in tick["zh"] else "off"] for tick in proposal["ticks"])
     choices = Choices.combine(Choices(**answer) for answer in answers).to_json()
     job = county.call(coordinator, f"POST {path}/choices", choices=choices)
     county.bus.settle()

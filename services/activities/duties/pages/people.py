@@ -13,6 +13,7 @@ from services.activities.duties.operations.months import get_editable
 from services.activities.duties.pages import labels
 from services.activities.replicas.domain import VolunteerReplica
 from shared.office.listed_people import invitation_url
+from shared.office.notes import load_notes, note_of
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.people.directory import Directory
 from shared.people.lists import split_people
@@ -90,6 +91,8 @@ def adding_pages(context: Context) -> Pages:
 def person_pages(context: Context) -> Pages:
     routes = Pages("duty_person", __name__, url_prefix=_PREFIX)
     routes.add_app_template_global(find_missing_account)  # for the month's list of people
+    routes.add_app_template_global(load_notes)
+    routes.add_app_template_global(note_of)
 
     @routes.route("/<string:volunteer_id>", methods=["GET", "POST"])
     @allow("organiser")
@@ -122,6 +125,7 @@ def person_pages(context: Context) -> Pages:
             back=(url, month.duty["title"]),
             form=form,
             leave=leave,
+            volunteer_id=volunteer_id,
             missing_account=find_missing_account(month.people[volunteer_id], url),
             query=url[url.index("?") :],
             weekdays=labels.weekday_options(),

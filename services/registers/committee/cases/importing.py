@@ -69,7 +69,7 @@ _BARE_LEVEL = re.compile(r"[本我全各]?(村|社区|乡?镇|乡|街道|[区县
 _PLACE = re.compile(
     r"\w+?(?:[(（](?:社区|居|街道|镇)[)）])?(?:妇联|(?<=[村区镇乡道县])(?=第|执委|妇女))"
 )
-_JOINED = re.compile("[增替递]补|补选")
+_JOINED = re.compile("[增替递]补|补选|20\\d\\d[年./-].{0,8}(?:接[替任]|[新起]任|[任到][职任]|当选)")
 _SINCE = "任|当选|就职|[起开]始|[进加]入|(?i:since|elected|start)"
 _DATED = re.compile(r"20\d\d[年./-][\d月日./-]*")
 _WITH_TERM = "从本届开始之日起任职", "in office from the start of the term"

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from services.volunteers.context import Context
 from services.volunteers.import_export.operations import organisations, qualifications, teams
 from services.volunteers.import_export.store import iter_people
+from services.volunteers.office_notes.operations import read_notes
 from services.volunteers.people.domain.attributes import list_qualifications, stated_expiry
 from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.records.domain.stated_dates import began_on
@@ -75,6 +76,7 @@ class _Tables:
                 **{f"guardian_{key}": value for key, value in (person["guardian"] or {}).items()},
                 **(_identity_cells(person, self._store) if scope.identity_numbers else {}),
                 "registered_on": began_on(person, "registered_on", self._zone),
+                "note": read_notes(person, self._is_in_scope, self._store).whole or None,
                 "consent": bool(person["consents"]),
                 "organisation": self._names.label(person["organisation_path"]),
                 "availability": [WEEKLY_SLOTS[slot][0] for slot in person.get("availability", ())],
@@ -83,6 +85,9 @@ class _Tables:
         for start in range(0, len(exported), _PEOPLE_PER_LOG_ENTRY):
             batch = exported[start : start + _PEOPLE_PER_LOG_ENTRY]
             self._store.accesses.record(scope.by, batch, action, self._clock())
+
+    def _is_in_scope(self, path: str) -> bool:
+        return path.startswith(self._scope.path)
 
     def _collect(self, person: Volunteer) -> None:
         for team_id in person["team_ids"] if person["status"] == "active" else ():

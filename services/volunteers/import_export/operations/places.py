@@ -126,13 +126,15 @@ class Places:
             options.append(answer(key, parent["_id"], zh, en))
         if not options:
             raise OrganisationNotListed(field=field).asking(*questions)
+        stored = [option for each in questions for option in each.options]
+        alike = len(self.names.find_sounding_like(text)) if text and stored else 0
         question = Question(
             key,
             f"还没有“{text}”。是新建，还是指已有的组织？",
             f"“{text}” does not exist. Create it, or is it an existing organisation?",
-            [*options, *(option for each in questions for option in each.options)],
+            [*stored[:alike], *options, *stored[alike:]],
             next((each.typed for each in questions), ()),
-            ("全部新建", "Create them all") if len(options) == 1 else None,
+            ("全部新建", "Create them all") if len(options) == 1 and not alike else None,
         )
         raise OrganisationNotListed(field=field).asking(question)
 

@@ -1,7 +1,7 @@
 """Turn a row of a list of people into a registration, asking about what it leaves open."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import date
 from typing import Any
 
@@ -16,10 +16,11 @@ from services.volunteers.people.domain.volunteers import ConsentMissing
 from services.volunteers.registration.operations.cells import parse_phones
 from services.volunteers.registration.operations.register import Registration
 from shared.contracts.volunteer_fields import FIELDS
-from shared.imports.births import BirthCell
+from shared.imports.births import BirthCell, parse_birth
 from shared.imports.columns import CellMissing
 from shared.imports.dates import DayUnclear
 from shared.imports.importer import ParsedRow
+from shared.imports.layout import Layout
 from shared.imports.questions import Question, answer
 from shared.parsing.phones import PhoneUnreadable
 from shared.refusal import Invalid, Refusal
@@ -63,6 +64,18 @@ class Doubts:
     def attached_to(self, error: Refusal) -> Refusal:
         questions = (question for each in (error, *self.errors) for question in each.questions)
         return error.asking(*{question.key: question for question in questions}.values())
+
+
+def leave_out_ages(layout: Layout) -> None:
+    """Spare a page the question about ages under 出生日期, which has only one answer."""
+    headings = layout.headings_of("birth_date") if layout.is_on_page else []
+    for text in (text for heading in headings for text in layout.texts(heading)):
+        with suppress(Invalid):
+            if 0 < len(text) <= len("100周岁") and parse_birth(text).age is not None:
+                zh = f"出生日期写的是年龄的（如“{text}”）→ 不填，以后可补填"
+                en = f"An age as the birth date, such as “{text}” → left empty, to be added later"
+                layout.assume(_AGES.key, LEAVE_OUT, (zh, en))
+                return
 
 
 def read_document(values: Mapping[str, Any]) -> IdentityDocument | None:
@@ -114,8 +127,9 @@ def build_registration(
 ) -> Registration:
     """Build the registration from a row and its phones, birth date and sex.
 
-    ``area`` is the default residence for those with a document. The caller asks about consent if
-    the list has no such column. Raises ConsentMissing, CellMissing, GuardianNeeded.
+    ``area`` is the default residence for those with a document; without it, that stays unknown.
+    The caller asks about consent if the list has no such column. Raises ConsentMissing,
+    CellMissing, GuardianNeeded.
     """
     values, settings, (phones, born, sex) = row.values, context.settings, details
     if values["consent"] is False:
@@ -133,10 +147,8 @@ def build_registration(
         phone=next(iter(phones), None),
         has_phone=bool(phones),
         email=values["email"],
-        identity={"kind": document.kind, "number": document.number, "country": document.country}
-        if document
-        else {},
-        document=None if document else placeholder_document(placeholder_key),
+        identity={},
+        document=document or placeholder_document(placeholder_key),
         residence_code=values["residence_code"] or (area if document else None),
         organisation_id="",
         consent_version=settings.consent_version,

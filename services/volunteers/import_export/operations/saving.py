@@ -7,6 +7,7 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.import_export.operations.places import create_places
+from services.volunteers.office_notes.domain import add_remark
 from services.volunteers.people.domain import evidence
 from services.volunteers.people.domain.documents import placeholder_document
 from services.volunteers.people.domain.inheritance import get_holdings
@@ -46,8 +47,16 @@ class Listing(TypedDict):
     key: str | None  # the row's list key or external key
 
 
+class Remark(TypedDict):
+    """A row's remark about a known person."""
+
+    volunteer_id: str
+    text: str
+
+
 class ListedRecord(Volunteer):
     listing: NotRequired[Listing]
+    remark: NotRequired[Remark]
 
 
 def new_team(name: str, organisation: Organisation, context: Context) -> Team:
@@ -89,6 +98,8 @@ class ListWriter:
         known: list[tuple[Volunteer, Listing]] = []
         for record in records:
             person = record.copy()  # the transaction may run again
+            if person.pop("remark", None) and "listing" not in person:
+                continue
             listing = person.pop("listing", None)
             try:
                 if listing:
@@ -106,6 +117,9 @@ class ListWriter:
             self._notify_added(self._store.teams.get(team_id, self._session), members)
         for listed, additions in known:
             self._complete(listed, additions)
+        for record in records:
+            if remark := record.get("remark"):
+                self._add_remark(remark, record["name"])
 
     def add_listed(self, people: Sequence[Volunteer]) -> dict[str, str]:
         """Insert those whose list key nobody has yet, and map the planned ids to the stored."""
@@ -219,6 +233,17 @@ class ListWriter:
                 self.add_members(team, ids, ids * row["leads"])
         except Refusal:
             self.report_outdated(listed["name"])
+
+    def _add_remark(self, remark: Remark, name: str) -> None:
+        """Append to the note as it is by now, so that an edit since the check is kept."""
+        store = self._store
+        people = store.import_lookups.people([remark["volunteer_id"]], self._session)
+        if not people or people[0].get("closed"):
+            self.report_outdated(name)
+        elif changes := add_remark(people[0], remark["text"]):
+            store.people.change_silently(people[0], changes, self._session)
+            changed_ids = [remark["volunteer_id"]]
+            store.accesses.record(self._job["by"], changed_ids, "change", self._at, self._session)
 
     def _save_additions(
         self, person: Volunteer, changes: VolunteerChanges, listed: Volunteer, key: str | None

@@ -22,6 +22,7 @@ from services.volunteers.import_export.operations.rows import (
     build_registration,
     gives_age_under,
     has_external_id,
+    leave_out_ages,
     read_birth_date,
     read_document,
     read_phones,
@@ -30,9 +31,11 @@ from services.volunteers.import_export.operations.saving import (
     ListedRecord,
     Listing,
     ListWriter,
+    Remark,
     TeamPlace,
 )
 from services.volunteers.import_export.operations.teams import TeamRenamed, find_renamed_teams
+from services.volunteers.office_notes.domain import add_remark, excerpt
 from services.volunteers.people.domain.documents import (
     IdentityDocument,
     build_external_key,
@@ -60,8 +63,11 @@ from shared.ids import new_id
 from shared.imports.columns import OWN_SOURCE
 from shared.imports.importer import Entry, Importer, ParsedRow, failures
 from shared.imports.jobs import submitters
+from shared.imports.layout import Layout
+from shared.imports.masking import mask_numbers
 from shared.imports.organisations import KnownPlaces
 from shared.imports.questions import unknown_value
+from shared.imports.reading.remarks import join_remarks
 from shared.parsing.phones import PhoneUnreadable, mask_phone
 from shared.people.details import PersonDetails
 from shared.people.matching import differences
@@ -106,6 +112,10 @@ def _lacks_age(person: Volunteer, row: ParsedRow) -> bool:
     return not (has_age_on_record(person) or gives_age_under(ADULT_AGE, row.values))
 
 
+def _is_about_known_person(record: ListedRecord) -> bool:
+    return "remark" in record or bool("listing" in record and record["listing"]["completes"])
+
+
 def _restore_exported_state(person: Volunteer, values: Mapping[str, Any]) -> None:
     """Apply the columns that only an export from another installation has."""
     for name in _EXPORTED_FIELDS:
@@ -137,6 +147,10 @@ class VolunteerImporter(Importer):
         self._occurrences: Counter[str] = Counter()
         self._is_started = False
         self._unknown_ages = 0
+
+    def interpret(self, layouts: Sequence[Layout]) -> None:
+        for layout in layouts:
+            leave_out_ages(layout)
 
     def group_of(self, row: ParsedRow) -> None:
         """Note what the questions must know of the whole file. Each row stands alone."""
@@ -175,7 +189,7 @@ class VolunteerImporter(Importer):
         if doubts.errors:
             raise doubts.attached_to(doubts.errors[0])
         record = cast(ListedRecord, entry.record)
-        if record and not ("listing" in record and record["listing"]["completes"]):
+        if record and not _is_about_known_person(record):
             self._unknown_ages += _lacks_age(record, row) and not record.get("adult")
         return entry
 
@@ -195,13 +209,17 @@ class VolunteerImporter(Importer):
         yield from doubts.errors
 
     def is_final(self, entry: Entry) -> bool:
-        return "listing" not in entry.record  # its teams and places are shared with other rows
+        """Keep open what shares teams and places with other rows, or is no new person."""
+        return entry.record.keys().isdisjoint(("listing", "remark"))
 
     def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
         """Describe the person as she will be stored."""
         if not entry.record:
             return rows[0].values["name"], rows[0].values["name"]
         person = cast(ListedRecord, entry.record)
+        if "remark" in person and "listing" not in person:
+            text = excerpt(mask_numbers(person["remark"]["text"]))
+            return f"{person['name']} · 补充备注：{text}", f"{person['name']} · adds a note: {text}"
         place = self._places.names.find(person["organisation_id"])["name"]
         teams = self._teams.split(rows[0].values["team"])
         if rows[0].answers.get(NEW_TEAMS) == "skip":
@@ -209,7 +227,7 @@ class VolunteerImporter(Importer):
         details = (person["birth_date"], mask_phone(person["phone"]), place, "、".join(teams))
         sex = _SEXES.get(person["sex"], ("", ""))
         note = ("资料不全", "incomplete") if person.get("by_name_only") else ("", "")
-        if "listing" in person and person["listing"]["completes"]:
+        if _is_about_known_person(person):
             note = ("补充已有资料", "adds to an existing profile")
         zh, en = (
             " · ".join(filter(None, (person["name"], sex[n], *details, note[n]))) for n in (0, 1)
@@ -252,7 +270,7 @@ class VolunteerImporter(Importer):
         for key in map(import_key, self._keys_before_mergers(values, job)):
             holder = self._holders.get(key)
             if holder and normalise_name(holder["name"]) == normalise_name(values["name"]):
-                return Entry([key], {})
+                return self._with_remark(Entry([key], {}), holder, row, job)
         document = read_document(values)
         listed = ListedPerson(
             values["name"],
@@ -274,17 +292,31 @@ class VolunteerImporter(Importer):
         if holder:  # a known ID only gains the teams that this list creates
             memberships = [each for each in memberships if each.is_new]
             if not memberships:
-                return Entry(keys, {})
+                return self._with_remark(Entry(keys, {}), holder, row, job)
         elif not values["number"]:
             listed = listed._replace(team_ids=[each.team["_id"] for each in memberships])
             holder = self._find_namesake(row, listed, external_key, occurrence)
         if holder:
-            return self._add_to(holder, person, row, memberships, external_key, job)
+            entry = self._add_to(holder, person, row, memberships, external_key, job)
+            return self._with_remark(entry, holder, row, job)
         self._check_not_erased(person, row, listed, occurrence, job)
         self._check_team_not_renamed(values, job)
         if person["phone"] and person["status"] != "left":
             self._check_phone(person["phone"], keys, row)
+        if row.parts:
+            cast(Document, person).update(add_remark(person, join_remarks(row.parts, "note")))
         return Entry(keys, dict(self._plan_new(person, row, memberships)))
+
+    def _with_remark(self, entry: Entry, holder: Volunteer, row: ParsedRow, job: Document) -> Entry:
+        """Add the row's remark to the entry about a known person, if her note lacks it."""
+        text = join_remarks(row.parts, "note")
+        in_scope = holder["organisation_path"].startswith(job["organisation_path"])
+        if not (text and in_scope and not holder.get("closed") and add_remark(holder, text)):
+            return entry
+        remark = Remark(volunteer_id=holder["_id"], text=text)
+        if entry.record:
+            return entry._replace(record={**entry.record, "remark": remark})
+        return Entry([_ADDITION + row.reference], {"name": row.values["name"], "remark": remark})
 
     def _identify(
         self, row: ParsedRow, listed: ListedPerson, job: Document

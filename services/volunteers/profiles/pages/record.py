@@ -8,6 +8,7 @@ from services.volunteers.account_invitations.domain import can_withdraw
 from services.volunteers.claims.views import ClaimSummary, list_for_profile
 from services.volunteers.context import Context
 from services.volunteers.duplicates.views import merge_history
+from services.volunteers.office_notes.operations import Notes, as_coordinator, read_notes
 from services.volunteers.people.domain import evidence
 from services.volunteers.people.domain.attributes import is_minor
 from services.volunteers.people.domain.documents import UNVERIFIED
@@ -118,6 +119,7 @@ class Record:
     roles: list[Detail]
     history: list[HistoryEntry]
     claims: list[ClaimSummary]
+    notes: Notes | None  # None for a coordinator's own record outside her scope
 
 
 def build_record(volunteer: Volunteer, tab: str, reader_id: str, context: Context) -> Record:
@@ -163,8 +165,16 @@ def build_record(volunteer: Volunteer, tab: str, reader_id: str, context: Contex
         personal=_list_personal_details(volunteer, person) + _list_statements(volunteer, context),
         roles=[Detail(str(role), where) for role, where, _ in names["roles"]],
         claims=_list_claims(volunteer, tab, context),
+        notes=_read_notes(volunteer, context),
         history=sorted(history, key=lambda entry: entry.at)[::-1],
     )
+
+
+def _read_notes(volunteer: Volunteer, context: Context) -> Notes | None:
+    may_read = as_coordinator(current())
+    if not may_read(volunteer["organisation_path"]):
+        return None
+    return read_notes(volunteer, may_read, context.store)
 
 
 def _list_unconfirmed(volunteer: Volunteer, context: Context) -> list[Detail]:

@@ -245,6 +245,13 @@ class Statement(TypedDict):
     at: datetime
 
 
+class OfficeNote(TypedDict):
+    """A part of the office's note on a person; see office_notes/."""
+
+    organisation_id: str  # hers when it was written
+    text: str
+
+
 class AccountState(MergeFields, SearchFields):
     """The volunteer fields that do not come from registration input."""
 
@@ -292,6 +299,8 @@ class AccountState(MergeFields, SearchFields):
     stated_age: NotRequired[StatedAge]  # of a child whom a guardian brought
     adult: NotRequired[Statement | None]  # stated to be an adult; None once that is withdrawn
     imported: NotRequired[ImportOrigin]
+    office_notes: NotRequired[list[OfficeNote]]  # oldest first
+    imported_remarks: NotRequired[list[str]]  # fingerprints of the lines that lists have added
     second_factor: NotRequired[SecondFactor | None]
     second_factor_offered: NotRequired[SecondFactor]
     closed: NotRequired[str | None]  # "erased" or "deceased"; None after a death was undone
@@ -367,6 +376,8 @@ class VolunteerChanges(MergeFields, ProfileFields, SearchFields, total=False):
     by_name_only: bool
     entry_confirmed: Statement
     adult: Statement | None
+    office_notes: list[OfficeNote]
+    imported_remarks: list[str]
     handover: Handover | None
     former_homes: list[FormerHome]
     former_identities: list[str]

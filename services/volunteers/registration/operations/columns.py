@@ -20,6 +20,7 @@ from shared.imports.columns import (
     parse_code,
     parse_labels,
     parse_list,
+    parse_remark,
     parse_yes_no,
     text_up_to,
 )
@@ -33,6 +34,11 @@ _DOCUMENT_LABELS = (
     ("台湾居民来往大陆通行证", "Mainland travel permit, Taiwan", "台胞证"),
     ("港澳台居民居住证", "Residence permit, Hong Kong, Macau and Taiwan"),
     ("外国人永久居留身份证", "Foreign permanent resident's card"),
+)
+_KIN = re.compile(
+    "(?:外?祖?[父母爸妈爷奶姥婆公兄哥姐叔伯姑姨舅婶]{1,2}|祖)[亲子女孙妹弟]?|监护人"
+    "|(?:grand)?(?:father|mother|parent)|sibling|sister|brother|aunt|uncle",
+    re.I,
 )
 _is_email = validate.Email()
 
@@ -103,7 +109,9 @@ COLUMNS = (
            "Area code (GB/T 2260): 6 digits for a district, 9 for a town, 12 for a "
            "village. Defaults to the organisation's area.", parse=parse_code,
            example="310101", also=("居住地代码", "居住地区划代码", "区划代码", "行政区划代码"),
-           default=("所属组织的区域", "the organisation's area"), default_with=("identity_number",),
+           default=("所属组织的区域；组织没有区划代码的留空",
+                    "the organisation's area, or empty if that has no code"),
+           default_with=("identity_number",),
            looks_like=re.compile(r"[1-6][1-7][0-4]\d{3}(?:\d{3}){0,2}").fullmatch),
     Column("phone", "手机号", "Phone", "没有手机可不填。境外号码以+和国家代码开头。",
            "Leave blank if there is none. Start foreign numbers with + and the country code.",
@@ -151,7 +159,7 @@ COLUMNS = (
     Column("guardian_relation", "监护人关系", "Guardian's relation", "与志愿者的关系。",
            "Relationship to the volunteer.", also=("与监护人关系", "与监护人的关系"),
            default=("其他", "other"), default_with=("guardian_name", "guardian_phone"),
-           looks_like=re.compile(r"[^\W\d]{1,3}|[A-Za-z]+").fullmatch,
+           looks_like=_KIN.fullmatch,
            choices={"father": ("父亲", "father", "父"), "mother": ("母亲", "mother", "母"),
                     "grandparent": ("祖父母", "grandparent", "祖父", "祖母", "外祖父", "外祖母"),
                     "sibling": ("兄姐", "sibling", "兄", "姐"), "other": ("其他", "other")}),
@@ -179,4 +187,7 @@ COLUMNS = (
            parse=parse_yes_no, listed=False),
     Column("accepts_messages", "接收群发消息", "Accepts office messages", *_MOVED,
            parse=parse_yes_no, listed=False),
+    Column("note", "备注", "Note", "仅妇联干部可见，排班时显示。已有的备注不会被覆盖。",
+           "Only coordinators read it, also when they plan a duty. It overwrites nothing.",
+           parse=parse_remark, repeats=True, is_remark=True),
 )  # fmt: skip

@@ -160,23 +160,23 @@ def test_coordinator_chooses_the_header_row_that_was_misjudged(service: Voluntee
 
 def test_page_imports_nothing_until_proposals_are_answered(service: VolunteersService) -> None:
     form = form_with(browser_as(service, "coordinator").get(IMPORT_PAGE), "file")
-    form["file"] = Upload("a.csv", "姓名,同意,标记\n钱春花,是,男\n钱秋月,是,乙\n".encode())
+    form["file"] = Upload("a.csv", "姓名,同意,标记\n钱春花,是,男\n钱秋月,是,已退出\n".encode())
     page = form.submit().follow().forms["review"].submit().follow()  # saving confirms nothing
     assert "decide" not in page.forms
     likely = page.html.select("#f-column_2 > option")
     assert [option["value"] for option in likely] == ["", "sex"]
-    page.forms["review"]["tick_0_1"] = False
     page = page.forms["review"].submit("confirm").follow()
     assert "导入这 1 行" in page.text
     assert "按“标记”列不导入" in page.html.select_one("#row-3").text
     page.forms["review"]["undo_0"] = True
     page = page.forms["review"].submit().follow()
+    page.forms["review"]["tick_0_0"] = True
     assert "导入这 2 行" in page.forms["review"].submit("confirm").follow().text
 
 
 def test_title_places_rows_and_a_remark_awaits_her_decision(service: VolunteersService) -> None:
     form = form_with(browser_as(service, "coordinator").get(IMPORT_PAGE), "file")
-    text = "东一镇东一村帮帮团通讯录\n队员,性别,同意,备注\n钱春花,女,是,\n钱秋月,女,是,随儿子住\n"
+    text = "东一镇东一村帮帮团通讯录\n队员,性别,同意,备注\n钱春花,女,是,\n钱秋月,女,是,联系不上\n"
     form["organisation_id"] = service.organisation_id("东区")
     form["file"] = Upload("a.csv", text.encode())
     page = form.submit().follow()
@@ -184,5 +184,5 @@ def test_title_places_rows_and_a_remark_awaits_her_decision(service: VolunteersS
     page = page.forms["review"].submit("confirm").follow()
     assert "东一村" in page.html.select_one("#row-3 .result").text
     assert "decide" not in page.forms
-    page.forms["review"]["tick_0_1"] = "off"
+    page.forms["review"]["tick_0_0"] = "off"
     assert "导入这 1 行" in page.forms["review"].submit().follow().text

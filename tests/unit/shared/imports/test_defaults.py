@@ -194,13 +194,10 @@ def test_a_row_that_names_another_village_than_its_section_is_asked_about():
     assert [tick.off.rows for tick in ticks if "≠" in tick.zh] == [{"3": "skip"}]
 
 
-def test_many_short_remarks_are_asked_about_under_any_heading():
-    table = "姓名,性别,变动" + "".join(f"|王兰,女,|李梅,女,去{n}队" for n in range(15))
-    assert sum(tick.is_open for tick in review(PEOPLE, table)[1]) == 15
-
-
 def test_a_phone_in_a_remark_or_a_note_is_masked():
-    _, ticks = review(PEOPLE, f"姓名,性别,备注|王兰,女,|李梅,女,找{PHONE}|注：王兰改用{PHONE}")
+    _, ticks = review(
+        PEOPLE, f"姓名,性别,备注|王兰,女,|李梅,女,联系不上{PHONE}|注：王兰改用{PHONE}"
+    )
     assert [PHONE in tick.zh for tick in ticks if tick.is_open] == [False, False]
 
 

@@ -86,7 +86,8 @@ def test_columns_are_proposed_by_their_values(importer, table, unused):
 def test_only_the_status_is_asked_about_and_an_absence_is_unticked(status):
     table = f"姓名,状态,介绍人,人口|王兰,,张芳,1|李梅,{status},陈英,2|周红,,吴娟,3"
     assert [row.number for row in save_one_card(PEOPLE, table).rows] == [2, 4]
-    assert not any(row.doubts for row in extract_table(COLUMNS, None, ("a", csv(table))).rows)
+    rows = extract_table(COLUMNS, None, ("a", csv(table))).rows
+    assert any(row.doubts for row in rows) == (status != "请假")
 
 
 def test_the_guide_of_a_template_lacks_no_column():
@@ -108,7 +109,7 @@ def test_an_activity_cut_from_a_heading_is_shown():
 
 
 def test_not_having_joined_something_else_is_no_absence():
-    assert len(save_one_card(PEOPLE, "姓名,医保|王兰,已参加|李梅,未参加").rows) == 2
+    assert first_round(PEOPLE, "姓名,医保|王兰,已参加|李梅,未参加")[1] == []
 
 
 def test_a_skipped_row_is_called_by_its_own_name():
@@ -239,7 +240,7 @@ def first_round(importer, table, choices=None):
 @pytest.mark.parametrize(
     ("importer", "table", "count"),
     [
-        (PEOPLE, "姓名,性别,备注|王兰,女,|李梅,女,随儿子住", 1),
+        (PEOPLE, "姓名,性别,备注|王兰,女,|李梅,女,联系不上", 1),
         (HOURS, "姓名,时长,其他|王兰,2,|李梅,2,由金丽华代班", 1),
         (HOURS, "姓名,时长,说明" + "".join(f"|王兰,2,|李梅,2,早走{n}分" for n in range(20)), 20),
         (PEOPLE, f"姓名,电话（父/母）|王兰,{PHONE}", 1),

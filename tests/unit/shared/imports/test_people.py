@@ -92,16 +92,15 @@ def test_a_cell_that_is_not_one_name_is_asked_about(kind):
 
 
 @pytest.mark.parametrize("kind", IMPORTS)
-def test_a_name_is_proposed_without_its_remark(kind):
+def test_a_name_is_read_without_its_remark(kind):
     text = "姓名;杨丽（队长）;马兰(女，回族);王芳 副队长"
-    people, [proposal] = read(kind, text)
-    assert people == ["杨丽", "马兰", "王芳"]
-    assert "杨丽（队长） → 杨丽" in proposal.ticks[0].zh
+    assert read(kind, text) == (["杨丽", "马兰", "王芳"], [])
     with pytest.raises(Refusal, match="remark"):
-        read(kind, text, proposal.ticks[0].off)
-    assert read(kind, text, proposal.options[0].choices) == (people, [])
+        read(kind, text, Choices(answers={"remarks after names": "ask"}))
     assert read(kind, "姓名;1.杨丽;2.王芳")[0] == ["杨丽", "王芳"]
-    assert accept(kind, f"姓名;杨丽（已退出）;王芳{HERS}") == (["杨丽", f"王芳 {HERS}"], 1)
+    assert accept(kind, f"姓名;杨丽（会开车）;王芳{HERS}") == (["杨丽", f"王芳 {HERS}"], 1)
+    kept = ["杨丽"] if kind == "honours" else []  # an honour outlasts her leaving
+    assert accept(kind, "姓名;杨丽（已退出）;王芳") == ([*kept, "王芳"], 1)
 
 
 def test_a_register_keeps_the_distinction_of_namesakes():

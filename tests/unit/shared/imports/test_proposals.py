@@ -71,12 +71,15 @@ def test_title_is_proposed_until_its_wording_is_confirmed():
 
 
 def test_rows_are_left_out_by_value_also_in_merged_cells():
-    rows = with_column("标记", ["甲", "乙", "", ""])
-    ticks = {tick.en: tick for tick in read(rows, merged=["C3:C4"]).proposals[0].ticks}
-    assert list(ticks) == ["乙 (2)", "甲 (1)", "(blank) (1)"]
-    table = read(rows, *(t.on for t in ticks.values()), ticks["乙 (2)"].off, merged=["C3:C4"])
+    rows = with_column("状态", ["甲", "乙", "", ""])
+    ticks = {
+        [*tick.on.counted["状态"]][0]: tick
+        for tick in read(rows, merged=["C3:C4"]).proposals[0].ticks
+    }
+    assert list(ticks) == ["甲", "乙", ""]
+    table = read(rows, *(t.on for t in ticks.values()), ticks["乙"].off, merged=["C3:C4"])
     assert ([row.number for row in table.rows], table.proposals) == ([2, 5], [])
-    assert "left out by column “标记”" in table.left_out[0]["en"]
+    assert "left out by column “状态”" in table.left_out[0]["en"]
 
 
 @pytest.mark.parametrize(
@@ -84,16 +87,16 @@ def test_rows_are_left_out_by_value_also_in_merged_cells():
     [
         (["甲", "乙"], True),
         (["0", "1"], True),
-        (["2023-05-06", "2023-06-07", ""], True),
+        (["2023-05-06", "2023-06-07", ""], False),
         (["甲"] * 300 + ["乙"], True),
         (["甲", "甲"], False),
         (["60", "12"], False),
         (["08:30", "09:00"], False),
-        ("甲乙丙丁戊己", False),
     ],
 )
-def test_only_columns_that_divide_the_rows_are_asked_about(values, is_asked):
-    assert bool(read(with_column("标记", values)).proposals) == is_asked
+def test_a_status_is_asked_about_only_if_it_divides_the_rows(values, is_asked):
+    assert bool(read(with_column("状态", values)).proposals) == is_asked
+    assert not read(with_column("标记", values)).proposals
 
 
 @pytest.mark.parametrize(
@@ -106,7 +109,7 @@ def test_plainly_void_row_waits_for_an_answer(heading, value, is_held):
 
 
 def test_proposals_quote_no_id_number():
-    rows = with_column("其他", ["旧证330603197105011428", "330603197105011428", ""])
+    rows = with_column("其他", ["作废，旧证330603197105011428", "330603197105011428", ""])
     assert "33060319" not in str(read(rows).proposals[0])
     assert "33060319" not in str(read(rows, interpret=guess_hours).problem.questions)
 
@@ -117,13 +120,6 @@ def test_unit_in_a_title_is_proposed():
     for choices, unit in ((tick.on, "分钟"), (tick.off, "小时")):
         table = read(rows, choices)
         assert (table.proposals, table.layouts[0].units) == ([], {"时长": unit})
-
-
-@pytest.mark.parametrize(
-    ("heading", "is_asked"), [("出生年月", False), ("入党时间", False), ("退出日期", True)]
-)
-def test_gaps_in_a_personal_detail_say_nothing_about_a_row(heading, is_asked):
-    assert bool(read(with_column(heading, ["1970.05", "1982年3月", ""])).proposals) == is_asked
 
 
 @pytest.mark.parametrize(
@@ -140,4 +136,7 @@ def test_gaps_in_a_personal_detail_say_nothing_about_a_row(heading, is_asked):
 )
 def test_only_a_value_about_the_row_itself_holds_it(heading, value, is_held):
     table = read(with_column(heading, ["是", value]))
-    assert (bool(table.rows[1].doubts), len(table.proposals)) == (is_held, 1)
+    assert (bool(table.rows[1].doubts), len(table.proposals)) == (
+        is_held,
+        is_held or "状态" in heading,
+    )

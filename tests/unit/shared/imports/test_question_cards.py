@@ -36,20 +36,20 @@ from tests.unit.shared.imports.test_proposals import read, with_column
         ("验收人", "何静,何静,", False),
         ("务工地", "上海,上海,", False),
         ("是否党员", "是,否,否", False),
-        ("替班人", "何静,,", True),
+        ("替班人", "何静,,", False),
         ("星期", "一,一,停", True),
         ("学历审核", "甲,甲,乙", True),
-        ("政治面貌", "群众,群众,群众,今年不再参加了", True),
-        ("标记", "甲,甲,乙,丙", True),
+        ("政治面貌", "群众,群众,群众,作废", True),
+        ("标记", "甲,甲,乙,丙", False),
     ],
 )
 def test_details_do_not_ask_which_rows_count(heading, values, is_asked):
     assert bool(read(with_column(heading, values.split(","))).proposals) == is_asked
 
 
-def test_the_column_with_a_few_exceptions_comes_first():
+def test_the_exception_comes_first():
     table = "姓名,班,意向|王兰,甲,愿意|李梅,甲,愿意|周红,乙,愿意|陈英,乙,暂不考虑"
-    assert first_round(PEOPLE, table)[1][1].en == "意向: 暂不考虑 (1)"
+    assert first_round(PEOPLE, table)[1][0].en == "陈英: “暂不考虑” under 意向"
 
 
 @pytest.mark.parametrize(
@@ -101,14 +101,6 @@ def test_leaving_rows_out_raises_no_question_about_another_column():
 
 def test_declined_amounts_do_not_ask_which_rows_count():
     assert not read(with_column("结转", ["100", "0", "60", ""]), Choices({"结转": ""})).proposals
-
-
-@pytest.mark.parametrize(
-    ("heading", "values"), [("5.是否愿意加入", "愿意,愿意,暂不考虑"), ("在村", "是,是,否")]
-)
-def test_the_rare_answer_to_a_yes_or_no_question_is_left_undecided(heading, values):
-    [card] = read(with_column(heading, values.split(","))).proposals
-    assert [tick.is_open for tick in card.ticks] == [False, True]
 
 
 def test_substitutes_are_asked_about_once():

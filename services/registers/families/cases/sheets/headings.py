@@ -65,7 +65,11 @@ _NUMBER = r"\(?([\d一二三四五六七八九十]{1,2})\)?"
 _SIZE = re.compile("(?:家庭|户籍?|全家)总?(?:人口数?|人数|成员数)|人口数?|householdsize")
 _HAMLET = re.compile("组别?|村民小组|村组|自然村|小组")
 _TICK = re.compile("^是否(?:为|是|属于|享受|纳入|患有?)?")
-_HELPER = re.compile("干部|领导|执委|网格员|志愿者|责任人")
+_HELPER = re.compile(
+    "(?:干部|领导|执委|网格员|志愿者|责任人|(?:爱心|代理|结对|临时)(?:妈妈|家长|人士?)|帮扶[人者]|社工)"
+    "(?!.*(?:儿童|对象|学生|家庭|户))"
+)
+"""An upper heading about whoever helps the family, unlike 爱心妈妈结对儿童 or 干部联系户."""
 _CARER = re.compile("(?:照[看顾料护管]|看[护管]|[抚代寄]养|监护)[人者]|谁(?:[照看抚监带]|生活|住)")
 _KIN = re.compile("家|成员|人口|亲属")
 _PRIVATE_DETAILS = ("identity_number", "birth_date", "sex", "age")
@@ -166,6 +170,10 @@ def _assign_serial(layout: Layout, heading: Heading) -> None:
         labels[""] = "不是，每行一户", "No, each row is a family"
         zh, en = f"“{name}”相同的行是同一户吗？", f"Are rows with the same “{name}” one household?"
         layout.ask(ask_to_choose(f"households by {name}", zh, en, labels, ("headings", name)))
+
+
+def _is_about_helper(group: str) -> bool:
+    return bool(_HELPER.search(group)) and not group.startswith(("被", "受"))
 
 
 def _owner_in(text: str) -> tuple[str, str]:
@@ -271,8 +279,9 @@ class _People:
                 elif detail in PERSON_FIELDS or (field == "guardian" and meaning):
                     owner = "" if owner == _SUBJECT else owner
                     yield heading, _Meaning(owner, "name" if field == "guardian" else detail)
-            elif layout.is_on_page and meaning and any(map(_HELPER.search, heading.parts[:-1])):
+            elif meaning and any(map(_is_about_helper, heading.parts[:-1])):
                 layout.assign(heading, "")
+                layout.covered.add(heading.name)
             elif meaning and (field in ("", "head", "member", "guardian", *PERSON_FIELDS)):
                 texts = [text for text in layout.texts(heading) if has_text(text) and text != "无"]
                 is_bare = not field and not re.search("名|name", heading.name, re.I)
@@ -372,13 +381,13 @@ class _People:
         return ""
 
     def _judge_relation(self, heading: Heading, name: Heading) -> str | None:
-        """Ask about 奶奶 after a column of fathers, once no other answer can settle it."""
+        """Leave out 奶奶 after a column of fathers. A page asks, if nothing else settles it."""
         layout, person = self._layout, self._names[name]
         roles = filter(is_likely_adult, set(layout.texts(heading)))
         differs = any(person[0] not in (_owner_in(role)[0] or role) for role in roles)
-        if not (layout.is_on_page and differs and re.match(ELDER, person)):
+        if not (differs and re.match(ELDER, person)):
             return person
-        if not layout.questions:
+        if layout.is_on_page and not layout.questions:
             self._ask_whose(heading, "relation", name)
         return None
 

@@ -1,0 +1,21 @@
+"""Give on a page the answers that are the only ones, and list them with the defaults instead.
+
+A program is still asked, since nobody reads that list for it.
+"""
+
+from collections.abc import Sequence
+
+from shared.imports.columns import Column
+from shared.imports.layout import Layout
+from shared.imports.parsing import LEAVE_OUT, MASKED_NUMBERS, is_masked, is_stored_number
+
+
+def leave_out_masked_numbers(layout: Layout, columns: Sequence[Column]) -> None:
+    """Drop numbers such as 138****8000, which can never be stored."""
+    fields = [column.name for column in columns if is_stored_number(column)]
+    headings = layout.headings_of(*fields) if layout.is_on_page else []
+    texts = (text for heading in headings for text in layout.texts(heading))
+    if count := sum(is_masked(text) for text in texts if not text.isdecimal()):
+        zh = f"{count} 个号码被隐去了几位 → 不填，以后可补填"
+        en = f"Masked numbers ({count}) → left empty, to be added later"
+        layout.assume(MASKED_NUMBERS, LEAVE_OUT, (zh, en))

@@ -1,0 +1,117 @@
+"""The office's note: who reads it, and what lists, moves, merges and an erasure do to it."""
+
+import io
+import json
+
+from services.volunteers.import_export.operations.jobs import run_imports
+from services.volunteers.store.inventory import INVENTORY
+from shared.privacy import download
+from tests.integration.volunteers.browsing import browser_as, form_with
+from tests.integration.volunteers.claimants import add_listed
+from tests.integration.volunteers.conftest import VolunteersService
+from tests.unit.volunteers.samples import card
+
+
+def write(service: VolunteersService, key: str, note: str, as_: str = "coordinator") -> int:
+    return service.call("PUT", f"/volunteers/{key}/note", as_, json={"note": note}).status_code
+
+
+def read(service: VolunteersService, key: str, as_: str = "coordinator") -> str:
+    return service.call("GET", f"/volunteers/{key}/note", as_).json["note"]
+
+
+def import_list(service: VolunteersService, table: str) -> int:
+    form = {"organisation_id": service.organisation_id("东一镇")}
+    form["file"] = io.BytesIO(table.encode()), "名单.csv"
+    job = service.call("POST", "/imports/volunteers", "coordinator", data=form).json
+    run_imports(context=service.context)
+    job = service.call("GET", f"/imports/volunteers/{job['id']}", "coordinator").json
+    assert (job["state"], job["refused"]) == ("done", 0), job
+    return job["accepted"]
+
+
+def test_a_later_list_adds_to_the_note_and_brings_no_deleted_line_back(service):
+    table = "姓名,手机号,同意,备注\n钱春花,13900001201,是,{}\n"
+    assert import_list(service, table.format("周三不行")) == 1
+    key = service.store.people.collection.find_one({"name": "钱春花"})["_id"]
+    assert read(service, key) == "周三不行"
+    write(service, key, "会开车")
+    assert import_list(service, table.format("周三不行")) == 0
+    assert import_list(service, table.format("")) == 0
+    assert import_list(service, table.format(f"旧证{card()}")) == 1
+    assert read(service, key) == "会开车\n旧证***"
+    assert "周三" not in json.dumps(service.events(), ensure_ascii=False)
+
+
+def test_a_remark_reaches_someone_with_an_account_and_changes_nothing_else(service):
+    before = service.person("volunteer")
+    table = f"姓名,手机号,同意,特长,备注\n王小芳,{before['phone']},是,剪纸,周末有空\n"
+    assert import_list(service, table) == 1
+    after = service.person("volunteer")
+    changed = {name for name in after if after[name] != before.get(name)}
+    assert changed - {"commands"} == {"office_notes", "imported_remarks", "revision"}
+
+
+def test_neither_her_own_account_nor_an_event_has_the_note(service):
+    key = service.person("volunteer")["_id"]
+    events = service.events()
+    assert write(service, key, "遭受家暴") == 200
+    assert service.events() == events
+    assert service.call("GET", f"/volunteers/{key}/note", "volunteer").status_code == 403
+    own = service.call("GET", "/volunteers/me", "volunteer").json
+    sections = download.collect("volunteers", service.store.database, INVENTORY, [key])
+    assert "家暴" not in str([own, sections])
+
+    body = {"number": service.person("volunteer")["number"], "received": "in_person"}
+    service.call("POST", f"/volunteers/{key}/erasure", "coordinator", json=body)
+    assert "家暴" not in str(service.person("volunteer"))
+    assert write(service, key, "周末有空") == 409
+
+
+def test_a_note_stays_with_the_office_that_wrote_it(service):
+    key = service.person("stranger")["_id"]
+    write(service, key, "西区写的", "root")
+    move = {"organisation_id": service.organisation_id("东一镇")}
+    assert service.call("PATCH", f"/volunteers/{key}", "root", json=move).status_code == 200
+    assert read(service, key) == ""
+    write(service, key, "东区写的")
+    assert (read(service, key), read(service, key, "root")) == ("东区写的", "西区写的\n东区写的")
+
+
+def test_a_merge_shows_both_notes_and_its_undo_parts_them(service):
+    kept = service.person("volunteer")["_id"]
+    duplicate = add_listed(service)
+    write(service, kept, "会开车")
+    write(service, duplicate, "周末有空")
+    merge = {"into": kept, "reason": "同一人", "phone_checked": True}
+    service.call("POST", f"/volunteers/{duplicate}/merge", "coordinator", json=merge)
+    browser = browser_as(service, "coordinator")
+    browser.get(f"/office/people/{kept}").mustcontain("会开车", "周末有空")
+    service.call("POST", f"/volunteers/{duplicate}/unmerge", "coordinator", json={"reason": "错了"})
+    browser.get(f"/office/people/{kept}").mustcontain("会开车", no="周末有空")
+    assert read(service, duplicate) == "周末有空"
+
+
+def test_the_page_refuses_a_stale_edit_and_an_id_number(service):
+    key = service.person("volunteer")["_id"]
+    browser = browser_as(service, "coordinator")
+    form = form_with(browser.get(f"/office/people/{key}").click("添加备注"), "note")
+    form["note"] = f"证件 {card()}"
+    form.submit(status=422).mustcontain("请不要填写证件号码")
+    write(service, key, "会开车", "administrator")
+    form["note"] = "周末有空"
+    form = form_with(form.submit(status=412), "note")
+    form["note"] = ""
+    form.submit()
+    assert read(service, key) == ""
+
+
+def test_a_rota_gets_the_notes_in_scope_and_no_delicate_words(service):
+    notes = {"volunteer": "周末有空", "organiser": "正在化疗", "stranger": "西区写的"}
+    ids = [service.person(role)["_id"] for role in notes]
+    for key, note in zip(ids, notes.values(), strict=True):
+        write(service, key, note, "root")
+    url = f"/volunteers/parts/notes?ids={'.'.join(ids)}"
+    fragment = browser_as(service, "coordinator").get(url)
+    fragment.mustcontain("周末有空", "有备注，请在档案中查看", no=["化疗", "西区"])
+    assert "周末" not in browser_as(service, "organiser").get(url, expect_errors=True).text
