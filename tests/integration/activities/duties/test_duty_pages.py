@@ -34,6 +34,19 @@ def test_a_new_duty_is_filled_and_confirmed(service):
     assert len(service.sign_ups()) == 8
 
 
+def test_only_a_coordinators_month_asks_for_the_notes_on_its_people(service):
+    duty = DutyOffice(service)
+    person = service.put_volunteer(name="黄小燕")
+    duty.ok("POST", "/people", {"volunteer_ids": [person]})
+    browser = browser_for(service, ORGANISER, [("coordinator", PATHS[COUNTY])])
+    page = browser.get(duty.url)
+    editor = browser.get(duty.url.partition("?")[0] + page.html.select_one("a.free")["href"])
+    for text, count in ((page.text, 1), (editor.text, 2)):
+        assert text.count(f'/volunteers/parts/notes?ids={person}" wait="yes"') == count
+        assert text.count(f'<!--# echo var="note_{person}"') == count
+    assert "/volunteers/parts/notes" not in organiser_browser(service).get(duty.url).text
+
+
 def test_unknown_ages_are_explained_once_above_the_month(service):
     duty, listed = DutyOffice(service), {"identified": False, "listed": True, "birth_date": ""}
     caller = service.put_volunteer(name="马兰")

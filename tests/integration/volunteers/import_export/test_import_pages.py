@@ -164,7 +164,7 @@ def test_page_imports_nothing_until_proposals_are_answered(service: VolunteersSe
     page = form.submit().follow().forms["review"].submit().follow()  # saving confirms nothing
     assert "decide" not in page.forms
     likely = page.html.select("#f-column_2 > option")
-    assert [option["value"] for option in likely] == ["", "sex"]
+    assert [option["value"] for option in likely] == ["", "sex", "status"]
     page = page.forms["review"].submit("confirm").follow()
     assert "导入这 1 行" in page.text
     assert "按“标记”列不导入" in page.html.select_one("#row-3").text

@@ -141,7 +141,7 @@ def test_an_incomplete_number_is_refused_with_its_cause(kind, phone, cause):
         ("committee", "执委姓名,电话,联系户姓名,联系电话;王芳,{0},孙桂英,{1}", 0),
         ("families", "姓名,出生年月,联系电话,结对儿童姓名,电话;韩梅,1975.06,{1},王芳,{0}", 1),
         ("families", "姓名,电话,儿童主任,联系电话;王芳,{0},韩梅,{1}", 0),
-        ("families", "序号,爱心妈妈,,留守儿童,;,姓名,电话,姓名,电话;1,韩梅,{1},王芳,{0}", 1),
+        ("families", "序号,爱心妈妈,,留守儿童,;,姓名,电话,姓名,电话;1,韩梅,{1},王芳,{0}", 0),
     ],
 )
 def test_the_first_options_lead_to_the_right_person(kind, text, answers):

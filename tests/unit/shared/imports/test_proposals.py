@@ -73,7 +73,7 @@ def test_title_is_proposed_until_its_wording_is_confirmed():
 def test_rows_are_left_out_by_value_also_in_merged_cells():
     rows = with_column("状态", ["甲", "乙", "", ""])
     ticks = {
-        [*tick.on.counted["状态"]][0]: tick
+        min(tick.on.counted["状态"]): tick
         for tick in read(rows, merged=["C3:C4"]).proposals[0].ticks
     }
     assert list(ticks) == ["甲", "乙", ""]

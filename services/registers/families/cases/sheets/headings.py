@@ -172,6 +172,14 @@ def _assign_serial(layout: Layout, heading: Heading) -> None:
         layout.ask(ask_to_choose(f"households by {name}", zh, en, labels, ("headings", name)))
 
 
+def _list_of_helpers(layout: Layout) -> list[Heading]:
+    """List the columns about helpers. A program's table that names nobody else is about them."""
+    helpers = [item for item in layout.headings if any(map(_is_about_helper, item.parts[:-1]))]
+    others = (_read_heading(item, "") for item in layout.headings if item not in helpers)
+    names_another = any(meaning and meaning.detail == "name" for meaning in others)
+    return helpers if layout.is_on_page or names_another else []
+
+
 def _is_about_helper(group: str) -> bool:
     return bool(_HELPER.search(group)) and not group.startswith(("被", "受"))
 
@@ -267,6 +275,7 @@ class _People:
 
     def _read_meanings(self) -> Iterator[tuple[Heading, _Meaning]]:
         layout = self._layout
+        of_helpers = _list_of_helpers(layout)
         for heading in layout.headings:
             field = layout.fields.get(heading.name, "")
             meaning = _read_heading(heading, field)
@@ -279,7 +288,7 @@ class _People:
                 elif detail in PERSON_FIELDS or (field == "guardian" and meaning):
                     owner = "" if owner == _SUBJECT else owner
                     yield heading, _Meaning(owner, "name" if field == "guardian" else detail)
-            elif meaning and any(map(_is_about_helper, heading.parts[:-1])):
+            elif meaning and heading in of_helpers:
                 layout.assign(heading, "")
                 layout.covered.add(heading.name)
             elif meaning and (field in ("", "head", "member", "guardian", *PERSON_FIELDS)):
