@@ -338,7 +338,10 @@
       var wasShown = isShown;
       isShown = Boolean(store.roster(shift));
       if (isShown && !wasShown) { draw(); }
-      if (byData("trouble").textContent !== message("full")) { showError(errorMessage(new Error(reason))); }
+      /* The next failed poll must not replace the news that a tap was not saved. */
+      var shownError = byData("trouble").textContent;
+      var isTapUnsaved = shownError === message("full") || (shownError === message("lost") && reason === "offline");
+      if (!isTapUnsaved) { showError(errorMessage(new Error(reason))); }
     },
     /* The server answers again. Resolves once the queue has been tried. */
     flush: function () { return Date.now() - refusedAt < MIN_AGE_MS ? Promise.resolve() : send(); },

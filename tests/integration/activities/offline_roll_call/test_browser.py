@@ -186,6 +186,9 @@ def test_list_is_live_and_a_removed_copy_stays_removed(
     server.stop()
     page.get_by_role("button", name="签到: 李002").click()
     expect(page.get_by_text("本次操作未保存")).to_be_visible()
+    for _ in range(2):  # the second poll starts only after the page has handled the first
+        page.wait_for_event("requestfailed")
+    expect(page.get_by_text("本次操作未保存")).to_be_visible()
     server.start()
     assert scenario.row(2)["open"] is None
 
