@@ -11,6 +11,8 @@ from shared.imports.importer import Entry, Importer
 from shared.imports.mapping import read_rules
 from shared.imports.masking import mask_ids
 from shared.imports.reading.lines import BY_CHOICE
+from shared.imports.review.doubts import find_doubted_rows
+from shared.imports.review.filters import list_filters
 from shared.imports.review.listing import list_choices
 from shared.imports.review.model import OVERVIEW, QUESTIONS, Overview
 from shared.imports.review.recorder import ReviewRecorder
@@ -42,6 +44,10 @@ def check_file(
         "unused": [*table.unused.values()],
         "problem": error_text(table.problem) if table.problem else None,
     }
+    if recorder:
+        overview["filters"] = list_filters(table, importer.columns, choices)
+        for doubted in find_doubted_rows(table.proposals, table.rows):
+            recorder.add_doubt(*doubted)
     sealed = same_file.seal_choices(
         importer, job["_id"], upload.file[1], upload.mapping, upload.labels
     )

@@ -18,6 +18,7 @@ class JobStatus(NamedTuple):
 _AWAITING = JobStatus(Bilingual("待确认", "Awaiting confirmation"), "warning")
 _NOTHING_NEW = JobStatus(Bilingual("没有新内容", "Nothing new"), "secondary")
 _CHECKED = JobStatus(Bilingual("仅作检查", "Checked only"), "secondary")
+_DISCARDED = JobStatus(Bilingual("已放弃", "Discarded"), "secondary")
 _STATUSES = {
     "waiting": JobStatus(Bilingual("正在检查", "Checking"), "info"),
     "writing": JobStatus(Bilingual("正在导入", "Importing"), "info"),
@@ -78,6 +79,8 @@ def describe_status(job: Document, is_undecided: bool, done_label: Bilingual) ->
     """Return the job's badge. ``done_label`` is the importer's word for a completed job."""
     if job["state"] in ("waiting", "writing", "failed"):
         return _STATUSES[job["state"]]
+    if job.get("discarded_at"):
+        return _DISCARDED
     if is_undecided:
         return _NOTHING_NEW if has_nothing_new(job) else _AWAITING
     if job["state"] == "refused":

@@ -17,6 +17,7 @@ from shared.imports.masking import mask_ids
 from shared.imports.review import schemas
 from shared.imports.review.model import count_pages
 from shared.imports.review.repairs import Review
+from shared.imports.review.statuses import REFUSED
 from shared.refusal import NotFound
 from shared.spreadsheets.sheets import MAX_UPLOAD_BYTES
 from shared.storage.mongo import Db, Document
@@ -77,6 +78,10 @@ class Decision(Input):
     """The confirmation of a preview. ``accept_valid`` imports valid rows and skips the rest."""
 
     accept_valid = fields.Boolean(load_default=False)
+    discard = fields.Boolean(
+        load_default=False,
+        metadata={"description": "Delete the preview's file and import nothing."},
+    )
 
 
 class Format(Input):
@@ -131,6 +136,7 @@ class Job(Input):
     replaced_by = fields.String(metadata={"description": "the preview with further choices"})
     created_at = Instant()
     finished_at = Instant(allow_none=True)
+    discarded_at = Instant(metadata={"description": "when the preview was given up"})
     kept_until = Instant(metadata={"description": "deadline for confirming a preview"})
 
 
@@ -235,14 +241,23 @@ def blueprint(
     @routes.arguments(decision_schema())
     @routes.response(202, job_schema())
     def decide(args: dict[str, bool], job_id: str) -> Document:
-        """Confirm a previewed import. Repeating this has no effect."""
-        jobs.get_authorised(database, importer, job_id, current())
-        by, now = current().volunteer_id, clock()
-        return jobs.confirm_preview(
-            job_id, args["accept_valid"], by, name=importer.name, database=database, now=now
-        )
+        """Confirm or discard a previewed import. Repeating this has no effect."""
+        return _decide(open_review(job_id), **args)
 
     return routes
+
+
+def _decide(review: Review, accept_valid: bool, discard: bool) -> Document:
+    if discard:
+        return review.discard()
+    return jobs.confirm_preview(
+        review.job["_id"],
+        accept_valid,
+        current().volunteer_id,
+        name=review.importer.name,
+        database=review.database,
+        now=review.now,
+    )
 
 
 def _list_questions(review: Review) -> Document:
@@ -270,7 +285,7 @@ def _describe_review(review: Review, table: int, page: int, only_problems: bool)
         "choices": [{**c, "path": [*map(mask_ids, c["path"])]} for c in overview["choices"]],
         **_list_questions(review),
         "pages": count_pages(overview["tables"][table], only_problems),
-        "rows": review.rows(table, page, only_problems),
+        "rows": review.rows(table, page, REFUSED if only_problems else ""),
     }
 
 

@@ -120,6 +120,10 @@ class Importer(ABC):
         text = " · ".join(str(value) for value in values if isinstance(value, str | int | float))
         return text[:200], text[:200]
 
+    def is_update(self, entry: Entry) -> bool:
+        """Return whether the entry adds to a stored record, which the review then says."""
+        return False
+
     def is_final(self, entry: Entry) -> bool:
         """Return whether no later row can change the record, so that it can be held encoded."""
         return False

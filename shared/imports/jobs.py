@@ -19,6 +19,7 @@ A job's document:
     left_out           [{zh, en}], skipped sheets, hidden rows and totals
     preview            True for a dry run that awaits confirmation
     kept_until         when the file of an unconfirmed preview is deleted
+    discarded_at       when a preview was given up, and its file deleted
     unmapped           True for a preview whose file cannot be read until questions are answered
     strict, unconfirmed   whether proposals must be answered first; True while some are not
     earlier_by         who uploaded or repaired the previews that this one replaces
@@ -117,8 +118,11 @@ class PreviewConfirmed(Conflict):
 class PreviewGone(Conflict):
     """Raised when confirming a preview that has expired."""
 
-    zh = "这份预览已失效（超过一天，或期间有账号注销），文件已删除。请重新上传。"
-    en = "This preview has expired, after a day or an account deletion. Upload the file again."
+    zh = "这份预览已失效（已放弃、超过一天，或期间有账号注销），文件已删除。请重新上传。"
+    en = (
+        "This preview was discarded, or has expired after a day or an account deletion. "
+        "Upload the file again."
+    )
 
 
 class StillExamined(Conflict):
@@ -345,13 +349,13 @@ def confirm_preview(
     database: Db,
     now: datetime,
     seen: int | None = None,
-    statement: str = "",
+    statements: Sequence[str] = (),
 ) -> Document:
     """Confirm a preview and queue it for import. Repeating this has no effect.
 
     With ``seen``, the number of new rows shown, it becomes a preview again if the import finds
-    more of them, or errors that were not accepted. ``statement`` names a tick of the upload that
-    is given only now; ``<statement>_by`` records who gave it.
+    more of them, or errors that were not accepted. ``statements`` are the flags that the user
+    declares with the confirmation; ``<statement>_by`` records who declared each.
 
     Raises NotFound, StillExamined, PreviewGone, ColumnsNotChosen.
     """
@@ -362,7 +366,8 @@ def confirm_preview(
             "$set": {"state": "waiting", "dry_run": False, "accept_valid": accept_valid}
             | {"decided_by": by, "request_id": request_id.get(), "finished_at": None}
             | {"done": 0, "tries": 0, "accepted": 0, "seen": seen}
-            | ({statement: True, f"{statement}_by": by} if statement else {}),
+            | dict.fromkeys(statements, True)
+            | {f"{name}_by": by for name in statements},
             "$unset": {"kept_until": "", "review": ""},
         },
         WITHOUT_FILES,

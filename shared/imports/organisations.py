@@ -210,7 +210,7 @@ class OrganisationNames(Generic[Node]):
 
     def _list_sounding_like(self, text: str) -> list[tuple[str, str, str]]:
         labels = (self.label(node["path"]) for node in self.find_sounding_like(text))
-        return [(label, f"{label}（读音相同）", f"{label} (sounds the same)") for label in labels]
+        return [(label, f"{label} · 读音相同", f"{label} · sounds the same") for label in labels]
 
     def _add_place(self, node: Node, name: str) -> None:
         """Index a place, also without the places above it that its name repeats."""

@@ -1,6 +1,6 @@
 """The import pages: upload, review, confirmation and progress."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from urllib.parse import parse_qsl
@@ -12,9 +12,11 @@ from shared.imports.http import file_response, mapping_response, raise_upload_li
 from shared.imports.importer import Importer
 from shared.imports.layout import Layout
 from shared.imports.processing import check_preview
-from shared.imports.review.form import read_changes
+from shared.imports.review.bar import Declaration
+from shared.imports.review.form import Changes, read_changes
+from shared.imports.review.position import Position, read_position
 from shared.imports.review.repairs import Review
-from shared.imports.review.view import Position, ReviewView
+from shared.imports.review.view import ReviewView
 from shared.pages.forms import Form
 from shared.pages.rendering import done, show
 from shared.pages.routes import Pages
@@ -71,8 +73,10 @@ class ImportPageConfig:
     done_label: Bilingual = _COMPLETED
     sequel: Sequel | None = None
     next_step: tuple[str, Bilingual] | None = None
-    statement: str = ""
-    """The name of a tick of the upload form that can still be given with the confirmation."""
+    declarations: Callable[[Document], Sequence[Declaration]] = lambda _: ()
+    """Lists what the user can declare when she confirms a preview."""
+    lists_people: bool = False
+    """Whether each row is a person, whose cells say all that is stored about her."""
 
     @cached_property
     def importer(self) -> Importer:
@@ -143,9 +147,7 @@ def pages(config: ImportPageConfig, rule: str = "") -> Pages:
         if form.sent and not (request.files.get("file") and request.files["file"].filename):
             form.wrong("file", t("请选择要导入的表格。", "Choose a file to import."))
         elif form.sent and form.attempt(lambda: config.start_preview(form)):
-            return done(
-                config.url_of(config.check_if_short(form.result)), "已上传。", "File uploaded."
-            )
+            return _redirect(config.url_of(config.check_if_short(form.result)))
         latest = jobs.list_recent(
             config.database,
             config.importer.name,
@@ -204,6 +206,12 @@ def _confirm(config: ImportPageConfig, job: Document) -> Response:
         zh = "这份预览刚被修改过，尚未导入。请核对最新的结果。"
         en = "This preview has just been changed, so it was not imported. Check the new results."
         return done(config.url_of(config.latest(job)), zh, en, is_refusal=True)
+    offered = config.declarations(job) if config.is_undecided(job) else ()
+    ticked = [item for item in offered if request.form.get(item.field) == "on"]
+    if not ticked and any(item.is_required for item in offered):
+        zh = f"尚未导入。请先在页面底部勾选“{offered[0].label.zh}”。"
+        en = f"Nothing was imported. First tick “{offered[0].label.en}” at the foot of the page."
+        return done(config.url_of(job), zh, en, is_refusal=True)
     is_answered = not (job.get("unmapped") or job.get("unconfirmed"))
     if (sequel := config.sequel) and job["ignored"] and config.is_undecided(job) and is_answered:
         facts = {**sequel.facts(job), "by": current().volunteer_id}
@@ -216,7 +224,7 @@ def _confirm(config: ImportPageConfig, job: Document) -> Response:
         database=config.database,
         now=config.clock(),
         seen=job["accepted"],
-        statement=config.statement if request.form.get(config.statement) == "on" else "",
+        statements=[name for item in ticked for name in item.statements],
     )
     return done(config.url_of(job), "开始导入。", "Import started.")
 
@@ -231,6 +239,8 @@ def _find_next_step(config: ImportPageConfig, job: Document) -> tuple[str, Bilin
 
 def _open_job(config: ImportPageConfig, job: Document) -> Response:
     form = Form()
+    if form.sent and "discard" in request.form:
+        return _discard(config, job)
     if form.sent and (response := _repair(config, job, form)):
         return response
     if job.get("replaced_by"):
@@ -252,7 +262,8 @@ def _show_job(config: ImportPageConfig, job: Document, form: Form) -> Response:
         form=form,
         progress=display.count_progress(job) if is_running else None,
         undecided=undecided,
-        review=overview and ReviewView(review, Position.read(request.args, overview)),
+        review=_view_review(config, review) if overview else None,
+        import_title=str(config.title),
         other_import=_suggest_import(review) if overview else None,
         badge=config.status(job),
         imported=display.count_imported(job),
@@ -261,6 +272,21 @@ def _show_job(config: ImportPageConfig, job: Document, form: Form) -> Response:
         job=job,
         href=config.href,
     )
+
+
+def _view_review(config: ImportPageConfig, review: Review) -> ReviewView:
+    position = read_position(request.args, review)
+    declarations = config.declarations(review.job)
+    return ReviewView(review, position, declarations, lists_people=config.lists_people)
+
+
+def _discard(config: ImportPageConfig, job: Document) -> Response:
+    try:
+        config.review(job).discard()
+    except Conflict as error:
+        url = config.url_of(config.latest(config.job(job["_id"])))
+        return done(url, error.text("zh"), error.text("en"), is_refusal=True)
+    return done(config.href, "已放弃，没有导入任何内容。", "Discarded. Nothing was imported.")
 
 
 def _suggest_import(review: Review) -> tuple[str, Bilingual] | None:
@@ -273,37 +299,60 @@ def _suggest_import(review: Review) -> tuple[str, Bilingual] | None:
 
 def _repair(config: ImportPageConfig, job: Document, form: Form) -> Response | None:
     """Apply the review form and return to its place. Return None if the form has errors."""
-    review, destination = config.review(job), request.form.get("go")
+    review = config.review(job)
     try:
         if replacement := review.own_replacement():  # submitted twice
             return _redirect(config.url_of(replacement, request.query_string.decode()))
-        overview = review.require_overview()
+        review.require_overview()
     except Conflict as error:
         url = config.url_of(config.latest(job))
         return done(url, error.text("zh"), error.text("en"), is_refusal=True)
-    position = Position.read(request.args, overview)
+    position = read_position(request.args, review)
     if not form.attempt(lambda: read_changes(request.form, review, position)):
         return None
-    added, removed, row = form.result
-    if destination:
-        position = Position.read(dict(parse_qsl(destination)), overview)
-        anchor = f"row-{position.edit}" if position.edit else "sheet"
-    else:
-        position, anchor = position._replace(edit=0), f"row-{row}" if row else ""
-    if destination and not (added.to_json() or removed):
-        return _redirect(config.url_of(job, position.query, anchor))
-    by, forget = current().volunteer_id, "forget" in request.form
-    if form.attempt(lambda: review.revise(added, removed, by, forget=forget)):
+    changes: Changes = form.result
+    place = _find_next_place(review, position, changes)
+    if "go" in request.form and not (changes.added.to_json() or changes.removed):
+        return _redirect(config.url_of(job, *place))
+    by = current().volunteer_id
+    forget = "forget" in request.form
+    if form.attempt(lambda: review.revise(changes.added, changes.removed, by, forget=forget)):
         checked = config.check_if_short(form.result)
-        is_ready = checked["state"] == "done" and not destination  # so show totals and the button
-        url = config.url_of(checked, position.query, "" if is_ready else anchor)
-        return done(url, "已保存，并重新检查。", "Saved and checked again.")
+        if changes.removed and (query := _find_reopened(review, config.review(checked))):
+            place = (query, "questions")
+        return _redirect(config.url_of(checked, *place))
     for field in form.errors.keys() & {"file", "mapping", "choices"}:
         form.trouble = " ".join(form.errors.pop(field))
     if (latest := config.latest(config.job(job["_id"])))["_id"] != job["_id"]:
         refusal = jobs.PreviewReplaced()
         return done(config.url_of(latest), refusal.zh, refusal.en, is_refusal=True)
     return None
+
+
+def _find_next_place(review: Review, position: Position, changes: Changes) -> tuple[str, str]:
+    """Return the query and anchor to show after the form: where it asked to go, or its own."""
+    if "go" in request.form:
+        query = dict(parse_qsl(request.form["go"]))
+        target = read_position(query, review)
+        if target.edit:
+            return target.query, f"row-{target.edit}"
+        is_in_panel = target.column or target.ask != position.ask or "table" not in query
+        return target.query, "questions" if is_in_panel else ""
+    if changes.has_answer and not position.show:
+        return position.at_question(position.ask).query, "questions"
+    query_after = position._replace(edit=0, column="").query
+    if changes.has_answer:
+        return query_after, "questions"
+    return query_after, f"row-{changes.row}" if changes.row else ""
+
+
+def _find_reopened(before: Review, after: Review) -> str:
+    """Return the query of the question that a choice, now taken back, had answered."""
+    subjects = {subject for card in before.cards(each=True) for subject in card.subjects}
+    for index, card in enumerate(after.cards()):
+        if not subjects.issuperset(card.subjects):
+            return Position().at_question(index).query or "ask=0"
+    return ""
 
 
 def _redirect(url: str) -> Response:

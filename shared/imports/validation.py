@@ -194,6 +194,8 @@ class ImportValidation:
             self.recorder.add_result(
                 row, "new" if entry else "skipped", text, entry.keys if entry else ()
             )
+            if entry and self.importer.is_update(entry):
+                self.recorder.add_update(row)
             if entry and len(group) > 1:
                 place = first.place
                 text = masked_text(f"与{place:zh}是同一记录", f"Same record as row {place}")
@@ -235,6 +237,8 @@ class ImportValidation:
             shown = _name_missing(column) if column and type(error) is CellMissing else text
             problem = RowProblem(**shown, cell=cell, positions=positions, has_question=is_asked)
             self.recorder.add_result(row, "refused", problem)
+            for question in error.questions if is_asked else ():
+                self.recorder.add_doubt(row, question.key, headings)
         room = _MAX_JOB_BYTES - len(self.job.get("file", b"")) - len(self.job.get("mapping") or b"")
         if len(self.problems) >= MAX_PROBLEMS or self._problem_bytes > room:
             return

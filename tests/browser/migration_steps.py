@@ -13,7 +13,7 @@ from pypdf import PdfReader
 from deploy.county.people import identity_number
 from shared.spreadsheets import read_table, workbook
 from tests.browser import page_checks
-from tests.browser.browser_sessions import reload_until
+from tests.browser.browser_sessions import reload_until, wait_for_job
 from tests.browser.effort import Effort
 from tests.browser.registration_steps import register
 from tests.browser.sample_office import PASSWORD
@@ -67,12 +67,9 @@ def move_in(office_page, url, chromium):
         _submit(office_page)
 
         _upload(office_page, "导入志愿者", PEOPLE)
-        office_page.get_by_label("队员: 含义").select_option("name")
-        office_page.select_option("#f-all_consent", "yes")
-        office_page.get_by_label("导入: 骨干（1 行）", exact=True).check()
+        _choose_meaning(office_page, "队员", "name")
         assert VETERAN not in office_page.content()
         assert page_checks.layout(office_page) == []
-        _submit(office_page)
         _confirm(office_page, "导入完成")
 
         _upload(office_page, "导入历史时长", HOURS, source="纸质台账")
@@ -87,12 +84,16 @@ def move_in(office_page, url, chromium):
         colleague.get_by_role("button", name="通过并计入").click()
 
         _upload(office_page, "导入荣誉", HONOURS)
-        office_page.get_by_label("评为: 含义").select_option("title")
+        _choose_meaning(office_page, "评为", "title")
+        _accept_proposals(office_page)
+        if not office_page.locator("#f-all_unit").is_visible():
+            office_page.locator("#defaults summary").click()
         office_page.fill("#f-all_unit", "嘉兴市妇联")
-        _submit(office_page)
-        reload_until(office_page, office_page.url, "“沈桂香”是哪一位")  # a name alone is no proof
-        office_page.get_by_role("radio", name="沈桂香").check()
-        _submit(office_page)
+        _press(office_page, office_page.locator(".import-bar button"))
+        _accept_proposals(office_page)
+        # A name alone is no proof.
+        expect(office_page.locator("#questions legend")).to_contain_text("“沈桂香”是哪一位")
+        _press(office_page, office_page.locator(".answer", has_text="沈桂香"))
         _confirm(office_page, "导入完成")
 
         reload_until(veteran, "/honours", "最美志愿者")
@@ -160,11 +161,26 @@ def _upload(page, step, sheets, **fields):
     _submit(page)
 
 
+def _press(page, button):
+    with page.expect_navigation():
+        button.click()
+
+
+def _choose_meaning(page, heading, field):
+    with page.expect_navigation():
+        page.get_by_label(f"{heading}: 含义").select_option(field)
+
+
+def _accept_proposals(page):
+    while page.locator(".answer.is-proposed").count():
+        _press(page, page.locator(".answer.is-proposed"))
+
+
 def _confirm(page, outcome):
-    reload_until(page, page.url, "尚未导入")
-    if page.get_by_text("系统的推测").count():
-        with page.expect_navigation():
-            page.get_by_role("button", name="保存回答").click()
-    expect(page.get_by_role("heading", name="错误")).to_have_count(0)
-    page.locator("form[action$='/decide'] button").click()
+    wait_for_job(page, ".sheet")
+    _accept_proposals(page)
+    expect(page.locator(".open-work")).to_contain_text("尚未导入")
+    for declaration in page.locator(".declarations > .form-check input").all():
+        declaration.check()
+    _press(page, page.locator("#decide button"))
     reload_until(page, page.url, outcome)

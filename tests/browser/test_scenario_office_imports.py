@@ -76,30 +76,34 @@ def test_the_coordinator_imports_activities_as_drafts(
         expect(page.get_by_role("link", name=title, exact=True)).to_be_visible()
 
 
-def test_the_questions_about_a_list_come_first_and_say_what_they_ask(
+def test_a_list_is_shown_first_and_asks_one_question_at_a_time(
     browsers: Browsers, profile: BrowserProfile
 ) -> None:
     lines = (
-        "姓名,儿子电话,男女,班,意向,备注",
-        "王兰,13915770101,女,甲,愿意,",
-        "李梅,13915770102,女,甲,愿意,随儿子住",
-        "周红,13915770103,女,乙,暂不考虑,",
+        "姓名,手机号,男女,备注",
+        "王兰,13915770101,女,",
+        "李梅,13915770102,女,",
+        "周红,13915770103,女,已退出",
     )
     with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, PEOPLE)
         upload(page, "\n".join(lines).encode())
-        wait_for_job(page, ".stats")
-        expect(page.locator("#questions legend").first).to_be_in_viewport()
-        expect(
-            page.get_by_label(profile.translate("是: 儿子电话", "Yes: 儿子电话"))
-        ).to_be_visible()
-        values = page.get_by_role("group", name="意向", exact=True)
-        rare = profile.translate("周红的意向是“暂不考虑”", "周红: “暂不考虑” under 意向")
-        expect(values).to_contain_text(rare)
-        expect(values.get_by_role("checkbox", checked=False)).to_have_count(1)
+        wait_for_job(page, ".sheet")
+        expect(page.locator(".sheet thead")).to_be_in_viewport()
         meaning = page.locator("#f-column_2 option:checked")
-        expect(meaning).to_have_text(profile.translate("待确认：性别", "Proposed: Sex"))
+        expect(meaning).to_have_text(profile.translate("性别？", "Sex?"))
+        with page.expect_navigation():
+            page.locator(".answer.is-proposed").press("Enter")
+        expect(meaning).to_have_text(profile.translate("性别", "Sex"))
+        expect(page.locator("#questions legend")).to_contain_text("周红")
+        expect(page.locator("#row-4 .asked")).to_have_text("已退出")
         assert page_checks.layout(page) == []
+        page.locator("main .page-actions .more > summary").click()
+        page.locator("main .page-actions .ask-once > summary").click()
+        page.locator("main [name=discard]").click()
+        expect(page.get_by_role("status").first).to_contain_text(
+            profile.translate("已放弃", "Discarded")
+        )
 
 
 def import_rows(
@@ -116,23 +120,25 @@ def import_rows(
     """
     right_date, wrong = row[date_column], row | {date_column: "某天"}
     upload(page, table(template(page, path), [wrong, wrong], profile))
-    wait_for_job(page, ".stats")
-    expect(page.locator("main .alert-warning")).to_be_visible()
+    wait_for_job(page, ".sheet")
+    expect(page.locator(".wrong-cell")).to_have_count(2)
     assert page_checks.layout(page) == []
-    page.locator("main .page-actions .more summary").click()
+    menu = page.locator("main .page-actions .more > summary")
+    menu.click()
     mistakes = downloaded(page, page.locator("main a[href$='/problems.xlsx']"))
     assert "某天" in sheet_text(mistakes)
-    page.locator("#row-3 input[type=checkbox]").check()
+    menu.click()
+    with page.expect_navigation():
+        page.locator("button[name=row_3]").click()
     date_cell = page.locator("#row-2 .wrong-cell input")
     expect(date_cell).to_have_value("某天")
     date_cell.fill(right_date)
     with page.expect_navigation():
         date_cell.press("Enter")
-    wait_for_job(page, ".stats")
+    wait_for_job(page, ".sheet")
     expect(page.locator("#row-2 .edited")).to_contain_text(right_date)
-    expect(page.locator("#choices label")).to_have_count(2)
-    skipped = page.locator("main .stat").last
-    expect(skipped).to_contain_text(profile.translate("已跳过", "Rows skipped"))
+    expect(page.locator("#choices .choice")).to_have_count(2)
+    expect(page.locator("#row-3 .status")).to_contain_text(profile.translate("不导入", "Left out"))
     submit_form(page.locator("main form[action$='/decide']"))
     expect_confirmation(page)
     wait_for_job(page, ".stats")

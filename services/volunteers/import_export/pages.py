@@ -15,7 +15,10 @@ from services.volunteers.import_export.operations.exports import build_exporter
 from services.volunteers.import_export.operations.organisations import OrganisationImporter
 from services.volunteers.import_export.operations.qualifications import QualificationImporter
 from services.volunteers.import_export.operations.teams import TeamImporter
-from services.volunteers.import_export.operations.volunteers import VolunteerImporter
+from services.volunteers.import_export.operations.volunteers import (
+    CONSENT_DECLARED,
+    VolunteerImporter,
+)
 from services.volunteers.organisations import views as organisations_views
 from services.volunteers.organisations.pages import picker
 from shared.exports.routes import MoveOutPeopleArgs, download
@@ -23,16 +26,58 @@ from shared.exports.routes import pages as export_pages
 from shared.imports import pages as imports
 from shared.imports.display import PEOPLE_IMPORT
 from shared.imports.importer import Importer
+from shared.imports.review.bar import Declaration
 from shared.pages import Bilingual, Form, Pages, show, t
+from shared.storage.mongo import Document
 from shared.web import allow, current
 
 _ORGANISATIONS = Bilingual("导入组织机构", "Import organisations")
 _QUALIFICATIONS = Bilingual("导入资格", "Import qualifications")
 _CONTINUE = Bilingual("继续导入表中的时长", "Continue with the hours in this file")
+_CONSENT = Declaration(
+    "consent",
+    Bilingual(
+        "名单上的人均已同意个人信息处理说明", "Everyone listed has accepted the privacy notice"
+    ),
+    [CONSENT_DECLARED],
+    is_required=True,
+)
+_ADULTS = Declaration(
+    "adults",
+    Bilingual(
+        "未填出生日期的人均已成年（确认后才能排班）",
+        "Those without a date of birth are adults, and so can take shifts",
+    ),
+    ["adults"],
+)
+_CONSENT_AND_ADULTS = Declaration(
+    "consent_and_adults",
+    Bilingual(
+        "名单上的人均已同意个人信息处理说明，未填出生日期的均已成年",
+        "All have accepted the privacy notice, and those without a birth date are adults",
+    ),
+    [CONSENT_DECLARED, "adults"],
+    is_required=True,
+)
+_CONSENT_ONLY = _CONSENT._replace(
+    label=Bilingual(
+        "均已同意个人信息处理说明。年龄以后再确认，确认前不能排班",
+        "All have accepted the privacy notice. I will confirm ages later, before they take shifts",
+    ),
+    folded_under=Bilingual("年龄不确定？", "Unsure of ages?"),
+)
 
 
 class PeopleUpload(imports.Begin, AdultStatement):
     """The upload form's fields other than the files."""
+
+
+def list_declarations(job: Document) -> list[Declaration]:
+    """List what a preview of people leaves to be declared. One tick covers all of it."""
+    summary = job.get("summary") or {}
+    if not summary.get("awaiting_consent"):
+        return [_ADULTS] if summary.get("unknown_ages") else []
+    return [_CONSENT_AND_ADULTS, _CONSENT_ONLY] if summary.get("unknown_ages") else [_CONSENT]
 
 
 def overview_pages(
@@ -103,7 +148,8 @@ def pages(context: Context) -> list[Pages]:
         configure(VolunteerImporter, *PEOPLE_IMPORT),
         back=("/office/people", Bilingual("志愿者", "Volunteers")),
         form_schema=PeopleUpload,
-        statement="adults",
+        declarations=list_declarations,
+        lists_people=True,
         templates="import_export/people",
         sequel=imports.Sequel(hours, _CONTINUE, earlier_hours_pages.name_source, has_durations),
     )

@@ -6,12 +6,15 @@ Fields are numbered, because a heading or a question's key may be any text.
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from werkzeug.datastructures import MultiDict
+
 from shared.imports.choices import KEEP, SKIP, Choices, Path
 from shared.imports.columns import Column, blaming
-from shared.imports.review.model import SheetColumn, SheetRow, SheetTable
-from shared.imports.review.open_questions import OpenQuestion
+from shared.imports.review.cards import Card
+from shared.imports.review.cells import list_cells
+from shared.imports.review.model import FilterValue, ListedChoice, SheetColumn, SheetRow, SheetTable
+from shared.imports.review.position import Position
 from shared.imports.review.repairs import Review
-from shared.imports.review.view import Position, group_questions, list_cells
 from shared.refusal import Invalid
 
 
@@ -20,61 +23,79 @@ class ValueAndColumn(Invalid):
     en = "A column already supplies this. Clear this value or leave that column out."
 
 
+class NothingKept(Invalid):
+    zh = "请至少勾选一种内容，否则没有可导入的行。"
+    en = "Tick at least one value, or no row is left to import."
+
+
 class Changes(NamedTuple):
     added: Choices
     removed: list[Path]
     row: int | None
     """The first row that was changed."""
+    has_answer: bool
 
 
-def read_changes(sent: Mapping[str, str], review: Review, position: Position) -> Changes:
+def read_changes(sent: MultiDict[str, str], review: Review, position: Position) -> Changes:
     """Raise Invalid, naming the form field, or as ``Review.require_overview``."""
     overview = review.require_overview()
     table = overview["tables"][position.table]
     reader = _Reader(sent)
-    reader.removed += [
-        choice["path"]
-        for index, choice in enumerate(overview["choices"])
-        if f"undo_{index}" in sent
-    ]
+    reader.read_undone(overview["choices"])
     reader.read_columns([table, *overview["tables"]])
+    reader.read_filters(table, overview.get("filters", {}))
     reader.read_table(table)
     reader.read_constants(review.importer.columns, overview["constants"], table)
-    rows = review.rows(position.table, position.page, position.only_problems)
+    rows = review.rows(position.table, position.page, position.show)
     changed = [row["number"] for row in (*table["head"], *rows) if reader.read_row(table, row)]
-    answers = (Choices(**choices) for choices in _read_answers(sent, review.questions))
+    answers = [Choices(**choices) for choices in _read_answers(sent, review)]
     added = Choices.combine((*answers, *reader.added))
-    return Changes(added, reader.removed, min(changed, default=None))
+    return Changes(added, reader.removed, min(changed, default=None), bool(answers))
 
 
-def _read_answers(
-    sent: Mapping[str, str], questions: Sequence[OpenQuestion]
-) -> Iterator[Mapping[str, Any]]:
+def _read_answers(sent: MultiDict[str, str], review: Review) -> Iterator[Mapping[str, Any]]:
     """Yield the choices of each answer. A question's own answer overrides its group's."""
-    confirmed = {
-        index
-        for number, members in enumerate(group_questions(questions).values())
-        if f"group_{number}" in sent
-        for index in members
-    }
-    for index, question in enumerate(questions):
-        options = {str(number): option for number, option in enumerate(question["options"])}
-        picked = sent.get(f"answer_{index}") or ("0" if index in confirmed else "")
-        if question["typed"] and (text := sent.get(f"typed_{index}", "").strip()):
-            yield Choices.of(question["typed"], text).to_json()
-        elif picked in options:
-            yield options[picked]["choices"]
-        elif f"ticks_{index}" in sent:
-            rest = sent.get(f"rest_{index}")
-            ticks = [
-                (tick, value != "off")
-                for n, tick in enumerate(question.get("ticks", ()))
-                if (value := sent.get(f"tick_{index}_{n}", rest if tick["is_open"] else "off"))
-            ]
-            if "confirm" in sent or any(t["is_open"] or is_on != t["is_on"] for t, is_on in ticks):
-                yield from (tick["on"] if is_on else tick["off"] for tick, is_on in ticks)
-        elif question.get("is_proposal") and "confirm" in sent:
-            yield options["0"]["choices"]
+    for card in review.cards():
+        if card.kind == "group" and f"group_{card.number}" in sent:
+            yield from (question["options"][0]["choices"] for question in card.questions)
+    for card in review.cards(each=True):
+        if card.kind == "options":
+            yield from _read_option(sent, card)
+        elif decided := _read_ticks(sent, card):
+            for number, is_on in (dict.fromkeys(card.implied, True) | decided).items():
+                tick = card.question["ticks"][number]
+                yield tick["on"] if is_on else tick["off"]
+
+
+def _read_option(sent: MultiDict[str, str], card: Card) -> Iterator[Mapping[str, Any]]:
+    """Yield the chosen option. A pressed button precedes the list and the typed answer."""
+    question = card.question
+    options = {str(number): option for number, option in enumerate(question["options"])}
+    picked = next(filter(None, sent.getlist(f"answer_{card.number}")), "")
+    if question.get("is_proposal") and sent.get("confirm") == card.key:
+        picked = "0"
+    if picked in options:
+        yield options[picked]["choices"]
+    elif question["typed"] and (text := sent.get(f"typed_{card.number}", "").strip()):
+        yield Choices.of(question["typed"], text).to_json()
+
+
+def _read_ticks(sent: Mapping[str, str], card: Card) -> dict[int, bool]:
+    """Return the decided ticks by index. A checklist counts once it is confirmed or changed."""
+    ticks = {number: card.question["ticks"][number] for number in card.ticks}
+    proposed = {number: tick["is_on"] for number, tick in ticks.items()}
+    values = {number: sent.get(f"tick_{card.number}_{number}") for number in ticks}
+    given = {number: value == "on" for number, value in values.items()}
+    is_confirmed = sent.get("confirm") == card.key
+    if card.kind == "checklist":
+        is_shown = sent.get(f"ticks_{card.number}") == card.key
+        return given if is_shown and (is_confirmed or given != proposed) else {}
+    [number] = card.ticks
+    if values[number] in ("on", "off"):
+        return given
+    if ticks[number]["is_open"]:
+        return {number: True} if f"rest_{card.number}" in sent else {}
+    return proposed if is_confirmed else {}
 
 
 class _Reader:
@@ -93,6 +114,29 @@ class _Reader:
         else:
             self.removed.append(path)
         return True
+
+    def read_undone(self, choices: Sequence[ListedChoice]) -> None:
+        """Take back a choice, with those that the same answer made and that read the same."""
+        texts = {item["zh"] for index, item in enumerate(choices) if f"undo_{index}" in self._sent}
+        self.removed += [choice["path"] for choice in choices if choice["zh"] in texts]
+
+    def read_filters(self, table: SheetTable, filters: Mapping[str, Sequence[FilterValue]]) -> None:
+        for column in (column for column in table["columns"] if column["name"] in filters):
+            index = column["index"]
+            if f"filter_{index}" not in self._sent:
+                continue
+            values = filters[column["name"]]
+            numbers = [*map(str, range(len(values)))]
+            if only := self._sent.get(f"only_{index}"):
+                kept = [number == only for number in numbers]
+            else:
+                kept = [f"keep_{index}_{number}" in self._sent for number in numbers]
+            if not any(kept):
+                raise NothingKept(field=f"filter_{index}")
+            if kept != [item["is_kept"] for item in values]:
+                pairs = zip(values, kept, strict=True)
+                uses = {item["value"]: KEEP if is_kept else SKIP for item, is_kept in pairs}
+                self.added.append(Choices(counted={column["name"]: uses}))
 
     def read_columns(self, tables: Sequence[SheetTable]) -> None:
         """Read the columns' settings. Of equal headings, that of the first table was shown."""

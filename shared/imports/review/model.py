@@ -3,7 +3,10 @@
 from typing import Literal, NotRequired, TypedDict
 
 PAGE_SIZE = 50
-OVERVIEW, QUESTIONS = "overview", "questions"
+OVERVIEW = "overview"
+QUESTIONS = "questions"
+STATUSES = "statuses"
+CONCERNS = "concerns"
 
 Result = Literal["title", "header", "unread", "unchecked", "new", "repeated", "skipped", "refused"]
 
@@ -17,6 +20,30 @@ class RowProblem(Text):
     cell: str
     positions: list[int]
     has_question: bool
+
+
+class Doubt(TypedDict):
+    """A row's part in an open question. ``subject`` is its key, or a ``tick_subject``."""
+
+    subject: str
+    positions: list[int]
+
+
+class Concern(TypedDict):
+    """The rows that one subject is about: their number, their first names, and where they start."""
+
+    rows: int
+    names: list[str]
+    table: int
+    page: int
+
+
+class FilterValue(TypedDict):
+    """A value of an unused column, as the ``counted`` of a mapping names it."""
+
+    value: str
+    count: int
+    is_kept: bool
 
 
 class Inherited(TypedDict):
@@ -37,6 +64,8 @@ class SheetRow(TypedDict):
     text: NotRequired[Text]
     """The resulting record, or why the line is not read."""
     problems: NotRequired[list[RowProblem]]
+    doubts: NotRequired[list[Doubt]]
+    is_update: NotRequired[bool]
     inherited: NotRequired[list[Inherited]]
     masked: NotRequired[list[int]]
     edited: NotRequired[list[int]]
@@ -95,12 +124,21 @@ class Overview(TypedDict):
     constants: dict[str, str]
     defaults: NotRequired[list[Text]]
     unused: NotRequired[list[str]]
+    filters: NotRequired[dict[str, list[FilterValue]]]
     problem: Text | None
 
 
-def page_name(table: int, page: int, only_problems: bool = False) -> str:
-    return f"{'problems' if only_problems else 'rows'} {table} {page}"
+def page_name(table: int, page: int) -> str:
+    return f"rows {table} {page}"
+
+
+def tick_subject(question_key: str, number: int) -> str:
+    return f"{question_key} #{number}"
 
 
 def count_pages(table: SheetTable, only_problems: bool) -> int:
-    return max(1, -(-(table["refused"] if only_problems else table["lines"]) // PAGE_SIZE))
+    return pages_for(table["refused"] if only_problems else table["lines"])
+
+
+def pages_for(lines: int) -> int:
+    return max(1, -(-lines // PAGE_SIZE))

@@ -8,12 +8,28 @@ from typing import Any
 
 from shared.imports.columns import Column
 from shared.imports.extraction import ExtractedTable
-from shared.imports.review.model import PAGE_SIZE, Result, SheetRow, SheetTable, Text, page_name
+from shared.imports.reading.naming import name_row
+from shared.imports.review.model import (
+    CONCERNS,
+    PAGE_SIZE,
+    STATUSES,
+    Concern,
+    Doubt,
+    Result,
+    SheetRow,
+    SheetTable,
+    Text,
+    page_name,
+)
 from shared.imports.review.sheet import SheetDescriber
+from shared.imports.review.statuses import join_statuses
 from shared.imports.rows import Row
 from shared.imports.store.reviews import pack, unpack
 
 _MAX_PENDING_PAGES = 20
+_MAX_NAMES = 6
+_DOUBT = "doubt"
+_UPDATE = "update"
 _PRECEDENCE = ("refused", "new", "repeated", "skipped", "unchecked", "unread")
 """A line that names several people shows the first of their results."""
 _Page = tuple[int, int]
@@ -28,6 +44,9 @@ class ReviewRecorder:
         self._starts: dict[str, list[tuple[int, _Page]]] = {}
         self._results: dict[_Page, list[bytes]] = {}
         self._pending: dict[_Page, list[list[Any]]] = {}
+        self._concerns: dict[str, Concern] = {}
+        self._last_doubted: dict[str, tuple[str, int, int]] = {}
+        self._columns = columns
         inheriting = {(row.sheet, row.number): row for row in table.rows if row.origins}
         counts = Counter(layout.sheet for layout in table.layouts)
         indexes: dict[str, int] = {}
@@ -47,29 +66,51 @@ class ReviewRecorder:
         self, row: Row, result: Result, text: Text | None = None, keys: Sequence[str] = ()
     ) -> None:
         """Note a row's record or problem. It counts as repeated if any of its ``keys`` is known."""
+        self._note(row, [result, text, keys])
+
+    def add_update(self, row: Row) -> None:
+        """Note that a row adds to a stored record."""
+        self._note(row, [_UPDATE, None, ()])
+
+    def add_doubt(self, row: Row, subject: str, headings: Sequence[str]) -> None:
+        """Note that an open question is about some cells of a row."""
+        positions = [row.field_map.headings[heading].position for heading in headings]
+        table, page = self._note(row, [_DOUBT, Doubt(subject=subject, positions=positions), ()])
+        if self._last_doubted.get(subject) == row.key:
+            return
+        self._last_doubted[subject] = row.key
+        concern = self._concerns.setdefault(
+            subject, Concern(rows=0, names=[], table=table, page=page)
+        )
+        concern["rows"] += 1
+        names = concern["names"]
+        if len(names) < _MAX_NAMES and (name := self._name_of(row)) and name not in names:
+            names.append(name)
+
+    def pages(self, known: Set[str]) -> Iterator[tuple[str, object]]:
+        """Yield each page and then the indexes to them, and count refused rows in ``tables``."""
+        self._compress()
+        statuses: list[list[str]] = [[] for _ in self.tables]
+        for (index, page), packed in self._lines.items():
+            rows = self._merge(unpack(packed), self._results.pop((index, page), []), known)
+            yield page_name(index, page), rows
+            self.tables[index]["refused"] += sum(row["result"] == "refused" for row in rows)
+            statuses[index].append(join_statuses(rows))
+        yield STATUSES, [*map("".join, statuses)]
+        yield CONCERNS, self._concerns
+
+    def _note(self, row: Row, note: list[Any]) -> _Page:
         starts = self._starts[row.sheet]
         _, page = starts[bisect_right(starts, row.number, key=lambda start: start[0]) - 1]
         if page not in self._pending and len(self._pending) >= _MAX_PENDING_PAGES:
             self._compress()
-        self._pending.setdefault(page, []).append([row.number, result, text, keys])
+        self._pending.setdefault(page, []).append([row.number, *note])
+        return page
 
-    def pages(self, known: Set[str]) -> Iterator[tuple[str, list[SheetRow]]]:
-        """Yield each page, also those of the refused rows, and count these in ``tables``."""
-        self._compress()
-        refused: list[list[SheetRow]] = [[] for _ in self.tables]
-        numbers = [0] * len(self.tables)
-        for (index, page), packed in self._lines.items():
-            rows = self._merge(unpack(packed), self._results.pop((index, page), []), known)
-            yield page_name(index, page), rows
-            table, waiting = self.tables[index], refused[index]
-            added = [row for row in rows if row["result"] == "refused"]
-            waiting += added
-            table["refused"] += len(added)
-            is_last = (index, page + 1) not in self._lines
-            while len(waiting) >= PAGE_SIZE or (is_last and waiting):
-                numbers[index] += 1
-                yield page_name(index, numbers[index], only_problems=True), waiting[:PAGE_SIZE]
-                del waiting[:PAGE_SIZE]
+    def _name_of(self, row: Row) -> str:
+        """Return whom or what a row is about, or "" if it has only its number."""
+        zh, en = name_row(row, self._columns)
+        return zh if zh == en else ""
 
     def _compress(self) -> None:
         for page, results in self._pending.items():
@@ -81,6 +122,12 @@ class ReviewRecorder:
         by_number = {row["number"]: row for row in rows}
         for number, result, text, keys in (item for part in results for item in unpack(part)):
             row = by_number[number]
+            if result == _UPDATE:
+                row["is_update"] = True
+                continue
+            if result == _DOUBT:
+                row.setdefault("doubts", []).append(text)
+                continue
             own: Result = result if known.isdisjoint(keys) else "repeated"
             row["result"] = min(row["result"], own, key=_PRECEDENCE.index)
             if result == "refused":

@@ -1,4 +1,4 @@
-"""Read a preview's review, and repair the preview with further choices."""
+"""Read a preview's review, and repair the preview with further choices or discard it."""
 
 import json
 from collections.abc import Callable, Sequence
@@ -16,9 +16,22 @@ from shared.imports.importer import Importer
 from shared.imports.layout import Layout
 from shared.imports.mapping import add_choices, read_rules
 from shared.imports.masking import is_masked, mask_ids
+from shared.imports.review.cards import Card, list_cards
 from shared.imports.review.listing import label_answers
-from shared.imports.review.model import OVERVIEW, QUESTIONS, Overview, SheetRow, page_name
+from shared.imports.review.model import (
+    CONCERNS,
+    OVERVIEW,
+    PAGE_SIZE,
+    QUESTIONS,
+    STATUSES,
+    Concern,
+    Overview,
+    SheetRow,
+    page_name,
+    pages_for,
+)
 from shared.imports.review.open_questions import OpenQuestion
+from shared.imports.review.statuses import count_lines, join_statuses, select_lines
 from shared.imports.store import remembered, reviews
 from shared.memory import release_free_memory
 from shared.refusal import Invalid
@@ -48,14 +61,59 @@ class Review:
     def questions(self) -> list[OpenQuestion]:
         return cast(list[OpenQuestion], self._read(QUESTIONS) or [])
 
+    @cached_property
+    def concerns(self) -> dict[str, Concern]:
+        return cast(dict[str, Concern], self._read(CONCERNS) or {})
+
+    @cached_property
+    def statuses(self) -> list[str]:
+        """The statuses of each table's lines. A review that 0.5 stored has only the lines."""
+        if stored := self._read(STATUSES):
+            return cast(list[str], stored)
+        statuses = []
+        for index, table in enumerate(self.require_overview()["tables"]):
+            pages = range(1, pages_for(table["lines"]) + 1)
+            statuses.append("".join(join_statuses(self.rows(index, page)) for page in pages))
+        return statuses
+
+    def cards(self, *, each: bool = False) -> list[Card]:
+        return list_cards(self.questions, each=each)
+
     def require_overview(self) -> Overview:
         """Return the overview. Raises PreviewReplaced, StillExamined, PreviewGone."""
         if self.overview is None:
             raise jobs.why_closed(self.job)
         return self.overview
 
-    def rows(self, table: int, page: int, only_problems: bool) -> list[SheetRow]:
-        return cast(list[SheetRow], self._read(page_name(table, page, only_problems)) or [])
+    def count_pages(self, table: int, show: str) -> int:
+        return pages_for(count_lines(self.statuses[table], show))
+
+    def rows(self, table: int, page: int, show: str = "") -> list[SheetRow]:
+        """Return a page of a table's lines, or of those that the filter ``show`` selects."""
+        if not show:
+            return cast(list[SheetRow], self._read(page_name(table, page)) or [])
+        lines = select_lines(self.statuses[table], show)[(page - 1) * PAGE_SIZE : page * PAGE_SIZE]
+        places = [(page_name(table, line // PAGE_SIZE + 1), line % PAGE_SIZE) for line in lines]
+        names = {name for name, _ in places}
+        pages = reviews.read_several(self.database, self.importer, self.job, names, self.now)
+        return [pages[name][offset] for name, offset in places if name in pages]
+
+    def discard(self) -> Document:
+        """Delete a preview's file and review, and return the job. Repeating this has no effect.
+
+        Raises PreviewReplaced, PreviewConfirmed, StillExamined and PreviewGone.
+        """
+        job_id = self.job["_id"]
+        update = {
+            "$set": {"discarded_at": self.now, "problems": [], "edits": [], "left_out": []},
+            "$unset": {**jobs.WITHOUT_FILES, "kept_until": "", "review": ""},
+        }
+        is_open = {"_id": job_id, "kept_until": {"$gt": self.now}}
+        self.database[jobs.COLLECTION].update_one(is_open, update)
+        if not (job := self._get(job_id)).get("discarded_at"):
+            raise jobs.why_closed(job)
+        reviews.delete(self.database, job_id)
+        return job
 
     def revise(
         self, added: Choices, removed: Sequence[Path], by: str, *, forget: bool = False

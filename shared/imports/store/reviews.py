@@ -54,6 +54,18 @@ def read(database: Db, importer: Importer, job: Document, part: str, now: dateti
     return stored and unpack(importer.unseal(stored["data"], job["_id"]))
 
 
+def read_several(
+    database: Db, importer: Importer, job: Document, parts: Iterable[str], now: datetime
+) -> dict[str, Any]:
+    """Return by name those of the parts that exist, with one query."""
+    names = {f"{job.get('review')}:{part}": part for part in parts}
+    query = {"_id": {"$in": [*names]}, "until": {"$gt": now}}
+    return {
+        names[stored["_id"]]: unpack(importer.unseal(stored["data"], job["_id"]))
+        for stored in database[COLLECTION].find(query)
+    }
+
+
 def delete(database: Db, job_id: str, review_id: str = "") -> None:
     """Delete a job's reviews, or only one of them."""
     only = {"_id": {"$gt": f"{review_id}:", "$lt": f"{review_id};"}} if review_id else {}

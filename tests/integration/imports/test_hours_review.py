@@ -9,6 +9,7 @@ from webtest import Upload
 from services.volunteers.earlier_hours.operations.decisions import import_hours
 from shared.spreadsheets import write_csv
 from tests.contexts import make_context
+from tests.import_reviews import accept_proposals, chips, press, question, save
 from tests.integration.imports.lists import HEADER, TOWN, VILLAGE, counts, person_row
 from tests.integration.volunteers.browsing import form_posting_to, form_with
 from tests.pages import open_browser
@@ -39,17 +40,6 @@ def upload(browser, data):
     return form.submit().follow()
 
 
-def save(page, **fields):
-    form = page.forms["review"]
-    for name, value in fields.items():
-        form[name] = value
-    return form.submit().follow()
-
-
-def stats(page):
-    return [" ".join(stat.text.split()) for stat in page.html.select(".stat")]
-
-
 def confirm(hours, page):
     form_posting_to(page, f"{page.request.path}/decide").submit()
     hours.work()
@@ -63,9 +53,9 @@ def approve(hours, job_id, bearer):
 
 def test_each_name_in_a_cell_is_confirmed_and_gets_the_hours(browser):
     page = upload(browser, "日期,活动内容,参加人员,每人时长\n2025-01-15,包饺子,李梅、赵兰,3")
-    assert stats(page)[2:] == ["待回答 2 行", "有误 0 行"]
+    assert chips(page) == ["待确认 1"]
     assert not page.html.select("#row-2 input")
-    result = save(page, group_0=True).html.select_one("#row-2 .result").text
+    result = press(page, "确认所有").html.select_one("#row-2 .result").text
     assert result.count("2025-01-15 包饺子 3 小时") == 2
 
 
@@ -95,13 +85,13 @@ def test_unrecognised_sheet_is_a_question_on_the_page_but_not_in_the_api(hours, 
     assert "/decide" not in page.text
     assert "导入这 1 行" in save(page, answer_0="0").text
     mapped = save(upload(browser, data), answer_0="1")
-    assert "工作表“乙”第 2 行" in mapped.text
+    assert "赵兰" in mapped.html.select_one(".sheet .asked").text
 
 
 def test_same_file_is_read_with_its_earlier_choices_and_is_no_task(hours, browser, bearer):
     table = "姓名,日期,时长\n王芳,2019-03-05,2\n李梅,2019-03-05,很多"
-    page = save(upload(browser, table), answer_0="1", row_3=True)
-    assert "已跳过或时长为 0 1 行" in stats(page)
+    page = save(upload(browser, table), answer_0="1", row_3="skip")
+    assert chips(page) == ["新增 1", "不导入 1"]
     confirm(hours, page)
     approve(hours, page.request.path.rpartition("/")[2], bearer)
     again = upload(browser, table)
@@ -117,7 +107,7 @@ def test_same_file_is_read_with_its_earlier_choices_and_is_no_task(hours, browse
 def test_roster_uploaded_as_hours_leads_to_the_import_of_volunteers(browser):
     page = upload(browser, "序号,姓名,性别,出生年月\n1,李梅,女,1970年5月\n2,赵兰,女,1971年6月")
     assert page.html.select(".alert a[href='/office/people/import']")
-    assert not page.html.select("#questions [type=radio]")  # no column could hold hours
+    assert not page.html.select("#questions .answer")  # no column could hold hours
 
 
 def test_empty_required_cell_is_named(browser):
@@ -133,9 +123,11 @@ def test_an_unused_phone_is_masked_and_a_group_is_one_question(browser):
     page = upload(browser, "姓名,时长,家长电话\n周红,2,137 0575 8800\n吴娟,2,13705758801")
     assert "0575 8800" not in page.text
     assert "13705758801" not in page.text
-    card = page.html.select_one("#review").text
-    assert len(page.html.select(".question:not(.question .question)")) == 3
-    assert card.index("还不在系统中") < card.index("跳过所有找不到的人")
+    page = accept_proposals(page)
+    assert "还不在系统中" in question(page)
+    page = press(page, "下一项")
+    assert question(page) == "跳过所有找不到的人？"
+    assert "“周红”是哪一位" in question(press(page, "逐项确认"))
 
 
 @pytest.mark.parametrize("stored", ["2025-04,义卖", ",", "2025-04-12,", "2025-04-12,实际"])
@@ -154,7 +146,7 @@ def test_a_file_that_was_read_with_less_detail_is_asked_about(
 
 def test_what_a_title_gave_is_listed_in_words_and_can_be_dropped(browser):
     page = upload(browser, "活动名称：义卖\n2025年4月12日\n姓名,手机号,时长\n李梅,13800000002,2")
-    page = page.forms["review"].submit("confirm").follow()
+    page = accept_proposals(page)
     assert " of " not in page.html.select_one(".made-choices").text
     assert "2025-04-12 义卖" in page.html.select_one("#row-4").text
     row = save(page, caption_0="").html.select_one("#row-4").text
@@ -197,13 +189,13 @@ def test_a_file_saved_with_other_hours_is_asked_about(hours, browser, reference)
 def test_a_record_that_gains_the_activity_in_its_title_counts_once(hours, browser, bearer):
     table = "“护河”台账\n记录编号,姓名,手机号,日期,时长\nJ1,李梅,13800000002,2019-03-05,2"
     approve(hours, hours.run_import(table, source="台账")["id"], bearer)
-    page = upload(browser, table).forms["review"].submit("confirm").follow()
-    assert ("护河 2 小时" in page.text, stats(page)[1]) == (True, "已有或重复 1 行")
+    page = accept_proposals(upload(browser, table))
+    assert ("护河 2 小时" in page.text, chips(page)) == (True, ["已有或重复 1"])
 
 
 def test_new_people_join_the_village_in_the_title_once_that_is_confirmed(hours, browser):
     table = "和平村台账\n姓名,日期,时长\n周红,2019-03-05,2"
-    assert "第 3 行 周红" in upload(browser, table).html.select_one("#defaults").parent.text
+    assert "第 3 行 周红" in upload(browser, table).html.select_one("#defaults").text
     [proposal] = hours.run_import(table, source="台账")["proposals"]
     answers = proposal["ticks"][0]["on"]["answers"] | {"unknown people": "add with consent"}
     hours.run_import(table, json.dumps({"answers": answers}), source="台账")
@@ -221,7 +213,7 @@ def test_hours_once_named_after_their_heading_are_not_credited_again(hours, brow
     page = upload(browser, table.format("时长", "义卖 计入"))
     confirm(hours, page)
     approve(hours, page.request.path.rpartition("/")[2], bearer)
-    assert "已有或重复 1 行" in stats(upload(browser, table.format("计入时长", "义卖")))
+    assert chips(upload(browser, table.format("计入时长", "义卖"))) == ["已有或重复 1"]
 
 
 def test_unused_values_precede_the_button_and_stay_out_of_the_job(hours, browser):
@@ -237,8 +229,6 @@ def test_unused_values_precede_the_button_and_stay_out_of_the_job(hours, browser
 
 def test_the_choices_kept_for_an_approver_quote_no_note_about_a_person(hours, browser):
     rows = "姓名,日期,时长\n李梅,2019-03-05,2\n赵兰,2019-03-05,2\n注：李梅正在化疗"
-    form = upload(browser, rows).forms["review"]
-    form["tick_2_0"] = "on"
-    assert "化疗" in form.submit("confirm").follow().text
+    assert "化疗" in press(upload(browser, rows), "导入", "#questions").html.find(id="choices").text
     [edits] = [job["edits"] for job in hours.store.database["imports"].find() if job.get("edits")]
     assert "化疗" not in str(edits)

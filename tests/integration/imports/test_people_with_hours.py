@@ -10,8 +10,8 @@ from webtest import Upload
 
 from services.volunteers.earlier_hours.operations.decisions import import_hours
 from tests.contexts import make_context
+from tests.import_reviews import accept_proposals, chips, save
 from tests.integration.imports.lists import TOWN
-from tests.integration.imports.test_hours_review import save, stats
 from tests.integration.imports.test_hours_review import upload as upload_hours
 from tests.integration.volunteers.browsing import form_posting_to, form_with
 from tests.pages import open_browser
@@ -37,9 +37,10 @@ def import_people(volunteers, browser, table, **fields):
         TOWN,
         Upload("2025年台账.csv", table.encode() if isinstance(table, str) else table),
     )
+    page = form.submit().follow()
     for name, value in fields.items():
-        form[name] = value
-    started = confirm(form.submit().follow())
+        page.forms["decide"][name] = value
+    started = confirm(page)
     volunteers.work()
     return started.follow()
 
@@ -51,9 +52,9 @@ def stored_people(volunteers):
 def test_hours_follow_the_people_without_an_upload_or_confirming_names(volunteers, browser, clock):
     result = import_people(volunteers, browser, TABLE)
     page = result.click(CONTINUE)
-    assert stats(page)[:3] == ["可导入 3 行", "已有或重复 0 行", "有误 0 行"]
+    assert chips(page) == ["新增 3"]
     assert "2025年台账" in page.text
-    confirm(page.forms["review"].submit("confirm").follow())  # rows without a birth date count
+    confirm(accept_proposals(page))  # rows without a birth date count
     import_hours(context=make_context(volunteers.store, clock, volunteers.settings))
     people = stored_people(volunteers)
     groups = volunteers.store.earlier_hours.stored_rows(
@@ -68,17 +69,16 @@ def test_uploading_the_same_file_for_its_hours_asks_nothing_but_another_file_doe
     volunteers, browser
 ):
     import_people(volunteers, browser, TABLE)
-    assert stats(upload_hours(browser, TABLE))[0] == "可导入 3 行"
-    assert "待回答 3 行" in stats(upload_hours(browser, TABLE.replace("12", "13")))
+    assert chips(upload_hours(browser, TABLE)) == ["新增 3"]
+    assert chips(upload_hours(browser, TABLE.replace("12", "13"))) == ["待确认 3"]
 
 
 def test_hours_on_a_second_sheet_follow_too(volunteers, browser):
     people = [["姓名", "本人同意"], ["李梅", "是"]]
     hours = [["姓名", "本人同意", "1月", "2月"], ["李梅", "是", "2", "3"]]
     result = import_people(volunteers, browser, workbook(("名单", people), ("2025年", hours)))
-    confirmed = result.click(CONTINUE).forms["review"].submit("confirm").follow()
-    page = save(confirmed, answer_0="0")  # skips the sheet without hours
-    assert stats(page)[:3] == ["可导入 1 行", "已有或重复 0 行", "有误 0 行"]
+    page = accept_proposals(save(result.click(CONTINUE), answer_0="0"))  # skips the first sheet
+    assert chips(page) == ["新增 1"]
     page.mustcontain("2025-01 2 小时", "2025-02 3 小时")
 
 
@@ -93,31 +93,12 @@ def test_the_tick_states_only_those_adult_whose_row_does_not_say_otherwise(
     volunteers, browser, is_ticked
 ):
     table = "姓名,年龄,出生年月,本人同意\n李梅,,,是\n王小雨,16,,是\n赵兰,,1970年5月,是\n"
-    import_people(volunteers, browser, table, adults=is_ticked)
+    result = import_people(volunteers, browser, table, adults=is_ticked)
+    assert bool(result.html.select("#unknown-ages a")) != is_ticked
     people = stored_people(volunteers)
     assert len(people) == 3
     stated = {person["name"]: person["adult"]["by"] for person in people if person.get("adult")}
     assert stated == ({"李梅": people[0]["created_by"]} if is_ticked else {})
-
-
-@pytest.mark.parametrize("is_stated", [True, False])
-def test_the_check_page_asks_about_ages_if_the_tick_was_missed(volunteers, browser, is_stated):
-    table = "姓名,年龄,出生年月,本人同意\n李梅,,,是\n王小雨,16,,是\n赵兰,,1970年5月,是\n"
-    form = form_with(browser.get("/office/people/import"), "file")
-    form["organisation_id"], form["file"] = TOWN, Upload("名单.csv", table.encode())
-    page = form.submit().follow()
-    question = page.html.select_one("#unknown-ages")
-    assert "有 1 人没有出生日期" in question.text
-    assert page.html.select(".btn-primary") == [question.button]
-
-    form = page.forms[question.button["form"]]
-    answer = [(question.button["name"], question.button["value"])] * is_stated
-    started = browser.post(form.action, form.submit_fields() + answer)
-    volunteers.work()
-
-    stated = [person["name"] for person in stored_people(volunteers) if person.get("adult")]
-    assert stated == ["李梅"] * is_stated
-    assert bool(started.follow().html.select("#unknown-ages a")) != is_stated
 
 
 def test_the_api_recognises_the_people_of_the_same_file(volunteers, clock):
@@ -148,7 +129,7 @@ def test_hours_add_nobody_with_a_relatives_phone_unasked(volunteers, browser, cl
     page = save(upload_hours(browser, table), answer_0="0")
     assert "注有“儿子”" in page.text
     page = save(page, answer_0="0")
-    assert stats(page)[:3] == ["可导入 1 行", "已有或重复 0 行", "有误 1 行"]
+    assert chips(page) == ["新增 1", "需修改 1"]
     confirm(page)
     import_hours(context=make_context(volunteers.store, clock, volunteers.settings))
     assert [person["phone"] for person in stored_people(volunteers)] == [None]

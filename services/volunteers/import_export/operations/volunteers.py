@@ -62,7 +62,7 @@ from services.volunteers.teams import domain as teams_domain
 from shared.ids import new_id
 from shared.imports.columns import OWN_SOURCE
 from shared.imports.importer import Entry, Importer, ParsedRow, failures
-from shared.imports.jobs import submitters
+from shared.imports.jobs import is_from_page, submitters
 from shared.imports.layout import Layout
 from shared.imports.masking import mask_numbers
 from shared.imports.organisations import KnownPlaces
@@ -83,6 +83,8 @@ _EXPORTED_FIELDS: Final = (
     "accepts_invitations",
     "accepts_messages",
 )
+CONSENT_DECLARED: Final = "consent_declared"
+"""The flag of a job whose consent was declared with its confirmation on the page."""
 _SEXES = {"female": ("女", "female"), "male": ("男", "male")}
 _LEADER_ROLES = ("队长", "leader", "team leader")
 # The keys of rows about a known person: one that adds nothing, and one that adds something.
@@ -147,6 +149,7 @@ class VolunteerImporter(Importer):
         self._occurrences: Counter[str] = Counter()
         self._is_started = False
         self._unknown_ages = 0
+        self._awaiting_consent = 0
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
         for layout in layouts:
@@ -177,11 +180,14 @@ class VolunteerImporter(Importer):
         self._start(job)
         self._load_holders(job)
         row, doubts, entry = rows[0], Doubts(), Entry([], {})
+        lacks_consent = row.values["consent"] is None and not job.get(CONSENT_DECLARED)
+        # The review page takes the declaration with its button. The import itself checks for it.
+        is_declared_later = is_from_page(job) and job["dry_run"]
         try:
             with doubts.collecting():
                 entry = self._build_entry(row, job, doubts)
             is_known = entry.keys and not entry.record
-            if row.values["consent"] is None and not is_known:
+            if lacks_consent and not (is_known or is_declared_later):
                 with doubts.collecting():
                     check_consent_declared(row)
         except Refusal as error:
@@ -189,13 +195,15 @@ class VolunteerImporter(Importer):
         if doubts.errors:
             raise doubts.attached_to(doubts.errors[0])
         record = cast(ListedRecord, entry.record)
+        self._awaiting_consent += bool(record and lacks_consent and is_declared_later)
         if record and not _is_about_known_person(record):
             self._unknown_ages += _lacks_age(record, row) and not record.get("adult")
         return entry
 
     def summary(self) -> Mapping[str, Any]:
-        """Count the new people who can take no shift until they are stated to be adults."""
-        return {"unknown_ages": self._unknown_ages}
+        """Count the people who are still to be declared adults, or to have consented."""
+        awaiting = {"awaiting_consent": self._awaiting_consent} if self._awaiting_consent else {}
+        return {"unknown_ages": self._unknown_ages, **awaiting}
 
     def check(self, row: ParsedRow, job: Document) -> Iterator[Refusal]:
         """Check the document, phone and organisation of a row that has other errors."""
@@ -207,6 +215,9 @@ class VolunteerImporter(Importer):
             lambda: self._places.find(row),
         )
         yield from doubts.errors
+
+    def is_update(self, entry: Entry) -> bool:
+        return _is_about_known_person(cast(ListedRecord, entry.record))
 
     def is_final(self, entry: Entry) -> bool:
         """Keep open what shares teams and places with other rows, or is no new person."""

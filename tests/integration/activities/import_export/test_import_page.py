@@ -11,6 +11,7 @@ import pytest
 from webtest import Upload
 
 from services.activities.import_export.operations.importer import import_activities
+from tests.import_reviews import save
 from tests.integration.activities.browsers import browser_for, form_posting_to, main_text
 from tests.integration.activities.harness import ActivitiesService
 from tests.integration.activities.samples import COUNTY, ORGANISER, OTHER, PATHS, TOWN, shift_fields
@@ -121,15 +122,12 @@ def test_rows_are_repaired_in_one_submit(service: ActivitiesService, browser: An
         + "a4,草稿,健康,某天,09:00-12:00,5\na5,330603197105011428,健康,2027-03-05,09:00-12:00,5\n"
     )
     path = upload(browser, text).request.path
-    form, colleagues = (browser.get(f"{path}?edit=6").forms["review"] for _ in range(2))
-    form["cell_4_3"], form["row_5"] = "2027-03-03", True
-    page = form.submit().follow()
-    choices = [label.text for label in page.html.select("#choices label")]
+    colleagues = browser.get(f"{path}?edit=6").forms["review"]
+    page = save(browser.get(f"{path}?edit=6"), cell_4_3="2027-03-03", row_5="skip")
+    choices = [label.text for label in page.html.select("#choices .choice")]
     assert choices == ["D4: （空） → 2027-03-03", "第 5 行：跳过"]  # and no edit of the masked cell
     assert "您的改动没有保存" in main_text(colleagues.submit().follow())
-    form = page.forms["review"]
-    form["undo_1"] = True
-    form = form.submit().follow().forms["review"]
+    form = save(page, undo_1=True).forms["review"]
     form["cell_5_3"] = "还是某天"
     assert form.submit().location.endswith("#row-5")
 

@@ -13,6 +13,7 @@ from services.registers.committee.store import erase_volunteer
 from services.registers.import_export.cases.jobs import run_imports
 from shared.contracts import volunteers
 from shared.ids import id_from
+from tests.import_reviews import accept_proposals
 from tests.integration.registers.desks import COUNTY, PATHS, TOWN, VILLAGE, add_person
 from tests.integration.registers.families.conftest import village
 from tests.unit.registers.sample_events import event
@@ -420,7 +421,7 @@ def test_the_empty_list_leads_to_an_import_that_proposes_a_column_of_posts(offic
         "执委公示\n岗位,姓名及电话,AB岗\n主 席,王芳 13753360498,李梅\n执委,李梅 13753361488,王芳\n"
     )
     form["organisation_id"], form["file"] = COUNTY, Upload("a.csv", table.encode())
-    page = form_with("confirm", form.submit().follow()).submit("confirm", index=0).follow()
+    page = accept_proposals(form.submit().follow())
     page.mustcontain("王芳 · 主席", "导入这 2 行")
 
 

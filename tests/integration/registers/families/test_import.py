@@ -19,6 +19,7 @@ from services.registers.families.cases.families import AGES_REVIEWED
 from services.registers.families.cases.importing import FamilyImporter
 from services.registers.import_export.cases.jobs import run_imports
 from shared.imports import sheets
+from tests.import_reviews import accept_proposals, save
 from tests.integration.registers.desks import COUNTY, OTHER_TOWN, TOWN, VILLAGE, add_person
 from tests.integration.registers.families.village import identity_number
 
@@ -252,7 +253,7 @@ def test_uploader_chooses_where_to_file_families_that_nobody_could_read(
     page = browser.get("/desk/families/import")
     form = next(form for form in page.forms.values() if "file" in form.fields)
     form["organisation_id"], form["file"] = COUNTY, Upload("a.csv", table)
-    form.submit().follow().mustcontain("归入各村")
+    accept_proposals(form.submit().follow()).mustcontain("归入各村")
 
     def upload_with(mapping, **options):
         files = {"file": (io.BytesIO(table), "a.csv"), "mapping": (io.BytesIO(mapping), "m.toml")}
@@ -293,13 +294,16 @@ def review(village, table):
 
 
 def accept(village, page, also=None):
-    """Accept what is ticked and the labels with ``also``. Return the last review and families."""
-    form = next(form for form in page.forms.values() if "confirm" in form.fields)
-    form["all_consent"] = "duty"
-    for label in page.html.select("fieldset label"):
-        if also and also in label.text:
-            form[(label.input or page.html.find(id=label["for"]))["name"]].checked = True
-    page = form.submit("confirm", index=0).follow()
+    """Accept the proposals and whatever mentions ``also``. Return the last review and families."""
+    page = save(page, all_consent="duty")
+    while button := page.html.select_one(".answer.is-proposed"):
+        answers = {"confirm": button["value"]}
+        for label in page.html.select(".question label"):
+            if also and also in label.text:
+                answers[page.html.find(id=label["for"])["name"]] = "on"
+        if also and also in "".join(item.text for item in page.html.select(".quoted")):
+            answers[f"tick_{button['value']}"] = "on"
+        page = save(page, **answers)
     next(form for form in page.forms.values() if "decide" in form.action).submit()
     run_imports(context=village.context)
     families = (village.get(f"families/{row['_id']}") for row in village.database.families.find())
@@ -388,7 +392,5 @@ def test_new_children_with_one_carer_and_phone_are_asked_about(village, answer, 
 
 def test_a_parent_in_a_column_of_carers_is_no_entrusted_carer(village):
     table = "儿童姓名,现由谁照看,关系,类别\n夏雨,蔡红,母亲,低保\n樊悦,樊丽,姑姑,低保\n"
-    form = review(village, table).forms["review"]
-    form["answer_0"], form["all_consent"] = "0", "duty"
-    _, families = accept(village, form.submit().follow())
+    _, families = accept(village, save(review(village, table), answer_0="0"))
     assert {name: row["guardian"] for name, row in families.items()} == {"夏雨": "", "樊悦": "樊丽"}

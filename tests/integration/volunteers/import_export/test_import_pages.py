@@ -17,6 +17,7 @@ from webtest import Upload
 
 from services.volunteers.earlier_hours.operations.decisions import import_hours
 from services.volunteers.import_export.operations.jobs import run_imports
+from tests.import_reviews import accept_proposals, press
 from tests.integration.volunteers.browsing import browser_as, form_posting_to, form_with
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import card
@@ -65,7 +66,7 @@ def test_list_is_previewed_confirmed_and_imported(service: VolunteersService) ->
     url = response.headers["Location"]
     page = response.follow()
     assert "http-equiv" not in page.text
-    assert "尚未导入任何内容" in page.text
+    assert "其余 1 行本次不导入" in page.text
     assert invalid["证件号码"] not in page.text
     sheet = browser.get(f"{url}/problems.csv")
     assert "电话号码不正确" in sheet.text
@@ -110,6 +111,8 @@ def test_start_page_fragment_lists_a_pending_import(service: VolunteersService) 
     assert html.count('class="item"') == 1  # a suspension is no task
     assert "志愿者导入：" in html
     assert "<html" not in html
+    form_with(browser.get(fragment), "discard").submit(status=303)
+    assert browser.get(fragment).text.strip() == ""
 
 
 def test_start_page_fragment_is_empty_without_the_coordinator_role(
@@ -148,13 +151,12 @@ def test_coordinator_chooses_the_header_row_that_was_misjudged(service: Voluntee
     url = form.submit().location
     run_worker(service)
     page = browser.get(url)
-    [edit] = page.html.select("#row-2 th button")
-    form = form_with(browser.get(f"{url}?{edit['value']}"), "row_2")
+    form = form_with(press(page, "修改第 2 行"), "row_2")
     form["row_2"] = "header"
     url = form.submit().location
     run_worker(service)
-    page = browser.get(url.partition("#")[0])
-    rows = page.html.select("table.sheet tbody tr")
+    page = press(browser.get(url.partition("#")[0]), "修改表头（第 2 行）")
+    rows = page.html.select("table.sheet tr[id]")
     assert [line["class"] for line in rows] == [["title"], ["header"], ["new"]]
 
 
@@ -165,13 +167,11 @@ def test_page_imports_nothing_until_proposals_are_answered(service: VolunteersSe
     assert "decide" not in page.forms
     likely = page.html.select("#f-column_2 > option")
     assert [option["value"] for option in likely] == ["", "sex", "status"]
-    page = page.forms["review"].submit("confirm").follow()
-    assert "导入这 1 行" in page.text
+    page = accept_proposals(page)
+    assert "导入这 1 人" in page.text
     assert "按“标记”列不导入" in page.html.select_one("#row-3").text
-    page.forms["review"]["undo_0"] = True
-    page = page.forms["review"].submit().follow()
-    page.forms["review"]["tick_0_0"] = True
-    assert "导入这 2 行" in page.forms["review"].submit("confirm").follow().text
+    page = press(page, "撤销: “标记”：不导入")
+    assert "导入这 2 人" in press(page, "导入", ".question").text
 
 
 def test_title_places_rows_and_a_remark_awaits_her_decision(service: VolunteersService) -> None:
@@ -180,9 +180,7 @@ def test_title_places_rows_and_a_remark_awaits_her_decision(service: VolunteersS
     form["organisation_id"] = service.organisation_id("东区")
     form["file"] = Upload("a.csv", text.encode())
     page = form.submit().follow()
-    assert len(page.html.select(".question")) == 2
-    page = page.forms["review"].submit("confirm").follow()
+    page = accept_proposals(page)
     assert "东一村" in page.html.select_one("#row-3 .result").text
     assert "decide" not in page.forms
-    page.forms["review"]["tick_0_0"] = "off"
-    assert "导入这 1 行" in page.forms["review"].submit().follow().text
+    assert "导入这 1 人" in press(page, "不导入", ".question").text

@@ -201,7 +201,7 @@ def test_a_program_stores_no_relatives_phone_as_hers(cell, is_kept):
 
 
 @pytest.mark.parametrize(
-    ("text", "first"), [("清河村", "青禾村妇联（读音相同）"), ("红旗村", "青山镇")]
+    ("text", "first"), [("清河村", "青禾村妇联 · 读音相同"), ("红旗村", "青山镇")]
 )
 def test_the_first_option_for_an_unknown_village_is_no_other_village(text, first):
     with pytest.raises(OrganisationNotListed) as refusal:
