@@ -1,4 +1,4 @@
-"""Generate requests for an operation, send them as a suitable caller, and check the responses."""
+"""Send an operation's generated requests as a suitable caller, and check the responses."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -7,10 +7,8 @@ from random import Random
 from typing import Any
 from urllib.parse import quote
 
-import hypothesis
 import schemathesis
-from hypothesis import HealthCheck, Phase
-from schemathesis import Case, GenerationMode
+from schemathesis import Case
 from schemathesis.core.failures import FailureGroup
 from schemathesis.specs.openapi.checks import (
     content_type_conformance,
@@ -19,6 +17,7 @@ from schemathesis.specs.openapi.checks import (
 )
 
 from shared.web.reference.merging import merge
+from tests.fuzzing.inputs import Inputs
 from tests.fuzzing.traffic import Traffic, Visit
 from tests.simulation.county import County
 from tests.simulation.system import service_of_path
@@ -34,14 +33,18 @@ class Fuzzer:
     """
 
     def __init__(self, county: County, traffic: Traffic, seed: int, examples: int) -> None:
-        self._county, self._traffic, self._seed, self._examples = county, traffic, seed, examples
+        self._county = county
+        self._traffic = traffic
+        self._seed = seed
         self._system = county.system
         self.statuses: dict[str, Counter[int]] = {}
         documents = {
             service: client.get(f"/api/{service}/openapi.json").json
             for service, client in self._system.clients.items()
         }
-        self._schema = schemathesis.openapi.from_dict(merge(documents))
+        document = merge(documents)
+        self._inputs = Inputs(document, seed, examples)
+        self._schema = schemathesis.openapi.from_dict(document)
         self._schema.config.generation.update(with_security_parameters=False)
         self._tokens = {
             person.id: county.memory.tokens[person.label][0]
@@ -65,7 +68,7 @@ class Fuzzer:
         """Yield each kind of fault that the operation shows, with a request that causes it."""
         random, faults = Random(f"{self._seed} {operation.label}"), {}
         statuses = self.statuses[operation.label] = Counter()
-        for number, case in enumerate(self._generate(operation)):
+        for number, case in enumerate(self._inputs.cases(operation)):
             caller = self._make_realistic(case, random, number)
             response = self._send(case, caller, random.choice(("zh", "en")))
             statuses[response.status_code] += 1
@@ -73,29 +76,6 @@ class Fuzzer:
                 request = f"{case.path_parameters} {case.query} {case.body!r:.600}"
                 faults.setdefault(fault, f"{operation.label}: {fault}\n    {request}")
         yield from faults.values()
-
-    def _generate(self, operation: Any) -> list[Case]:
-        """Return requests that follow the reference, then half as many that violate it."""
-        cases: list[Case] = []
-        counts = {GenerationMode.POSITIVE: self._examples}
-        if operation.query or operation.body:
-            counts[GenerationMode.NEGATIVE] = self._examples // 2
-        for mode, count in counts.items():
-
-            @hypothesis.seed(f"{self._seed} {operation.label}")
-            @hypothesis.settings(
-                max_examples=count,
-                phases=[Phase.generate],
-                database=None,
-                deadline=None,
-                suppress_health_check=list(HealthCheck),
-            )
-            @hypothesis.given(operation.as_strategy(mode))
-            def collect(case: Case) -> None:
-                cases.append(case)
-
-            collect()
-        return cases
 
     def _make_realistic(self, case: Case, random: Random, number: int) -> str:
         """Put real ids into most requests, and return the id of a caller.
