@@ -44,7 +44,7 @@ from tests.moments import START
 from tests.pages import open_browser
 from tests.response_checks import ResponseListener
 from tests.scheduling import GroupScheduler, is_misgrouped, needs_live_system, position_of
-from tests.suites import QUICK, SYSTEM_FOLDERS, is_selected
+from tests.suites import QUICK, is_hidden_from_system_suite, is_left_uncollected, is_selected
 from tests.wechat import WeChat, wechat_server
 
 # A busy machine must not fail a property test for being slow.
@@ -74,7 +74,7 @@ def pytest_configure(config: pytest.Config) -> None:
 
 
 def pytest_ignore_collect(collection_path: Path) -> bool | None:
-    return True if QUICK and collection_path in SYSTEM_FOLDERS else None
+    return True if is_left_uncollected(collection_path) else None
 
 
 def pytest_collectstart() -> None:
@@ -171,6 +171,8 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     A single process runs the tests of the whole system last, so that it slows no other test. Of
     several, one starts with them.
     """
+    if hidden := [item.nodeid for item in items if is_hidden_from_system_suite(item)]:
+        raise pytest.UsageError(f"tests/suites.py does not see the system marks of: {hidden}")
     config.hook.pytest_deselected(items=[item for item in items if not is_selected(item)])
     items[:] = filter(is_selected, items)
     if misgrouped := [item.nodeid for item in items if is_misgrouped(item)]:

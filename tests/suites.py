@@ -9,7 +9,9 @@ PART limits the system suite to one of its ``PARTS``, so that several machines c
 """
 
 import os
+import re
 from collections.abc import Iterable, Sequence
+from functools import cache
 from pathlib import Path
 from random import Random
 from typing import Any, TypeVar
@@ -41,16 +43,40 @@ PARTS = {
     "other": ("",),
 }
 _SAMPLE_ONE_IN = 5
+_SYSTEM_MARK = re.compile(r"mark\.system|mark\.sampled|quick_first")
 
 
 def is_selected(item: pytest.Item) -> bool:
     """Return whether the test belongs to the running suite."""
     if SUITE and item.get_closest_marker("release"):
         return False
-    system = item.get_closest_marker("system") or not SYSTEM_FOLDERS.isdisjoint(item.path.parents)
+    system = item.get_closest_marker("system") or _is_in_system_folder(item.path)
     if SUITE == "system":
         return bool(system or item.get_closest_marker("sampled")) and _is_in_part(item.nodeid)
     return not (QUICK and system)
+
+
+def is_left_uncollected(path: Path) -> bool:
+    """Return whether the running suite has no test in this file or folder, and need not load it."""
+    if QUICK:
+        return path in SYSTEM_FOLDERS
+    return SUITE == "system" and path.match("test_*.py") and not _may_have_system_tests(path)
+
+
+def is_hidden_from_system_suite(item: pytest.Item) -> bool:
+    """Return whether a test is marked for the system suite in a way that its file does not show."""
+    is_marked = item.get_closest_marker("system") or item.get_closest_marker("sampled")
+    return bool(is_marked) and not _may_have_system_tests(item.path)
+
+
+@cache
+def _may_have_system_tests(file: Path) -> bool:
+    return _is_in_system_folder(file) or bool(_SYSTEM_MARK.search(file.read_text(encoding="utf-8")))
+
+
+@cache
+def _is_in_system_folder(file: Path) -> bool:
+    return not SYSTEM_FOLDERS.isdisjoint(file.parents)
 
 
 def part_of(nodeid: str) -> str:

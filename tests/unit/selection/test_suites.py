@@ -51,6 +51,18 @@ def test_folder_and_markers_decide_the_suites(select, file, markers, expected):
     assert [suite for suite in ("quick", "system", "") if select(items, suite)] == expected
 
 
+def test_the_system_suite_loads_only_files_that_may_have_its_tests(select, tmp_path):
+    plain = tmp_path / "test_plain.py"
+    plain.write_text("def test_sum(): ...")
+    marked = tmp_path / "test_marked.py"
+    marked.write_text("pytestmark = pytest.mark.sampled")
+    select([], "system")
+    files = [plain, marked, ROOT / TRIAL_FILE, tmp_path / "conftest.py"]
+    assert list(filter(suites.is_left_uncollected, files)) == [plain]
+    assert suites.is_hidden_from_system_suite(item_of(plain, "system"))
+    assert not suites.is_hidden_from_system_suite(item_of(marked, "system"))
+
+
 def test_each_input_of_a_sampled_test_runs_in_one_suite(select):
     inputs = {}
     for suite in ("quick", "system", ""):
