@@ -16,7 +16,8 @@ from deploy.verify.scope import among
 
 _SUMS = ("minutes", "journals", "earned", "received", "spent")
 _EARNED = ("earn", "earn_reversal")
-_REFUND = "give_back"
+_RETURNING = ("give_back", "carry_reversal")
+_OVERDRAWING = ("merge", "carry", "carry_reversal")
 _BATCH_SIZE = 2_000
 
 
@@ -140,11 +141,11 @@ def _sums(group: Iterator[Document]) -> Counter[str]:
     for row in group:
         kind, into, minutes = row["_id"]["kind"], row["_id"]["into"], row["minutes"]
         totals.update(
-            minutes=minutes, journals=row["lines"], reversals=kind == "merge" and not into
+            minutes=minutes, journals=row["lines"], reversals=kind in _OVERDRAWING and not into
         )
         if kind in _EARNED:
             totals.update(earned=minutes, reversals=kind != "earn")
-        elif into is (kind != _REFUND):
+        elif into is (kind not in _RETURNING):
             totals.update(received=minutes)
         else:
             totals.update(spent=-minutes)

@@ -10,6 +10,7 @@ from deploy.verify import (
     attendance,
     bus,
     chain,
+    carried,
     currency,
     directory,
     erasures,
@@ -78,6 +79,7 @@ def list_checks(
     return {
         "I1": [
             partial(imported.check_imports_posted, databases),
+            partial(carried.check_balances_posted, databases),
             partial(
                 attendance.check_attendances_credited,
                 databases,
@@ -95,6 +97,7 @@ def list_checks(
             partial(visits.check_visits_confirmed, databases),
             partial(merges.check_moves_supported, databases),
             partial(currency.check_earnings, databases),
+            partial(carried.check_balances_approved, databases),
         ],
         "I4": [
             partial(ledger.check_zero_sums, databases),

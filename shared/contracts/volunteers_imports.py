@@ -30,6 +30,17 @@ class EarlierRow(DatedAmount):
     honorary = fields.Boolean(required=True, metadata={"description": "Listed as 荣誉时数."})
 
 
+class CarriedBalance(Schema):
+    """The change to a wallet from an earlier time bank: the deposits less the spending."""
+
+    class Meta:
+        unknown = EXCLUDE
+
+    key = text(metadata={"description": "Equal accounts of merged profiles count once."})
+    deposited_minutes = integer()
+    spent_minutes = integer()
+
+
 class ImportEvent(Contract):
     import_id = text()
     volunteer_id = text()
@@ -46,6 +57,9 @@ class EarlierHoursDecided(ImportEvent):
     submitted_by = text()
     approved_by = text()
     time_credits = fields.Boolean(metadata={"description": "The rows also earn time credits."})
+    bank = fields.Nested(
+        CarriedBalance(), metadata={"description": "Opens the wallet. It changes no hours."}
+    )
     decided_alone = fields.Boolean(
         metadata={"description": "No second person existed, so the approver may be involved."}
     )

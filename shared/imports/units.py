@@ -37,7 +37,7 @@ _ANY_AMOUNT = re.compile(
     r"|各[月年项列]|[累合]计|活动|实际"
 )
 _ONLY_UNIT = re.compile(rf"\(?{_LABEL}?({_UNIT})\)?")
-_PLAIN_NUMBER = re.compile(r"[\d,]*\.?\d+|[零一二两三四五六七八九十百]+")
+_PLAIN_NUMBER = re.compile(r"[-+−]?[\d,]*\.?\d+|[零一二两三四五六七八九十百]+")
 _TIME_OF_DAY = re.compile(r"(?:0?[6-9]|1\d|2[0-3])(?:[:：][0-5]\d){1,2}")
 _LABELS = {
     HOURS: ((HOURS, "hours"), (MINUTES, "minutes")),

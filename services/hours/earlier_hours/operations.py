@@ -32,6 +32,7 @@ from services.hours.ledger.store.accounts import Change
 from services.hours.rules.domain.stars import star_for_minutes
 from services.hours.time_credits.operations import (
     earning_journals,
+    post_balances,
     post_time_credits,
     reversal_journals,
 )
@@ -132,6 +133,7 @@ def _apply_decisions(events: Sequence[Event], context: Context, session: ClientS
         ]
     if postings:
         _write(postings, context, session, at)
+    post_balances(events, context, session, at)
 
 
 def _write(

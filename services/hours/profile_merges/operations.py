@@ -12,6 +12,7 @@ from functools import partial
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
+from services.hours.time_credits.operations import follow_merged_balances
 from services.hours.earlier_hours.operations import move_imported_hours
 from services.hours.held_hours.operations import find_requiring_hosts
 from services.hours.ledger.domain import merges
@@ -146,7 +147,9 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
 
 
 def _move_imported(origin: str, context: Context, session: ClientSession) -> None:
-    move_imported_hours(context.store.merges.lock(origin, session).holders, context, session)
+    holders = context.store.merges.lock(origin, session).holders
+    move_imported_hours(holders, context, session)
+    follow_merged_balances(holders, context, session)
 
 
 def _move_wallet(origin: str, context: Context, session: ClientSession) -> None:

@@ -1,4 +1,4 @@
-"""Post time credits: earnings and their reversals, expiry, donations and transfers.
+"""Post time credits: earnings, imported balances, their reversals, expiry and gifts.
 
 All writes to the time-credit ledger go through ``post_time_credits``.
 """
@@ -16,6 +16,12 @@ from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.operations.events import build_event
 from services.hours.store import Store
 from services.hours.time_credits.domain.balances import forwarding_journals, validated_deltas
+from services.hours.time_credits.domain.carried import (
+    chain_id,
+    last_carries,
+    plan_decision,
+    plan_merge_moves,
+)
 from services.hours.time_credits.domain.journals import (
     DONATE,
     TRANSFER,
@@ -43,6 +49,7 @@ from shared.context import request_id as current_request
 from shared.contracts.envelope import Event
 from shared.contracts.hours_people import MinutesReceived
 from shared.ids import command_id, new_id
+from shared.people.profiles import merged_profile_ids
 from shared.refusal import NotYet
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
@@ -126,6 +133,48 @@ def reversal_journals(
         for key, reason in reasons.items()
         if (earn := stored.get(f"earn:{key}"))
     ]
+
+
+def post_balances(
+    events: Sequence[Event], context: Context, session: ClientSession, at: datetime
+) -> None:
+    """Carry the balances of approved imports, and take back those of reversed ones."""
+    decisions = [event["data"] for event in events if event["data"].get("bank")]
+    if not decisions:
+        return
+    store = context.store
+    people = {decision["volunteer_id"] for decision in decisions}
+    lasts = last_carries(store.time_credit_journals.carried_for(people, session))
+    journals: list[TimeCreditJournal] = []
+    for decision in decisions:
+        chain = chain_id(decision["volunteer_id"], decision["import_id"])
+        added = plan_decision(decision, lasts.get(chain), at)
+        lasts |= last_carries(added)
+        journals += added
+    post_time_credits(journals, store=store, session=session, at=at)
+
+
+def follow_merged_balances(
+    volunteer_ids: Sequence[str], context: Context, session: ClientSession
+) -> None:
+    """Count once what these profiles, and those merged with them, were given. Safe to rerun."""
+    store = context.store
+    profile_ids = set(volunteer_ids)
+    for person in store.copies.people(volunteer_ids, session).values():
+        profile_ids |= merged_profile_ids(person)
+    lasts = last_carries(store.time_credit_journals.carried_for(profile_ids, session)).values()
+    if not lasts:
+        return
+    approvers = {last["carried"]["approved_by"] for last in lasts}
+    people = store.copies.people(profile_ids | approvers, session)
+    holders = {
+        key: person["merge_chain"][-1]
+        for key, person in people.items()
+        if person.get("merge_chain")
+    }
+    at = context.clock()
+    journals = list(plan_merge_moves(lasts, holders, at))
+    post_time_credits(journals, store=store, session=session, at=at)
 
 
 def expire_minutes(*, context: Context) -> int:

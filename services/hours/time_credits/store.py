@@ -7,8 +7,8 @@ A block (ledger/domain/blocks.py) holds its journals' events in its ``outbox``.
 The ``purses`` collection: time-credit wallet balances.
 
 _id       "volunteer:<id>", "team:<id>", "minted:<organisation>:<YYYY-MM>", "pool:<organisation>",
-          "shop:<organisation>", "expired:<organisation>"; chain heads are
-          "chain:currency:<partition>"
+          "shop:<organisation>", "expired:<organisation>", "minted:<organisation>:carried" for
+          imported balances; chain heads are "chain:currency:<partition>"
 minutes   the balance: earned + received - spent; all wallets sum to 0
 journals  number of journal lines; changes on every write
 earned, received, spent   running totals
@@ -36,7 +36,9 @@ from services.hours.ledger.domain.blocks import Block
 from services.hours.ledger.store.chains import TIME_CREDITS, Chain
 from services.hours.ledger.store.commands import run_write_command
 from services.hours.time_credits.domain.balances import WalletDelta
+from services.hours.time_credits.domain.carried import carried_prefix
 from services.hours.time_credits.domain.journals import (
+    CARRY_REVERSAL,
     EARN_REVERSAL,
     MERGE,
     REFUND,
@@ -115,16 +117,25 @@ class TimeCreditJournals:
         query = {"lines.purse": {"$in": list(wallets)}, "lines": {"$exists": True}, "kind": MERGE}
         return list(self._rows.find(query, session=session))
 
+    def carried_for(
+        self, volunteer_ids: Iterable[str], session: ClientSession
+    ) -> list[TimeCreditJournal]:
+        """Return the carries of these profiles, with their reversals."""
+        prefixes = map(carried_prefix, volunteer_ids)
+        ranges = [{"_id": {"$gt": prefix, "$lt": f"{prefix[:-1]};"}} for prefix in prefixes]
+        return list(self._rows.find({"$or": ranges}, session=session))
+
     def income_before(
         self, wallets: Sequence[str], before: datetime, session: ClientSession
     ) -> dict[str, tuple[int, int]]:
-        """Return (minutes received before the cutoff, all reversed earnings) by wallet.
+        """Return (minutes received before the cutoff, all reversed income) by wallet.
 
         Refunds are excluded, because those minutes were counted when first received.
         """
         old = {"$and": [{"$lt": ["$at", before]}, {"$gt": ["$lines.minutes", 0]}]}
-        is_income = {"$and": [old, {"$ne": ["$kind", REFUND]}]}
-        is_reversal = {"$eq": ["$kind", EARN_REVERSAL]}
+        is_income = {"$and": [old, {"$not": {"$in": ["$kind", [REFUND, CARRY_REVERSAL]]}}]}
+        is_reversing = {"$in": ["$kind", [EARN_REVERSAL, CARRY_REVERSAL]]}
+        is_reversal = {"$and": [is_reversing, {"$lt": ["$lines.minutes", 0]}]}
         pipeline: list[Document] = [
             {"$match": {"lines.purse": {"$in": list(wallets)}}},
             {"$unwind": "$lines"},

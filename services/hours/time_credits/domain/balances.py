@@ -6,6 +6,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from services.hours.time_credits.domain.journals import (
+    CARRY,
+    CARRY_REVERSAL,
     DONATE,
     EARN,
     EARN_REVERSAL,
@@ -25,6 +27,8 @@ from services.hours.time_credits.domain.refusals import (
 
 _OWNER_INITIATED_KINDS = {DONATE, TRANSFER, REDEEM}
 _TEAM_DEBIT_KINDS = {DONATE, EXPIRE}
+_RETURNING_KINDS = {REFUND, CARRY_REVERSAL}
+_OVERDRAWING_KINDS = {EARN_REVERSAL, MERGE, CARRY, CARRY_REVERSAL}
 
 
 @dataclass(slots=True)
@@ -36,9 +40,9 @@ class WalletDelta:
     earned: int = 0
     """Earned by service, less reversals; negative for minting wallets."""
     received: int = 0
-    """Received from other wallets."""
+    """Received from other wallets, or deposited in an earlier time bank."""
     spent: int = 0
-    """Paid to other wallets, less refunds."""
+    """Paid to other wallets or in an earlier time bank, less refunds."""
 
     def add(self, kind: str, minutes: int) -> None:
         """Add one line of a journal of this kind."""
@@ -46,7 +50,7 @@ class WalletDelta:
         self.journals += 1
         if kind in (EARN, EARN_REVERSAL):
             self.earned += minutes
-        elif (minutes > 0) is (kind != REFUND):
+        elif (minutes > 0) is (kind not in _RETURNING_KINDS):
             self.received += minutes
         else:
             self.spent -= minutes
@@ -76,7 +80,7 @@ def validated_deltas(
 ) -> dict[str, WalletDelta]:
     """Validate the journals in order against the current wallets and return the changes.
 
-    Only minting, merges and reversed earnings may take a wallet below zero; nothing can be spent
+    Only minting, merges, imports and reversals may take a wallet below zero; nothing can be spent
     until the deficit is covered. Raises InsufficientBalance, WalletFrozen, TeamMayOnlyDonate.
     """
     deltas: defaultdict[str, WalletDelta] = defaultdict(WalletDelta)
@@ -88,7 +92,7 @@ def validated_deltas(
                 wallet = wallets.get(name, {})
                 _must_allow_debit(kind, name, wallet)
                 balance = wallet.get("minutes", 0) + deltas[name].minutes
-                may_overdraw = kind in (EARN_REVERSAL, MERGE) or name.startswith("minted:")
+                may_overdraw = kind in _OVERDRAWING_KINDS or name.startswith("minted:")
                 if not may_overdraw and balance < -minutes:
                     raise InsufficientBalance(minutes=balance, asked=-minutes)
             deltas[name].add(kind, minutes)

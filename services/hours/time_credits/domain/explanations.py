@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 
-from services.hours.time_credits.domain.journals import TimeCreditJournal
+from services.hours.time_credits.domain.journals import CARRY, TimeCreditJournal
 from shared.language.stored_texts import localise
 
 _TEXTS = {
@@ -57,6 +57,14 @@ _IMPORT_TEXTS = {
         "en": "{minutes} exceeded the wallet limit and went to the donation pool of {other}",
     },
 }
+_CARRY_TEXT = {
+    "zh": "从“{source}”结转（存入 {deposited}，已支出 {spent}）",
+    "en": "Carried over from “{source}” ({deposited} deposited, {spent} spent)",
+}
+_CARRY_REVERSAL_TEXT = {
+    "zh": "从“{source}”结转的余额已冲销",
+    "en": "The balance carried over from “{source}” was reversed",
+}
 _FALLBACK_TEXTS = {
     True: {"zh": "收入 {minutes}", "en": "{minutes} received"},
     False: {"zh": "支出 {minutes}", "en": "{minutes} spent"},
@@ -81,17 +89,36 @@ def explain(
     ``details`` may hold the service's ``title`` and ``day`` or an import's ``source``, and the
     counterparty's name as ``other``.
     """
+    if "carried" in journal:
+        sentence = _describe_carry(journal, wallet, language)
+    else:
+        sentence = _describe_change(journal, wallet, details, language)
+    if journal["reason"]:
+        sentence += ("：" if language == "zh" else ": ") + localise(journal["reason"], language)
+    return sentence
+
+
+def _describe_change(
+    journal: TimeCreditJournal, wallet: str, details: Mapping[str, str], language: str
+) -> str:
     minutes = wallet_change(journal, wallet)
     known = _IMPORT_TEXTS if "source" in details else _TEXTS
     texts = known.get((journal["kind"], minutes > 0)) or _FALLBACK_TEXTS[minutes > 0]
-    sentence = texts[language].format_map(
+    return texts[language].format_map(
         {"day": "—", "other": "—", "month": journal["refers"], **details}
         | {"title": localise(details.get("title", "—"), language)}
         | {"minutes": _format_minutes(abs(minutes), language)}
     )
-    if journal["reason"]:
-        sentence += ("：" if language == "zh" else ": ") + localise(journal["reason"], language)
-    return sentence
+
+
+def _describe_carry(journal: TimeCreditJournal, wallet: str, language: str) -> str:
+    own = [line["minutes"] for line in journal["lines"] if line["purse"] == wallet]
+    texts = _CARRY_TEXT if journal["kind"] == CARRY else _CARRY_REVERSAL_TEXT
+    return texts[language].format(
+        source=journal["carried"]["source"],
+        deposited=_format_minutes(max(0, *own), language),
+        spent=_format_minutes(-min(0, *own), language),
+    )
 
 
 def _format_minutes(number: int, language: str) -> str:

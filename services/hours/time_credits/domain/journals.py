@@ -8,7 +8,7 @@ posting idempotent.
 
 from collections.abc import Mapping
 from datetime import datetime
-from typing import TypedDict
+from typing import NotRequired, TypedDict
 
 from services.hours.ledger.domain.imported import ImportedJournal
 from services.hours.ledger.domain.journal_types import Journal
@@ -18,7 +18,12 @@ EARN, EARN_REVERSAL = "earn", "earn_reversal"
 DONATE, TRANSFER, CAP, EXPIRE = "donate", "transfer", "cap", "expire"
 REDEEM, REFUND = "redeem", "give_back"
 MERGE = "merge"  # carries the balance of the wallet in ``refers`` to a merge's survivor, or back
-KINDS = (EARN, EARN_REVERSAL, DONATE, TRANSFER, REDEEM, REFUND, CAP, EXPIRE, MERGE)
+CARRY = "carry"  # brings the balance of an earlier time bank; see carried.py
+CARRY_REVERSAL = "carry_reversal"
+KINDS = (
+    *(EARN, EARN_REVERSAL, DONATE, TRANSFER, REDEEM, REFUND, CAP, EXPIRE, MERGE),
+    *(CARRY, CARRY_REVERSAL),
+)
 
 
 class TimeCreditLine(TypedDict):
@@ -26,6 +31,17 @@ class TimeCreditLine(TypedDict):
 
     purse: str  # the wallet's id
     minutes: int
+
+
+class Carried(TypedDict):
+    """The origin of a balance that an import carried over."""
+
+    volunteer_id: str  # the profile that the import named
+    key: str  # the account's fingerprint, which does not depend on the person or the file
+    source: str
+    approved_by: str
+    decided_alone: bool
+    is_final: NotRequired[bool]  # the import was reversed; a merge only withholds the balance
 
 
 class TimeCreditJournal(TypedDict):
@@ -38,6 +54,7 @@ class TimeCreditJournal(TypedDict):
     by: str | None  # the actor; None for the system
     reason: str | None
     refers: str | None  # id of the related record, or the cutoff month of an expiry
+    carried: NotRequired[Carried]  # in a carry and its reversal
 
 
 class Unbalanced(ValueError):

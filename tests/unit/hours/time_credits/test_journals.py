@@ -73,7 +73,7 @@ def test_empty_unbalanced_or_non_integer_journal_is_refused(lines: dict[str, Any
 def test_unknown_journal_kind_is_refused() -> None:
     with pytest.raises(Unbalanced):
         build_time_credit_journal("gift:1", "gift", {"a": 1, "b": -1}, at=AT)
-    assert len(KINDS) == 9
+    assert len(KINDS) == 11
 
 
 def test_zero_minute_lines_are_omitted() -> None:

@@ -1,0 +1,129 @@
+"""The journals that carry the balance of an earlier time bank into a wallet, or take it back.
+
+One volunteer's balance in one import has a chain of journals, numbered from 0: a carry, then
+perhaps its reversal, and a new carry if a merge had only withheld it. They are posted to the wallet
+of the profile that the import named, from which a merge passes them on.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping
+from datetime import datetime
+from typing import Any
+
+from services.hours.time_credits.domain.journals import (
+    CARRY,
+    CARRY_REVERSAL,
+    Carried,
+    TimeCreditJournal,
+    TimeCreditLine,
+    minted_wallet,
+    volunteer_wallet,
+)
+from shared.language.stored_texts import MERGED, UNMERGED
+
+_NO_MONTH = "carried"
+
+
+def carried_prefix(volunteer_id: str) -> str:
+    """Return how the ids of all carries for a profile, and of their reversals, begin."""
+    return f"{CARRY}:{volunteer_id}:"
+
+
+def chain_id(volunteer_id: str, import_id: str) -> str:
+    return carried_prefix(volunteer_id) + import_id
+
+
+def last_carries(journals: Iterable[TimeCreditJournal]) -> dict[str, TimeCreditJournal]:
+    """Return the last journal of each chain, by the chain's id."""
+    ordered = sorted(journals, key=lambda journal: journal["_id"])
+    return {journal["_id"].rpartition("-")[0]: journal for journal in ordered}
+
+
+def plan_decision(
+    decision: Mapping[str, Any], last: TimeCreditJournal | None, at: datetime
+) -> list[TimeCreditJournal]:
+    """Return the journals that an ``earlier_hours_decided`` event adds to its chain.
+
+    A reversal that finds no carry to reverse writes one first, so that the chain records its end.
+    """
+    journals = []
+    if last is None:
+        last = _build_carry(decision, at)
+        journals.append(last)
+    if decision["reason"] is None or last["carried"].get("is_final"):
+        return journals
+    if last["kind"] == CARRY_REVERSAL:
+        last = _invert(last, None, at)
+        journals.append(last)
+    reversal = _invert(last, decision["reason"], at)
+    reversal["carried"] = {**last["carried"], "is_final": True}
+    return [*journals, reversal]
+
+
+def plan_merge_moves(
+    lasts: Iterable[TimeCreditJournal], holders: Mapping[str, str], at: datetime
+) -> Iterator[TimeCreditJournal]:
+    """Yield the journals that withhold a balance after a merge, or give it back after an undo.
+
+    ``holders`` maps profiles to those that they are merged into. Two merged profiles with the same
+    account of 70 hours keep 70. A balance counts 0 while it belongs to its own second person.
+    """
+
+    def holder_of(volunteer_id: str) -> str:
+        return holders.get(volunteer_id, volunteer_id)
+
+    def kept_profile_first(journal: TimeCreditJournal) -> tuple[bool, str]:
+        origin = journal["carried"]["volunteer_id"]
+        return holder_of(origin) != origin, journal["_id"]
+
+    counted_for: dict[tuple[str, str], str] = {}
+    for last in sorted(lasts, key=kept_profile_first):
+        carried = last["carried"]
+        if carried.get("is_final"):
+            continue
+        origin = carried["volunteer_id"]
+        holder = holder_of(origin)
+        is_own = holder_of(carried["approved_by"]) == holder and not carried["decided_alone"]
+        counts = not is_own and counted_for.setdefault((holder, carried["key"]), origin) == origin
+        if counts != (last["kind"] == CARRY):
+            yield _invert(last, UNMERGED if counts else MERGED, at)
+
+
+def _build_carry(decision: Mapping[str, Any], at: datetime) -> TimeCreditJournal:
+    """Build a carry. 100 hours deposited and 30 spent are two movements, and leave 70."""
+    bank = decision["bank"]
+    wallet = volunteer_wallet(decision["volunteer_id"])
+    issuer = minted_wallet(decision["organisation_id"], _NO_MONTH)
+    lines: list[TimeCreditLine] = []
+    for minutes in filter(None, (bank["deposited_minutes"], -bank["spent_minutes"])):
+        lines.append({"purse": wallet, "minutes": minutes})
+        lines.append({"purse": issuer, "minutes": -minutes})
+    carried: Carried = {
+        "volunteer_id": decision["volunteer_id"],
+        "key": bank["key"],
+        "source": decision["source"],
+        "approved_by": decision["approved_by"],
+        "decided_alone": decision.get("decided_alone", False),
+    }
+    return {
+        "_id": f"{chain_id(decision['volunteer_id'], decision['import_id'])}-000",
+        "kind": CARRY,
+        "lines": lines,
+        "at": at,
+        "by": None,
+        "reason": None,
+        "refers": decision["import_id"],
+        "carried": carried,
+    }
+
+
+def _invert(last: TimeCreditJournal, reason: str | None, at: datetime) -> TimeCreditJournal:
+    """Build the next journal of a chain, which undoes its last."""
+    chain, _, number = last["_id"].rpartition("-")
+    return {
+        **last,
+        "_id": f"{chain}-{int(number) + 1:03d}",
+        "kind": CARRY_REVERSAL if last["kind"] == CARRY else CARRY,
+        "lines": [{**line, "minutes": -line["minutes"]} for line in last["lines"]],
+        "at": at,
+        "reason": reason,
+    }

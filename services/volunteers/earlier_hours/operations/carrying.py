@@ -1,0 +1,240 @@
+"""Decide, row by row, which balances of a file are carried over, and ask where that is unclear.
+
+A doubt about a balance never holds up hours served in an import that asks no questions. The balance
+is then left out with a warning, and a later upload adds it.
+"""
+
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
+
+from services.volunteers.earlier_hours.domain import Amount, BankAccount, CarriedAccount
+from services.volunteers.earlier_hours.operations.bank_books import Book
+from services.volunteers.earlier_hours.operations.people import MatchedPerson
+from services.volunteers.earlier_hours.operations.reading.bank.figures import (
+    find_unreadable,
+    read_figures,
+)
+from services.volunteers.earlier_hours.operations.reading.bank.model import Account, RowKey
+from services.volunteers.earlier_hours.operations.reading.plan import plan_of
+from services.volunteers.earlier_hours.store import EarlierGroup, EarlierHours
+from shared.imports.columns import CellUnreadable
+from shared.imports.importer import ParsedRow
+from shared.imports.jobs import is_strict
+from shared.imports.questions import Labels, Question, ask_to_choose
+from shared.parsing.identity_numbers import redact
+from shared.refusal import Invalid
+from shared.storage.mongo import Document
+
+_LEAVE = "leave"
+_STATED = "stated"
+_COMPUTED = "computed"
+_DEBT = "debt"
+_CONTINUE = "continue"
+_SEPARATE = "separate"
+_LEAVE_LABEL = "暂不结转余额，只导入服务时长", "Leave the balance for later, and import the hours"
+
+
+class BalanceUnclear(Invalid):
+    zh = "此人的余额需要确认。"
+    en = "This volunteer's balance needs your decision."
+
+
+class Outcome(NamedTuple):
+    """What becomes of one account. Without ``carried``, a ``warning`` may say why."""
+
+    volunteer_id: str
+    carried: CarriedAccount | None = None
+    book: Book | None = None
+    warning: str = ""
+    question: Question | None = None
+
+
+def account_of(row: ParsedRow) -> Account | None:
+    return plan_of(row).accounts.get(_key_of(row))
+
+
+class Balances:
+    """The accounts of one file, as its rows are checked."""
+
+    def __init__(self, repository: EarlierHours, job: Document) -> None:
+        self._repository = repository
+        self._job = job
+        self._is_strict = is_strict(job)
+        self._groups: dict[str, list[EarlierGroup]] = {}
+        self._outcomes: dict[Account, Outcome] = {}
+        self._accepted: dict[Account, set[RowKey]] = {}
+        self._closed: set[str] = set()
+
+    def load(self, people: Iterable[MatchedPerson]) -> None:
+        """Read what earlier imports gave these volunteers, in one query."""
+        new = (person for person in people if person.volunteer_id not in self._groups)
+        if records := {person.volunteer_id: person.record_ids for person in new}:
+            self._groups |= self._repository.earlier_groups(records, self._job["_id"])
+
+    def decide(self, account: Account, row: ParsedRow, person: MatchedPerson) -> Outcome:
+        """Return the outcome of a row's account. Its last row raises the open question."""
+        if self._is_strict and (field := find_unreadable(row)):
+            raise CellUnreadable(field=field, zh="小时数，如 2.5", en="hours, such as 2.5")
+        if account not in self._outcomes:
+            self.load([person])
+            self._outcomes[account] = self._settle(account, row, person.volunteer_id)
+        outcome = self._outcomes[account]
+        if outcome.question and _key_of(row) == account.last_row:
+            field = "balance" if "balance" in row.present else "name"
+            raise BalanceUnclear(field=field).asking(outcome.question)
+        return outcome
+
+    def accept(self, account: Account, row: ParsedRow, person: MatchedPerson) -> Outcome | None:
+        """Note a valid row. Return the final outcome with the account's last."""
+        outcome = self._outcomes[account]
+        accepted = self._accepted.setdefault(account, set())
+        if outcome.volunteer_id == person.volunteer_id:
+            accepted.add(_key_of(row))
+        if _key_of(row) != account.last_row:
+            return None
+        if accepted != account.rows:
+            return Outcome(person.volunteer_id, warning="balance_held")
+        if person.volunteer_id in self._closed:
+            return Outcome(person.volunteer_id, warning="second_balance")
+        self._closed.add(person.volunteer_id)
+        return outcome
+
+    def _settle(self, account: Account, row: ParsedRow, volunteer_id: str) -> Outcome:
+        if not (figures := account.figures):
+            return Outcome(volunteer_id, warning="balance_held")
+        if account.stated_balance is not None:
+            question = _ask_about_difference(account, figures, account.stated_balance, row)
+            choice = row.answers.get(question.key)
+            if choice not in (_STATED, _COMPUTED):
+                return self._leave(volunteer_id, "figures_differ", question, row)
+            if choice == _STATED:
+                key = f"{figures['key']}-{account.stated_balance}"
+                figures = {**figures, "key": key, "balance_minutes": account.stated_balance}
+        groups = self._groups[volunteer_id]
+        book = Book(figures, self._job["source"], groups, is_separate=False)
+        if not book.is_continued:
+            question = _ask_about_book(account, figures, book)
+            choice = row.answers.get(question.key)
+            if choice == _SEPARATE:
+                book = Book(figures, self._job["source"], groups, is_separate=True)
+            elif choice is None and book.has_grown:  # or its hours would count twice
+                return Outcome(volunteer_id, book=book, question=question)
+            elif choice != _CONTINUE:
+                return self._leave(volunteer_id, "balance_exists", question, row)._replace(book=book)
+        carried = book.carry(self._job["_id"])
+        change = carried["deposited_minutes"] - carried["spent_minutes"] if carried else 0
+        if change < 0 and book.balance + change < 0:
+            question = _ask_about_debt(account, book.balance + change)
+            if not (account.is_stated or row.answers.get(question.key) == _DEBT):
+                return self._leave(volunteer_id, "overspent", question, row)
+            return Outcome(volunteer_id, carried, book, "overdrawn")
+        is_unlisted = account.has_unlisted_opening and not book.entries
+        return Outcome(volunteer_id, carried, book, "unlisted_opening" if is_unlisted else "")
+
+    def _leave(self, volunteer_id: str, warning: str, question: Question, row: ParsedRow) -> Outcome:
+        is_open = self._is_strict and row.answers.get(question.key) != _LEAVE
+        return Outcome(volunteer_id, warning=warning, question=question if is_open else None)
+
+
+def leave_out_restated(amounts: Sequence[Amount], account: Account, book: Book | None) -> list[Amount]:
+    """Count hours served once where an account continues a book.
+
+    March's opening balance is February's closing one, and no new service. A summary that has grown
+    from 100 to 120 hours adds 20.
+    """
+    if not (book and account.figures and book.entries):
+        return list(amounts)
+    held = sum(entry.served_minutes for entry in book.entries)
+    is_total = len(account.rows) == len(amounts) == 1 and not amounts[0].period
+    if account.figures["is_cumulative"] and is_total and held:
+        total = amounts[0]
+        title = f"累计至{round(total.minutes / 60, 2):g}小时"
+        excess = total._replace(minutes=total.minutes - held, title=title)
+        return [excess] if excess.minutes > 0 else []
+    closing_balances = {item["balance_minutes"] for item in book.accounts if item["is_complete"]}
+    is_known = any(item["key"] == account.figures["key"] for item in book.accounts)
+    earlier = closing_balances - {account.figures["balance_minutes"]} if is_known else {book.balance}
+    if held and account.opening in earlier:
+        return [amount for amount in amounts if not amount.is_balance]
+    return list(amounts)
+
+
+def describe_figures(row: ParsedRow, account: Account) -> tuple[list[str], list[str]]:
+    """Word what a row spent or received and, in an account's last row, its three figures."""
+    parts: list[tuple[str, str, int]] = []
+    if (bank := plan_of(row).bank) and len(account.rows) > 1:
+        own = read_figures(row, bank)
+        changes = (
+            ("支出", "spent", max(own.spent, 0)),
+            ("退回", "refunded", max(-own.spent, 0)),
+            ("其他收入", "received", own.received),
+            ("冲正", "cancelled", own.cancelled),
+        )
+        parts += [change for change in changes if change[2]]
+    if account.figures and _key_of(row) == account.last_row:
+        figures = account.figures
+        stated = account.stated_balance
+        parts.append(("共服务", "served in all", figures["served_minutes"]))
+        parts.append(("共支出", "spent in all", figures["spent_minutes"]))
+        parts.append(("余额", "balance", figures["balance_minutes"] if stated is None else stated))
+    return (
+        [f"{zh} {_hours(minutes)} 小时" for zh, _, minutes in parts],
+        [f"{en} {_hours(minutes)} h" for _, en, minutes in parts],
+    )
+
+
+def _key_of(row: ParsedRow) -> RowKey:
+    return row.sheet, row.number, row.share.position
+
+
+def _hours(minutes: int) -> str:
+    return f"{round(minutes / 60, 2):g}"
+
+
+def _ask_about_difference(
+    account: Account, figures: BankAccount, stated_minutes: int, row: ParsedRow
+) -> Question:
+    name = redact(account.name)
+    spent = _hours(figures["spent_minutes"])
+    deposited = _hours(figures["balance_minutes"] + figures["spent_minutes"])
+    computed = _hours(figures["balance_minutes"])
+    stated = _hours(stated_minutes)
+    zh = f"{name}存入 {deposited} 小时，支出 {spent} 小时，应余 {computed} 小时，表中却是 {stated} 小时。"
+    en = f"{name} deposited {deposited} h and spent {spent} h, which leaves {computed} h, "
+    en += f"but the sheet says {stated} h. Which balance is right?"
+    labels = {
+        _LEAVE: _LEAVE_LABEL,
+        _STATED: (f"按表中的 {stated} 小时", f"The sheet's {stated} h"),
+        _COMPUTED: (f"按算出的 {computed} 小时", f"The computed {computed} h"),
+    }
+    sheet, number, _ = account.last_row
+    key = f"balance in {row._replace(sheet=sheet, number=number).reference}"
+    group = "余额对不上的，都暂不结转", "Leave all balances that do not add up for later"
+    return ask_to_choose(key, f"{zh}余额按哪个结转？", en, labels)._replace(group=group)
+
+
+def _ask_about_book(account: Account, figures: BankAccount, book: Book) -> Question:
+    name = redact(account.name)
+    before = _hours(book.balance)
+    own = _hours(figures["balance_minutes"])
+    zh = f"有的人已结转过余额，如{name}此前 {before} 小时，本表 {own} 小时。本表与此前的是什么关系？"
+    en = f"Some balances were carried over before: {name} had {before} h, and has {own} h here. "
+    labels: Labels = {
+        _LEAVE: _LEAVE_LABEL,
+        _CONTINUE: ("同一本账，本表较新：按本表更新", "The same bank, later: update the wallets"),
+        _SEPARATE: ("另一本账：两个余额相加", "Another bank: add its balances"),
+    }
+    if book.has_grown:
+        labels = {choice: labels[choice] for choice in (_CONTINUE, _SEPARATE, _LEAVE)}
+    key = "later balances" if book.has_grown else "other balances"
+    return ask_to_choose(key, zh, f"{en}What is this file?", labels)
+
+
+def _ask_about_debt(account: Account, minutes: int) -> Question:
+    name = redact(account.name)
+    debt = _hours(-minutes)
+    zh = f"有的人支出多于存入，如{name}多出 {debt} 小时，可能是表中缺少以前的存入。如何结转？"
+    en = f"Some people spent more than they deposited, {name} by {debt} h. "
+    en += "Earlier deposits may be missing. What should be carried over?"
+    labels = {_LEAVE: _LEAVE_LABEL, _DEBT: ("确实透支，余额记为负数", "The debt, as a negative balance")}
+    return ask_to_choose("negative balances", zh, en, labels)

@@ -1,0 +1,274 @@
+"""Add up each person's rows of a time bank, and compare the result with the stated balance."""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from services.volunteers.earlier_hours.domain import Amount, BankAccount, BankLine
+from services.volunteers.earlier_hours.operations.columns import COLUMNS
+from services.volunteers.earlier_hours.operations.reading import amounts
+from services.volunteers.earlier_hours.operations.reading.amounts import ROUNDING_MINUTES
+from services.volunteers.earlier_hours.operations.reading.bank.figures import (
+    Figures,
+    find_unreadable,
+    read_figures,
+)
+from services.volunteers.earlier_hours.operations.reading.bank.model import Account, Bank, RowKey
+from services.volunteers.earlier_hours.operations.reading.plan import Plan
+from services.volunteers.earlier_hours.operations.reading.summaries import SummaryLeftOut
+from services.volunteers.earlier_hours.operations.reading.workbook import DETAILS, person_key
+from shared.ids import id_from
+from shared.imports.extraction import parse_on_trial
+from shared.imports.layout import Layout
+from shared.refusal import Invalid
+
+
+class _Row(NamedTuple):
+    layout: Layout
+    key: RowKey
+    name: str
+    details: tuple[str, ...]
+    period: str
+    own: list[Amount]
+    figures: Figures
+    is_readable: bool
+
+    @property
+    def plan(self) -> Plan:
+        plan: Plan = self.layout.findings
+        return plan
+
+    @property
+    def bank(self) -> Bank | None:
+        return self.plan.bank if self.plan.bank and self.plan.bank.is_carried else None
+
+    @property
+    def amounts(self) -> list[Amount]:
+        return self.plan.adjusted.get(self.key[1], self.own)
+
+
+@dataclass
+class _Tally:
+    """The sums of some rows. ``gap`` is the first stated balance less the one computed there."""
+
+    balance: int = 0
+    spent: int = 0
+    opening: int | None = None
+    lines: list[BankLine] = field(default_factory=list)
+    stated: list[int] = field(default_factory=list)
+    since_stated: int = 0
+    gap: int = 0
+
+
+class _Result(NamedTuple):
+    rows: Sequence[_Row]
+    tally: _Tally
+    balance: int
+    stated_balance: int | None = None
+    has_unlisted_opening: bool = False
+
+
+def open_accounts(layouts: Sequence[Layout]) -> None:
+    """Give each row of a time bank its person's account. A summary that is left out still counts."""
+    by_name: dict[str, list[_Row]] = defaultdict(list)
+    for layout in layouts:
+        if isinstance(layout.problem, SummaryLeftOut | None):
+            for row in _read_rows(layout):
+                by_name[row.name].append(row)
+    banks = [layout.findings.bank for layout in layouts if layout.findings.bank]
+    lists_spending = any(bank.has_outflow and not bank.has_inflow for bank in banks)
+    lists_spending = lists_spending and not any(bank.derives_service for bank in banks)
+    for rows in (own for name, rows in by_name.items() if name for own in _split_namesakes(rows)):
+        if lists_spending or any(row.bank for row in rows):
+            _open_account(rows, uses_all=lists_spending)
+
+
+def _read_rows(layout: Layout) -> Iterator[_Row]:
+    bank = layout.findings.bank
+    for row, problems in parse_on_trial(layout, COLUMNS):
+        figures = read_figures(row, bank) if bank else Figures()
+        is_shared = row.share.people > 1 and figures._replace(served=0) != Figures()
+        is_readable = False
+        own: list[Amount] = []
+        period = ""
+        with suppress(Invalid):  # the row is refused when it is read for good
+            period = amounts.read_when(row).period
+            is_adjusted = row.number in layout.findings.adjusted
+            own = [] if problems or is_adjusted else amounts.read_own_amounts(row)
+            is_readable = not (problems or is_shared or figures.is_unknown or find_unreadable(row))
+        yield _Row(
+            layout=layout,
+            key=(row.sheet, row.number, row.share.position),
+            name=person_key(row),
+            details=tuple(row.values[name] or "" for name in DETAILS),
+            period=period,
+            own=own,
+            figures=figures,
+            is_readable=is_readable,
+        )
+
+
+def _split_namesakes(rows: Sequence[_Row]) -> list[list[_Row]]:
+    """Tell people of one name apart by their numbers, or by their rows in a summary."""
+    for at in range(len(DETAILS)):
+        if all(row.details[at] for row in rows):
+            tables = Counter(table for table, _ in {(id(r.layout), r.details[at]) for r in rows})
+            if max(tables.values()) == 1:
+                break
+            people: dict[str, list[_Row]] = defaultdict(list)
+            for row in rows:
+                people[row.details[at]].append(row)
+            return list(people.values())
+    summaries = Counter(id(row.layout) for row in rows if row.bank and not row.bank.is_passbook)
+    if max(summaries.values(), default=0) > 1:
+        return [[row] for row in rows]
+    return [list(rows)]
+
+
+def _open_account(rows: list[_Row], *, uses_all: bool) -> None:
+    if not (imported := [row for row in rows if not row.layout.problem]):
+        return
+    keys = {row.key for row in imported}
+    account = Account(rows[0].name, keys, imported[-1].key, None)
+    ordered = _in_order(rows)
+    is_whole = _cancel_corrections(ordered)
+    if is_whole and all(row.is_readable for row in rows):
+        results = [_reconcile(reading) for reading in _list_readings(ordered, uses_all=uses_all)]
+        result = next((item for item in results if item.stated_balance is None), results[0])
+        served = sum(amount.minutes for row in imported for amount in row.amounts)
+        if not (served or result.tally.lines or result.balance or result.stated_balance):
+            return
+        account.figures = _build_figures(result, served)
+        account.opening = result.tally.opening
+        account.stated_balance = result.stated_balance
+        account.is_stated = bool(result.tally.stated)
+        account.has_unlisted_opening = result.has_unlisted_opening
+    for row in imported:
+        row.plan.accounts[row.key] = account
+        if account.figures and row.plan.row_notes.get(row.key[1]) == "balance_differs":
+            del row.plan.row_notes[row.key[1]]  # it differs by what was spent
+
+
+def _in_order(rows: Sequence[_Row]) -> list[_Row]:
+    """Put the oldest first. Within a table the lines keep their order, as its balance does."""
+    tables: dict[int, list[_Row]] = defaultdict(list)
+    for row in rows:
+        tables[id(row.layout)].append(row)
+    for own in tables.values():
+        periods = [row.period for row in own if row.period]
+        if periods and periods[0] > periods[-1]:
+            own.reverse()
+    by_start = sorted(tables.values(), key=lambda own: own[0].period or own[-1].period)
+    return [row for own in by_start for row in own]
+
+
+def _cancel_corrections(rows: Sequence[_Row]) -> bool:
+    """Strike out the service that each 冲正 cancels. Return whether all of them have one."""
+    is_whole = True
+    for index, correction in enumerate(rows):
+        if not (minutes := correction.figures.cancelled):
+            continue
+        earlier = (row for row in reversed(rows[:index]) if not row.key[2])
+        cancelled = next((r for r in earlier if [a.minutes for a in r.amounts] == [minutes]), None)
+        if cancelled:
+            cancelled.plan.adjusted[cancelled.key[1]] = []
+        else:
+            correction.plan.unmatched_corrections.add(correction.key[1])
+            is_whole = False
+    return is_whole
+
+
+def _list_readings(rows: Sequence[_Row], *, uses_all: bool) -> Iterator[Sequence[_Row]]:
+    """Yield the sets of rows that may make up the account, the likeliest first."""
+    summaries = [
+        row
+        for row in rows
+        if row.bank and not (row.bank.is_passbook or row.bank.is_periodic)
+        if row.figures.balance is not None or (row.bank.has_inflow and row.bank.has_outflow)
+    ]
+    details = [row for row in rows if not row.layout.problem]
+    own = details if uses_all else [row for row in details if row.bank]
+    if summaries:
+        yield summaries
+    for reading in (own, own[::-1], sorted(own, key=lambda row: row.period), details):
+        if reading and (not summaries or any(row.figures.balance is not None for row in reading)):
+            yield reading
+    if not (summaries or own):
+        yield [row for row in rows if row.bank]
+
+
+def _add_up(rows: Sequence[_Row]) -> _Tally:
+    tally = _Tally()
+    for row in rows:
+        figures = row.figures
+        before = tally.balance
+        is_deposited = not (row.bank and row.bank.has_own_deposits)
+        served = [item for item in row.amounts if is_deposited and not item.is_honorary]
+        brought = sum(item.minutes for item in served if item.is_balance)
+        lines = [(item.period, item.minutes) for item in served if not item.is_balance]
+        if row.bank and not row.bank.counts_as_service:
+            lines.append((row.period, figures.served))
+        spent = tally.spent + figures.spent if figures.spent_total is None else figures.spent_total
+        outflow = spent - tally.spent
+        if row is rows[0] and figures.opening is not None:
+            brought = figures.opening  # it is what was left after all earlier spending
+            outflow = figures.spent if row.layout.headings_of("spent") else outflow
+        if row is rows[0] and (brought or figures.opening is not None):
+            tally.opening = brought
+        lines += [(row.period, figures.received), (row.period, -outflow)]
+        tally.lines += [{"date": date, "minutes": minutes} for date, minutes in lines if minutes]
+        tally.balance += brought + sum(minutes for _, minutes in lines)
+        tally.spent = spent
+        tally.since_stated += tally.balance - before
+        if figures.balance is not None:
+            tally.gap = tally.gap if tally.stated else figures.balance - tally.balance
+            tally.stated.append(figures.balance)
+            tally.since_stated = 0
+    return tally
+
+
+def _reconcile(rows: Sequence[_Row]) -> _Result:
+    """Find the closing balance. A passbook may start in the middle; a summary must add up."""
+    tally = _add_up(rows)
+    if not tally.stated:
+        return _Result(rows, tally, tally.balance)
+    banks = [row.bank for row in rows if row.bank]
+    last = tally.stated[-1]
+    closing = last + tally.since_stated
+    for stated in (closing, last):  # one cell may be merged across all of her rows
+        if abs(stated - tally.balance) <= ROUNDING_MINUTES:
+            return _Result(rows, tally, stated)
+    if len(banks) == len(rows) and not any(bank.has_inflow for bank in banks):
+        return _Result(rows, tally, closing)
+    may_start_late = tally.opening is None and all(bank.is_periodic for bank in banks)
+    if not any(bank.has_outflow for bank in banks):
+        closing = last if len(set(tally.stated)) == 1 else closing
+        if closing < tally.balance or may_start_late:
+            tally.spent = max(tally.balance - closing, 0)
+            return _Result(rows, tally, closing, has_unlisted_opening=closing > tally.balance)
+    elif may_start_late and tally.gap > 0:
+        if abs(tally.balance + tally.gap - closing) <= ROUNDING_MINUTES:
+            return _Result(rows, tally, closing, has_unlisted_opening=True)
+    return _Result(rows, tally, tally.balance, stated_balance=closing)
+
+
+def _build_figures(result: _Result, served: int) -> BankAccount:
+    tally = result.tally
+    periods = [*(row.period for row in result.rows), *(line["date"] for line in tally.lines)]
+    has_totals = any(row.figures.spent_total is not None for row in result.rows)
+    is_summary = all(row.bank and not row.bank.is_periodic for row in result.rows)
+    is_cumulative = has_totals or (is_summary and not any(periods))
+    lines = sorted(tally.lines, key=lambda line: (line["date"], line["minutes"]))
+    contents = (served, tally.spent, result.balance, *(tuple(line.values()) for line in lines))
+    return {
+        "key": id_from(*map(str, contents)),
+        "served_minutes": served,
+        "spent_minutes": max(tally.spent, 0),
+        "balance_minutes": result.balance,
+        "until": max(periods),
+        "is_complete": is_cumulative or bool(tally.stated) or tally.opening is not None,
+        "is_cumulative": is_cumulative,
+        "lines": lines,
+    }

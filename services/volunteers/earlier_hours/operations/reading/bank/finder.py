@@ -1,0 +1,451 @@
+"""Recognise a table of a time bank, and give its columns their meanings."""
+
+import re
+from collections.abc import Sequence
+from decimal import Decimal
+
+from services.volunteers.earlier_hours.operations import cells
+from services.volunteers.earlier_hours.operations.headings import NOT_SERVED
+from services.volunteers.earlier_hours.operations.reading.bank import points
+from services.volunteers.earlier_hours.operations.reading.bank.entry_types import (
+    DESCRIPTION,
+    Passbook,
+)
+from services.volunteers.earlier_hours.operations.reading.bank.model import FIELDS, Bank, EntryType
+from services.volunteers.earlier_hours.operations.reading.bank.words import (
+    BANK_CAPTION,
+    POINTS,
+    Role,
+    read_bank_heading,
+)
+from services.volunteers.earlier_hours.operations.reading.plan import Note, Plan
+from services.volunteers.earlier_hours.operations.reading.table import (
+    DURATION_FIELDS,
+    filled,
+    holds,
+    is_in_minutes,
+    label,
+    people_in_rows,
+    unchosen,
+)
+from shared.imports.choices import ONCE
+from shared.imports.layout import Heading, Layout
+from shared.imports.questions import ask_to_choose
+from shared.imports.units import looks_like_duration, split_unit
+
+_OUTFLOWS = (Role.SPENT, Role.OTHER_OUTFLOW)
+_INFLOWS = (Role.PLAIN, Role.DEPOSIT, Role.CHANGE)
+_MONEY = re.compile("金额|[经餐通]费|补[贴助]|现金|奖金|[(（:：]元")
+_TARGET = re.compile("目标|计划|任务|应[服完]|要求|达标")
+_SPENDING_CAPTION = re.compile("(?:兑换|支取|消费|支出)(?:记录|明细|登记|台账|清单|流水|表|$)")
+_SERVICE_CAPTION = re.compile("存入|存取|收支|值班|活动|签到|[与及和、](?:兑换|支取|消费|支出)")
+_DAY_HEADING = re.compile("(?:交易|存取|存入|发生|记账|业务|变动|收支|操作|兑换|支取)(?:日期|时间)")
+_HOLDER = re.compile("(?:储户|会员|账户|存折)(?:姓?名)?|户名")
+_SERVED_FIELDS = (*DURATION_FIELDS, "amounts", "service_counts", "end", "times")
+_TYPE_WORDS = re.compile("存入|存储|储存|新增|收入")
+_TOLERANCE = 3
+
+
+def name_holders(layouts: Sequence[Layout]) -> None:
+    """Read 户名 as the person where a table has a balance, and no other column of names."""
+    for layout in (item for item in layouts if not item.headings_of("name", "number")):
+        meanings = filter(None, map(read_bank_heading, layout.headings))
+        if any(meaning.role is Role.BALANCE for meaning in meanings):
+            holders = (item for item in unchosen(layout) if _HOLDER.fullmatch(item.name))
+            for heading in [item for item in holders if not _holds_figures(layout, item)][:1]:
+                layout.assign(heading, "name")
+                layout.covered.add(heading.name)
+
+
+class BankFinder:
+    """Sets ``plan.bank`` if a table states spending or a balance."""
+
+    def __init__(self, layout: Layout, plan: Plan, *, is_alone: bool) -> None:
+        self._layout = layout
+        self._plan = plan
+        self._is_alone = is_alone
+        self._bank = Bank()
+        self._captions = " ".join([layout.sheet_name, *layout.titles])
+        for heading in layout.headings_of(*FIELDS):
+            layout.assign(heading, "")
+        free = (item for item in layout.headings_of("", *DURATION_FIELDS) if item.parts)
+        self._meanings = {
+            heading: meaning
+            for heading in free
+            if layout.fields.get(heading.name) or not layout.is_chosen(heading)
+            if (meaning := read_bank_heading(heading)) and _holds_figures(layout, heading)
+        }
+
+    def run(self) -> None:
+        self._drop_other_measures()
+        passbook = self._read_passbook()
+        if not self._is_bank(passbook):
+            return
+        self._plan.bank = self._bank
+        self._assign_details()
+        if self._wallet_is_in_points(passbook) and not self._settle_points():
+            return
+        self._assign_outflows()
+        self._assign_balances()
+        self._assign_inflows(self._read_passbook())
+        self._assign_opening()
+
+    def _with(self, *roles: Role) -> list[Heading]:
+        return [heading for heading, meaning in self._meanings.items() if meaning.role in roles]
+
+    def _assign(self, heading: Heading, field: str) -> None:
+        self._layout.assign(heading, field)
+        self._layout.covered.add(heading.name)
+        self._meanings.pop(heading, None)
+        if field in FIELDS:
+            self._layout.merged_amounts[heading.name] = ONCE
+
+    def _drop_other_measures(self) -> None:
+        """Forget a 余额 of money, and the 剩余时长 of a target."""
+        others = " ".join(item.label for item in self._layout.headings)
+        has_money = _MONEY.search(f"{others} {self._captions}") and not self._adds_up()
+        has_target = _TARGET.search(others) and not self._with(Role.SPENT)
+        for heading in self._with(*_OUTFLOWS, Role.BALANCE):
+            is_money = has_money and not (self._is_time(heading) or self._is_points(heading))
+            is_money = is_money and not BANK_CAPTION.search(self._captions)
+            if is_money or (has_target and "剩余" in heading.name):
+                del self._meanings[heading]
+
+    def _is_time(self, heading: Heading) -> bool:
+        return self._meanings[heading].is_time
+
+    def _is_points(self, heading: Heading) -> bool:
+        return self._meanings[heading].is_points
+
+    def _adds_up(self) -> bool:
+        """Check that the hours served, less the spending, are the balance in most rows."""
+        served = [item for item in self._with(Role.PLAIN, Role.DEPOSIT) if self._is_time(item)]
+        spent = self._with(*_OUTFLOWS)
+        balances = self._with(Role.BALANCE)
+        if not (served and spent and balances):
+            return False
+        return _are_equal(self._sum(served[-1:]), self._sum([*spent, balances[-1]]))
+
+    def _sum(self, headings: Sequence[Heading]) -> list[int]:
+        """Add up each row's minutes in some columns, without their signs."""
+        sums = [0] * len(self._layout.data)
+        for heading in headings:
+            size = 60 if is_in_minutes(heading) else 1
+            for index, text in enumerate(self._layout.texts(heading)):
+                sums[index] += abs(cells.parse_figure(text).minutes or 0) // size
+        return sums
+
+    def _amount_column(self) -> Heading | None:
+        """Return the one column that could hold the amount of each line of a passbook."""
+        if chosen := self._layout.headings_of("change"):
+            return chosen[0]
+        own = [
+            heading
+            for heading in self._with(*_INFLOWS)
+            if not (self._meanings[heading].is_cumulative or self._meanings[heading].is_dated)
+            if filled(self._layout, heading)
+        ]
+        if len(own) > 1:  # beside the hours, 数量 counts the goods
+            own = [item for item in own if self._is_time(item)]
+        return own[0] if len(own) == 1 else None
+
+    def _read_passbook(self) -> Passbook | None:
+        amount = self._amount_column()
+        return Passbook(self._layout, amount) if amount else None
+
+    def _is_bank(self, passbook: Passbook | None) -> bool:
+        layout = self._layout
+        is_titled = BANK_CAPTION.search(self._captions)
+        has_outflow = self._with(Role.OTHER_OUTFLOW) and (is_titled or self._with(Role.DEPOSIT))
+        if layout.headings_of(*FIELDS) or self._with(Role.SPENT, Role.BALANCE) or has_outflow:
+            return True
+        if passbook is None:
+            return False
+        if passbook.names_spending or self._lists_spending():
+            return True
+        is_change = any(self._meanings[item].is_time for item in self._with(Role.CHANGE))
+        if not (is_titled or is_change or passbook.type_column):
+            return False
+        types = passbook.read_types(None, has_spent_column=False, asks=False).values()
+        return any(item is not EntryType.OPENING for item in types)
+
+    def _lists_spending(self) -> bool:
+        """Check for a 兑换记录, whose 时长 was spent. Its 服务时长 would still be service."""
+        amount = self._amount_column()
+        if not amount or self._with(Role.SPENT, Role.DEPOSIT) or re.search("服务|志愿", amount.label):
+            return False
+        captions = [self._layout.sheet_name, *self._layout.titles]
+        is_listed = any(map(_SPENDING_CAPTION.search, captions))
+        return is_listed and not _SERVICE_CAPTION.search(self._captions)
+
+    def _assign_details(self) -> None:
+        """Find the date and the description of a passbook's lines, and note what the table is."""
+        layout = self._layout
+        if not layout.headings_of("date"):
+            days = (item for item in unchosen(layout) if _DAY_HEADING.fullmatch(item.name))
+            if not any(meaning.is_cumulative for meaning in self._meanings.values()) or _repeats(layout):
+                for heading in [item for item in days if not _holds_figures(layout, item)][:1]:
+                    self._assign(heading, "date")
+        is_dated = bool(layout.headings_of("date", "year", "month", "day", "quarter"))
+        is_dated = is_dated or any(item.name == "时间" for item in layout.headings)
+        self._bank.is_passbook = is_dated or _repeats(layout)
+        is_periodic = any(meaning.is_periodic for meaning in self._meanings.values())
+        self._bank.is_periodic = self._bank.is_passbook or is_periodic
+        if self._bank.is_passbook and not layout.headings_of("title"):
+            described = (item for item in unchosen(layout) if DESCRIPTION.fullmatch(item.name))
+            for heading in [*described][:1]:
+                layout.assign(heading, "title")
+                self._plan.has_new_titles = True
+
+    def _wallet_is_in_points(self, passbook: Passbook | None) -> bool:
+        """Tell points from hours, and forget the columns of the one that does not count."""
+        wallet = self._with(*_OUTFLOWS, Role.BALANCE)
+        if not wallet and passbook and (amount := self._amount_column()) in self._meanings:
+            wallet = [amount]
+        in_points = [item for item in self._meanings if self._is_points(item)]
+        is_titled = POINTS.search(self._captions.replace("时间币", ""))
+        is_coin = all("时间币" in item.label for item in in_points if item in wallet)
+        if is_coin and self._adds_up() and not (is_titled and in_points and len(wallet) < 2):
+            for heading in (item for item in in_points if item not in wallet):
+                del self._meanings[heading]
+            return False
+        if wallet and not any(map(self._is_time, wallet)) and (in_points or is_titled):
+            return True
+        for heading in in_points:
+            del self._meanings[heading]
+        return False
+
+    def _settle_points(self) -> bool:
+        """Ask what points are worth. Return whether their columns are to be read."""
+        layout = self._layout
+        bank = self._bank
+        hours = [item for item in self._meanings if self._is_time(item)]
+        hours += [item for item in layout.headings_of("end", "times") if layout.sample(item)]
+        in_points = [item for item in self._meanings if item not in hours]
+        names = label(self._with(Role.BALANCE) or in_points)
+        if not points.apply_rate(layout, bank):
+            bank.is_carried = False
+            if hours:
+                points.offer_rate(layout, names, self._find_rate(hours[-1]))
+                self._plan.notes.append(Note("points_left_out", layout.header[-1].number, names))
+                layout.covered.update(item.name for item in in_points)
+                return False
+            if not (self._is_alone or layout.is_on_page):
+                self._plan.bank = None
+                return False
+            points.ask_for_rate(layout, names)
+        if hours:
+            for heading in hours:
+                self._meanings.pop(heading, None)
+            self._assign_own_deposits(self._with(*_INFLOWS))
+        else:
+            bank.counts_as_service = layout.answers.get(points.SERVICE) == points.ALSO_SERVED
+        return True
+
+    def _find_rate(self, hours: Heading) -> Decimal | None:
+        """Return the points of one hour, if all rows have the same."""
+        for earned in (item for item in self._with(*_INFLOWS) if not self._is_time(item)):
+            pairs = zip(self._sum([earned]), self._sum([hours]), strict=True)
+            rates = {Decimal(own) / minutes for own, minutes in pairs if own and minutes}
+            if len(rates) == 1:
+                return round(rates.pop(), 2).normalize()
+        return None
+
+    def _assign_own_deposits(self, deposits: Sequence[Heading]) -> None:
+        """Let a column beside the hours served fill the wallet."""
+        ranked = sorted(deposits, key=lambda item: self._meanings[item].is_cumulative)
+        for heading in ranked:
+            self._assign(heading, "received" if heading == ranked[0] else "")
+        self._bank.has_own_deposits = bool(deposits)
+
+    def _split(self, headings: Sequence[Heading]) -> tuple[list[Heading], list[Heading]]:
+        """Divide columns into those of the period and the cumulative. 本年 beside 本月 is one."""
+        totals = [item for item in headings if self._meanings[item].is_cumulative]
+        own = [item for item in headings if item not in totals]
+        yearly = [item for item in own if self._meanings[item].is_yearly]
+        if yearly and any(self._meanings[item].is_periodic for item in own if item not in yearly):
+            return [item for item in own if item not in yearly], [*yearly, *totals]
+        return own, totals
+
+    def _assign_outflows(self) -> None:
+        if self._lists_spending() and (amount := self._amount_column()):
+            self._assign(amount, "spent")
+        own, totals = self._split(self._with(*_OUTFLOWS))
+        sums = [item for item in own if re.search("[合小共]计", item.label)]
+        for heading in own:
+            self._assign(heading, "spent" if heading in (sums[-1:] or own) else "")
+        # 累计兑换 and 累计捐赠 add up, whereas 本年兑换 is a part of 累计兑换.
+        all_time = [item for item in totals if not self._meanings[item].is_yearly]
+        for heading in totals:
+            self._assign(heading, "spent_total" if heading in all_time else "")
+
+    def _assign_balances(self) -> None:
+        """Use the last balance. One that stands before all movements opens the account."""
+        layout = self._layout
+        balances = self._with(Role.BALANCE)
+        moving = [*self._with(*_INFLOWS), *layout.headings_of("spent")]
+        if len(balances) > 1 and not self._with(Role.OPENING) and self._meanings[balances[0]].is_dated:
+            if all(balances[0].position < item.position for item in moving):
+                self._assign(balances.pop(0), "opening")
+        for heading in balances:
+            is_used = heading == balances[-1] and not layout.headings_of("balance")
+            self._assign(heading, "balance" if is_used else "")
+        totals = [h for h in self._with(Role.PLAIN) if not re.search("服务|志愿", h.label)]
+        for heading in totals[-1:] if not layout.headings_of("balance") else ():
+            if self._is_net(heading):
+                self._assign(heading, "balance")
+
+    def _is_net(self, total: Heading) -> bool:
+        """Check for a 累计 that is a balance: 10 brought forward + 4 served - 2 spent = 12."""
+        layout = self._layout
+        if not (outflows := layout.headings_of("spent")):
+            passbook = self._read_passbook() if self._amount_column() != total else None
+            return bool(passbook and -1 in passbook.directions(total).values())
+        served = [item for item in self._with(*_INFLOWS, Role.RECEIVED) if item != total]
+        served = self._split(served)[0]
+        opening = self._with(Role.OPENING)[:1]
+        rows = zip(
+            people_in_rows(layout),
+            self._sum([*opening, *served]),
+            self._sum(outflows),
+            self._sum([total]),
+            strict=True,
+        )
+        last: dict[str, int] = {}
+        agree = []
+        for person, inflow, outflow, stated in rows:
+            before = 0 if opening else last.get(person, 0)
+            if outflow:
+                agree.append(abs(before + inflow - outflow - stated) <= _TOLERANCE)
+            last[person] = stated
+        return bool(served) and (2 * sum(agree) > len(agree) or bool(opening and not agree))
+
+    def _assign_inflows(self, passbook: Passbook | None) -> None:
+        layout = self._layout
+        bank = self._bank
+        amount = self._amount_column()
+        for heading in self._with(Role.RECEIVED):
+            self._assign(heading, "received")
+        if passbook and amount:
+            balance = next(iter(layout.headings_of("balance")), None)
+            has_column = bool(layout.headings_of("spent", "spent_total"))
+            if bank.is_passbook or passbook.type_column or passbook.names_spending:
+                bank.entry_types = passbook.read_types(balance, has_spent_column=has_column)
+                bank.is_passbook = bank.is_passbook or bool(bank.entry_types)
+            layout.covered.update(item.name for item in filter(None, [passbook.type_column]))
+            if bank.entry_types or bank.points_per_hour or not bank.is_carried:
+                self._assign(amount, "change")
+        for heading in (item for item in self._with(Role.DEPOSIT) if self._meanings[item].is_dated):
+            self._assign(heading, "amounts")
+        undated = [h for h in self._with(Role.PLAIN, Role.DEPOSIT) if not self._meanings[h].is_dated]
+        own, totals = self._split(undated)
+        if not bank.is_carried or (bank.points_per_hour and undated):
+            for heading in totals:
+                self._assign(heading, "" if layout.headings_of("change") else "change")
+            return
+        self._assign_served(own, totals)
+
+    def _assign_served(self, own: list[Heading], totals: list[Heading]) -> None:
+        """Name the hours of the period, and those of all time. A grid is left to its own rules."""
+        layout = self._layout
+        for group in (own, totals):
+            deposits = [item for item in group if self._meanings[item].role is Role.DEPOSIT]
+            if deposits and any("服务" in item.label for item in group if item not in deposits):
+                group[:] = [item for item in group if item not in deposits]
+                if self._bank.has_own_deposits:
+                    self._assign(deposits[0], "")
+                else:
+                    self._assign_own_deposits(deposits)
+        is_grid = layout.headings_of("amounts") or any(m.is_dated for m in self._meanings.values())
+        if is_grid:
+            for heading in [item for item in own + totals if item in self._with(Role.DEPOSIT)][:1]:
+                self._assign(heading, "total")
+            return
+        has_own = bool(layout.headings_of("change"))
+        if len(own) == 1 and not has_own:
+            field = layout.fields.get(own[0].name, "")
+            if not field and not layout.headings_of("recognised", "credit"):
+                self._assign(own[0], "hours")
+            has_own = True
+        for heading in totals:
+            if heading != totals[-1]:
+                self._assign(heading, "")
+            elif not has_own:
+                self._assign(heading, "total")
+                self._bank.is_periodic = False
+            elif self._bank.is_passbook:
+                self._assign(heading, "" if layout.headings_of("change") else "running")
+            else:
+                self._assign(heading, "served_total")
+
+    def _assign_opening(self) -> None:
+        """Name the opening balance, unless it is one of the parts of a grid's 合计."""
+        layout = self._layout
+        is_grid = any(meaning.is_dated for meaning in self._meanings.values())
+        for heading in self._with(Role.OPENING):
+            name = heading.parts[-1]
+            if is_grid and cells.BALANCE.search(name) and not NOT_SERVED.search(name):
+                continue
+            if layout.headings_of("opening"):
+                self._assign(heading, "")
+                continue
+            if cells.BALANCE.search(name):
+                self._bank.opening_title = split_unit(name)[0] or name
+            self._assign(heading, "opening")
+
+
+def settle_service(layout: Layout, plan: Plan, bank: Bank, *, is_alone: bool) -> None:
+    """Note which figures the table has, once its hours are found, and derive missing hours."""
+    plan.slots |= {
+        name: slot._replace(title="")
+        for name, slot in plan.slots.items()
+        if _TYPE_WORDS.fullmatch(slot.title)
+    }
+    has_service = bool(layout.headings_of(*_SERVED_FIELDS, "change")) or "times" in layout.stated
+    types = set(bank.entry_types.values())
+    bank.has_inflow = has_service or bool(layout.headings_of("opening", "received"))
+    bank.has_outflow = bool(layout.headings_of("spent", "spent_total")) or EntryType.SPENT in types
+    if layout.headings_of("total") and not (bank.is_periodic or plan.slots):
+        plan.is_cumulative |= "总" in layout.headings_of("total")[0].label
+    if not bank.is_carried or layout.questions:
+        return
+    is_balance_alone = layout.headings_of("balance") and not bank.has_inflow
+    if is_balance_alone and not bank.is_passbook:
+        is_whole = layout.headings_of("spent_total") or (bank.has_outflow and not bank.is_periodic)
+        is_chosen = layout.answers.get(points.SERVICE) == points.ALSO_SERVED
+        bank.derives_service = is_chosen or bool(is_whole and bank.counts_as_service)
+        bank.counts_as_service = bank.derives_service
+        plan.is_cumulative = True
+    if is_alone and not bank.counts_as_service and points.SERVICE not in layout.answers:
+        _propose_wallet_only(layout)
+
+
+def _propose_wallet_only(layout: Layout) -> None:
+    labels = {
+        points.WALLET_ONLY: ("只结转余额，服务时长不变", "No: only open the wallets"),
+        points.ALSO_SERVED: ("结转余额，并计入服务时长", "Yes: count it as hours served too"),
+    }
+    zh = "表中没有写服务了多少小时。这些数字也计入服务时长吗？"
+    en = "The table does not say how long anybody served. Do its figures also count as service?"
+    layout.propose(ask_to_choose(points.SERVICE, zh, en, labels))
+
+
+def _holds_figures(layout: Layout, heading: Heading) -> bool:
+    def is_figure(text: str) -> bool:
+        is_code = text.isdecimal() and len(text) > 5
+        return not is_code and looks_like_duration(text) and cells.parse_figure(text).minutes is not None
+
+    if heading.name.endswith(("时间", "日期")) and not filled(layout, heading):
+        return False
+    return holds(layout, heading, is_figure) or not filled(layout, heading)
+
+
+def _repeats(layout: Layout) -> bool:
+    """Check that people have several rows, which a few namesakes would not explain."""
+    people = people_in_rows(layout)
+    return len(people) > 2 and 3 * len(set(people)) <= 2 * len(people) and len(set(people)) < len(people) - 1
+
+
+def _are_equal(first: Sequence[int], second: Sequence[int]) -> bool:
+    agree = [abs(own - other) <= _TOLERANCE for own, other in zip(first, second, strict=True) if own]
+    return 2 * sum(agree) > len(agree)

@@ -1,0 +1,65 @@
+"""The findings about a time bank's tables, and about each person's account in them."""
+
+from dataclasses import dataclass, field
+from decimal import Decimal
+from enum import StrEnum
+
+from services.volunteers.earlier_hours.domain import BankAccount
+
+FIELDS = ("change", "opening", "received", "spent", "spent_total", "served_total", "balance")
+RowKey = tuple[str, int, int]
+"""A row's table and number, and the position of a person among those that it names."""
+
+
+class EntryType(StrEnum):
+    """The meaning of one line of a passbook."""
+
+    SERVED = "served"
+    RECEIVED = "received"  # a gift or a bonus, which is no service
+    SPENT = "spent"
+    REFUND = "refund"
+    OPENING = "opening"
+    CORRECTION = "correction"  # cancels an earlier line of service
+    TOTAL = "total"
+    UNKNOWN = "unknown"
+
+
+@dataclass
+class Bank:
+    """The way in which one table states its figures."""
+
+    entry_types: dict[int, EntryType] = field(default_factory=dict)
+    """By row number. A row without one is service."""
+    is_carried: bool = True
+    """False for points that are left out, beside hours that are imported."""
+    points_per_hour: Decimal | None = None
+    has_own_deposits: bool = False
+    """True if the deposits have a column beside the hours served, and may differ from them."""
+    counts_as_service: bool = True
+    """False if nothing in the table says how long anybody served."""
+    derives_service: bool = False
+    """True if the hours served are the balance plus what was spent."""
+    has_inflow: bool = True
+    has_outflow: bool = True
+    is_passbook: bool = False
+    """True if a person may have several rows. Otherwise equal names are different people."""
+    is_periodic: bool = False
+    """True if the figures are those of a period, so that the balance may hold earlier ones."""
+    opening_title: str = "期初结转"
+
+
+@dataclass(eq=False)
+class Account:
+    """One person's rows. The wallet opens with the last, if all of them were accepted."""
+
+    name: str
+    rows: set[RowKey]
+    last_row: RowKey
+    figures: BankAccount | None
+    """None if one of the rows cannot be read."""
+    opening: int | None = None
+    stated_balance: int | None = None
+    """The sheet's balance, if it is not the one in ``figures``, which the other cells give."""
+    is_stated: bool = False
+    """True if the balance stands in a cell."""
+    has_unlisted_opening: bool = False

@@ -1,0 +1,109 @@
+"""The words with which time banks head their columns and describe their lines.
+
+A heading has a role only if nothing else is left of it: 本月兑换（小时） is spending, while
+兑换物品, 兑换日期 and 消费维权 are not.
+"""
+
+import re
+from enum import Enum, auto
+from typing import NamedTuple
+
+from services.volunteers.earlier_hours.operations.cells import UNKNOWN, split_when
+from services.volunteers.earlier_hours.operations.headings import TIME_WORD
+from shared.imports.columns import normalise_code
+from shared.imports.layout import Heading
+
+BANK_CAPTION = re.compile("(?:时间|爱心|志愿|公益|互助)(?:银行|储蓄)|存折|存取|时间币|time ?bank", re.I)
+POINTS = re.compile("积分|分值|点数|[间心益愿务]币|[间心益务]券|points?|coins?", re.I)
+SPENDING = "兑换|兑现|支取|支出|消费|消耗|提取|取出|取用|抵扣|换购|redeem(?:ed)?|spent|withdraw(?:n|als?)?"
+OTHER_OUTFLOW = "使用|用掉|用去|花费|转出|转赠|赠出|捐[赠出献]|核销|过期|失效|扣[除减]|减少|借方|[取用支]|used|debit"
+DEPOSITING = "存入|存储|储存|储蓄|新增|收入|入账|获[得取]|所得|赚取|增加|贷方|[存收]|deposit(?:ed|s)?|earned"
+RECEIVING = "转入|[获受]赠|赠送|奖励|利息|received|bonus"
+
+_BALANCE = (
+    "余额|结余|结存|剩余|尚余|现[有存]|[余净]|[可未待](?:兑换?|使?用|支取|消费)|结?转下[月年期]"
+    "|balance|remaining|available"
+)
+_EARLIER = re.compile("上[月年期季次]度?[末底]?|[期月年]初|[去往]年|原有|前期|初始|opening|previous")
+_CUMULATIVE = re.compile("累[计积]|总|历[年史]|截[至止]|至今|total|cumulative")
+_THIS_YEAR = re.compile("[本今当全]年度?|年度")
+_THIS_PERIOD = re.compile("[本当][月期季次周]度?")
+_UNIT = re.compile(r"\((?:单位:?)?(?:个?小时|分钟?|时|个|枚|h|hours?|min(?:ute)?s?|[-+±/、]+)\)")
+_GOODS = re.compile("物品|实物|商品|礼品")
+_FILLER = re.compile(
+    "时间银行|爱心|志愿者?|服务|公益|个人|账[户面]|存折|当前|目前|现在|实际|[期月年][末底]|[合小共]计|情况"
+    r"|存取(?=.)(?!时|小时|数)|收支(?=.)(?!时|小时|数)|[已共]经?|时间|数额?|额度|current|closing|served"
+    r"|[\s/:_、]|\(\)"
+)
+
+
+class Role(Enum):
+    PLAIN = auto()  # 服务时长, 累计: nothing but words for hours and totals
+    DEPOSIT = auto()
+    CHANGE = auto()
+    RECEIVED = auto()
+    SPENT = auto()
+    OTHER_OUTFLOW = auto()  # 捐赠 is spending only in a bank, and an activity elsewhere
+    OPENING = auto()
+    BALANCE = auto()
+
+
+_ROLES = {
+    Role.PLAIN: re.compile(""),
+    Role.DEPOSIT: re.compile(f"(?:{DEPOSITING}|折[合算])+"),
+    Role.CHANGE: re.compile("变[动化更]|增减|发生额?|交易|存取|收支|[数量]?量|amount|change"),
+    Role.RECEIVED: re.compile(f"(?:{DEPOSITING}|其他)*(?:{RECEIVING})+|其他(?:收入|存入)"),
+    Role.BALANCE: re.compile(f"(?:{_BALANCE})+"),
+    Role.OPENING: re.compile("结转|承前|broughtforward"),
+    Role.OTHER_OUTFLOW: re.compile(f"(?:{OTHER_OUTFLOW})+"),
+    Role.SPENT: re.compile(f"(?:{SPENDING}|{OTHER_OUTFLOW}|[兑换]|其他)*(?:{SPENDING}|{OTHER_OUTFLOW}|兑)"),
+}
+
+
+class BankHeading(NamedTuple):
+    role: Role
+    is_cumulative: bool
+    is_yearly: bool
+    """True for 本年, which may stand beside 本月."""
+    is_periodic: bool
+    is_dated: bool
+    is_points: bool
+    is_time: bool
+
+
+def read_bank_heading(heading: Heading) -> BankHeading | None:
+    """Return what a heading would mean in a time bank, or None if it says anything else."""
+    whole = "".join(normalise_code("".join(heading.parts)).casefold().split())
+    is_time = bool(TIME_WORD.search(whole))
+    when, text = split_when(_UNIT.sub("", whole))
+    is_earlier = bool(_EARLIER.search(text))
+    is_yearly = bool(_THIS_YEAR.search(text))
+    is_periodic = is_yearly or bool(_THIS_PERIOD.search(text))
+    is_cumulative = bool(_CUMULATIVE.search(text)) and not is_yearly
+    is_used = "已用" in text or "已使用" in text
+    for pattern in (_EARLIER, _THIS_YEAR, _THIS_PERIOD, _CUMULATIVE, POINTS, TIME_WORD, _FILLER):
+        text = pattern.sub("", text)
+    text = _GOODS.sub("", text) if is_time else text
+    role = next((role for role, words in _ROLES.items() if words.fullmatch(text)), None)
+    if is_earlier:
+        role = _earlier_role(role, text, is_cumulative=is_cumulative)
+    elif role is Role.OTHER_OUTFLOW and (is_used or (text == "使用" and (is_time or is_cumulative))):
+        role = Role.SPENT
+    if role is None or not whole or when.is_undated:
+        return None
+    return BankHeading(
+        role=role,
+        is_cumulative=is_cumulative,
+        is_yearly=is_yearly,
+        is_periodic=is_periodic,
+        is_dated=when != UNKNOWN and not (is_cumulative and "截" in whole),
+        is_points=bool(POINTS.search(whole)) and not is_time,
+        is_time=is_time,
+    )
+
+
+def _earlier_role(role: Role | None, text: str, *, is_cumulative: bool) -> Role | None:
+    """Read 上月结余 and 上月累计存入 as the opening balance. 上月存入 only repeats a month."""
+    if role in (Role.PLAIN, Role.BALANCE, Role.OPENING) or text in ("转入", "结转余额"):
+        return Role.OPENING
+    return Role.OPENING if role is Role.DEPOSIT and is_cumulative else None
