@@ -182,18 +182,27 @@ command.add_command(_source_option(_build_import_command("hours")))
 @command.command("approve-hours")
 @click.argument("import_id", metavar="ID")
 @click.option("--time-credits", is_flag=True, help="Let the hours earn time credits too.")
+@click.option("--without-balances", is_flag=True, help="Leave out a time bank's balances.")
 @click.option("--alone-reason", help="Approve your own import, if nobody else can. It is logged.")
 @click.pass_obj
 def approve_hours(
-    client: "Client", import_id: str, time_credits: bool, alone_reason: str | None
+    client: "Client",
+    import_id: str,
+    time_credits: bool,
+    without_balances: bool,
+    alone_reason: str | None,
 ) -> None:
     """Approve hours that another coordinator imported, or your own in an office of one."""
     client.sign_in()
     terms: dict[str, str | bool | None] = {"time_credits": time_credits}
+    if without_balances:
+        terms["without_balances"] = True
     if alone_reason is not None:
         terms["alone_reason"] = alone_reason
     record = client.decide_hours(import_id, "approve", terms)
     click.echo(f"approved {_hours(record['credited_minutes'], record['credited_people'])}")
+    if carried := record.get("carried_minutes"):
+        click.echo(f"added to wallets: {carried / 60:,g} h")
     if record["status"] == "pending":
         click.echo("your own hours still need another coordinator's approval")
 
@@ -216,6 +225,10 @@ def _hours(minutes: int, people: int) -> str:
 def _report_hours(job: dict[str, Any], language: str) -> None:
     summary = job["summary"]
     click.echo(_hours(summary["minutes"], summary["people"]))
+    if bank := summary.get("bank"):
+        names = ("served", "spent", "balance")
+        figures = (f"{name} {bank[f'{name}_minutes'] / 60:,g} h" for name in names)
+        click.echo(f"time bank: {', '.join(figures)}")
     for warning in summary["warnings"]:
         click.echo(f"check row {warning['rows']}: {warning[language]}")
     if job["state"] == "done" and job["accepted"] and not job["dry_run"]:

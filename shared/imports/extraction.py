@@ -29,7 +29,7 @@ from shared.imports.reading.other_people import ask_about_other_people
 from shared.imports.reading.proposals import list_proposals, propose_name
 from shared.imports.reading.remarks import find_remarks
 from shared.imports.reading.tables import find_tables
-from shared.imports.rows import Row, format_ranges, mask_long_numbers
+from shared.imports.rows import CellProblem, Row, format_ranges, mask_long_numbers
 from shared.imports.sheets import GUIDE
 from shared.imports.units import size_of
 from shared.memory import release_free_memory
@@ -150,12 +150,19 @@ def _read_waiting(layout: Layout, columns: Sequence[Column]) -> list[Row]:
 
 def read_on_trial(layout: Layout, columns: Sequence[Column]) -> Iterator[ParsedRow]:
     """Yield the valid rows that a table has with its present meanings, without changing it."""
-    trial, reader, parser = layout.copy(), _Reader(columns), RowParser(columns)
+    rows = () if layout.problem else parse_on_trial(layout, columns)
+    return (parsed for parsed, problems in rows if not problems)
+
+
+def parse_on_trial(
+    layout: Layout, columns: Sequence[Column]
+) -> Iterator[tuple[ParsedRow, list[CellProblem]]]:
+    """Yield all rows with their problems, even if the table itself is left out."""
+    trial = layout.copy()
+    trial.problem = None
+    reader = _Reader(columns)
     meanings.settle_fields(trial, columns, reader.index)
-    for row in () if trial.problem else reader.rows(trial):
-        parsed, problems = parser.parse(row)
-        if not problems:
-            yield parsed
+    yield from map(RowParser(columns).parse, () if trial.problem else reader.rows(trial))
 
 
 def is_own_export(sheet: Sheet, layout: Layout) -> bool:

@@ -171,6 +171,7 @@ EXAMPLES: dict[str, dict[str, Any]] = {
         "rows": [{**_AMOUNT, "key": "k1", "source": "志愿汇", "honorary": False}],
         "submitted_by": "v2",
         "approved_by": "v3",
+        "bank": {"key": "k2", "deposited_minutes": 150, "spent_minutes": 60},
         "reason": None,
     },
     "hours.earlier_hours_credited": {

@@ -38,9 +38,13 @@ class HoursList(http.List, HoursSource):
 
 
 class HoursImportTerms(Input):
-    """With ``time_credits``, each approved minute except honorary ones earns a time credit."""
+    """With ``time_credits``, each approved minute except honorary ones earns a time credit.
+
+    The rows of a time bank earn none: their balances open the wallets, unless ``without_balances``.
+    """
 
     time_credits = YesNo(load_default=False)
+    without_balances = YesNo(load_default=False)
 
 
 class HoursImportReason(Input):
@@ -53,6 +57,18 @@ class HoursImportReversal(HoursImportReason, ConsentInput):
     """The reason, which volunteers see, and optionally the ``fingerprint`` of the preview."""
 
 
+class HoursBankTotals(Schema):
+    """The figures of the time bank's accounts whose balances are carried over."""
+
+    people = fields.Integer()
+    served_minutes = fields.Integer()
+    spent_minutes = fields.Integer()
+    balance_minutes = fields.Integer()
+    wallet_minutes = fields.Integer(
+        metadata={"description": "the change to the wallets, which may hold earlier balances"}
+    )
+
+
 class HoursSummary(Schema):
     """The totals of a file's new, valid rows, and the rows to check before approving."""
 
@@ -61,6 +77,7 @@ class HoursSummary(Schema):
     honorary_minutes = fields.Integer(metadata={"description": "the part listed as 荣誉时数"})
     years = fields.List(fields.Dict(), metadata={"description": "{year or null, minutes}"})
     warnings = fields.List(fields.Dict(), metadata={"description": "{kind, count, rows, zh, en}"})
+    bank = fields.Nested(HoursBankTotals())
 
 
 class HoursJob(http.Job):
@@ -78,6 +95,7 @@ class HoursImportDecision(Schema):
     at = Instant()
     reason = fields.String(allow_none=True)
     time_credits = fields.Boolean()
+    without_balances = fields.Boolean()
     decided_alone = fields.Boolean(metadata={"description": "approved without a second person"})
 
 
@@ -98,6 +116,9 @@ class HoursApproval(Schema):
     repeated_minutes = fields.Integer(metadata={"description": "credited by another import first"})
     impossible_minutes = fields.Integer(
         dump_default=0, metadata={"description": "left out: after a death or before a birth"}
+    )
+    carried_minutes = fields.Integer(
+        dump_default=0, metadata={"description": "added to wallets as a time bank's balances"}
     )
     unmet_conditions = unmet_conditions_field()
 
@@ -168,7 +189,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.arguments(HoursImportReversal())
     @routes.response(202, HoursApproval())
     def reverse(body: JsonDict, import_id: str) -> HoursImport:
-        """Reverse all hours that an import credited."""
+        """Reverse all hours that an import credited, and the balances that it carried over."""
         consent = take_consent(body)
         return decisions.reverse_import(
             import_id, body["reason"], current(), consent, context=context

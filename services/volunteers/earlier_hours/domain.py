@@ -28,6 +28,47 @@ class EarlierRow(TypedDict):
     honorary: bool
 
 
+class BankLine(TypedDict):
+    date: str  # a day, month or year, or ""
+    minutes: int  # negative if they were spent
+
+
+class BankAccount(TypedDict):
+    """The figures that a file of a time bank gives for one person."""
+
+    key: str  # a hash of the figures
+    served_minutes: int
+    spent_minutes: int
+    balance_minutes: int
+    until: str  # the last day, month or year that it covers, or ""
+    is_complete: (
+        bool  # False if the balance is only the sum of the lines, which may continue others
+    )
+    is_cumulative: bool  # the spending is that of all time
+    lines: list[BankLine]
+
+
+class CarriedAccount(TypedDict):
+    """An account with its change to the wallet, which is less if it continues earlier ones."""
+
+    key: str
+    book: str  # the key of the first account that it continues, or its own
+    is_separate: bool  # the user said that it continues none
+    deposited_minutes: int
+    spent_minutes: int
+    account: BankAccount
+
+
+class BankTotals(TypedDict):
+    """The sums of the accounts whose balances are carried over."""
+
+    people: int
+    served_minutes: int
+    spent_minutes: int
+    balance_minutes: int
+    wallet_minutes: int  # less than the balances if some were carried over before
+
+
 class VolunteerRows(TypedDict):
     """One volunteer's rows in one import. They are approved, published and reversed together."""
 
@@ -39,6 +80,8 @@ class VolunteerRows(TypedDict):
     decided_alone: NotRequired[bool]
     rows: list[EarlierRow]
     captions: NotRequired[list[str]]  # hashes of the titles of the tables that list the volunteer
+    bank: NotRequired[CarriedAccount]
+    is_banked: NotRequired[bool]  # the rows are a time bank's, and so earn no time credits
 
 
 class YearTotal(TypedDict):
@@ -64,6 +107,8 @@ class Summary(TypedDict):
     honorary_minutes: int
     years: list[YearTotal]
     warnings: list[RowWarning]
+    bank: NotRequired[BankTotals]
+    banked_people: NotRequired[int]  # those whose rows are a time bank's
 
 
 class Decision(TypedDict):
@@ -72,6 +117,7 @@ class Decision(TypedDict):
     at: datetime
     reason: str | None
     time_credits: NotRequired[bool]  # the approved hours also earn time credits
+    without_balances: NotRequired[bool]  # a time bank's balances open no wallets
     decided_alone: NotRequired[bool]  # approved without a second person, own rows included
 
 
@@ -93,6 +139,7 @@ class HoursImport(TypedDict):
     repeated_minutes: int  # left out on approval, because another import had brought them
     impossible_minutes: NotRequired[int]  # left out, as dated after a death or before a birth
     impossible_by_volunteer: NotRequired[dict[str, int]]  # those minutes by volunteer id
+    carried_minutes: NotRequired[int]  # added to wallets as a time bank's balances
 
 
 class OwnImport(Forbidden):
@@ -188,6 +235,14 @@ class Amount(NamedTuple):
     @property
     def date_column(self) -> str:
         return self.column if self.column == "amounts" else "date"
+
+
+def is_empty(group: VolunteerRows) -> bool:
+    return not group["rows"] and "bank" not in group
+
+
+def wallet_change(carried: CarriedAccount | None) -> int:
+    return carried["deposited_minutes"] - carried["spent_minutes"] if carried else 0
 
 
 def check_possible(amount: Amount, birth_date: str, today: date) -> None:

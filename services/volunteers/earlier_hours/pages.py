@@ -28,6 +28,7 @@ from shared.imports.jobs import list_edits
 from shared.imports.pages import Begin
 from shared.pages import Bilingual, Form, Pages, done, fragment, show, t
 from shared.pages.rendering import empty_fragment
+from shared.pages.words import minutes
 from shared.parsing.identity_numbers import redact
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
@@ -145,7 +146,8 @@ def _confirm_reversal(record: HoursImport, context: Context) -> Response:
 
     def summarise(impact: Impact) -> Summary:
         decisions.log_names_read(impact, current(), context)
-        return describe_impact(impact, context.today)
+        summary = describe_impact(impact, context.today)
+        return summary._replace(sentences=[*summary.sentences, *_describe_carried(record)])
 
     explanation = t(
         "本次计入的时长将全部冲销（包括后来的表格中因重复而跳过的行），相关服务证明随之失效。"
@@ -165,6 +167,19 @@ def _confirm_reversal(record: HoursImport, context: Context) -> Response:
     return serve_confirmation(action, summarise)
 
 
+def _describe_carried(record: HoursImport) -> list[str]:
+    """Say what a reversal does to the wallets that the import opened."""
+    if not (carried := record.get("carried_minutes")):
+        return []
+    length = minutes(carried)
+    zh = f"收回结转的时间币{length}，表中的支出一并撤销。此后已花掉的人，余额将为负数，补足后才能再用。"
+    en = (
+        f"Time credits to be taken back: {length}. The file's spending is reversed too. Anybody who "
+        "has spent them since will have a negative balance until it is covered."
+    )
+    return [t(zh, en)]
+
+
 def result_pages(context: Context) -> Pages:
     """Build the fragment that ends an import's result page: the form to approve it alone."""
     routes = Pages("earlier_hours_result", __name__, url_prefix="/volunteers/parts/earlier-hours")
@@ -179,6 +194,7 @@ def result_pages(context: Context) -> Pages:
             f"{TEMPLATES}/approve_alone.html",
             form=Form(),
             href=f"{_URL}/{import_id}",
+            totals=record["summary"],
             unmet_conditions=decisions.import_conditions(record, context),
         )
 

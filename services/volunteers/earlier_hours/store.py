@@ -11,11 +11,13 @@ from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
 
 from services.volunteers.earlier_hours.domain import (
+    CarriedAccount,
     Decision,
     EarlierRow,
     HoursImport,
     Status,
     VolunteerRows,
+    is_empty,
 )
 from services.volunteers.people.store import people
 from services.volunteers.people.store.service_records import CREDITS
@@ -65,6 +67,19 @@ class StoredRow(NamedTuple):
     @property
     def position(self) -> int:
         return int(self.key.rpartition(".")[2])
+
+
+class EarlierGroup(NamedTuple):
+    """What an import gave one profile, or will give once it is approved."""
+
+    import_id: str
+    volunteer_id: str
+    source: str
+    is_approved: bool
+    has_earned: bool
+    """True if the rows earned time credits."""
+    rows: Sequence[EarlierRow]
+    carried: CarriedAccount | None
 
 
 class EarlierHours:
@@ -172,6 +187,39 @@ class EarlierHours:
             )
         return {key: [row for item in ids for row in stored[item]] for key, ids in records.items()}
 
+    def earlier_groups(
+        self,
+        records: Mapping[str, Sequence[str]],
+        import_id: str,
+        session: ClientSession | None = None,
+    ) -> dict[str, list[EarlierGroup]]:
+        """Return what other imports have for each volunteer's profiles, as ``stored_rows`` does."""
+        records = self._with_deleted_accounts(records)
+        found: dict[str, list[EarlierGroup]] = {key: [] for ids in records.values() for key in ids}
+        query = {
+            "volunteer_id": {"$in": list(found)},
+            "status": {"$ne": "reversed"},
+            "import_id": {"$ne": import_id},
+        }
+        groups = list(self._rows.find(query, {FIELD: 0}, session=session))
+        import_query = {"_id": {"$in": list({group["import_id"] for group in groups})}}
+        listed = self._imports.find(import_query, ["source", "decisions"], session=session)
+        imports = {record["_id"]: record for record in listed}
+        for group in groups:
+            record = imports[group["import_id"]]
+            awarding = {item["by"] for item in record["decisions"] if item.get("time_credits")}
+            earlier = EarlierGroup(
+                import_id=group["import_id"],
+                volunteer_id=group["volunteer_id"],
+                source=record["source"],
+                is_approved=group["status"] == "approved",
+                has_earned=group["approved_by"] in awarding and not group.get("is_banked"),
+                rows=group["rows"],
+                carried=group.get("bank"),
+            )
+            found[group["volunteer_id"]].append(earlier)
+        return {key: [row for item in ids for row in found[item]] for key, ids in records.items()}
+
     def undated_rows(self, import_id: str) -> Iterator[tuple[str, int]]:
         """Yield the title and minutes of an import's undated rows."""
         for group in self._rows.find({"import_id": import_id}, ["rows"]):
@@ -222,6 +270,19 @@ class EarlierHours:
                 upsert=True,
             )
             for volunteer_id, own_rows in rows.items()
+        ]
+        self._rows.bulk_write(writes, session=session)
+
+    def mark_banked(
+        self, import_id: str, banked: Mapping[str, CarriedAccount | None], session: ClientSession
+    ) -> None:
+        """Note that these volunteers' submitted rows are a time bank's, with their balances."""
+        writes = [
+            UpdateOne(
+                {"_id": f"{import_id}:{volunteer_id}"},
+                {"$set": {"is_banked": True} | ({"bank": carried} if carried else {})},
+            )
+            for volunteer_id, carried in banked.items()
         ]
         self._rows.bulk_write(writes, session=session)
 
@@ -278,16 +339,20 @@ class EarlierHours:
         events: Mapping[str, OutboxEntry],
         session: ClientSession,
     ) -> None:
-        """Save a locked import and its changed rows. A group without rows is deleted."""
+        """Save a locked import and its changed rows. A group with nothing left is deleted."""
         self._imports.replace_one({"_id": record["_id"]}, record, session=session)
-        if emptied := [group["_id"] for group in groups if not group["rows"]]:
+        if emptied := [group["_id"] for group in groups if is_empty(group)]:
             self._rows.delete_many({"_id": {"$in": emptied}}, session=session)
         writes = [
             UpdateOne(
-                {"_id": group["_id"]}, {"$set": group, "$push": {FIELD: events[group["_id"]]}}
+                {"_id": group["_id"]},
+                {"$set": group, "$push": {FIELD: events[group["_id"]]}}
+                | (
+                    {"$unset": {"bank": ""}} if "is_banked" in group and "bank" not in group else {}
+                ),
             )
             for group in groups
-            if group["rows"]
+            if not is_empty(group)
         ]
         if writes:
             self._rows.bulk_write(writes, session=session)

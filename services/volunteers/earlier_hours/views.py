@@ -15,6 +15,10 @@ _HEADINGS = {
     "zh": ("志愿者编号", "姓名", "服务日期", "活动名称", "服务时长（分钟）", "荣誉时数", "来源"),
     "en": ("Volunteer number", "Name", "Date", "Activity", "Minutes", "Honorary hours", "Source"),
 }
+_BANK_HEADINGS = {
+    "zh": ("已支出（分钟）", "余额（分钟）"),
+    "en": ("Spent (minutes)", "Balance (minutes)"),
+}
 
 
 class NamedRows(NamedTuple):
@@ -70,18 +74,22 @@ def read_left_out(record: HoursImport, by: Identity, *, context: Context) -> lis
 
 
 def rows_as_csv(record: HoursImport, by: Identity, language: str, *, context: Context) -> bytes:
-    """Return every row of the import, with headings that the import reads."""
-    rows = (
-        (
-            number,
-            name,
-            row["date"],
-            row["title"],
-            row["minutes"],
-            round(row["minutes"] / 60, 3) if row["honorary"] else None,
-            row["source"],
-        )
-        for number, name, group in read_rows(record, by, context=context)
-        for row in group["rows"]
-    )
-    return write_csv(_HEADINGS[language], rows)
+    """Return every row of the import, with headings that the import reads.
+
+    A time bank has two more columns, and one more line for each person.
+    """
+    has_bank = "bank" in record["summary"]
+    named = read_rows(record, by, context=context)
+    lines = (line for rows in named for line in _list_lines(rows, has_bank=has_bank))
+    return write_csv(_HEADINGS[language] + _BANK_HEADINGS[language] * has_bank, lines)
+
+
+def _list_lines(rows: NamedRows, *, has_bank: bool) -> Iterator[tuple[object, ...]]:
+    number, name, group = rows
+    for row in group["rows"]:
+        honorary = round(row["minutes"] / 60, 3) if row["honorary"] else None
+        cells = (number, name, row["date"], row["title"], row["minutes"], honorary, row["source"])
+        yield cells + (None, None) * has_bank
+    if "bank" in group:
+        account = group["bank"]["account"]
+        yield (number, name, *[None] * 5, account["spent_minutes"], account["balance_minutes"])

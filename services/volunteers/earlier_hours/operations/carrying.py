@@ -7,7 +7,12 @@ is then left out with a warning, and a later upload adds it.
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from services.volunteers.earlier_hours.domain import Amount, BankAccount, CarriedAccount
+from services.volunteers.earlier_hours.domain import (
+    Amount,
+    BankAccount,
+    CarriedAccount,
+    wallet_change,
+)
 from services.volunteers.earlier_hours.operations.bank_books import Book
 from services.volunteers.earlier_hours.operations.people import MatchedPerson
 from services.volunteers.earlier_hours.operations.reading.bank.figures import (
@@ -120,9 +125,10 @@ class Balances:
             elif choice is None and book.has_grown:  # or its hours would count twice
                 return Outcome(volunteer_id, book=book, question=question)
             elif choice != _CONTINUE:
-                return self._leave(volunteer_id, "balance_exists", question, row)._replace(book=book)
+                outcome = self._leave(volunteer_id, "balance_exists", question, row)
+                return outcome._replace(book=book if book.has_grown else None)
         carried = book.carry(self._job["_id"])
-        change = carried["deposited_minutes"] - carried["spent_minutes"] if carried else 0
+        change = wallet_change(carried)
         if change < 0 and book.balance + change < 0:
             question = _ask_about_debt(account, book.balance + change)
             if not (account.is_stated or row.answers.get(question.key) == _DEBT):
@@ -131,12 +137,16 @@ class Balances:
         is_unlisted = account.has_unlisted_opening and not book.entries
         return Outcome(volunteer_id, carried, book, "unlisted_opening" if is_unlisted else "")
 
-    def _leave(self, volunteer_id: str, warning: str, question: Question, row: ParsedRow) -> Outcome:
+    def _leave(
+        self, volunteer_id: str, warning: str, question: Question, row: ParsedRow
+    ) -> Outcome:
         is_open = self._is_strict and row.answers.get(question.key) != _LEAVE
         return Outcome(volunteer_id, warning=warning, question=question if is_open else None)
 
 
-def leave_out_restated(amounts: Sequence[Amount], account: Account, book: Book | None) -> list[Amount]:
+def leave_out_restated(
+    amounts: Sequence[Amount], account: Account, book: Book | None
+) -> list[Amount]:
     """Count hours served once where an account continues a book.
 
     March's opening balance is February's closing one, and no new service. A summary that has grown
@@ -153,7 +163,9 @@ def leave_out_restated(amounts: Sequence[Amount], account: Account, book: Book |
         return [excess] if excess.minutes > 0 else []
     closing_balances = {item["balance_minutes"] for item in book.accounts if item["is_complete"]}
     is_known = any(item["key"] == account.figures["key"] for item in book.accounts)
-    earlier = closing_balances - {account.figures["balance_minutes"]} if is_known else {book.balance}
+    earlier = (
+        closing_balances - {account.figures["balance_minutes"]} if is_known else {book.balance}
+    )
     if held and account.opening in earlier:
         return [amount for amount in amounts if not amount.is_balance]
     return list(amounts)
@@ -217,7 +229,9 @@ def _ask_about_book(account: Account, figures: BankAccount, book: Book) -> Quest
     name = redact(account.name)
     before = _hours(book.balance)
     own = _hours(figures["balance_minutes"])
-    zh = f"有的人已结转过余额，如{name}此前 {before} 小时，本表 {own} 小时。本表与此前的是什么关系？"
+    zh = (
+        f"有的人已结转过余额，如{name}此前 {before} 小时，本表 {own} 小时。本表与此前的是什么关系？"
+    )
     en = f"Some balances were carried over before: {name} had {before} h, and has {own} h here. "
     labels: Labels = {
         _LEAVE: _LEAVE_LABEL,
@@ -236,5 +250,8 @@ def _ask_about_debt(account: Account, minutes: int) -> Question:
     zh = f"有的人支出多于存入，如{name}多出 {debt} 小时，可能是表中缺少以前的存入。如何结转？"
     en = f"Some people spent more than they deposited, {name} by {debt} h. "
     en += "Earlier deposits may be missing. What should be carried over?"
-    labels = {_LEAVE: _LEAVE_LABEL, _DEBT: ("确实透支，余额记为负数", "The debt, as a negative balance")}
+    labels = {
+        _LEAVE: _LEAVE_LABEL,
+        _DEBT: ("确实透支，余额记为负数", "The debt, as a negative balance"),
+    }
     return ask_to_choose("negative balances", zh, en, labels)

@@ -19,12 +19,15 @@ TICK = "tick"
 TICKS = frozenset(("√", "✓", "✔", "☑", "✅", "是", "参加", "到", "○", "●", "y", "yes", "v"))
 BALANCE = re.compile(
     r"结转|转入|期初|承前|接上[页年]|往年|历年(?:累计|时)|[上去]年(?!度?同期)|以往|此前|原有|历史累计"
+    r"|上[月期]末?(?:结[余存]|余额)|[月年]初(?:结[余存]|余额)"
     r"|上[月期次]末?累计|\d\d年底?及?[以之]?前"
     r"|(?:brought|carried) ?(?:forward|over)|previous ?years?",
     re.I,
 )
 LABELLED_DAY = re.compile(r"(?:活动|服务)(?:日期|时间) ?: *(.+?)(?=[\s,;]+\D+:|$)")
 _ABSENT = frozenset(("×", "✗", "x", "否", "请假", "缺", "缺勤", "缺席", "未参加"))
+_SIGN = re.compile("^[-−–+] ?")
+_POINTS_UNIT = re.compile(" ?(?:积分|[个枚]?(?:时间|爱心)?币|点)$")
 _YEAR = re.compile(r"([0-9]{4})(?:\.0)? ?(?:年度?|年?全年)?")
 _CLOCK = re.compile(
     r"(早上?|[上中下]午|晚上?)? ?t?(\d\d?)(?::(\d\d)(?::\d\d(?:\.\d+)?)?"
@@ -112,6 +115,37 @@ class Moment(NamedTuple):
 
     def __str__(self) -> str:
         return f"{self.minute // 60}:{self.minute % 60:02}"
+
+
+class Figure(NamedTuple):
+    """A signed amount of a time bank. ``number`` is the bare numeral, for a column of points."""
+
+    minutes: int | None
+    """None if the cell holds no number."""
+    number: Decimal = Decimal(0)
+
+
+def parse_figure(text: str, _formats: Sequence[str] = ()) -> Figure:
+    """Read 2.5, +2.5, -90分钟 or 30积分. Never raises, as a doubtful balance holds up no hours."""
+    return _read_figure(text)
+
+
+@lru_cache(maxsize=4096)
+def _read_figure(text: str) -> Figure:
+    text = normalise_code(text)
+    sign = -1 if text.startswith(("-", "−", "–")) else 1
+    size = _POINTS_UNIT.sub("", _SIGN.sub("", text))
+    if (minutes := read_minutes(size)) is None:
+        return Figure(None)
+    numeral = re.match(r"[\d,.]*", size)
+    number = number_in(numeral[0]) if numeral else None
+    return Figure(sign * minutes, sign * (Decimal(minutes) / 60 if number is None else number))
+
+
+def parse_change(text: str, _formats: Sequence[str] = ()) -> Figure:
+    if (figure := parse_figure(text)).minutes is None:
+        raise CellUnreadable(zh="时长，如 2.5 或 -2", en="a duration such as 2.5 or -2")
+    return figure
 
 
 def duration_in(unit: str) -> Parse:

@@ -54,6 +54,11 @@ def _span_column(name: str, zh: str, en: str, parse: Parse, *also: str) -> Colum
     return replace(_repeated(name, zh, en, parse, *also), is_usually_single=True)
 
 
+def _bank_column(name: str, zh: str, en: str, *, repeats: bool = False) -> Column:
+    """Declare a figure of a time bank. reading/bank/finder.py finds it by its heading."""
+    return replace(_unlisted(name, zh, en, cells.parse_figure), unit=HOURS, repeats=repeats)
+
+
 COLUMNS = (
     _person_column(
         "number",
@@ -109,6 +114,7 @@ COLUMNS = (
         unless=(
             *("recognised", "minutes", "total", "credit", "honorary", "amounts", "end", "times"),
             *("service_counts", "service_length"),
+            *("change", "opening", "received", "spent", "spent_total", "served_total", "balance"),
         ),
         example="2.5",
         also=(
@@ -194,4 +200,13 @@ COLUMNS = (
     replace(_amount_column("subtotals", "小计（只核对）", "Subtotal (only checked)"), repeats=True),
     _repeated("amount_dates", "各次的日期", "Date of each service", cells.parse_when),
     _repeated("amount_titles", "各次的活动", "Activity of each service", text_up_to(200)),
+    replace(
+        _bank_column("change", "存入或支出", "Deposit or withdrawal"), parse=cells.parse_change
+    ),
+    _bank_column("opening", "期初余额", "Opening balance"),
+    _bank_column("received", "其他收入（不是服务）", "Other income (no service)", repeats=True),
+    _bank_column("spent", "支出时长", "Hours spent", repeats=True),
+    _bank_column("spent_total", "历年累计支出", "Hours spent in all years", repeats=True),
+    _bank_column("served_total", "历年累计存入", "Hours served in all years"),
+    _bank_column("balance", "余额", "Balance"),
 )

@@ -6,7 +6,7 @@ Each batch is a transaction, so a restarted worker continues where the last one 
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
 from typing import NamedTuple
 
@@ -28,7 +28,10 @@ from services.volunteers.earlier_hours.domain import (
     RowsOutsideLifetime,
     Status,
     VolunteerRows,
+    is_empty,
+    wallet_change,
 )
+from services.volunteers.earlier_hours.operations.bank_books import Book
 from services.volunteers.earlier_hours.operations.importer import HoursImporter
 from services.volunteers.earlier_hours.store import EarlierHours
 from shared.conditions import Unmet, lifetime_conditions
@@ -37,6 +40,7 @@ from shared.decisions import with_decision
 from shared.impacts.domain import ANY_IMPACT, MAX_NAMED, Consent, Impact, SeatImpact, order_seats
 from shared.imports import jobs
 from shared.imports.processing import run_next
+from shared.json_types import JsonDict
 from shared.parsing.identity_numbers import redact
 from shared.people.namesakes import Namesakes
 from shared.refusal import NotFound, Refusal
@@ -144,7 +148,12 @@ def _listed(numbers: Sequence[str]) -> str:
 
 
 def approve_import(
-    import_id: str, by: Identity, *, context: Context, time_credits: bool = False
+    import_id: str,
+    by: Identity,
+    *,
+    context: Context,
+    time_credits: bool = False,
+    without_balances: bool = False,
 ) -> HoursImport:
     """Approve all rows but the caller's own, or all of them if the caller decides alone.
 
@@ -163,6 +172,8 @@ def approve_import(
         reason=None,
         time_credits=time_credits,
     )
+    if without_balances:
+        decision["without_balances"] = True
     return _decide(import_id, decision, check, by, context)
 
 
@@ -230,6 +241,8 @@ def _measure_reversal(import_id: str, context: Context, session: ClientSession) 
             for row in group["rows"]
             if (holder_id, row["key"]) not in staying
         ]
+        if "bank" in group and not group["rows"]:
+            unordered.append(SeatImpact(None, group["bank"]["key"], holder_id, "voided"))
     seats = order_seats(unordered)
     most_affected = [volunteer_id for volunteer_id, _ in Impact(seats).people[:MAX_NAMED]]
     people = context.store.people.find_many(most_affected, "number", "name")
@@ -303,12 +316,25 @@ def _publish_batch(context: Context, session: ClientSession) -> None:
                 "rows": group["rows"],
                 "approved_by": group["approved_by"],
                 "decided_alone": group.get("decided_alone", False),
+                **_describe_bank(group),
             },
             at=context.clock(),
         )
         for group in groups
     }
     repository.save_step(record, groups, events, session)
+
+
+def _describe_bank(group: VolunteerRows) -> JsonDict:
+    """Return the event's fields for a time bank, whose balance stands in for earned credits."""
+    fields: JsonDict = {"time_credits": False} if group.get("is_banked") else {}
+    if carried := group.get("bank"):
+        fields["bank"] = {
+            "key": carried["key"],
+            "deposited_minutes": carried["deposited_minutes"],
+            "spent_minutes": carried["spent_minutes"],
+        }
+    return fields
 
 
 def _approve_batch(
@@ -327,6 +353,7 @@ def _approve_batch(
     records = repository.record_ids([group["volunteer_id"] for group in groups])
     imported = repository.stored_rows(records, key, session)
     people = repository.kept_profiles([*records], session)
+    _settle_balances(record, groups, records, repository, session)
     for group in groups:
         group["status"], group["approved_by"] = "approved", approver
         group["decided_alone"] = was_alone
@@ -342,9 +369,31 @@ def _approve_batch(
             record.setdefault("impossible_by_volunteer", {})[group["volunteer_id"]] = left_out
         credited = {row.key for row in stored if row.is_approved}
         record["repeated_minutes"] += _drop_rows(group, credited)
-        record["credited_people"] += bool(group["rows"])
+        record["credited_people"] += not is_empty(group)
         record["credited_minutes"] += _minutes(group)
     return groups
+
+
+def _settle_balances(
+    record: HoursImport,
+    groups: Sequence[VolunteerRows],
+    profile_ids: Mapping[str, Sequence[str]],
+    repository: EarlierHours,
+    session: ClientSession,
+) -> None:
+    """Work out each wallet's change again, as other imports were decided since the upload."""
+    submitted = {group["volunteer_id"]: group.pop("bank") for group in groups if "bank" in group}
+    if not submitted or record["decisions"][-1].get("without_balances"):
+        return
+    people = {key: profile_ids[key] for key in submitted if key in profile_ids}
+    earlier = repository.earlier_groups(people, record["_id"], session)
+    for group in (item for item in groups if item["volunteer_id"] in people):
+        asked = submitted[group["volunteer_id"]]
+        approved = [item for item in earlier[group["volunteer_id"]] if item.is_approved]
+        book = Book(asked["account"], record["source"], approved, is_separate=asked["is_separate"])
+        if carried := book.carry(record["_id"]):
+            group["bank"] = carried
+            record["carried_minutes"] = record.get("carried_minutes", 0) + wallet_change(carried)
 
 
 def _drop_rows(group: VolunteerRows, keys: set[str]) -> int:
@@ -364,6 +413,8 @@ def _reverse_batch(
         group["status"] = "reversed"
         record["credited_people"] -= 1
         record["credited_minutes"] -= _minutes(group)
+        if "bank" in group:
+            record["carried_minutes"] -= wallet_change(group["bank"])
     return groups
 
 

@@ -16,9 +16,16 @@ from services.volunteers.earlier_hours.domain import (
     DAY,
     PLAUSIBLE_HOURS,
     Amount,
+    CarriedAccount,
     EarlierRow,
     Summary,
     check_possible,
+)
+from services.volunteers.earlier_hours.operations.carrying import (
+    Balances,
+    account_of,
+    describe_figures,
+    leave_out_restated,
 )
 from services.volunteers.earlier_hours.operations.cells import BALANCE
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
@@ -86,8 +93,13 @@ class HoursImporter(Importer):
         """Build the amounts of a row that are not imported yet, or None to skip the row."""
         row, finder = rows[0], self._load_batch(job)
         self._preview.add_notes(row)
-        if not (amounts := read_amounts(row)) or not (person := finder.require(row)):
+        amounts = read_amounts(row)
+        account = account_of(row)
+        if not (amounts or account) or not (person := finder.require(row)):
             return None
+        if account:
+            outcome = self._balances.decide(account, row, person)
+            amounts = leave_out_restated(amounts, account, outcome.book)
         if person.volunteer_id not in self._histories:
             self._load_histories([person], job)
         history = self._histories[person.volunteer_id]
@@ -101,7 +113,15 @@ class HoursImporter(Importer):
         self._last = person.label, amounts
         source = row.values["source"] or job["source"]
         new = history.select_new(amounts, row, person.named_id, source)
-        if not new or is_exported:
+        new = [] if is_exported else new
+        final = self._balances.accept(account, row, person) if account else None
+        if final and final.warning:
+            self._preview.warn(final.warning, row)
+        if account and not (new or (final or outcome).carried):
+            if not amounts and (final or outcome).warning:
+                return None
+            account = None
+        if not (new or account):
             self._repeated.add(key := f"row {row.reference} {row.share.position}")
             return Entry([key], {})
         warnings = self._add_to_preview(new, person)
@@ -112,7 +132,10 @@ class HoursImporter(Importer):
         for kind in warnings:
             self._preview.warn(kind, row)
         stored, caption = [item.stored for item in new], plan_of(row).caption
-        record = {"volunteer_id": person.named_id, "rows": stored, "caption": caption}
+        record: Document = {"volunteer_id": person.named_id, "rows": stored, "caption": caption}
+        if account:
+            record["bank"] = final.carried if final else None
+            self._preview.add_banked(person.volunteer_id, final.carried if final else None)
         return Entry([], record | ({"person": person.planned} if person.planned else {}))
 
     def check(self, row: ParsedRow, job: Document) -> Iterator[Refusal]:
@@ -131,9 +154,14 @@ class HoursImporter(Importer):
             for period, _, minutes in parts:
                 years[period[:4]] += minutes
             parts = [(year, "", minutes) for year, minutes in sorted(years.items())]
+        account = account_of(rows[0])
+        zh_figures, en_figures = describe_figures(rows[0], account) if account else ([], [])
         zh, en = (
-            " · ".join([person, *(_describe(*part, undated, unit) for part in parts)])
-            for undated, unit in (("未注明日期", "小时"), ("no date", "h"))
+            " · ".join([person, *(_describe(*part, undated, unit) for part in parts), *figures])
+            for undated, unit, figures in (
+                ("未注明日期", "小时", zh_figures),
+                ("no date", "h", en_figures),
+            )
         )
         return zh, en
 
@@ -186,11 +214,15 @@ class HoursImporter(Importer):
         """Add the rows to the import, which awaits approval, and store its new people."""
         rows: dict[str, list[EarlierRow]] = {}
         captions: dict[str, set[str]] = {}
+        banked: dict[str, CarriedAccount | None] = {}
+        records = [record for record in records if record["rows"] or record.get("bank")]
         ids = self._add_people(records, job, session)
         for record in records:
             if key := ids.get(record["volunteer_id"], record["volunteer_id"]):
                 rows.setdefault(key, []).extend(record["rows"])
                 captions.setdefault(key, set()).add(record.get("caption", ""))
+                if "bank" in record:
+                    banked[key] = record["bank"] or banked.get(key)
         if not rows:
             return
         self._store.earlier_hours.submit(
@@ -213,6 +245,8 @@ class HoursImporter(Importer):
             captions,
             session,
         )
+        if banked:
+            self._store.earlier_hours.mark_banked(job["_id"], banked, session)
 
     def _add_people(
         self, records: Sequence[Document], job: Document, session: ClientSession
@@ -241,8 +275,12 @@ class HoursImporter(Importer):
         if self._finder is None:
             self._finder = PersonFinder(self._context, job)
             self._imports = EarlierImports(self._store.earlier_hours, job)
+            self._balances = Balances(self._store.earlier_hours, job)
         if self._batch:
-            self._load_histories(self._finder.look_up(self._batch), job)
+            people = self._finder.look_up(self._batch)
+            self._load_histories(people, job)
+            if any(plan_of(row).accounts for row in self._batch):
+                self._balances.load(people)
             references = [key for row in self._batch if (key := row.values.get("reference"))]
             self._ledger_owners = self._store.earlier_hours.known_ledger_entries(references)
             self._batch = ()

@@ -8,9 +8,12 @@ from services.volunteers.earlier_hours.domain import (
     PLAUSIBLE_HOURS,
     UNDATED,
     YEAR,
+    BankTotals,
+    CarriedAccount,
     EarlierRow,
     RowWarning,
     Summary,
+    wallet_change,
 )
 from services.volunteers.earlier_hours.operations.reading.plan import Note, plan_of
 from shared.imports.importer import ParsedRow
@@ -91,6 +94,47 @@ _WARNINGS = {
         "这些行的人将添加为资料不全的志愿者。即使时长被驳回，其资料也会保留。",
         "These people get incomplete profiles, which stay even if the hours are rejected.",
     ),
+    "figures_differ": (
+        "存入减去支出不等于表中的余额。服务时长照常导入，余额暂不结转；改正后再次上传即可结转。",
+        (
+            "The deposits less the spending are not the sheet's balance. The hours are imported, "
+            "but the balance is not. Correct it and upload the file again."
+        ),
+    ),
+    "balance_held": (
+        "此人有的行无法读取或未导入，余额暂不结转；改正后再次上传即可结转。",
+        (
+            "One of this person's rows cannot be read or is not imported, so the balance is not "
+            "carried over. Correct it and upload the file again."
+        ),
+    ),
+    "second_balance": (
+        "此人在本表中已有一个余额，这一个不结转。",
+        "The file already has a balance for this volunteer. This one is not carried over.",
+    ),
+    "balance_exists": (
+        "此人已结转过余额，与本表接不上。本表的余额暂不结转。",
+        "An earlier balance was carried over, which this file does not continue. It stays as it is.",
+    ),
+    "overspent": (
+        "支出多于存入，可能缺少以前的存入。余额暂不结转。",
+        "More was spent than deposited, so deposits may be missing. No balance is carried over.",
+    ),
+    "overdrawn": (
+        "余额为负数。此人补足后才能使用时间币。",
+        "The balance is negative. The volunteer can spend time credits once it is covered.",
+    ),
+    "unlisted_opening": (
+        "余额中含有本表之前存入的部分。余额全部结转，但那部分服务时长不在本表中，不会导入。",
+        (
+            "The balance includes deposits from before this file. All of it is carried over, but "
+            "those hours of service are not in the file and are not imported."
+        ),
+    ),
+    "points_left_out": (
+        "积分不是时长，不结转：{}。",
+        "Points are not hours, and are not carried over: {}.",
+    ),
     "year_unknown": (
         "月份或日期没有年份，这些时长将不注明日期。如知道年份，请为所有行填写“年份”。",
         (
@@ -115,6 +159,14 @@ class Preview:
         self._people: set[str] = set()
         self._years: Counter[str] = Counter()
         self._honorary = 0
+        self._banked: set[str] = set()
+        self._bank: BankTotals = {
+            "people": 0,
+            "served_minutes": 0,
+            "spent_minutes": 0,
+            "balance_minutes": 0,
+            "wallet_minutes": 0,
+        }
         self._counts: Counter[str] = Counter()
         self._listed: defaultdict[str, dict[str, list[int]]] = defaultdict(dict)
         self._subjects: defaultdict[str, dict[str, None]] = defaultdict(dict)
@@ -136,6 +188,17 @@ class Preview:
         self._years[(row["date"] or "")[:YEAR]] += row["minutes"]
         self._honorary += row["minutes"] if row["honorary"] else 0
 
+    def add_banked(self, volunteer_id: str, carried: CarriedAccount | None) -> None:
+        """Count somebody whose rows are a time bank's, and the balance if it is carried over."""
+        self._banked.add(volunteer_id)
+        if carried:
+            self._people.add(volunteer_id)
+            self._bank["people"] += 1
+            self._bank["served_minutes"] += carried["account"]["served_minutes"]
+            self._bank["spent_minutes"] += carried["account"]["spent_minutes"]
+            self._bank["balance_minutes"] += carried["account"]["balance_minutes"]
+            self._bank["wallet_minutes"] += wallet_change(carried)
+
     def warn(self, kind: str, row: ParsedRow) -> None:
         self._counts[kind] += 1
         if self._counts[kind] <= _MAX_LISTED_ROWS:
@@ -143,13 +206,18 @@ class Preview:
 
     def summary(self) -> Summary:
         years = sorted(self._years.items())
-        return {
+        summary: Summary = {
             "people": len(self._people),
             "minutes": self._years.total(),
             "honorary_minutes": self._honorary,
             "years": [{"year": year or None, "minutes": minutes} for year, minutes in years],
             "warnings": [self._warning(kind) for kind in _WARNINGS if self._counts[kind]],
         }
+        if banked := len(self._banked & self._people):
+            summary["banked_people"] = banked
+        if self._bank["people"]:
+            summary["bank"] = self._bank
+        return summary
 
     def _warning(self, kind: str) -> RowWarning:
         count, (zh, en), sheets = self._counts[kind], _WARNINGS[kind], self._listed[kind].items()

@@ -19,10 +19,16 @@ from services.volunteers.earlier_hours.operations.cells import (
     parse_time_ranges,
 )
 from services.volunteers.earlier_hours.operations.headings import read_heading
+from services.volunteers.earlier_hours.operations.reading.bank.figures import (
+    Figures,
+    find_unreadable,
+    read_figures,
+)
+from services.volunteers.earlier_hours.operations.reading.bank.model import FIELDS, Bank, EntryType
 from services.volunteers.earlier_hours.operations.reading.plan import Plan, Slot, plan_of
 from services.volunteers.earlier_hours.operations.reading.spans import Span, sum_spans
 from shared.imports.choices import Choices
-from shared.imports.columns import CellMissing
+from shared.imports.columns import CellMissing, CellUnreadable
 from shared.imports.dates import DayUnreadable
 from shared.imports.importer import ParsedRow, Part
 from shared.imports.periods import YearMissing
@@ -61,6 +67,16 @@ class AdjustmentUnclear(Invalid):
     en = "This row has several amounts that “{name}” could change. Edit that one and clear this."
 
 
+class NothingToCancel(Invalid):
+    zh = "这一行冲减服务时长，但此人前面没有相同时长的存入。请直接改正原来那一行，并跳过这一行。"
+    en = "This row cancels service, but no earlier row has these hours. Correct that row instead."
+
+
+class BankNeedsHeadings(Invalid):
+    zh = "支出和余额各列请写在对照文件的 headings 中，不能写在 fields 中。"
+    en = "Name the columns of spending and balances under a mapping's headings, not its fields."
+
+
 def read_amounts(row: ParsedRow) -> list[Amount]:
     """Return a row's non-zero amounts, with the corrections that follow from other rows."""
     plan = plan_of(row)
@@ -77,7 +93,13 @@ def read_amounts(row: ParsedRow) -> list[Amount]:
 
 def read_own_amounts(row: ParsedRow) -> list[Amount]:
     """Return a person's part of a row's amounts, zeros included. Raises Invalid."""
-    amounts, (position, people) = _read_cells(row), row.share
+    position, people = row.share
+    if bank := plan_of(row).bank:
+        amounts = _read_bank_cells(row, bank)
+    elif row.findings is None and any(name in row.present for name in FIELDS):
+        raise BankNeedsHeadings(field="hours")
+    else:
+        amounts = _read_cells(row)
     if people == 1 or row.answers.get(_sharing_key(row)) != _TOTAL:
         return amounts
     # The first people get the odd minutes, so that the parts add up to the total.
@@ -99,6 +121,33 @@ def _require_sharing(row: ParsedRow) -> None:
     }
     group = "几人一行的，都是每人的时长", "Where a row names several people, each served its hours"
     row.choose(SharingUnclear(field=total_column(row)), _sharing_key(row), (zh, en), labels, group)
+
+
+def _read_bank_cells(row: ParsedRow, bank: Bank) -> list[Amount]:
+    """Return the service in a row of a time bank. Spending is none, and never reduces it."""
+    if row.number in plan_of(row).unmatched_corrections:
+        raise NothingToCancel(field="change")
+    if not bank.counts_as_service or bank.entry_types.get(row.number) is EntryType.TOTAL:
+        return []
+    figures = read_figures(row, bank)
+    if bank.derives_service:
+        if field := find_unreadable(row):
+            raise CellUnreadable(field=field, zh="小时数，如 2.5", en="hours, such as 2.5")
+        spent = figures.spent if figures.spent_total is None else figures.spent_total
+        return [Amount("total", "", max((figures.balance or 0) + spent, 0))]
+    served = [_amount("change", read_when(row), figures.served, row)] if figures.served else []
+    try:
+        served += _read_cells(row) if bank.has_service_columns else []
+    except HoursMissing:
+        if figures == Figures() and bank.is_carried and not bank.is_passbook:
+            raise
+    brought = Amount("opening", "", figures.opening or 0, bank.opening_title, is_balance=True)
+    if figures.served_total is not None and figures.served_total >= _sum(served):
+        earlier = figures.served_total - _sum(served)
+        brought = Amount("served_total", "", earlier, "此前累计", is_balance=True)
+    elif bank.has_own_deposits or (bank.points_per_hour and bank.has_service_columns):
+        return served  # the opening balance is in the wallet's measure
+    return [brought, *served] if brought.minutes > 0 else served
 
 
 def _read_cells(row: ParsedRow) -> list[Amount]:

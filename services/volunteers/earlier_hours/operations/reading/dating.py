@@ -44,6 +44,7 @@ _TIME_HEADING = re.compile(r"(?:志愿)?(?:服务|活动|参加|参与)?(?:起�
 _CLERICAL = re.compile(
     "[填制]表|[填上申]报|发放|领[取款]|审|登记|录入|提交|打印|导出|更新|统计|截[至止]|[发颁]证|结算|最[近后]|首次"
 )
+_LAST_PERIOD = re.compile("上[月年期]|去年|[期月年]初")
 _OCCASION = re.compile("星级|表彰|优秀|申报|评选|推荐|花名册|注册")
 
 
@@ -139,7 +140,9 @@ def settle_captions(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
     }
     has_own_years = years and 0 not in years and (all(texts) or years != stated_years)
     if plan.slots and all(s.when.year or s.when.is_undated for s in plan.slots.values()):
-        has_own_years = has_own_years or not any(map(layout.headings_of, ("hours", "minutes")))
+        # Beside 上月累计, the rest of a total is the hours of the title's period.
+        has_rest = all(_LAST_PERIOD.search(slot.when.label) for slot in plan.slots.values())
+        has_own_years = has_own_years or not (has_rest or layout.headings_of("hours", "minutes"))
     if has_own_years and "year" not in chosen:
         propose_own_years(layout, layout.headings_of("date"))
         layout.stated.pop("year", None)

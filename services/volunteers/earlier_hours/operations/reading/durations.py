@@ -19,6 +19,7 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     holds_amounts,
     is_in_minutes,
     label,
+    people_in_rows,
     unchosen,
 )
 from shared.imports.layout import Layout
@@ -114,7 +115,7 @@ def _find_running_total(layout: Layout, meanings: Meanings) -> None:
         return
     columns = [*known, *(item for item in unused if holds_amounts(layout, item))][:8]
     values = {item: column_minutes(layout, item) for item in columns}
-    people = _people(layout)
+    people = people_in_rows(layout)
     for running in columns:
         for own in (item for item in columns if item != running and {item, running} & {*known}):
             if _is_running(people, values[own], values[running]):
@@ -122,15 +123,6 @@ def _find_running_total(layout: Layout, meanings: Meanings) -> None:
                 if layout.fields.get(own.name) in (None, "total"):
                     layout.assign(own, "hours")
                 return
-
-
-def _people(layout: Layout) -> list[str]:
-    """Return the name in each row, or in the row above where it is blank."""
-    headings = layout.headings_of("name") or layout.headings_of("number")
-    people = [""]
-    for text in layout.texts(headings[0]) if headings else [""] * len(layout.data):
-        people.append(people[-1] if text in ("", "同上", "〃") else text)
-    return people[1:]
 
 
 def _is_running(

@@ -47,6 +47,9 @@ _KINDS = ("信用", "荣誉")
 MONEY = re.compile(
     r"(?:[金费款补贴奖价]|满意度?|考[核评]|成绩|标准|[实应]发|报酬|奖励|误餐)(?:[(（]\w[)）])?$"
 )
+_SCORE = re.compile(
+    r"(?:折[算合]|绩效|系数|权重|量化|评[级定比]|[总均加扣减打折计核评效]分|[算合]值)(?:[(（]\w{1,2}[)）])?$"
+)
 _ORDINAL = re.compile("[一二三四五六七八九十]")  # a weekday, a grade or a group
 _CLAIMED, _APPROVED = (
     re.compile("[申自上填]报|申请"),
@@ -162,8 +165,7 @@ class GridFinder:
             rivals = len(layout.headings_of(field)) > 1 and len(heading.parts) > 1
             is_divided = is_grouped or (rivals and bool(meaning.title or meaning.number))
             return field in DURATION_FIELDS and is_divided
-        is_offered = layout.is_on_page and DEDUCTED.search(heading.name)
-        if is_offered or not heading.parts or heading.name in CONSENT_HEADINGS:
+        if DEDUCTED.search(heading.name) or not heading.parts or heading.name in CONSENT_HEADINGS:
             return False
         if meaning.is_other or is_serial_heading(heading.name) or NOT_SERVED.search(heading.name):
             return False
@@ -263,11 +265,13 @@ class GridFinder:
         money = [item for item in columns if MONEY.search(item.name)]
         is_said = self._says_hours and not (self._says_other or periods or money or has_spans)
         dated = periods if self._says_hours or not self._says_other else []
+        scores = [item for item in columns if _SCORE.search(item.name)]
         sure = [h for h in columns if is_said or h in dated or self.meanings[h].is_time]
+        sure = [item for item in sure if item not in scores or self.meanings[item].is_time]
         doubtful = [item for item in columns if item not in sure and filled(layout, item)]
         clocks = sum(holds(layout, item, _is_time_of_day) for item in layout.headings)
         is_timed = layout.is_on_page and clocks > 1 and not (sure or has_spans)
-        if is_timed or ((sure or has_spans) and set(doubtful) <= set(money)):
+        if is_timed or ((sure or has_spans) and set(doubtful) <= {*money, *scores}):
             layout.offers += (tick_column(layout, h, "amounts", is_on=False) for h in doubtful)
         elif doubtful:
             self._ask_if_hours(doubtful, (), is_likely=self._says_hours and not (sure or has_spans))
@@ -334,7 +338,7 @@ class GridFinder:
     def _may_be_hours(self, heading: Heading) -> bool:
         """Doubt money, and one number for everybody."""
         is_varied = len(set(self._layout.texts(heading))) > 1 or len(self._layout.data) == 1
-        return is_varied and not MONEY.search(heading.name)
+        return is_varied and not (MONEY.search(heading.name) or _SCORE.search(heading.name))
 
     def _ask_if_hours(
         self, columns: Sequence[Heading], totals: Sequence[Heading], *, is_likely: bool = False
@@ -366,7 +370,8 @@ class GridFinder:
             layout = self._layout
             first, second = sorted(columns, key=lambda item: not _APPROVED.search(item.label))
             is_checked = _APPROVED.search(first.label) and _CLAIMED.search(second.label)
-            if is_checked or (layout.is_on_page and is_twin(layout, first, second)):
+            may_restate = layout.is_on_page or _APPROVED.search(first.label)
+            if is_checked or (may_restate and is_twin(layout, first, second)):
                 by_measure = {item.name: [item] for item in (first, second)}
         if len(by_measure) < 2:
             return False

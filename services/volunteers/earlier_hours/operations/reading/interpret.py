@@ -7,6 +7,13 @@ from services.volunteers.earlier_hours.operations.cells import BALANCE
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
 from services.volunteers.earlier_hours.operations.reading import balances, dating, naming, summaries
 from services.volunteers.earlier_hours.operations.reading.adjustments import offer_adjustments
+from services.volunteers.earlier_hours.operations.reading.bank.accounts import open_accounts
+from services.volunteers.earlier_hours.operations.reading.bank.finder import (
+    BankFinder,
+    name_holders,
+    needs_hours,
+    settle_service,
+)
 from services.volunteers.earlier_hours.operations.reading.durations import settle_durations
 from services.volunteers.earlier_hours.operations.reading.grid import GridFinder
 from services.volunteers.earlier_hours.operations.reading.newer_headings import (
@@ -55,6 +62,7 @@ _TIME_RANGE = re.compile(r"\d[:：]\d\d ?[-–—~～至] ?\d\d?[:：]\d")
 def interpret(layouts: Sequence[Layout]) -> None:
     layouts = settle_records_export(layouts)
     naming.name_people(layouts)
+    name_holders(layouts)
     propose_name(layouts, COLUMNS)
     tables = [layout for layout in layouts if naming.has_person(layout)]
     for layout in () if tables else layouts:
@@ -80,14 +88,18 @@ def _prepare_nameless(layout: Layout, *, is_alone: bool) -> None:
 
 def _interpret_table(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
     settle_newer_headings(layout, plan)
+    BankFinder(layout, plan, is_alone=is_alone).run()
     dating.assign_date_columns(layout, plan)
     grid = GridFinder(layout, plan)
-    grid.run()
+    if not layout.headings_of("change"):
+        grid.run()
     settle_durations(layout, plan, grid.meanings)
     if _has_times_in_dates(layout):
         layout.stated["times"] = [Statement("", "")]  # so that no column of hours is required
-    elif layout.data and not layout.questions:
+    elif layout.data and not layout.questions and needs_hours(layout, plan.bank):
         SourceFinder(layout, plan, grid.meanings).run()
+    if plan.bank:
+        settle_service(layout, plan, plan.bank, is_alone=is_alone)
     if layout.problem and not is_alone:
         return
     plan.headings = {field: name for name, field in layout.fields.items()}
@@ -164,13 +176,15 @@ def _relate_rows(workbook: Workbook) -> None:
         balances.net_balances(workbook)
     if any(layout.headings_of("running") for layout in layouts):
         balances.check_running_totals(workbook)
+    if any(layout.findings.bank for layout in layouts):
+        open_accounts(layouts)
 
 
 def _has_balances(layout: Layout) -> bool:
     columns = layout.headings_of("date", "year", "month", "title")
     texts = {text for heading in columns for text in layout.texts(heading)}
     labels = (slot.when.label for slot in layout.findings.slots.values())
-    return any(map(BALANCE.search, (*labels, *texts)))
+    return bool(layout.findings.bank) or any(map(BALANCE.search, (*labels, *texts)))
 
 
 def _hash_captions(layout: Layout) -> str:

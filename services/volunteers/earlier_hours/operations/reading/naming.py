@@ -25,7 +25,7 @@ _NOT_A_NAME = re.compile(
 )
 _LABELLED = {
     "name": re.compile(
-        rf"(?:姓 *名|志愿者|name) ?: ?({_NAME}|[a-z]+(?: [a-z]+)*(?! ?:))(?!\w)", re.I
+        rf"(?:姓 *名|志愿者|户 *名|储户|name) ?: ?({_NAME}|[a-z]+(?: [a-z]+)*(?! ?:))(?!\w)", re.I
     ),
     "phone": re.compile(r"(?:手机|电话)(?:号码?)? ?: ?(1\d{10})"),
     "number": re.compile(r"志愿者编号 ?: ?([a-z\d-]+)", re.I),

@@ -6,6 +6,7 @@ from typing import NamedTuple, Protocol
 
 from services.volunteers.earlier_hours.domain import Amount
 from services.volunteers.earlier_hours.operations.cells import UNKNOWN, When
+from services.volunteers.earlier_hours.operations.reading.bank.model import Account, Bank, RowKey
 from shared.imports.importer import ParsedRow
 from shared.imports.questions import Question
 
@@ -87,6 +88,11 @@ class Plan:
     is_per_person: bool = False
     """True if the heading says that each of the people in a row served its hours."""
     workbook: FileAmounts | None = None
+    bank: Bank | None = None
+    """Set if the table states spending or balances."""
+    accounts: dict[RowKey, Account] = field(default_factory=dict)
+    unmatched_corrections: set[int] = field(default_factory=set)
+    """The rows of a passbook that cancel service which it does not list."""
 
 
 def plan_of(row: ParsedRow) -> Plan:

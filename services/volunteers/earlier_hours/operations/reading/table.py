@@ -36,6 +36,15 @@ def filled(layout: Layout, heading: Heading) -> list[str]:
     return [text for text in layout.texts(heading) if has_text(text)]
 
 
+def people_in_rows(layout: Layout) -> list[str]:
+    """Return the name in each row, or in the row above where it is blank."""
+    headings = layout.headings_of("name") or layout.headings_of("number")
+    people = [""]
+    for text in layout.texts(headings[0]) if headings else [""] * len(layout.data):
+        people.append(people[-1] if text in ("", "同上", "〃") else text)
+    return people[1:]
+
+
 def label(headings: Sequence[Heading]) -> str:
     """Name some columns in a question or warning."""
     names = [mask_long_numbers(" ".join(item.parts) or item.name)[:30] for item in headings[:4]]

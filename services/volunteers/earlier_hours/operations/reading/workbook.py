@@ -15,7 +15,7 @@ from shared.imports.layout import Layout
 from shared.refusal import Invalid
 from shared.storage.names import normalise_name
 
-_DETAILS = ("number", "identity_number", "phone", "organisation")
+DETAILS = ("number", "identity_number", "phone", "organisation")
 
 
 class Service(NamedTuple):
@@ -47,7 +47,7 @@ class Service(NamedTuple):
         return sum(amount.minutes for amount in self.amounts if not amount.is_balance)
 
 
-def _person_key(row: ParsedRow) -> str:
+def person_key(row: ParsedRow) -> str:
     return normalise_name(row.values["name"] or row.values["number"] or "")
 
 
@@ -77,7 +77,7 @@ class Workbook:
         """Group the rows by name, and by the numbers, phones or villages that a name always has."""
         people: dict[tuple[str, ...], list[Service]] = defaultdict(list)
         for name, services in self._group_by_name().items():
-            given = [at for at in range(len(_DETAILS)) if all(s.details[at] for s in services)]
+            given = [at for at in range(len(DETAILS)) if all(s.details[at] for s in services)]
             tables: dict[int, set[str]] = defaultdict(set)
             for service in services if given else ():
                 tables[id(service.layout)].add(service.details[given[0]])
@@ -94,12 +94,12 @@ class Workbook:
 
     def amounts_of(self, row: ParsedRow) -> list[Amount]:
         """List the non-zero amounts of all rows with this row's name."""
-        services = self._by_name.get(_person_key(row), ())
+        services = self._by_name.get(person_key(row), ())
         return [amount for service in services for amount in service.amounts if amount.minutes]
 
     def first_period(self, row: ParsedRow) -> str:
         """Return the earliest period in which the file lists this row's name, or ""."""
-        periods = (service.period for service in self._by_name.get(_person_key(row), ()))
+        periods = (service.period for service in self._by_name.get(person_key(row), ()))
         return min(filter(None, periods), default="")
 
 
@@ -110,14 +110,15 @@ def _read_services(layout: Layout) -> Iterator[Service]:
             period = amounts.read_when(row).period
             is_blank = row.values[column] is None and column in row.present and not row.parts
             is_blank = is_blank and not any(map(row.values.get, ("minutes", "credit", "honorary")))
+            is_blank = is_blank and (not layout.findings.bank or column in row.inherited)
             own = None if is_blank else amounts.read_own_amounts(row)
         except Invalid:
             continue  # the row is refused when it is read for good
         yield Service(
             layout,
             row.number,
-            _person_key(row),
-            tuple(row.values[name] or "" for name in _DETAILS),
+            person_key(row),
+            tuple(row.values[name] or "" for name in DETAILS),
             min((item.period for item in own or () if not item.is_balance), default=period),
             row.values["title"] or "",
             own,

@@ -135,8 +135,9 @@ def _open_account(rows: list[_Row], *, uses_all: bool) -> None:
     ordered = _in_order(rows)
     is_whole = _cancel_corrections(ordered)
     if is_whole and all(row.is_readable for row in rows):
-        results = [_reconcile(reading) for reading in _list_readings(ordered, uses_all=uses_all)]
-        result = next((item for item in results if item.stated_balance is None), results[0])
+        results = map(_reconcile, _list_readings(ordered, uses_all=uses_all))
+        if (result := next(results)).stated_balance is not None:
+            result = next((item for item in results if item.stated_balance is None), result)
         served = sum(amount.minutes for row in imported for amount in row.amounts)
         if not (served or result.tally.lines or result.balance or result.stated_balance):
             return
@@ -185,18 +186,18 @@ def _list_readings(rows: Sequence[_Row], *, uses_all: bool) -> Iterator[Sequence
     summaries = [
         row
         for row in rows
-        if row.bank and not (row.bank.is_passbook or row.bank.is_periodic)
+        if row.bank and (row.layout.problem or not (row.bank.is_passbook or row.bank.is_periodic))
         if row.figures.balance is not None or (row.bank.has_inflow and row.bank.has_outflow)
     ]
     details = [row for row in rows if not row.layout.problem]
     own = details if uses_all else [row for row in details if row.bank]
     if summaries:
         yield summaries
+    else:
+        yield own or rows
     for reading in (own, own[::-1], sorted(own, key=lambda row: row.period), details):
-        if reading and (not summaries or any(row.figures.balance is not None for row in reading)):
+        if any(row.figures.balance is not None for row in reading):
             yield reading
-    if not (summaries or own):
-        yield [row for row in rows if row.bank]
 
 
 def _add_up(rows: Sequence[_Row]) -> _Tally:

@@ -26,7 +26,9 @@ _DEPOSIT = re.compile(rf"(?:志愿)?(?:服务|{DEPOSITING})+|[入增加+]|credit
 _OUTFLOW = re.compile(rf"(?:{SPENDING}|{OTHER_OUTFLOW})+|[出减]")
 _SPENDING = re.compile(rf"(?:{SPENDING})|(?:兑换|支取|换购).+|.+(?:兑换|支取|支出)")
 _MAYBE_SPENDING = re.compile(rf"(?:{SPENDING}|捐赠|转[出赠给]|使用|领取|[兑换]).+|.+(?:消费|抵扣)")
-_SERVICE = re.compile("值[班守]|活动|志愿|协助|维权|宣[传讲]|培训|指导|工作|引导|现场|整理|分发|搬运")
+_SERVICE = re.compile(
+    "值[班守]|活动|志愿|协助|维权|宣[传讲]|培训|指导|工作|引导|现场|整理|分发|搬运"
+)
 _FIXED_TYPES = {
     EntryType.TOTAL: re.compile("过次页|结?转下[页月年期]|本[月年页](?:[合小累]计|结余)"),
     EntryType.OPENING: re.compile(
@@ -36,7 +38,9 @@ _FIXED_TYPES = {
     EntryType.REFUND: re.compile(
         "退[回还单货].*|.*退[回还单货]|(?:取消|撤销)(?:兑换|支取).*|兑换(?:取消|撤销)|refund"
     ),
-    EntryType.CORRECTION: re.compile(".*(?:冲[正销减红]|红冲|更正|撤销|作废|误[记录登]|多记|录错).*"),
+    EntryType.CORRECTION: re.compile(
+        ".*(?:冲[正销减红]|红冲|更正|撤销|作废|误[记录登]|多记|录错).*"
+    ),
     EntryType.RECEIVED: re.compile(
         f"(?:{RECEIVING})+|.+(?:转入|获赠|奖励)|(?:开户|注册|新人|生日|系统)赠送"
     ),
@@ -71,6 +75,9 @@ class Passbook:
         self._texts = _filled_down(layout, columns[0]) if columns else [""] * len(layout.data)
         self._remarks = _filled_down(layout, remarks[0]) if remarks else self._texts
         self._names_deposits = any(map(_DEPOSIT.fullmatch, set(self._texts)))
+        self._lists_only_types = self._names_deposits and not any(
+            item in described for item in columns[:1]
+        )
         self._is_signed = any(amount < 0 for amount in self._amounts if amount)
 
     @property
@@ -114,7 +121,7 @@ class Passbook:
         return len(directions), sum(map(int.__eq__, expected, directions.values()))
 
     def read_types(
-        self, balance: Heading | None, *, has_spent_column: bool
+        self, balance: Heading | None, *, has_spent_column: bool, asks: bool = True
     ) -> dict[int, EntryType]:
         """Return the type of each row that is no service, by number. Ask about unclear words."""
         directions = self.directions(balance) if balance and not has_spent_column else {}
@@ -130,7 +137,7 @@ class Passbook:
                     unclear[text] = None
             if entry_type is not EntryType.SERVED:
                 types[line.number] = entry_type
-        for text in [*unclear][:_MAX_ASKED]:
+        for text in [*unclear][:_MAX_ASKED] if asks else ():
             self._ask(text)
         return types
 
@@ -157,7 +164,7 @@ class Passbook:
             return EntryType.SPENT if is_sure else EntryType.UNKNOWN
         if is_inflow or _DEPOSIT.fullmatch(text) or _SERVICE.search(text):
             return EntryType.SERVED
-        is_odd = self.type_column and self._names_deposits and "服务" not in text
+        is_odd = self._lists_only_types and "服务" not in text
         return EntryType.UNKNOWN if is_odd or _MAYBE_SPENDING.fullmatch(text) else EntryType.SERVED
 
     def _ask(self, text: str) -> None:

@@ -82,7 +82,7 @@ class BankFinder:
         if not self._is_bank(passbook):
             return
         self._plan.bank = self._bank
-        self._assign_details()
+        self._assign_details(passbook.type_column if passbook else None)
         if self._wallet_is_in_points(passbook) and not self._settle_points():
             return
         self._assign_outflows()
@@ -172,18 +172,24 @@ class BankFinder:
     def _lists_spending(self) -> bool:
         """Check for a 兑换记录, whose 时长 was spent. Its 服务时长 would still be service."""
         amount = self._amount_column()
-        if not amount or self._with(Role.SPENT, Role.DEPOSIT) or re.search("服务|志愿", amount.label):
+        if (
+            not amount
+            or self._with(Role.SPENT, Role.DEPOSIT)
+            or re.search("服务|志愿", amount.label)
+        ):
             return False
         captions = [self._layout.sheet_name, *self._layout.titles]
         is_listed = any(map(_SPENDING_CAPTION.search, captions))
         return is_listed and not _SERVICE_CAPTION.search(self._captions)
 
-    def _assign_details(self) -> None:
+    def _assign_details(self, type_column: Heading | None) -> None:
         """Find the date and the description of a passbook's lines, and note what the table is."""
         layout = self._layout
         if not layout.headings_of("date"):
             days = (item for item in unchosen(layout) if _DAY_HEADING.fullmatch(item.name))
-            if not any(meaning.is_cumulative for meaning in self._meanings.values()) or _repeats(layout):
+            if not any(meaning.is_cumulative for meaning in self._meanings.values()) or _repeats(
+                layout
+            ):
                 for heading in [item for item in days if not _holds_figures(layout, item)][:1]:
                     self._assign(heading, "date")
         is_dated = bool(layout.headings_of("date", "year", "month", "day", "quarter"))
@@ -193,7 +199,7 @@ class BankFinder:
         self._bank.is_periodic = self._bank.is_passbook or is_periodic
         if self._bank.is_passbook and not layout.headings_of("title"):
             described = (item for item in unchosen(layout) if DESCRIPTION.fullmatch(item.name))
-            for heading in [*described][:1]:
+            for heading in [item for item in described if item != type_column][:1]:
                 layout.assign(heading, "title")
                 self._plan.has_new_titles = True
 
@@ -205,7 +211,7 @@ class BankFinder:
         in_points = [item for item in self._meanings if self._is_points(item)]
         is_titled = POINTS.search(self._captions.replace("时间币", ""))
         is_coin = all("时间币" in item.label for item in in_points if item in wallet)
-        if is_coin and self._adds_up() and not (is_titled and in_points and len(wallet) < 2):
+        if is_coin and self._adds_up():
             for heading in (item for item in in_points if item not in wallet):
                 del self._meanings[heading]
             return False
@@ -284,7 +290,11 @@ class BankFinder:
         layout = self._layout
         balances = self._with(Role.BALANCE)
         moving = [*self._with(*_INFLOWS), *layout.headings_of("spent")]
-        if len(balances) > 1 and not self._with(Role.OPENING) and self._meanings[balances[0]].is_dated:
+        if (
+            len(balances) > 1
+            and not self._with(Role.OPENING)
+            and self._meanings[balances[0]].is_dated
+        ):
             if all(balances[0].position < item.position for item in moving):
                 self._assign(balances.pop(0), "opening")
         for heading in balances:
@@ -333,17 +343,31 @@ class BankFinder:
                 bank.entry_types = passbook.read_types(balance, has_spent_column=has_column)
                 bank.is_passbook = bank.is_passbook or bool(bank.entry_types)
             layout.covered.update(item.name for item in filter(None, [passbook.type_column]))
-            if bank.entry_types or bank.points_per_hour or not bank.is_carried:
+            is_bare = self._meanings.get(amount) and self._meanings[amount].role is Role.CHANGE
+            if (
+                bank.entry_types
+                or bank.points_per_hour
+                or not bank.is_carried
+                or (is_bare and not has_column)
+            ):
                 self._assign(amount, "change")
+        is_in_points = bool(bank.points_per_hour) or not bank.is_carried
         for heading in (item for item in self._with(Role.DEPOSIT) if self._meanings[item].is_dated):
-            self._assign(heading, "amounts")
-        undated = [h for h in self._with(Role.PLAIN, Role.DEPOSIT) if not self._meanings[h].is_dated]
+            self._assign(heading, "received" if is_in_points else "amounts")
+        undated = [
+            h for h in self._with(Role.PLAIN, Role.DEPOSIT) if not self._meanings[h].is_dated
+        ]
         own, totals = self._split(undated)
-        if not bank.is_carried or (bank.points_per_hour and undated):
+        if is_in_points:
             for heading in totals:
-                self._assign(heading, "" if layout.headings_of("change") else "change")
+                self._assign(heading, "" if layout.headings_of("change", "received") else "change")
             return
         self._assign_served(own, totals)
+        changes = [item for item in self._with(Role.CHANGE) if self._is_time(item)]
+        if len(changes) == 1 and not (own or totals or layout.headings_of("change")):
+            self._assign(changes[0], "change")
+        elif changes and not (bank.has_own_deposits or layout.headings_of("change", "spent")):
+            self._assign_own_deposits(changes)
 
     def _assign_served(self, own: list[Heading], totals: list[Heading]) -> None:
         """Name the hours of the period, and those of all time. A grid is left to its own rules."""
@@ -394,6 +418,18 @@ class BankFinder:
             self._assign(heading, "opening")
 
 
+def needs_hours(layout: Layout, bank: Bank | None) -> bool:
+    """Check whether a table's hours are to be looked for. A list of balances may have none."""
+    if bank is None or layout.headings_of(*_SERVED_FIELDS):
+        return True
+    if layout.headings_of("change"):
+        return False
+    clocks = sum(
+        holds(layout, item, cells.is_clock_time) for item in layout.headings_of("", "start")
+    )
+    return clocks > 1 or any(holds(layout, h, cells.is_time_range) for h in layout.headings_of(""))
+
+
 def settle_service(layout: Layout, plan: Plan, bank: Bank, *, is_alone: bool) -> None:
     """Note which figures the table has, once its hours are found, and derive missing hours."""
     plan.slots |= {
@@ -401,9 +437,15 @@ def settle_service(layout: Layout, plan: Plan, bank: Bank, *, is_alone: bool) ->
         for name, slot in plan.slots.items()
         if _TYPE_WORDS.fullmatch(slot.title)
     }
-    has_service = bool(layout.headings_of(*_SERVED_FIELDS, "change")) or "times" in layout.stated
+    bank.has_service_columns = bool(layout.headings_of(*_SERVED_FIELDS)) or any(
+        name in layout.stated for name in ("times", "service_length")
+    )
     types = set(bank.entry_types.values())
-    bank.has_inflow = has_service or bool(layout.headings_of("opening", "received"))
+    inflows = layout.headings_of("change", "opening", "received", "served_total")
+    bank.has_inflow = bank.has_service_columns or bool(inflows)
+    texts = (text for item in layout.headings_of("spent") for text in filled(layout, item))
+    signs = [minutes < 0 for text in texts if (minutes := cells.parse_figure(text).minutes)]
+    bank.writes_spending_negative = 2 * sum(signs) > len(signs)
     bank.has_outflow = bool(layout.headings_of("spent", "spent_total")) or EntryType.SPENT in types
     if layout.headings_of("total") and not (bank.is_periodic or plan.slots):
         plan.is_cumulative |= "总" in layout.headings_of("total")[0].label
@@ -433,7 +475,11 @@ def _propose_wallet_only(layout: Layout) -> None:
 def _holds_figures(layout: Layout, heading: Heading) -> bool:
     def is_figure(text: str) -> bool:
         is_code = text.isdecimal() and len(text) > 5
-        return not is_code and looks_like_duration(text) and cells.parse_figure(text).minutes is not None
+        return (
+            not is_code
+            and looks_like_duration(text)
+            and cells.parse_figure(text).minutes is not None
+        )
 
     if heading.name.endswith(("时间", "日期")) and not filled(layout, heading):
         return False
@@ -443,9 +489,15 @@ def _holds_figures(layout: Layout, heading: Heading) -> bool:
 def _repeats(layout: Layout) -> bool:
     """Check that people have several rows, which a few namesakes would not explain."""
     people = people_in_rows(layout)
-    return len(people) > 2 and 3 * len(set(people)) <= 2 * len(people) and len(set(people)) < len(people) - 1
+    return (
+        len(people) > 2
+        and 3 * len(set(people)) <= 2 * len(people)
+        and len(set(people)) < len(people) - 1
+    )
 
 
 def _are_equal(first: Sequence[int], second: Sequence[int]) -> bool:
-    agree = [abs(own - other) <= _TOLERANCE for own, other in zip(first, second, strict=True) if own]
+    agree = [
+        abs(own - other) <= _TOLERANCE for own, other in zip(first, second, strict=True) if own
+    ]
     return 2 * sum(agree) > len(agree)

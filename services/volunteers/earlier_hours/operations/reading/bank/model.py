@@ -39,6 +39,9 @@ class Bank:
     """False if nothing in the table says how long anybody served."""
     derives_service: bool = False
     """True if the hours served are the balance plus what was spent."""
+    has_service_columns: bool = False
+    """True if it has columns of hours that are read as in any other table."""
+    writes_spending_negative: bool = False
     has_inflow: bool = True
     has_outflow: bool = True
     is_passbook: bool = False
