@@ -172,10 +172,13 @@ def _describe_carried(record: HoursImport) -> list[str]:
     if not (carried := record.get("carried_minutes")):
         return []
     length = minutes(carried)
-    zh = f"收回结转的时间币{length}，表中的支出一并撤销。此后已花掉的人，余额将为负数，补足后才能再用。"
+    zh = (
+        f"收回结转的时间币{length}，表中的支出一并撤销。"
+        "此后已花掉的人，余额将为负数，补足后才能再用。"
+    )
     en = (
-        f"Time credits to be taken back: {length}. The file's spending is reversed too. Anybody who "
-        "has spent them since will have a negative balance until it is covered."
+        f"Time credits to be taken back: {length}. The file's spending is reversed too. Anybody "
+        "who has spent them since will have a negative balance until it is covered."
     )
     return [t(zh, en)]
 

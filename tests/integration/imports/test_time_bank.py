@@ -13,7 +13,7 @@ from services.hours.time_credits.operations import post_time_credits
 from services.hours.time_credits.views import wallet_statement
 from tests.integration.imports import test_import_hours as earlier
 from tests.integration.imports.lists import counts
-from tests.integration.imports.test_import_hours import LI, SHEN
+from tests.integration.imports.test_import_hours import LI, SHEN, browse
 
 hours_database = earlier.hours_database
 service = earlier.service
@@ -61,6 +61,10 @@ def test_the_balance_opens_the_wallet_and_a_reversal_takes_it_back_after_spendin
     job = services.upload(TABLE)
     figures = {"served_minutes": 6_300, "spent_minutes": 2_100, "balance_minutes": 4_200}
     assert job["summary"]["bank"] == {"people": 2, "wallet_minutes": 4_200, **figures}
+    approver = browse(services.imports.client.application, services.coordinator())
+    page = approver.get(f"/office/people/import-hours/records/{job['id']}")
+    assert "服务 105小时 · 已支出 35小时 · 余额 70小时" in page.text
+    assert "同时发放时间币" not in page.text
     approve(services, job, time_credits=True)
     assert services.balances() == [6_000, 300]
     assert wallets(services) == [(70, 30), (0, 5)]
@@ -72,6 +76,8 @@ def test_the_balance_opens_the_wallet_and_a_reversal_takes_it_back_after_spendin
     context.store.transaction(
         lambda session: post_time_credits([gift], store=context.store, session=session, at=clock())
     )
+    assert "收回结转的时间币70小时" in approver.get(f"{page.request.path}/reverse").text
+    assert counts(services.upload(page.click("下载全部明细").body))[:2] == ("done", 0)
     assert services.apply(job, "reverse")["carried_minutes"] == 0
     assert services.balances() == [0, 0]
     assert wallets(services) == [(-10, 10), (0, 0)]

@@ -92,9 +92,9 @@ def _lay_out(county, rows, *, is_grid):
     return [("志愿服务时长统计表",), ("志愿者编号", *dates, "次数", "合计"), *lines]
 
 
-def _submit(county, actor, organisation, rows, *, has_preview=False):
+def submit(county, actor, organisation, rows, *, has_preview=False, table=None):
     """Upload pairs of a person's label and a row. Return the import, if anything was new."""
-    table = _lay_out(county, rows, is_grid=len(county.things("import")) % 2 == 1)
+    table = table or _lay_out(county, rows, is_grid=len(county.things("import")) % 2 == 1)
     source = f"台账{len(county.things('import'))}号"
     county.bus.settle()
     entries = {(county.holder(county.person(label)).id, row) for label, row in rows}
@@ -139,7 +139,7 @@ def approve(county, actor, thing, *, time_credits, **body):
 @feature.setup
 def import_first_hours(county):
     rows = [(label, _FIRST_ROW) for label in ("Mei", "Fang", "Lan")]
-    thing = _submit(county, county.administrator, county.organisations[0], rows)
+    thing = submit(county, county.administrator, county.organisations[0], rows)
     approve(county, _approvers(county, thing)[0], thing, time_credits=True)
 
 
@@ -163,7 +163,7 @@ def import_hours(county, turn, prepare=lambda county: None):
     outcome = f", which {others[0]} approves" if is_approved else ""
     turn.say(f"{first} submits import {county.step_number} in {organisation}: {content}{outcome}")
     prepare(county)
-    thing = _submit(county, first, organisation, rows, has_preview=has_preview)
+    thing = submit(county, first, organisation, rows, has_preview=has_preview)
     if thing and is_approved:
         approve(county, others[0], thing, time_credits=time_credits)
 
@@ -174,7 +174,7 @@ def upload_again(county, turn):
     organisation = county.organisation(thing.facts["organisation_id"])
     actor = turn.pick("actor", county.staff("coordinator", organisation.id))
     turn.say(f"{actor} uploads the file of {thing} again, as import {county.step_number}")
-    _submit(county, actor, organisation, thing.facts["rows"])
+    submit(county, actor, organisation, thing.facts["rows"])
 
 
 @feature.action(weight=3)
@@ -231,6 +231,7 @@ def _check_time_credits(county, imports):
     earning = [e for t in imports if t.facts["time_credits"] for e in t.facts["possible"]]
     people, volunteers = county.people, {"_id": {"$regex": "^volunteer:"}}
     most = sum(_minutes(earning, {person.id}) for person in people)
+    most += sum(thing.facts.get("balances", 0) for thing in imports)
     for row in county.db.hours["accounts"].find(volunteers):
         most += _MAX_EARNING_RATE * (row["minutes"] - row.get("imported_minutes", 0))
     if (held := sum(row["minutes"] for row in county.db.hours["purses"].find(volunteers))) > most:

@@ -15,21 +15,26 @@ Lines = Counter[tuple[str, int]]
 
 
 class Entry(NamedTuple):
-    """An account in a book, and what it put into the wallet and into the hours served."""
+    """An account in a book, with the import that brought it."""
 
     import_id: str
     source: str
     carried: CarriedAccount
-    served_minutes: int
 
 
 class Book:
     """The earlier accounts that a new one continues, oldest import first."""
 
     def __init__(
-        self, account: BankAccount, source: str, groups: Sequence[EarlierGroup], *, is_separate: bool
+        self,
+        account: BankAccount,
+        source: str,
+        groups: Sequence[EarlierGroup],
+        *,
+        is_separate: bool,
     ) -> None:
         self._account = account
+        self._groups = groups
         entries = _list_entries(account, groups)
         same = [item for item in entries if item.carried["key"] == account["key"]]
         alike = [item for item in entries if item.source == source]
@@ -50,6 +55,20 @@ class Book:
     @property
     def balance(self) -> int:
         return _balance_of(self.accounts)
+
+    @property
+    def served_minutes(self) -> int:
+        """The hours served that were imported with the book, or before its balances were."""
+        import_ids = {item.import_id for item in self.entries}
+        lines = {line for account in self.accounts for line in _lines_of(account)}
+        rows = {
+            row["key"]: row["minutes"]
+            for group in self._groups
+            for row in group.rows
+            if group.import_id in import_ids
+            or (group.is_approved and (row["date"] or "", row["minutes"]) in lines)
+        }
+        return sum(rows.values())
 
     @property
     def is_continued(self) -> bool:
@@ -114,17 +133,16 @@ class Book:
 
 
 def _list_entries(account: BankAccount, groups: Iterable[EarlierGroup]) -> list[Entry]:
-    """List the carried accounts. One that merged profiles both have is in the wallet once."""
+    """List the carried accounts. Of merged profiles with the same one, the first listed has it."""
     entries = []
     owners: dict[str, str] = {}
-    for group in sorted(groups, key=lambda item: item.import_id):
+    for group in groups:
         carried = group.carried
         if not carried or (carried["key"] == account["key"] and not group.is_approved):
             continue  # the approval of the later import leaves out what the first has brought
         if owners.setdefault(carried["key"], group.volunteer_id) == group.volunteer_id:
-            served = sum(row["minutes"] for row in group.rows)
-            entries.append(Entry(group.import_id, group.source, carried, served))
-    return entries
+            entries.append(Entry(group.import_id, group.source, carried))
+    return sorted(entries, key=lambda item: item.import_id)
 
 
 def _list_earnings(account: BankAccount, groups: Iterable[EarlierGroup]) -> list[Entry]:
@@ -154,7 +172,7 @@ def _list_earnings(account: BankAccount, groups: Iterable[EarlierGroup]) -> list
             "spent_minutes": 0,
             "account": earned,
         }
-        entries.append(Entry(group.import_id, group.source, carried, minutes))
+        entries.append(Entry(group.import_id, group.source, carried))
     return entries
 
 

@@ -106,7 +106,7 @@ class Balances:
 
     def _settle(self, account: Account, row: ParsedRow, volunteer_id: str) -> Outcome:
         if not (figures := account.figures):
-            return Outcome(volunteer_id, warning="balance_held")
+            return Outcome(volunteer_id, warning=account.warning)
         if account.stated_balance is not None:
             question = _ask_about_difference(account, figures, account.stated_balance, row)
             choice = row.answers.get(question.key)
@@ -127,6 +127,9 @@ class Balances:
             elif choice != _CONTINUE:
                 outcome = self._leave(volunteer_id, "balance_exists", question, row)
                 return outcome._replace(book=book if book.has_grown else None)
+        return self._carry(account, book, row, volunteer_id)
+
+    def _carry(self, account: Account, book: Book, row: ParsedRow, volunteer_id: str) -> Outcome:
         carried = book.carry(self._job["_id"])
         change = wallet_change(carried)
         if change < 0 and book.balance + change < 0:
@@ -154,7 +157,7 @@ def leave_out_restated(
     """
     if not (book and account.figures and book.entries):
         return list(amounts)
-    held = sum(entry.served_minutes for entry in book.entries)
+    held = book.served_minutes
     is_total = len(account.rows) == len(amounts) == 1 and not amounts[0].period
     if account.figures["is_cumulative"] and is_total and held:
         total = amounts[0]
@@ -211,7 +214,8 @@ def _ask_about_difference(
     deposited = _hours(figures["balance_minutes"] + figures["spent_minutes"])
     computed = _hours(figures["balance_minutes"])
     stated = _hours(stated_minutes)
-    zh = f"{name}存入 {deposited} 小时，支出 {spent} 小时，应余 {computed} 小时，表中却是 {stated} 小时。"
+    zh = f"{name}存入 {deposited} 小时，支出 {spent} 小时，"
+    zh += f"应余 {computed} 小时，表中却是 {stated} 小时。"
     en = f"{name} deposited {deposited} h and spent {spent} h, which leaves {computed} h, "
     en += f"but the sheet says {stated} h. Which balance is right?"
     labels = {

@@ -203,6 +203,7 @@ COLUMNS = (
     replace(
         _bank_column("change", "存入或支出", "Deposit or withdrawal"), parse=cells.parse_change
     ),
+    _unlisted("entry_type", "收支类型", "Type of entry", text_up_to(200)),
     _bank_column("opening", "期初余额", "Opening balance"),
     _bank_column("received", "其他收入（不是服务）", "Other income (no service)", repeats=True),
     _bank_column("spent", "支出时长", "Hours spent", repeats=True),

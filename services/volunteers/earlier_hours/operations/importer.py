@@ -33,6 +33,7 @@ from services.volunteers.earlier_hours.operations.history import EarlierImports,
 from services.volunteers.earlier_hours.operations.people import MatchedPerson, PersonFinder
 from services.volunteers.earlier_hours.operations.preview import Preview
 from services.volunteers.earlier_hours.operations.reading.amounts import read_amounts
+from services.volunteers.earlier_hours.operations.reading.bank.model import Account
 from services.volunteers.earlier_hours.operations.reading.interpret import interpret
 from services.volunteers.earlier_hours.operations.reading.plan import plan_of
 from services.volunteers.registration.operations.newcomers import add_newcomer
@@ -98,8 +99,38 @@ class HoursImporter(Importer):
         if not (amounts or account) or not (person := finder.require(row)):
             return None
         if account:
-            outcome = self._balances.decide(account, row, person)
-            amounts = leave_out_restated(amounts, account, outcome.book)
+            return self._build_bank_entry(account, amounts, row, person, job)
+        if new := self._select_new(amounts, row, person, job):
+            return self._build_entry(new, row, person, job)
+        return self._build_repeated(row)
+
+    def _build_bank_entry(
+        self,
+        account: Account,
+        amounts: Sequence[Amount],
+        row: ParsedRow,
+        person: MatchedPerson,
+        job: Document,
+    ) -> Entry | None:
+        """Build a row of a time bank. The last of a person's rows brings her balance."""
+        outcome = self._balances.decide(account, row, person)
+        new = self._select_new(leave_out_restated(amounts, account, outcome.book), row, person, job)
+        carried = None
+        if final := self._balances.accept(account, row, person):
+            outcome = final
+            carried = final.carried
+            if final.warning:
+                self._preview.warn(final.warning, row)
+        if not (new or outcome.carried):
+            return None if outcome.warning and not amounts else self._build_repeated(row)
+        self._preview.add_banked(person.volunteer_id, carried)
+        entry = self._build_entry(new, row, person, job)
+        return entry._replace(record=entry.record | {"bank": carried})
+
+    def _select_new(
+        self, amounts: Sequence[Amount], row: ParsedRow, person: MatchedPerson, job: Document
+    ) -> list[NewRow]:
+        """Check a row's amounts, and return those that are not imported yet. Raises Refusal."""
         if person.volunteer_id not in self._histories:
             self._load_histories([person], job)
         history = self._histories[person.volunteer_id]
@@ -113,17 +144,15 @@ class HoursImporter(Importer):
         self._last = person.label, amounts
         source = row.values["source"] or job["source"]
         new = history.select_new(amounts, row, person.named_id, source)
-        new = [] if is_exported else new
-        final = self._balances.accept(account, row, person) if account else None
-        if final and final.warning:
-            self._preview.warn(final.warning, row)
-        if account and not (new or (final or outcome).carried):
-            if not amounts and (final or outcome).warning:
-                return None
-            account = None
-        if not (new or account):
-            self._repeated.add(key := f"row {row.reference} {row.share.position}")
-            return Entry([key], {})
+        return [] if is_exported else new
+
+    def _build_repeated(self, row: ParsedRow) -> Entry:
+        self._repeated.add(key := f"row {row.reference} {row.share.position}")
+        return Entry([key], {})
+
+    def _build_entry(
+        self, new: Sequence[NewRow], row: ParsedRow, person: MatchedPerson, job: Document
+    ) -> Entry:
         warnings = self._add_to_preview(new, person)
         if person.volunteer_id in submitters(job):
             warnings.add("own")
@@ -132,10 +161,7 @@ class HoursImporter(Importer):
         for kind in warnings:
             self._preview.warn(kind, row)
         stored, caption = [item.stored for item in new], plan_of(row).caption
-        record: Document = {"volunteer_id": person.named_id, "rows": stored, "caption": caption}
-        if account:
-            record["bank"] = final.carried if final else None
-            self._preview.add_banked(person.volunteer_id, final.carried if final else None)
+        record = {"volunteer_id": person.named_id, "rows": stored, "caption": caption}
         return Entry([], record | ({"person": person.planned} if person.planned else {}))
 
     def check(self, row: ParsedRow, job: Document) -> Iterator[Refusal]:

@@ -108,13 +108,20 @@ _WARNINGS = {
             "carried over. Correct it and upload the file again."
         ),
     ),
+    "spending_incomplete": (
+        "表中只有本期的支出，也没有余额，算不出还剩多少。服务时长照常导入，余额不结转。",
+        (
+            "The file has only this period's spending and no balance, so what is left is unknown. "
+            "Only the hours are imported."
+        ),
+    ),
     "second_balance": (
         "此人在本表中已有一个余额，这一个不结转。",
         "The file already has a balance for this volunteer. This one is not carried over.",
     ),
     "balance_exists": (
         "此人已结转过余额，与本表接不上。本表的余额暂不结转。",
-        "An earlier balance was carried over, which this file does not continue. It stays as it is.",
+        "An earlier balance was carried over, and stays: this file does not continue it.",
     ),
     "overspent": (
         "支出多于存入，可能缺少以前的存入。余额暂不结转。",

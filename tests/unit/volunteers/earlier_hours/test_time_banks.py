@@ -91,8 +91,10 @@ def passbook(headings, deposit, spending, later, other):
 
 LAYOUTS = {
     "three figures": (
-        "桥头村时间银行汇总表|序号,姓名,累计存入(小时),已兑换(小时),余额(小时)"
-        "|1,王兰,100,30,70|2,李梅,12.5,,12.5|合计,,112.5,30,82.5",
+        (
+            "桥头村时间银行汇总表|序号,姓名,累计存入(小时),已兑换(小时),余额(小时)"
+            "|1,王兰,100,30,70|2,李梅,12.5,,12.5|合计,,112.5,30,82.5"
+        ),
         BOTH,
     ),
     "served and spent": ("姓名,累计服务时长,已使用时长|王兰,100,30|李梅,12.5,0", BOTH),
@@ -125,6 +127,22 @@ LAYOUTS = {
     "deposits and spending by month": (
         "2024年时间银行台账|姓名,1月存入,1月支取,2月存入,2月支取,结余|王兰,60,10,40,20,70|李梅,,,12.5,,12.5",
         BOTH,
+    ),
+    "all years' hours beside this month's spending": (
+        "姓名,累计服务时长,本月存入,本月支取,余额|王兰,100,4,2,70|李梅,12.5,,,12.5",
+        BOTH,
+    ),
+    "no balance beside this month's spending": (
+        "姓名,累计服务时长,本月支取|王兰,100,2",
+        {"王兰": (100, None, None)},
+    ),
+    "kinds of activity are no types of entry": (
+        f"日期,姓名,类型,时长|{FIRST},王兰,环保,3|{SECOND},王兰,捐赠,1|{THIRD},王兰,服务,1",
+        {"王兰": (5, None, None)},
+    ),
+    "an activity that is named like spending": (
+        f"日期,姓名,活动名称,服务时长|{FIRST},王兰,积分兑换,3|{SECOND},王兰,护河,1",
+        {"王兰": (1, None, None)},
     ),
     "a balance alone": ("姓名,时间余额|王兰,70", {"王兰": (0, 0, 70)}),
     "figures that disagree": (
@@ -179,8 +197,10 @@ LAYOUTS = {
         {"王兰": (7, 2, 5)},
     ),
     "one person's passbook with an opening line": (
-        f"时间银行存折|户名：王兰|日期,摘要,存入,支取,余额|2024-01-01,上年结转,,,20|{FIRST},护河,4,,24"
-        f"|{SECOND},兑换食用油,,10,14",
+        (
+            f"时间银行存折|户名：王兰|日期,摘要,存入,支取,余额|2024-01-01,上年结转,,,20|{FIRST},护河,4,,24"
+            f"|{SECOND},兑换食用油,,10,14"
+        ),
         {"王兰": (24, 10, 14)},
     ),
     "a passbook that starts in the middle": (
@@ -188,8 +208,10 @@ LAYOUTS = {
         {"王兰": (4, 2, 52)},
     ),
     "gifts, refunds and corrections": (
-        f"日期,姓名,类型,时长|{FIRST},王兰,存入,4|{FIRST},王兰,存入,8|{SECOND},王兰,冲正,-8"
-        f"|{SECOND},王兰,转入,5|{SECOND},王兰,兑换,3|{THIRD},王兰,退回,1",
+        (
+            f"日期,姓名,类型,时长|{FIRST},王兰,存入,4|{FIRST},王兰,存入,8|{SECOND},王兰,冲正,-8"
+            f"|{SECOND},王兰,转入,5|{SECOND},王兰,兑换,3|{THIRD},王兰,退回,1"
+        ),
         {"王兰": (4, 2, 7)},
     ),
     "an unclear word": (
@@ -247,6 +269,7 @@ def test_the_proposed_answers_give_the_true_figures_with_one_question_at_most(na
         ("a balance alone", "Yes: count", (70, 0, 70)),
         ("points beside hours", "at 10 to", (12, 5, 7)),
         ("only points", "count it as service", (12, 5, 7)),
+        ("an activity that is named like spending", "Service:", (4, None, None)),
         ("an unclear word", "Other income", (4, 3, 3)),
     ],
 )

@@ -4,6 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
+from itertools import chain
 from typing import NamedTuple
 
 from services.volunteers.earlier_hours.domain import Amount, BankAccount, BankLine
@@ -71,7 +72,7 @@ class _Result(NamedTuple):
 
 
 def open_accounts(layouts: Sequence[Layout]) -> None:
-    """Give each row of a time bank its person's account. A summary that is left out still counts."""
+    """Give each row of a time bank its person's account. A left-out summary still counts."""
     by_name: dict[str, list[_Row]] = defaultdict(list)
     for layout in layouts:
         if isinstance(layout.problem, SummaryLeftOut | None):
@@ -80,7 +81,8 @@ def open_accounts(layouts: Sequence[Layout]) -> None:
     banks = [layout.findings.bank for layout in layouts if layout.findings.bank]
     lists_spending = any(bank.has_outflow and not bank.has_inflow for bank in banks)
     lists_spending = lists_spending and not any(bank.derives_service for bank in banks)
-    for rows in (own for name, rows in by_name.items() if name for own in _split_namesakes(rows)):
+    by_name.pop("", None)
+    for rows in chain.from_iterable(map(_split_namesakes, by_name.values())):
         if lists_spending or any(row.bank for row in rows):
             _open_account(rows, uses_all=lists_spending)
 
@@ -141,7 +143,10 @@ def _open_account(rows: list[_Row], *, uses_all: bool) -> None:
         served = sum(amount.minutes for row in imported for amount in row.amounts)
         if not (served or result.tally.lines or result.balance or result.stated_balance):
             return
-        account.figures = _build_figures(result, served)
+        if _omits_spending(result.rows) and not result.tally.stated:
+            account.warning = "spending_incomplete"
+        else:
+            account.figures = _build_figures(result, served)
         account.opening = result.tally.opening
         account.stated_balance = result.stated_balance
         account.is_stated = bool(result.tally.stated)
@@ -249,10 +254,18 @@ def _reconcile(rows: Sequence[_Row]) -> _Result:
         if closing < tally.balance or may_start_late:
             tally.spent = max(tally.balance - closing, 0)
             return _Result(rows, tally, closing, has_unlisted_opening=closing > tally.balance)
-    elif may_start_late and tally.gap > 0:
-        if abs(tally.balance + tally.gap - closing) <= ROUNDING_MINUTES:
-            return _Result(rows, tally, closing, has_unlisted_opening=True)
+    is_explained = abs(tally.balance + tally.gap - closing) <= ROUNDING_MINUTES
+    if is_explained and tally.gap < 0 and _omits_spending(rows):
+        tally.spent -= tally.gap
+        return _Result(rows, tally, closing)
+    if may_start_late and tally.gap > 0 and is_explained:
+        return _Result(rows, tally, closing, has_unlisted_opening=True)
     return _Result(rows, tally, tally.balance, stated_balance=closing)
+
+
+def _omits_spending(rows: Sequence[_Row]) -> bool:
+    first = rows[0]
+    return bool(first.bank and first.bank.omits_earlier_spending and first.figures.opening is None)
 
 
 def _build_figures(result: _Result, served: int) -> BankAccount:

@@ -7,6 +7,7 @@ from itertools import pairwise
 from services.volunteers.earlier_hours.operations.cells import parse_figure
 from services.volunteers.earlier_hours.operations.reading.bank.model import EntryType
 from services.volunteers.earlier_hours.operations.reading.bank.words import (
+    BANK_CAPTION,
     DEPOSITING,
     OTHER_OUTFLOW,
     RECEIVING,
@@ -79,10 +80,23 @@ class Passbook:
             item in described for item in columns[:1]
         )
         self._is_signed = any(amount < 0 for amount in self._amounts if amount)
+        is_titled = any(map(BANK_CAPTION.search, [layout.sheet_name, *layout.titles]))
+        # Under 服务时长, 积分兑换 may be the name of an activity.
+        self._may_be_service = bool(re.search("服务|志愿", amount.label)) and not (
+            is_titled or self._is_signed or (self.type_column and self._names_deposits)
+        )
+
+    @property
+    def names_deposits(self) -> bool:
+        """Whether a column of types says 存入. 服务 alone may be a kind of activity."""
+        texts = set(self._texts) if self.type_column else set()
+        return any(_DEPOSIT.fullmatch(text) and not text.endswith("服务") for text in texts)
 
     @property
     def names_spending(self) -> bool:
         """Whether its words show it to be a passbook. A negative number alone may be a mistake."""
+        if self._may_be_service and not self._layout.is_on_page:
+            return False
         lines = zip(self._amounts, self._texts, self._remarks, strict=True)
         return any(
             (_is_spending(text) and not self._is_remark) or (amount < 0 and _is_spending(remark))
@@ -147,7 +161,8 @@ class Passbook:
         if named in (EntryType.TOTAL, EntryType.OPENING):
             return named
         if not (amount := self._amounts[index]):
-            return EntryType.SERVED
+            lacks_amount = amount is None and _is_spending(text) and not has_spent_column
+            return EntryType.UNKNOWN if lacks_amount and not self._is_remark else EntryType.SERVED
         is_outflow = _is_spending(text) or bool(_OUTFLOW.fullmatch(text))
         if amount < 0 or (direction < 0 and not _DEPOSIT.fullmatch(text)):
             is_cancelled = named is EntryType.CORRECTION or _DEPOSIT.fullmatch(text)
@@ -160,7 +175,7 @@ class Passbook:
             return EntryType.RECEIVED if is_inflow else EntryType.UNKNOWN
         if is_outflow and not has_spent_column:
             is_sure = _is_spending(text) or self._names_deposits
-            is_sure = is_sure and direction == 0 and not self._is_remark
+            is_sure = is_sure and direction == 0 and not (self._is_remark or self._may_be_service)
             return EntryType.SPENT if is_sure else EntryType.UNKNOWN
         if is_inflow or _DEPOSIT.fullmatch(text) or _SERVICE.search(text):
             return EntryType.SERVED
@@ -195,6 +210,8 @@ def _is_type(text: str) -> bool:
 
 def _find_type_column(layout: Layout) -> Heading | None:
     """Find a column of 存入 and 支取, or one that is called 类型 and names some spending."""
+    if chosen := layout.headings_of("entry_type"):
+        return chosen[0]
     free = [item for item in layout.headings_of("", "title") if not _STATUS.search(item.label)]
     free = [item for item in free if not _REMARK.search(item.label) or all(layout.texts(item))]
     for heading in (item for item in free if holds(layout, item, _is_type)):

@@ -66,7 +66,7 @@ class BankFinder:
         self._is_alone = is_alone
         self._bank = Bank()
         self._captions = " ".join([layout.sheet_name, *layout.titles])
-        for heading in layout.headings_of(*FIELDS):
+        for heading in layout.headings_of(*FIELDS, "entry_type"):
             layout.assign(heading, "")
         free = (item for item in layout.headings_of("", *DURATION_FIELDS) if item.parts)
         self._meanings = {
@@ -87,8 +87,10 @@ class BankFinder:
             return
         self._assign_outflows()
         self._assign_balances()
-        self._assign_inflows(self._read_passbook())
+        self._assign_inflows()
         self._assign_opening()
+        if not self._layout.headings_of(*FIELDS):  # every line has turned out to be service
+            self._plan.bank = None
 
     def _with(self, *roles: Role) -> list[Heading]:
         return [heading for heading, meaning in self._meanings.items() if meaning.role in roles]
@@ -164,7 +166,7 @@ class BankFinder:
         if passbook.names_spending or self._lists_spending():
             return True
         is_change = any(self._meanings[item].is_time for item in self._with(Role.CHANGE))
-        if not (is_titled or is_change or passbook.type_column):
+        if not (is_titled or is_change or passbook.names_deposits):
             return False
         types = passbook.read_types(None, has_spent_column=False, asks=False).values()
         return any(item is not EntryType.OPENING for item in types)
@@ -277,6 +279,9 @@ class BankFinder:
         if self._lists_spending() and (amount := self._amount_column()):
             self._assign(amount, "spent")
         own, totals = self._split(self._with(*_OUTFLOWS))
+        has_total = any(self._meanings[item].is_cumulative for item in self._with(*_INFLOWS))
+        is_recent = own and not totals and all(self._meanings[item].is_periodic for item in own)
+        self._bank.omits_earlier_spending = bool(has_total and is_recent)
         sums = [item for item in own if re.search("[合小共]计", item.label)]
         for heading in own:
             self._assign(heading, "spent" if heading in (sums[-1:] or own) else "")
@@ -290,13 +295,9 @@ class BankFinder:
         layout = self._layout
         balances = self._with(Role.BALANCE)
         moving = [*self._with(*_INFLOWS), *layout.headings_of("spent")]
-        if (
-            len(balances) > 1
-            and not self._with(Role.OPENING)
-            and self._meanings[balances[0]].is_dated
-        ):
-            if all(balances[0].position < item.position for item in moving):
-                self._assign(balances.pop(0), "opening")
+        may_open = balances[1:] and moving and not self._with(Role.OPENING)
+        if may_open and all(balances[0].position < item.position for item in moving):
+            self._assign(balances.pop(0), "opening")
         for heading in balances:
             is_used = heading == balances[-1] and not layout.headings_of("balance")
             self._assign(heading, "balance" if is_used else "")
@@ -330,27 +331,28 @@ class BankFinder:
             last[person] = stated
         return bool(served) and (2 * sum(agree) > len(agree) or bool(opening and not agree))
 
-    def _assign_inflows(self, passbook: Passbook | None) -> None:
+    def _assign_entries(self, passbook: Passbook, amount: Heading) -> None:
+        """Read a column as deposits and spending alike, if some of its lines are no service."""
         layout = self._layout
         bank = self._bank
-        amount = self._amount_column()
+        balance = next(iter(layout.headings_of("balance")), None)
+        has_column = bool(layout.headings_of("spent", "spent_total"))
+        if bank.is_passbook or passbook.type_column or passbook.names_spending:
+            bank.entry_types = passbook.read_types(balance, has_spent_column=has_column)
+            bank.is_passbook = bank.is_passbook or bool(bank.entry_types)
+        if passbook.type_column and passbook.type_column in layout.headings_of(""):
+            self._assign(passbook.type_column, "entry_type")
+        is_bare = amount in self._with(Role.CHANGE) and not has_column
+        if bank.entry_types or bank.points_per_hour or not bank.is_carried or is_bare:
+            self._assign(amount, "change")
+
+    def _assign_inflows(self) -> None:
+        layout = self._layout
+        bank = self._bank
         for heading in self._with(Role.RECEIVED):
             self._assign(heading, "received")
-        if passbook and amount:
-            balance = next(iter(layout.headings_of("balance")), None)
-            has_column = bool(layout.headings_of("spent", "spent_total"))
-            if bank.is_passbook or passbook.type_column or passbook.names_spending:
-                bank.entry_types = passbook.read_types(balance, has_spent_column=has_column)
-                bank.is_passbook = bank.is_passbook or bool(bank.entry_types)
-            layout.covered.update(item.name for item in filter(None, [passbook.type_column]))
-            is_bare = self._meanings.get(amount) and self._meanings[amount].role is Role.CHANGE
-            if (
-                bank.entry_types
-                or bank.points_per_hour
-                or not bank.is_carried
-                or (is_bare and not has_column)
-            ):
-                self._assign(amount, "change")
+        if amount := self._amount_column():
+            self._assign_entries(Passbook(layout, amount), amount)
         is_in_points = bool(bank.points_per_hour) or not bank.is_carried
         for heading in (item for item in self._with(Role.DEPOSIT) if self._meanings[item].is_dated):
             self._assign(heading, "received" if is_in_points else "amounts")
@@ -362,24 +364,28 @@ class BankFinder:
             for heading in totals:
                 self._assign(heading, "" if layout.headings_of("change", "received") else "change")
             return
-        self._assign_served(own, totals)
+        self._assign_served(self._without_own_deposits(own), self._without_own_deposits(totals))
         changes = [item for item in self._with(Role.CHANGE) if self._is_time(item)]
         if len(changes) == 1 and not (own or totals or layout.headings_of("change")):
             self._assign(changes[0], "change")
         elif changes and not (bank.has_own_deposits or layout.headings_of("change", "spent")):
             self._assign_own_deposits(changes)
 
+    def _without_own_deposits(self, headings: Sequence[Heading]) -> list[Heading]:
+        """Return the columns of hours served. 存入 beside 服务时长 only fills the wallet."""
+        deposits = [item for item in headings if self._meanings[item].role is Role.DEPOSIT]
+        others = [item for item in headings if item not in deposits]
+        if not (deposits and any("服务" in item.label for item in others)):
+            return list(headings)
+        if self._bank.has_own_deposits:
+            self._assign(deposits[0], "")
+        else:
+            self._assign_own_deposits(deposits)
+        return others
+
     def _assign_served(self, own: list[Heading], totals: list[Heading]) -> None:
         """Name the hours of the period, and those of all time. A grid is left to its own rules."""
         layout = self._layout
-        for group in (own, totals):
-            deposits = [item for item in group if self._meanings[item].role is Role.DEPOSIT]
-            if deposits and any("服务" in item.label for item in group if item not in deposits):
-                group[:] = [item for item in group if item not in deposits]
-                if self._bank.has_own_deposits:
-                    self._assign(deposits[0], "")
-                else:
-                    self._assign_own_deposits(deposits)
         is_grid = layout.headings_of("amounts") or any(m.is_dated for m in self._meanings.values())
         if is_grid:
             for heading in [item for item in own + totals if item in self._with(Role.DEPOSIT)][:1]:

@@ -42,6 +42,8 @@ class Bank:
     has_service_columns: bool = False
     """True if it has columns of hours that are read as in any other table."""
     writes_spending_negative: bool = False
+    omits_earlier_spending: bool = False
+    """True for 累计存入 beside 本月支取."""
     has_inflow: bool = True
     has_outflow: bool = True
     is_passbook: bool = False
@@ -59,7 +61,8 @@ class Account:
     rows: set[RowKey]
     last_row: RowKey
     figures: BankAccount | None
-    """None if one of the rows cannot be read."""
+    """None if they are not known, for the reason that ``warning`` names."""
+    warning: str = "balance_held"
     opening: int | None = None
     stated_balance: int | None = None
     """The sheet's balance, if it is not the one in ``figures``, which the other cells give."""

@@ -31,8 +31,11 @@ def offer_rate(layout: Layout, names: str, own_rate: Decimal | None) -> None:
     """Propose to leave out points that stand beside the hours."""
     if layout.answers.get(RATE) == _LEFT_OUT or not layout.is_on_page:
         return
-    options = [answer(RATE, _LEFT_OUT, "不结转，只导入服务时长", "No: import only the hours served")]
+    options = [
+        answer(RATE, _LEFT_OUT, "不结转，只导入服务时长", "No: import only the hours served")
+    ]
     rates = dict.fromkeys([*_noted_rates(layout), *([f"{own_rate:f}"] if own_rate else [])])
+    rates |= dict.fromkeys(["1"] if "时间币" in names else [])
     options += (answer(RATE, rate, *_word_rate(rate)) for rate in rates)
     zh = f"“{names}”是积分。要折成时间币结转吗？其他比例请填写每小时的积分数。"
     en = f"“{names}” holds points. Carry them over? For another rate, type the points of one hour."

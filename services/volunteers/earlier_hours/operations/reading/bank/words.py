@@ -9,26 +9,32 @@ from enum import Enum, auto
 from typing import NamedTuple
 
 from services.volunteers.earlier_hours.operations.cells import UNKNOWN, split_when
-from services.volunteers.earlier_hours.operations.headings import TIME_WORD
 from shared.imports.columns import normalise_code
 from shared.imports.layout import Heading
 
-BANK_CAPTION = re.compile("(?:时间|爱心|志愿|公益|互助)(?:银行|储蓄)|存折|存取|时间币|time ?bank", re.I)
-POINTS = re.compile("积分|分值|点数|[间心益愿务]币|[间心益务]券|points?|coins?", re.I)
-SPENDING = "兑换|兑现|支取|支出|消费|消耗|提取|取出|取用|抵扣|换购|redeem(?:ed)?|spent|withdraw(?:n|als?)?"
+BANK_CAPTION = re.compile(
+    "(?:时间|爱心|志愿|公益|互助)(?:银行|储蓄)|存折|存取|时间币|time ?bank", re.I
+)
+POINTS = re.compile("积分|分值|点数|(?:时间|爱心|公益|志愿|服务)[币券]|points?|coins?", re.I)
+SPENDING = "兑[换现出]|支取|支出|消费|消耗|提取|取出|取用|抵扣|换购|redeem(?:ed)?|spent|withdraw(?:n|als?)?"
 OTHER_OUTFLOW = "使用|用掉|用去|花费|转出|转赠|赠出|捐[赠出献]|核销|过期|失效|扣[除减]|减少|借方|[取用支]|used|debit"
-DEPOSITING = "存入|存储|储存|储蓄|新增|收入|入账|获[得取]|所得|赚取|增加|贷方|[存收]|deposit(?:ed|s)?|earned"
+DEPOSITING = (
+    "存入|存储|储存|储蓄|新增|收入|入账|获[得取]|所得|赚取|增加|贷方|[存收]|deposit(?:ed|s)?|earned"
+)
 RECEIVING = "转入|[获受]赠|赠送|奖励|利息|received|bonus"
 
 _BALANCE = (
     "余额|结余|结存|剩余|尚余|现[有存]|[余净]|[可未待](?:兑换?|使?用|支取|消费)|结?转下[月年期]"
     "|balance|remaining|available"
 )
-_EARLIER = re.compile("上[月年期季次]度?[末底]?|[期月年]初|[去往]年|原有|前期|初始|opening|previous")
+_EARLIER = re.compile(
+    "上[月年期季次]度?[末底]?|[期月年]初|[去往]年|原有|前期|初始|opening|previous"
+)
 _CUMULATIVE = re.compile("累[计积]|总|历[年史]|截[至止]|至今|total|cumulative")
 _THIS_YEAR = re.compile("[本今当全]年度?|年度")
 _THIS_PERIOD = re.compile("[本当][月期季次周]度?")
 _UNIT = re.compile(r"\((?:单位:?)?(?:个?小时|分钟?|时|个|枚|h|hours?|min(?:ute)?s?|[-+±/、]+)\)")
+_TIME = re.compile("时长|时数|工时|小时|分钟|hours?|minutes?")
 _GOODS = re.compile("物品|实物|商品|礼品")
 _FILLER = re.compile(
     "时间银行|爱心|志愿者?|服务|公益|个人|账[户面]|存折|当前|目前|现在|实际|[期月年][末底]|[合小共]计|情况"
@@ -56,7 +62,9 @@ _ROLES = {
     Role.BALANCE: re.compile(f"(?:{_BALANCE})+"),
     Role.OPENING: re.compile("结转|承前|broughtforward"),
     Role.OTHER_OUTFLOW: re.compile(f"(?:{OTHER_OUTFLOW})+"),
-    Role.SPENT: re.compile(f"(?:{SPENDING}|{OTHER_OUTFLOW}|[兑换]|其他)*(?:{SPENDING}|{OTHER_OUTFLOW}|兑)"),
+    Role.SPENT: re.compile(
+        f"(?:{SPENDING}|{OTHER_OUTFLOW}|[兑换]|其他)*(?:{SPENDING}|{OTHER_OUTFLOW}|兑)"
+    ),
 }
 
 
@@ -74,20 +82,22 @@ class BankHeading(NamedTuple):
 def read_bank_heading(heading: Heading) -> BankHeading | None:
     """Return what a heading would mean in a time bank, or None if it says anything else."""
     whole = "".join(normalise_code("".join(heading.parts)).casefold().split())
-    is_time = bool(TIME_WORD.search(whole))
+    is_time = bool(_TIME.search(whole))
     when, text = split_when(_UNIT.sub("", whole))
     is_earlier = bool(_EARLIER.search(text))
     is_yearly = bool(_THIS_YEAR.search(text))
     is_periodic = is_yearly or bool(_THIS_PERIOD.search(text))
     is_cumulative = bool(_CUMULATIVE.search(text)) and not is_yearly
     is_used = "已用" in text or "已使用" in text
-    for pattern in (_EARLIER, _THIS_YEAR, _THIS_PERIOD, _CUMULATIVE, POINTS, TIME_WORD, _FILLER):
+    for pattern in (_EARLIER, _THIS_YEAR, _THIS_PERIOD, _CUMULATIVE, POINTS, _TIME, _FILLER):
         text = pattern.sub("", text)
     text = _GOODS.sub("", text) if is_time else text
     role = next((role for role, words in _ROLES.items() if words.fullmatch(text)), None)
     if is_earlier:
         role = _earlier_role(role, text, is_cumulative=is_cumulative)
-    elif role is Role.OTHER_OUTFLOW and (is_used or (text == "使用" and (is_time or is_cumulative))):
+    elif role is Role.OTHER_OUTFLOW and (
+        is_used or (text == "使用" and (is_time or is_cumulative))
+    ):
         role = Role.SPENT
     if role is None or not whole or when.is_undated:
         return None
