@@ -144,7 +144,7 @@ class Passbook:
         for index, line in enumerate(self._layout.data):
             text = self._texts[index]
             entry_type = self._read_type(index, directions.get(index, 0), has_spent_column)
-            if entry_type is EntryType.UNKNOWN:
+            if entry_type is EntryType.UNKNOWN and self._amounts[index]:
                 if (chosen := self._layout.answers.get(_key(text))) in _ANSWERS:
                     entry_type = EntryType(chosen)
                 else:
@@ -165,7 +165,7 @@ class Passbook:
             return EntryType.UNKNOWN if lacks_amount and not self._is_remark else EntryType.SERVED
         is_outflow = _is_spending(text) or bool(_OUTFLOW.fullmatch(text))
         if amount < 0 or (direction < 0 and not _DEPOSIT.fullmatch(text)):
-            is_cancelled = named is EntryType.CORRECTION or _DEPOSIT.fullmatch(text)
+            is_cancelled = named is EntryType.CORRECTION or bool(_DEPOSIT.fullmatch(text))
             is_cancelled = is_cancelled or (has_spent_column and not (is_outflow or named))
             return EntryType.CORRECTION if is_cancelled else EntryType.SPENT
         if named in (EntryType.REFUND, EntryType.RECEIVED):

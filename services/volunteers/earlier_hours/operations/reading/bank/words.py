@@ -16,8 +16,14 @@ BANK_CAPTION = re.compile(
     "(?:时间|爱心|志愿|公益|互助)(?:银行|储蓄)|存折|存取|时间币|time ?bank", re.I
 )
 POINTS = re.compile("积分|分值|点数|(?:时间|爱心|公益|志愿|服务)[币券]|points?|coins?", re.I)
-SPENDING = "兑[换现出]|支取|支出|消费|消耗|提取|取出|取用|抵扣|换购|redeem(?:ed)?|spent|withdraw(?:n|als?)?"
-OTHER_OUTFLOW = "使用|用掉|用去|花费|转出|转赠|赠出|捐[赠出献]|核销|过期|失效|扣[除减]|减少|借方|[取用支]|used|debit"
+SPENDING = (
+    "兑[换现出]|支取|支出|消费|消耗|提取|取出|取用|抵扣|换购"
+    "|redeem(?:ed)?|spent|withdraw(?:n|als?)?"
+)
+OTHER_OUTFLOW = (
+    "使用|用掉|用去|花费|转出|转赠|赠出|捐[赠出献]|核销|过期|失效|扣[除减]|减少|借方|[取用支]"
+    "|used|debit"
+)
 DEPOSITING = (
     "存入|存储|储存|储蓄|新增|收入|入账|获[得取]|所得|赚取|增加|贷方|[存收]|deposit(?:ed|s)?|earned"
 )
