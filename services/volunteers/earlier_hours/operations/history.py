@@ -211,7 +211,7 @@ class History:
             former = _hash(amount._replace(title=title), reference)
             if is_imported(former) and not is_imported(content):
                 return former
-        if self._stored and amount.column == "total" and len(amount.period) == MONTH:
+        if self._stored and "month" in row.captioned and len(amount.period) == MONTH:
             # Release 0.5 lost the title's year where a column held the hours brought forward.
             undated = amount._replace(period="", title=f"{int(amount.period[-2:])}月")
             if is_imported(former := _hash(undated, reference)) and not is_imported(content):

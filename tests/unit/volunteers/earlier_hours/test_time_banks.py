@@ -281,7 +281,8 @@ def test_another_answer_changes_the_figures(name, label, figures):
 def test_a_month_keeps_its_year_and_its_hours_without_a_question(spending):
     headings = f"姓名,上月累计(小时),本月新增(小时),{spending}累计(小时)"
     table = f"2025年2月爱心计时月报表|{headings}|王兰,10,4,{'2,12' if spending else '14'}"
-    assert read(build(table)).hours() == {"": 10, "2025-02": 4}
+    reading = read(build(table))
+    assert (reading.hours(), reading.warnings) == ({"": 10, "2025-02": 4}, set())
 
 
 @pytest.mark.parametrize("heading", ["考核折算", "绩效", "总分", "请假(小时)", "扣除时长"])

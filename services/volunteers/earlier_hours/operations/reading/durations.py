@@ -28,6 +28,7 @@ from shared.imports.units import is_unit, size_of, with_unit
 from shared.parsing.numbers import HOURS
 
 _ADD, _SAME = "add", "same"
+_ADDED_WORDS = ("新增", "存入", "增加")  # beside 上月累计, these name the period's own hours
 _THIS_PERIOD = re.compile("[本今当][年月]|年度|全年")
 
 
@@ -150,10 +151,12 @@ def _find_own_amount(layout: Layout, meanings: Meanings) -> None:
         if holds(layout, item, cells.read_minutes if "长" in item.name else cells.is_amount)
     ]
     cumulative = [item for item in totals if meanings[item].is_cumulative]
+    untitled = ("", *_ADDED_WORDS) if layout.headings_of("amounts") else ("",)
     plain = [
         item
         for item in (*totals, *unused)
-        if not meanings[item].title or (layout.is_on_page and THIS_YEAR.fullmatch(item.name))
+        if meanings[item].title in untitled
+        or (layout.is_on_page and THIS_YEAR.fullmatch(item.name))
         if _THIS_PERIOD.search(item.name) or item not in cumulative
     ]
     if len(plain) == 1 and (cumulative or not totals):
