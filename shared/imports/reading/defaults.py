@@ -28,7 +28,7 @@ _CREDIT = re.compile(r"\w{1,8}[:：][\w、，, ]{2,4}(?:[、，, ]+\w{2,4})*")
 _SET_APART = re.compile(
     "外出|[候替]补|[后储预]备|[拟待原未不非暂停]|[往上历]届|历任|受助|儿童|老人"
 )
-_OTHER_CODE = re.compile("邮|[短编工卡学]号")
+_OTHER_MEANING = re.compile("邮|[短编工卡学]号|(?:服务|活动|值班)地|籍贯|娘家|出生地")
 _MAX_VALUES, _MAX_NOTES, _MAX_MENTIONED = 500, 50, 40
 
 
@@ -141,7 +141,7 @@ def _list_rivals(
         return
     labels = {label for labels in column.choices.values() for label in labels}
     suits = places.is_below if places else column.looks_like or labels.__contains__
-    for heading in (item for item in list_free(layout) if not _OTHER_CODE.search(item.label)):
+    for heading in (item for item in list_free(layout) if not _OTHER_MEANING.search(item.label)):
         for text in _find_value(layout.texts(heading), suits):
             yield offer_column(layout, heading, column, text)
 

@@ -116,7 +116,10 @@ def _offer_unused(layout: Layout, column: Column) -> Iterator[Tick]:
         fitting = [text for text in texts if re.match(values, re.sub(r"[\s-]", "", text))]
         is_settled = layout.is_chosen(heading) or name in layout.covered or mask_ids(name) != name
         if 2 * len(fitting) > len(texts) and not (is_settled or name in layout.choices.counted):
-            is_on = is_free and is_own_detail(layout, heading)
+            is_own = is_own_detail(layout, heading)
+            if not (is_free or is_own):
+                continue  # 紧急联系电话 is no rival of her own phone
+            is_on = is_free and is_own
             is_open = is_on and _may_reach_another(layout, heading, column)
             yield offer_column(layout, heading, column, fitting[0])._replace(
                 is_on=is_on, is_open=is_open

@@ -6,6 +6,7 @@
 import re
 from collections.abc import Sequence
 from enum import Enum, IntEnum
+from functools import lru_cache
 from typing import NamedTuple
 
 from shared.imports.columns import Column
@@ -97,13 +98,15 @@ _YES = _compile("[是√✓✔y1]|yes")
 _LEAVING = (
     "退[出队会](?!现役)|离[队任职世岗]|[去过逝]世|[病已身亡]故|死亡|[迁搬][出走离]|外迁|调[离走出]"
     "|辞[职去任]|卸任|免[职去]|注销|除名|开除|[清劝]退|解散|撤[销并]|停[办业用]|关[闭停]|倒闭|拆除"
-    "|不再(?:参[加与]|担任|是|[做当来干])|不[干做来]了|不参加了|取消资格"
+    "|不再(?:参[加与]|担任|是|[做当来干])|不[干做来]了|不参加了|取消资格|停止服务|殁"
     r"|\b(?:left|quit|deceased|died|resigned|withdrawn|retired from|moved away|dissolved)\b"
 )
 _GONE = re.compile(_LEAVING, re.I)
 _PERHAPS_GONE = _compile(
     "[迁搬调转][往至到去]|转出|失联|联系不[上到]|无法联系|查无|暂停|停[止发]|冻结|外嫁|不在了|退群",
     "脱贫|退保|取消|终止|解除|结案|筹[备建]|[拟待](?:加入|发展|入队)|未(?:入队|加入)|suspended",
+    "离开|[退走]了|已[走退]$|嫁[到往去]|不在(?:本[村镇]|[队岗册])|^(?:本人)?暂?不(?:参加|考虑|愿意?)$",
+    "[不未]同意(?:登记|加入|$)",
 )
 _MISTAKE = (
     "作废|无效|驳回|重复(?:登记|录入|填[报写]|记录|报名)?|[误错][录填登]|[录填登写]错|删[除掉]"
@@ -137,6 +140,10 @@ _NOT_HERS = _compile(
 _DENIED = _compile("(?:[未不没无非勿]|没有|不[会能要得]|避免|防止?)$")
 _RETURNED = _compile("归队|恢复|复[任职岗]|重新(?:加入|入队)|又(?:加入|回)|[迁搬调]回")
 _CLAUSE_END = re.compile(r"[,，;；。、!！()（）:：\n]|(?<![a-z])\s+(?![a-z])", re.I)
+_ANY_WORD = _compile(
+    _LEAVING, _MISTAKE, *(words.pattern for words in (_VOID, _NEGATIVE, _ABSENT)), "^(?:否|×|no)$"
+)
+"""A quick test, as every value of every unused column is judged."""
 _MAX_READ = 300
 
 
@@ -161,8 +168,7 @@ class ColumnJudge(NamedTuple):
     @property
     def records_leaving(self) -> bool:
         """Whether it is a column such as 退出日期 or 是否去世."""
-        is_ending = _GONE.search(self.title) and re.search("^是否|日期|时间|年月", self.title)
-        return bool(is_ending) and self._minds_leaving and not _OTHER_MATTER.search(self.title)
+        return self._minds_leaving and _heads_leaving(self.title)
 
     @property
     def needs_entry(self) -> bool:
@@ -174,6 +180,8 @@ class ColumnJudge(NamedTuple):
         return bool(_FINE.fullmatch(value) or (not self._minds_leaving and _GONE.search(value)))
 
     def judge(self, value: str) -> Verdict:
+        if not (self.is_prose or self.records_leaving or _ANY_WORD.search(value[:_MAX_READ])):
+            return Verdict.HARMLESS
         if self._is_void(value):
             return Verdict.VOID
         if _OTHER_MATTER.search(self.title):
@@ -200,6 +208,12 @@ class ColumnJudge(NamedTuple):
         if _NEGATIVE.fullmatch(value):
             return bool(_VOID.fullmatch(value) or _ABOUT_ROW.fullmatch(self.name) or is_verdict)
         return value.casefold() in ("否", "×", "no") and bool(is_verdict)
+
+
+@lru_cache(maxsize=256)
+def _heads_leaving(title: str) -> bool:
+    is_ending = _GONE.search(title) and re.search("^是否|日期|时间|年月", title)
+    return bool(is_ending) and not _OTHER_MATTER.search(title)
 
 
 def judge_text(text: str, subject: Subject, *, is_prose: bool = True) -> Verdict:

@@ -41,7 +41,7 @@ def outcome(importer, heading, value, usual=""):
         (None, "周三请假 2023年迁入 曾退出，现已归队 党员，会开车 外出务工 离异"),
         (LEFT_OUT, "已退出 作废 去世 迁出 2023年5月因病去世 热心，已搬走 与第2行重复 户口已迁出"),
         (LEFT_OUT, "今年不再参加了 已调离本镇 不要导入 录错了 Deceased"),
-        (UNDECIDED, "想退出 联系不上 随女儿迁往杭州 暂停服务 待核实"),
+        (UNDECIDED, "想退出 联系不上 随女儿迁往杭州 暂停服务 待核实 身体不好，退了 本人不同意"),
     ],
 )
 def test_a_remark_about_a_person(expected, remarks):
@@ -140,6 +140,15 @@ def test_ordinary_lists_raise_no_question():
         errors = [error for row in result.rows for error in RowParser(PEOPLE[0]).parse(row)[1]]
         asked[table] = [result.problem, *ticks, *errors]
     assert asked == {table: [None] for table in ORDINARY_LISTS}
+
+
+def test_a_clerk_or_a_venue_beside_the_hours_raises_no_question():
+    assert review(HOURS, "姓名,服务地点,时长,记录人|王兰,青禾村,2,何静")[1] == []
+
+
+def test_an_emergency_phone_is_not_offered_beside_her_own():
+    [tick] = review(PEOPLE, f"姓名,本人电话,紧急联系电话|王兰,{PHONE},13900139000")[1]
+    assert tick.on.headings == {"本人电话": "phone"}
 
 
 def test_what_is_not_asked_is_said_among_the_defaults():

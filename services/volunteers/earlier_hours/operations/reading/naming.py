@@ -40,6 +40,7 @@ _WORKER = re.compile(
 )
 _LIKELY_WORKER = re.compile("[^未缺假替代被受]*(?:志愿者|义工|[队组]员)(?:姓名|名单)?")
 _BYSTANDER = re.compile("对象|群众|老人|儿童|户|记录|填[表报]|审|未|缺|请假|地点")
+_CLERK = re.compile("(?:记录|登记|填[表报]|制表|录入|审[核批]|复核|证明|验收)[人员]")
 _PERSON = re.compile("(?:[人者员名长]|妈妈|对象|义工|干部|执委|儿童|户主)$")
 _SUBSTITUTE = re.compile("(?<!被)(?:[替代顶换][班岗值]|[代顶]替|替[补换])|实际.*[人员者]")
 _NAMES = re.compile(rf"{_NAME}(?:[、，,\s]+{_NAME})*")
@@ -159,7 +160,7 @@ def choose_volunteer(layout: Layout) -> None:
         item
         for item in layout.headings_of("name", "")
         if _PERSON.search(item.label) and not layout.is_chosen(item)
-        if item in named or item.name not in layout.covered
+        if item in named or not (item.name in layout.covered or _CLERK.fullmatch(item.label))
         if holds(layout, item, _NAMES.fullmatch)
         and any(item.text_in(line) not in ("", used.text_in(line)) for line in layout.data)
     ]
