@@ -32,7 +32,7 @@ from shared.messaging.outcomes import Hold
 Rewrite = Callable[[Line | None, Event], Line]
 _LOCK = Lock()
 
-_BATCH_SIZE = 2_000
+_BATCH_SIZE = 1_000
 _MOVE_BATCH_SIZE = 200
 
 

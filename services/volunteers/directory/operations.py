@@ -42,7 +42,7 @@ from shared.storage.outbox import OutboxEntry, pack_events
 from shared.storage.paging import CountedPage
 from shared.time.births import age_range
 
-_CREDITS_PER_TRANSACTION = 1_000
+_CREDITS_PER_TRANSACTION = 500
 
 
 class DirectoryRow(TypedDict):
