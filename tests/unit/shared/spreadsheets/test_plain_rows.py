@@ -17,9 +17,10 @@ def sheet(rows: str, before: str = "") -> bytes:
 
 
 def test_plain_rows_give_their_cells() -> None:
-    rows = find_plain_rows(sheet(f'<row r="1"/>{ROW}<row r="3"><c r="AA3"/></row>'))
+    rows = find_plain_rows(sheet(f'<row r="1"/>{ROW}<row r="3"><c r="AA3"/>{CELL}</row>'))
     assert rows is not None
-    assert list(rows.cells()) == [("B", "2", "1", "s", "0"), ("AA", "3", "", "", "")]
+    filled = ("B", "2", "1", "s", "0")
+    assert list(rows.cells()) == [filled, ("AA", "3", "", "", ""), filled]
     assert rows.surroundings() == sheet("")
 
 
@@ -31,6 +32,11 @@ def test_plain_rows_give_their_cells() -> None:
         sheet(ROW.replace("<v>", "<f>A1</f><v>")),
         sheet(ROW.replace('t="s"', 't="b"')),
         sheet(ROW.replace(' r="B2"', "")),
+        sheet(ROW.replace('"', "'")),
+        sheet(ROW.replace(" r=", "\n r=")),
+        sheet(f"\n{ROW}"),
+        sheet(ROW.replace('s="1" t="s"', 't="s" s="1"')),
+        sheet(ROW).replace(b"sheetData", b"x:sheetData"),
         sheet(ROW.removesuffix("</row>")),
         pytest.param(sheet(ROW.replace(CELL, CELL * 10_000)), id="an endless row"),
         sheet(f"{ROW}<!--{ROW}-->"),
