@@ -53,7 +53,7 @@ class RequestMiddleware:
         supplied_id = environ.get("HTTP_X_REQUEST_ID", "")
         current_id = supplied_id if _VALID_REQUEST_ID.fullmatch(supplied_id) else new_id()
         request_id.set(current_id)
-        if environ["REQUEST_METHOD"] not in _READING_METHODS:  # open pages poll, even unattended
+        if _is_live_work(environ):
             announce_live_work()
 
         def start_with_headers(line: str, headers: list[tuple[str, str]], *exc_info: Any) -> Any:
@@ -86,6 +86,12 @@ class RequestMiddleware:
         self._log.info(
             "request", method=method, route=route, status=status, milliseconds=milliseconds
         )
+
+
+def _is_live_work(environ: Environ) -> bool:
+    """Leave out reads, which an unattended page repeats, and an import's own commands."""
+    is_read = environ["REQUEST_METHOD"] in _READING_METHODS
+    return not (is_read or environ["PATH_INFO"].startswith("/api/v1/imports/"))
 
 
 def _drain_body(environ: Environ) -> None:

@@ -150,11 +150,9 @@ def test_a_large_import_rests_at_every_stage_but_only_during_live_work(
     services, monkeypatch, tmp_path, has_live_work
 ):
     rests = []
-    signal = tmp_path / "live"
-    monkeypatch.setenv("LIVE_WORK_FILE", str(signal))
-    monkeypatch.setattr("shared.live_work.LASTS_SECONDS", 3_600 * has_live_work)
-    services.imports.get("template")
-    assert not signal.exists()  # only commands, such as the upload, are live work
+    monkeypatch.setenv("LIVE_WORK_FILE", str(tmp_path / "live"))
+    monkeypatch.setattr("shared.live_work.LASTS_SECONDS", 3_600)
+    services.imports.client.open("/api/v1/sessions", method="POST" if has_live_work else "GET")
     clock = SimpleNamespace(monotonic=partial(next, count(step=0.01)), sleep=rests.append)
     monkeypatch.setattr("shared.storage.pacing.time", clock)
     monkeypatch.setattr("shared.imports.processing._TIME_SHARE", 0.1)  # a rest of several ticks
