@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from heapq import nsmallest
-from itertools import groupby
+from itertools import chain, groupby
 
 from shared.imports.choices import SKIP, Choices
 from shared.imports.columns import OWN_SOURCE, Column, has_text
@@ -260,7 +260,10 @@ class _Reader:
         columns = self._columns
         meanings.settle_units(layout, columns)
         rows = RowBuilder(layout, columns, _build_field_map(layout, columns, self._rules)).rows()
-        return split_rows(keep_counted(rows, layout), layout, columns)
+        rows = keep_counted(rows, layout)
+        if layout.split_row:
+            rows = chain.from_iterable(map(layout.split_row, rows))
+        return split_rows(rows, layout, columns)
 
     def _field_of(self, title: str) -> str | None:
         if self._rules:

@@ -104,6 +104,8 @@ class Layout:
     """The id of the organisation that the title names: as proposed, and once it is accepted."""
     findings: Any = None
     """Anything that ``interpret`` wants the table's rows to carry, as ``ParsedRow.findings``."""
+    split_row: Callable[[Any], Iterable[Any]] | None = None
+    """Turns a ``Row`` that holds several records into a ``Row`` for each, with its ``share``."""
     proposals: list[Question] = field(default_factory=list)
     offers: list[Tick] = field(default_factory=list)
     """Readings that join the proposed meanings, but apply only once they are accepted."""

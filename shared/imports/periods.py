@@ -7,6 +7,7 @@ from typing import NamedTuple
 from shared.imports.columns import normalise_code
 from shared.imports.dates import (
     MIDNIGHT,
+    DayUnclear,
     DayUnreadable,
     fits_format,
     numeral_to_digits,
@@ -24,7 +25,11 @@ _NUMERAL = re.compile(r"[〇零一二三四五六七八九十]+(?=[年月日号]
 _TO = r" ?(?:[-‐-―~〜]+|至|到|to) ?"
 _YEAR = re.compile(rf"((?:19|20|21)\d\d)(?:\.0|年度|年?全年|年)?(?=$|{_TO}\d{{4}})")
 _MONTH_RANGE = re.compile(rf"(?<=年)(\d\d?)({_TO}\d\d?月)")  # 2019年3-5月 is not 5 March
-_WITHOUT_YEAR = re.compile(r"(?:\d\d?|[一二三四五六七八九十]{1,2}) ?月|\d\d?[-/.]\d\d?$")
+_WITHOUT_YEAR = re.compile(
+    r"(?:\d\d?|[一二三四五六七八九十]{1,2}) ?月|\d\d?[-/.]\d\d?[日号]?$"
+    rf"|\d\d?\.\d\d?{_TO}\d\d?\.\d\d?$"
+)
+_MAX_READINGS = 6  # of one day: three orders in two centuries
 _SHORT_END = re.compile(r"(?:(?P<month>\d\d?) ?[-/.月] ?)?(?:(?P<day>\d\d?) ?[日号]?)?(?![\d:])")
 _TIME_OF_DAY = re.compile(rf"\(?(?:{'|'.join(DAY_PARTS)})?\)? ?(?:t?\d\d?[:点].*)?")
 
@@ -80,15 +85,14 @@ def parse_last_period(text: str, formats: Sequence[str] = ()) -> str:
 def _parse_prefix(text: str, formats: Sequence[str]) -> tuple[str, str]:
     if year := _YEAR.match(text):
         return year[1], text[year.end() :]
-    try:
-        days, rest = parse_date_prefix(text, formats)
-    except DayUnreadable:
-        if lacks_year(text):
-            raise YearMissing from None
-        raise
+    if lacks_year(text) and not fits_format(text, formats):
+        raise YearMissing
+    days, rest = parse_date_prefix(text, formats)
     months = {day.isoformat()[:7] for day in days}
     if len(months) == 1 < len(days):
         return months.pop(), rest.removeprefix("份")
+    if len(months) == 2 and len(days) > _MAX_READINGS:  # 2025.1 may have been typed as 2025.10
+        raise DayUnclear(first=min(months), second=max(months))
     return resolve_date(days).isoformat(), rest
 
 

@@ -20,23 +20,39 @@ _CONVERTIBLE = (
 )
 _OTHER_DURATIONS = "半?天|日|学时|课时|工日|秒钟?|节|days?|seconds?|secs?"
 _UNIT = f"(?:{_CONVERTIBLE}|{_OTHER_DURATIONS}|美元|万美元)"
+_MEASURES = (
+    "万?(?:亩|平方米|平米|m2|吨|公斤|千克|斤)|公顷|kg|公里|米|%|户次"
+    "|[家所期批套台册本棵株头只羽箱袋桶盒瓶项篇起例座处条张笔岁]"
+)
+_ANY_UNIT = f"(?:(?:人民币)?{_UNIT}|{_MEASURES})"
 _LABEL = "(?:单位[:为是]?|units?:?|in|[以按])"
 _ENDING = re.compile(
     rf"(?:[(\[【]{_LABEL}?({_UNIT})(?:计算?)?[)\]】]|(?:[/_,-]|单位:?)({_UNIT})"
-    rf"|(?:in)?({_DURATIONS}|万元)数?)[*:]?$"
+    rf"|(?:in)?({_DURATIONS}|万元|(?<=[额值款金费入价])[千亿]?元)数?)[*:]?$"
 )
 _SPANS = r"半个?小时|\d+分钟|天数"
+_UNKNOWN_UNITS = r"(?:[^\W\d]{1,2}、){0,3}"
 _STATEMENT = re.compile(
-    rf"(?:单位均?[:为是]?|units?:)\(?((?:(?:{_SPANS}|{_UNIT})[、,/;]?)+)(?![\w])"
+    r"(?:单位均?[:为是]?|units?:)\(?"
+    rf"((?:{_UNKNOWN_UNITS}(?:{_SPANS}|{_ANY_UNIT})(?:[、,/;]|(?!\w))){{1,12}})"
     rf"|(?:[以按]|均为(?=(?:分钟|小时)数))(?P<rule>{_UNIT})(?:计|为单位|填|数)"
-    rf"|\(({_DURATIONS}|[千万]?元|天|[学课]时)\)|in(minutes|hours)\b"
+    rf"|\(({_DURATIONS}|(?:人民币)?[千万亿]?元|天|[学课]时|{_MEASURES})\)|in(minutes|hours)\b"
 )
+_SPACE_AFTER_UNIT = re.compile(rf"(?<=[:、 ])(?![千万个] )({_ANY_UNIT}) +(?=\w)")
 _SPECIAL_CASE = re.compile("不[足满到]|未满|超[过出]|[余零][数头]|补[贴助]")
 _ANY_AMOUNT = re.compile(
     r"志愿者?|服务|时[长间数]|工时|金额|[本此]?表[中内格]?|数[字据值]|以上|所有|一律|统一|[均请的注]|\d"
     r"|各[月年项列]|[累合]计|活动|实际"
 )
-_ONLY_UNIT = re.compile(rf"\(?{_LABEL}?({_UNIT})\)?")
+_ONLY_UNIT = re.compile(rf"\(?{_LABEL}?({_UNIT}|{_MEASURES})\)?")
+_SCALED = re.compile("(亿|[百千]?万|千(?![克米瓦]))(.+)")
+_SCALES = {"亿": 10**8, "千万": 10**7, "百万": 10**6, "万": 10**4, "千": 1000}
+# Units that convert into each other, as whole multiples of a common part.
+_CONVERSIONS = (
+    {"公顷": 30_000, "亩": 2_000, "平方米": 3},
+    {"吨": 2_000, "公斤": 2, "千克": 2, "kg": 2, "斤": 1},
+)
+_ATTENDANCES = {"人次": PEOPLE, "户次": "户"}
 _PLAIN_NUMBER = re.compile(r"[-+−]?[\d,]*\.?\d+|[零一二两三四五六七八九十百]+")
 _TIME_OF_DAY = re.compile(r"(?:0?[6-9]|1\d|2[0-3])(?:[:：][0-5]\d){1,2}")
 _LABELS = {
@@ -48,8 +64,16 @@ _LABELS = {
 
 def unit_options(native: str) -> tuple[tuple[str, str], ...]:
     """List the units that a column can be given, as (Chinese word, English label)."""
-    family = {MINUTES: HOURS, "万元": YUAN}.get(native, native)
-    return _LABELS.get(family, ((native, native),))
+    if is_money(native):
+        own = () if native in dict(_LABELS[YUAN]) else ((native, native),)
+        return _LABELS[YUAN] + own
+    return _LABELS.get(HOURS if native == MINUTES else native, ((native, native),))
+
+
+def is_money(unit: str) -> bool:
+    """Check for yuan or a multiple of it."""
+    scaled = _SCALED.fullmatch(unit)
+    return (scaled[2] if scaled else unit) == YUAN
 
 
 def is_unit(text: str) -> bool:
@@ -97,25 +121,60 @@ def stated_units(texts: Iterable[str], native: str, heading: str = "") -> set[st
             is_own = len(subject) < 2 or any(a + b in heading for a, b in pairwise(subject))
             for word in filter(None, re.split("[、,/;]", next(filter(None, match.groups())))):
                 size = size_of(word, native)
-                if size or (is_duration and re.fullmatch(f"{_OTHER_DURATIONS}|{_SPANS}", word)):
-                    (own if is_own else others)[size or word] = word
+                is_other_span = is_duration and re.fullmatch(f"{_OTHER_DURATIONS}|{_SPANS}", word)
+                if size or is_other_span or (word.endswith("美元") and is_money(native)):
+                    (own if is_own else others)[size or word] = word.removeprefix("人民币")
     if others and not own:
         own = {size_of(native, native): native} | others
     return set(own.values())
 
 
 def _clauses(text: str) -> str:
-    return name_key(re.sub(r"(?<=\w)\s+(?=\w+[:：])", ";", text))
+    """Normalise a caption. A space becomes ; where it ends a clause, as in 单位：元 2025年."""
+    text = " ".join(unicodedata.normalize("NFKC", text).split())
+    text = re.sub(r"(?<=\w) (?=\w+:)", ";", re.sub(r"单 位", "单位", text))
+    text = re.sub(r"(?<=[千万]) (?=元)", "", text)
+    before, label, listed = text.partition("单位:")
+    return name_key(before + _SPACE_AFTER_UNIT.sub(r"\1;", label + listed))
 
 
 def size_of(unit: str, native: str) -> Decimal | None:
     """Return how many of the ``native`` unit make one ``unit``, or None if that is not known."""
     if re.fullmatch(_SPANS, unit) or (unit in ("千", "万") and native in (HOURS, MINUTES)):
         return None
-    if native == "万元":
-        yuan = size_of(unit, YUAN)
-        return yuan and yuan / 10_000
-    return (number_in if native == PEOPLE else number_in_own_unit)(f"1{_spelling(unit)}", native)
+    if scaled := _SCALED.fullmatch(native):
+        size = size_of(unit, scaled[2])
+        return size and size / _SCALES[scaled[1]]
+    text = f"1{_spelling(unit).removeprefix('人民币')}"
+    return number_in(text, native) if native == PEOPLE else amount_in(text, native)
+
+
+def amount_in(text: str, native: str) -> Decimal | None:
+    """Read a cell in the ``native`` unit: 3.5, 3.5万, 3.5w and ¥35,000 are all 3.5 万元.
+
+    Return None unless the whole text is one amount in a unit that converts.
+    """
+    text = re.sub(r"(?<=\d) ?[wW]$", "万", text.strip())
+    if scaled := _SCALED.fullmatch(native):
+        if _PLAIN_NUMBER.fullmatch(text) or not re.search(r"[^\W\d]|[¥￥]", text):
+            return number_in(text)
+        # In a column of 万元, 3千 may mean 3,000 or 0.3.
+        amount = None if text.endswith(("千", "百")) else amount_in(text, scaled[2])
+        return amount and amount / _SCALES[scaled[1]]
+    if (amount := number_in_own_unit(text, native)) is not None:
+        return amount
+    if native in _ATTENDANCES:
+        return number_in_own_unit(text, _ATTENDANCES[native])
+    for sizes in (sizes for sizes in _CONVERSIONS if native in sizes):
+        for unit, size in sizes.items():
+            if (amount := number_in_own_unit(text, unit)) is not None:
+                return amount * size / sizes[native]
+    return None
+
+
+def is_plain_number(text: str) -> bool:
+    """Check for a number without a unit of its own."""
+    return bool(_PLAIN_NUMBER.fullmatch(unicodedata.normalize("NFKC", text).strip()))
 
 
 def with_unit(text: str, unit: str) -> str:

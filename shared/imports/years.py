@@ -8,10 +8,10 @@ from typing import Any, NamedTuple
 from shared.imports.captions import stated_year
 from shared.imports.choices import KEEP, SKIP, Choices
 from shared.imports.columns import Column, Parse, blaming, normalise_code
-from shared.imports.dates import DayUnclear
+from shared.imports.dates import DayUnclear, fits_format
 from shared.imports.importer import ParsedRow
 from shared.imports.layout import Heading, Layout
-from shared.imports.periods import YearMissing, lacks_year
+from shared.imports.periods import YearMissing, lacks_year, parse_last_period
 from shared.imports.questions import Option, Question, answer
 
 YEAR = Column(
@@ -33,6 +33,12 @@ class Yearless(NamedTuple):
     """The text of a date cell that can be parsed only when its year is known."""
 
     text: str
+
+
+def parse_period_or_yearless(text: str, formats: Sequence[str] = ()) -> str | Yearless:
+    """Read a day, month or year, but leave a date without its year to ``read_with_year``."""
+    is_yearless = lacks_year(text) and not fits_format(text, formats)
+    return Yearless(text) if is_yearless else parse_last_period(text, formats)
 
 
 def get_year(row: ParsedRow) -> str | None:

@@ -21,7 +21,7 @@ from shared.refusal import Invalid
 from shared.spreadsheets import Line
 
 _Merged = dict[int, dict[str, tuple[int, str]]]
-_DITTO = frozenset(("同上", "同前", "同上。", "〃", "″", "々", '"', "”", "“", "ditto", "Ditto"))
+_DITTO = frozenset(("同上", "同前", "同上。", "ditto", "Ditto", "''", "’’", *'〃″々"”“＂〞〝'))
 _KEEP = {KEEP: ("一条记录，要导入", "A record to import")}
 _TOTAL_HEADING = re.compile("[合总小累共]|total|sum", re.I)
 
@@ -42,6 +42,10 @@ class MayBeTitle(Invalid):
 
 class MayBeTotal(Invalid):
     zh, en = "该行可能是其他行的合计。", "This row may be the total of other rows."
+
+
+def is_ditto(text: str) -> bool:
+    return text in _DITTO
 
 
 class RowBuilder:

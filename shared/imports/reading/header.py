@@ -43,10 +43,13 @@ class HeaderFinder:
     def first_header(self) -> Header:
         """Return the header that matches most fields.
 
-        Without any match, it is the first line that is more than half as full as the fullest.
+        Without any match, it is the first line that is more than half as full as the fullest,
+        and is not a form's line such as 填报单位：青山镇妇联, 单位：元.
         """
         widths = [len(set(line.cells) - {""}) for line in self._lines[:_SEARCHED_LINES]]
-        first = next((index for index, width in enumerate(widths) if 2 * width > max(widths)), 0)
+        wide = [index for index, width in enumerate(widths) if 2 * width > max(widths)]
+        first = next((index for index in wide if not _has_blanks(self._lines[index].cells)), None)
+        first = min(wide, default=0) if first is None else first
         best, best_score = Header(first, first), (0, False)
         forms = {*filter(self._is_form, range(len(widths)))}
         for index in range(len(widths)):
@@ -185,6 +188,11 @@ class HeaderFinder:
             return False
         is_title = any(len(text) > _MAX_GROUP_LENGTH or {*text} & {*":："} for text in texts)
         return not is_title and (len(texts) > 1 or bool(merges))
+
+
+def _has_blanks(cells: Sequence[str]) -> bool:
+    first = next(filter(None, cells), "")
+    return bool(re.match(r"[^:：]{0,8}(?:单位|人|日期|时间)[^:：]{0,4}[:：]", first))
 
 
 def _are_labels(texts: Sequence[str]) -> bool:

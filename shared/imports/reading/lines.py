@@ -86,6 +86,15 @@ def is_form_line(texts: Sequence[str]) -> bool:
     return len(texts) <= len(labels) + values + (labels[0] == texts[0])
 
 
+def sort_again(layout: Layout, columns: Sequence[Column]) -> None:
+    """Sort the lines after ``interpret`` found more columns, which may make a line a record."""
+    layout.data = []
+    layout.skipped = {}
+    layout.sections = {}
+    layout.doubtful = set()
+    LineSorter(layout, columns).run()
+
+
 class LineSorter:
     """Fills in a layout's ``data``, ``skipped``, ``sections`` and its doubtful lines."""
 

@@ -280,7 +280,8 @@ def _ask_for_missing(layout: Layout, column: Column) -> Question:
 
 def _could_hold(layout: Layout, heading: Heading, column: Column) -> bool:
     """Check that a column has a cell that could be the field. Unknown options can be replaced."""
-    if is_serial_heading(heading.name) and (column.unit or column.name == "name" or column.labels):
+    is_never_serial = column.unit or column.name == "name" or column.labels or "序" in heading.name
+    if is_serial_heading(heading.name) and is_never_serial:
         return False
     for text in [*filter(has_text, layout.texts(heading))][:_SAMPLE_SIZE]:
         is_long_number = text.isdecimal() and len(text) > 5

@@ -5,7 +5,9 @@ survives changes to its column. Private: an erased volunteer is in no row.
 """
 
 from decimal import Decimal
+from io import BytesIO
 
+from tests.simulation.county import Refused
 from tests.simulation.feature import Feature, NotApplicable, Turn
 from tests.simulation.features.field_values import today
 from tests.simulation.features.picking import pick_office
@@ -184,6 +186,37 @@ def import_export_after_change(county, turn):
     else:
         county.call(actor, f"POST {row_path}/end", day=today(county, -400))
     import_again(county, actor, home, register_id, [line], description=f"an export after {change}")
+    county.call(actor, f"POST {path}/retire")
+
+
+@feature.action(weight=0.5)
+def define_from_file(county, turn):
+    """Take a register's columns from a sheet in yuan, and import its row in the chosen unit."""
+    home = county.organisations[0]
+    actor = turn.pick("actor", county.staff("coordinator", home.id))
+    expected = {"元": "850000", "万元": "85"}
+    unit = turn.pick("unit", expected)
+    turn.say(f"{actor} defines a register in {unit} from a file, and imports its row")
+    sheet = f"工坊{county.step_number}号台账,\n单位：亩、元,\n名称,产值\n竹编坊,850000\n"
+    form = {"organisation_id": home.id, "file": (BytesIO(sheet.encode()), "list.csv")}
+    route = "POST custom-registers/uploads"
+    if not (reply := county.send(actor, route, data=form)).ok:
+        raise Refused(route, reply)
+    body = reply.data["definition"]
+    body["columns"][1]["unit"] = unit
+    created = county.call(actor, "POST custom-registers", **body)
+    path = f"custom-registers/{created['custom_register_id']}"
+    job_id = created["import_id"]
+    county.bus.settle()
+    for question in county.call(actor, f"GET imports/{path}/{job_id}")["questions"]:
+        choices = question["options"][0]["choices"]
+        job_id = county.call(actor, f"POST imports/{path}/{job_id}/choices", choices=choices)["id"]
+        county.bus.settle()
+    county.call(actor, f"POST imports/{path}/{job_id}/decision")
+    county.bus.settle()
+    amounts = [row["values"]["c2"] for row in county.call(actor, f"GET {path}/rows")["items"]]
+    if amounts != [expected[unit]]:
+        county.report(Violation("Exact", "a register from a file has a wrong amount", str(amounts)))
     county.call(actor, f"POST {path}/retire")
 
 

@@ -10,22 +10,15 @@ from shared.imports.columns import (
     parse_number,
     text_up_to,
 )
-from shared.imports.dates import fits_format
 from shared.imports.people import PERSON_COLUMNS
-from shared.imports.periods import lacks_year, parse_last_period
 from shared.imports.units import looks_like_duration
-from shared.imports.years import YEAR, Yearless
+from shared.imports.years import YEAR, parse_period_or_yearless
 from shared.parsing.numbers import HOURS
 
 _MAX_TRAINING_HOURS = 1000
 _DATE_HELP = ("可以只写到月或年。", "A day, or only a month or year.")
 _OPTIONAL = ("可不填。", "Optional.")
 _UNKNOWN_BODY = (("未注明", "Not stated"),)
-
-
-def _parse_date(text: str, formats: Sequence[str] = ()) -> str | Yearless:
-    is_yearless = lacks_year(text) and not fits_format(text, formats)
-    return Yearless(text) if is_yearless else parse_last_period(text, formats)
 
 
 def to_minutes(hours: float, field: str = "minutes") -> int:
@@ -60,7 +53,7 @@ HONOUR_COLUMNS = (
            also=("荣誉", "荣誉称号", "所获荣誉", "奖项", "奖项名称", "名称", "获奖名称", "称号",
                  "获得荣誉", "所获奖项", "表彰名称", "获奖情况", "表彰奖励")),
     Column("date", "授予日期", "Date", *_DATE_HELP, required=True, unless=("year",),
-           parse=_parse_date, same_for_all=True, example="2019-03-08",
+           parse=parse_period_or_yearless, same_for_all=True, example="2019-03-08",
            also=("日期", "时间", "获奖时间", "获奖日期", "表彰时间", "授予时间", "获得时间",
                  "颁发时间", "颁发日期", "表彰日期", "获奖年月", "获奖年份", "获奖年度",
                  "评选年度")),
@@ -92,7 +85,7 @@ TRAINING_COLUMNS = (
            also=("培训", "培训主题", "培训项目", "课程", "课程名称", "名称", "培训班名称",
                  "培训课程", "培训班次", "参加培训")),
     Column("date", "培训日期", "Date", *_DATE_HELP, required=True, unless=("year",),
-           parse=_parse_date, same_for_all=True, example="2019-03-08",
+           parse=parse_period_or_yearless, same_for_all=True, example="2019-03-08",
            also=("日期", "培训时间", "结业日期", "参训时间", "参训日期", "结业时间",
                  "培训起止时间")),
     Column("minutes", "培训时长", "Hours", "小时数，或写作 90分钟。",

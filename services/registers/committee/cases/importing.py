@@ -16,6 +16,7 @@ from services.registers.case_forms.cases.importer import RegisterImporter
 from services.registers.committee import domain
 from services.registers.committee.cases.contacts import check_contacts
 from services.registers.committee.cases.handover import blank_member
+from services.registers.committee.cases.post_columns import HOLDER_COLUMNS, read_post_columns
 from services.registers.committee.cases.records import MEMBERS, NOT_VOID, TERMS
 from services.registers.committee.cases.rosters import list_members
 from services.registers.committee.store import link_contacts
@@ -168,6 +169,7 @@ COLUMNS = (
     Column(
         "post_tick", "职务勾选列", "Tick for a post", parse=parse_yes_no, listed=False, repeats=True
     ),
+    *HOLDER_COLUMNS,
     _column("is_delegate", "是否代表", "是否妇女代表", "是否为代表", parse=parse_yes_no),
     _column("workplace", "工作单位", "单位", "单位及职务", "工作单位和职务", "现工作单位及职务"),
     Column("job", "单位职务", "Job", listed=False, also=("现任职务", "社会职务", "职业")),
@@ -241,9 +243,10 @@ class CommitteeImporter(RegisterImporter):
                 for t in layout.titles
             )
             title = " ".join([*filter(None, titles)][:2])
+            chairs = read_post_columns(layout, COLUMNS)
             layout.findings = _Findings(title, _find_notes(layout), _find_dates(layout))
             _assign_ticks(layout)
-            _ask_about_unused(layout)
+            _ask_about_unused(layout, chairs)
             layout.covered.add(TITLE)  # see _find_office
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
@@ -484,10 +487,13 @@ def _settle_joining(row: ParsedRow, note: str, term: Record, today: str) -> Docu
     raise error.asking(ask_to_choose(key, zh, en, labels)._replace(typed=("answers", key)))
 
 
-def _ask_about_unused(layout: Layout) -> None:
-    """Ask about a column that states each row's post or committee, against one for the table."""
+def _ask_about_unused(layout: Layout, chairs: int) -> None:
+    """Ask about a column that states each row's post or committee, against one for the table.
+
+    ``chairs`` counts the names under a heading 主席.
+    """
     posts = [text for heading in layout.headings_of("post") for text in layout.texts(heading)]
-    has_chairs = sum(bool(re.search("(?<!副)主席", text)) for text in posts) > 1
+    has_chairs = chairs + sum(bool(re.search("(?<!副)主席", text)) for text in posts) > 1
     is_of_several = has_chairs or re.search("[村各]|社区", _findings(layout).title)
     places = []
     for heading in layout.headings_of("") + layout.headings_of("workplace") * has_chairs:

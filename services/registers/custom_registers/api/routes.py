@@ -19,6 +19,7 @@ from services.registers.custom_registers.cases.definitions import (
     list_registers,
 )
 from services.registers.custom_registers.cases.exporting import export_rows
+from services.registers.custom_registers.cases.from_file import define_register, hold_file
 from services.registers.custom_registers.cases.importing import open_importer
 from services.registers.custom_registers.cases.presets import list_presets
 from services.registers.custom_registers.cases.row_type import END_DAY
@@ -62,7 +63,31 @@ def blueprints(context: Context) -> list[Blueprint]:
         rule=f"custom-registers{REGISTER}",
     )
     take_register_from_url(imports)
-    return [routes, imports]
+    return [routes, _build_uploads(context), imports]
+
+
+def _build_uploads(context: Context) -> Blueprint:
+    routes = http.Routes(
+        "custom_registers_uploads", __name__, url_prefix="/api/v1/custom-registers"
+    )
+    routes.before_request(http.raise_upload_limit)
+
+    @routes.post("/uploads")
+    @allow("coordinator")
+    @routes.arguments(schemas.CustomRegisterUpload(), location="files", unknown=None)
+    @routes.response(201, schemas.CustomRegisterSuggestion())
+    def post_upload(args: JsonDict) -> JsonDict:
+        """Suggest a register's definition from a spreadsheet, which is kept for a day."""
+        file = args["file"].filename or "table", args["file"].read()
+        held = hold_file(file, args["organisation_id"], current(), context)
+        left_out = held.suggestion.left_out
+        return {
+            "definition": held.definition,
+            "row_count": held.suggestion.row_count,
+            "left_out": [{"heading": name, "zh": zh, "en": en} for name, (zh, en) in left_out],
+        }
+
+    return routes
 
 
 def for_requested_register(build: Callable[[str], Subject]) -> Subject:
@@ -113,11 +138,11 @@ def _add_definitions(routes: Blueprint, context: Context) -> None:
 
     @routes.post("")
     @allow("coordinator")
-    @routes.arguments(schemas.NewCustomRegister())
-    @routes.response(201, response)
+    @routes.arguments(schemas.CustomRegisterRequest())
+    @routes.response(201, schemas.CreatedCustomRegister())
     def post_register(body: JsonDict) -> Record:
         """Define a register, and with it the indicators of its count and sums."""
-        return cases.create(body, by=current())
+        return define_register(body, current(), context)
 
     @routes.get(REGISTER)
     @allow("organiser")

@@ -17,6 +17,7 @@ from services.registers.custom_registers.domain.definitions import (
 )
 from services.registers.figures.domain.figures import Period
 from services.registers.figures.domain.registers import FIRST_YEAR
+from shared.imports.http import File
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, Text, YesNo
 
 _LAST_YEAR = 2199
@@ -71,6 +72,40 @@ class NewCustomRegister(CustomRegisterSettings):
     organisation_id = Id(required=True)
 
 
+class CustomColumnWithSource(CustomColumn):
+    source = Text(
+        min=0, max=3, metadata={"description": "The letter of its column in the uploaded file."}
+    )
+
+
+class CustomRegisterRequest(NewCustomRegister):
+    columns = fields.List(
+        fields.Nested(CustomColumnWithSource),
+        load_default=list,
+        validate=validate.Length(max=MAX_COLUMNS),
+    )
+    upload_id = Id(metadata={"description": "An uploaded file whose rows go on to the import."})
+
+
+class CustomRegisterUpload(Input):
+    file = File(required=True)
+    organisation_id = Id(required=True)
+
+
+class CustomColumnLeftOut(Schema):
+    heading = fields.String()
+    zh = fields.String()
+    en = fields.String()
+
+
+class CustomRegisterSuggestion(Schema):
+    definition = fields.Nested(
+        CustomRegisterRequest, metadata={"description": "The body that defines the register."}
+    )
+    row_count = fields.Integer()
+    left_out = fields.List(fields.Nested(CustomColumnLeftOut))
+
+
 class CustomRegister(NewCustomRegister):
     custom_register_id = fields.String(attribute="_id")
     status = fields.String()
@@ -78,6 +113,10 @@ class CustomRegister(NewCustomRegister):
         indicator_ids,
         metadata={"type": "object", "description": "Indicator ids for ``rows`` and by column key."},
     )
+
+
+class CreatedCustomRegister(CustomRegister):
+    import_id = fields.String(metadata={"description": "The preview of an uploaded file's rows."})
 
 
 class CustomRegisterList(Schema):

@@ -1,8 +1,6 @@
 """Import a register's rows. matching.py recognises those that it has already."""
 
-import re
-from collections.abc import Sequence
-from dataclasses import replace
+from collections.abc import Iterator, Sequence
 from functools import cache, partial
 
 from pymongo.client_session import ClientSession
@@ -11,6 +9,14 @@ from services.registers.case_forms.cases.importer import RegisterImporter
 from services.registers.context import Context
 from services.registers.custom_registers.cases.definitions import IMPORT_PREFIX, get_register
 from services.registers.custom_registers.cases.matching import Line, RowMatcher
+from services.registers.custom_registers.cases.reading.columns import (
+    ENDED_COLUMN,
+    ID_COLUMN,
+    OWNER_COLUMN,
+    list_imported,
+)
+from services.registers.custom_registers.cases.reading.findings import list_doubts
+from services.registers.custom_registers.cases.reading.reader import RegisterReader
 from services.registers.custom_registers.cases.row_type import (
     check_can_enter,
     entry_paths,
@@ -20,24 +26,15 @@ from services.registers.custom_registers.cases.row_type import (
 from services.registers.custom_registers.cases.rows import RegisterRows
 from services.registers.custom_registers.domain import errors
 from services.registers.custom_registers.domain.definitions import (
-    DATES,
-    ENDED_ON,
     MAX_ROWS,
-    MAX_TEXT,
-    OWNER,
-    ROW_ID,
     Register,
     RegisterColumn,
-    heading_of,
-    is_required,
     shown_columns,
 )
 from services.registers.custom_registers.domain.rows import (
-    clean_value,
     derive,
     digest_of,
     ending_day,
-    parse_row_id,
 )
 from services.registers.figures.domain.rows import organisation_id_of
 from shared.cases.indexes import HISTORY_LENGTH
@@ -45,34 +42,17 @@ from shared.ids import new_id
 from shared.imports import jobs
 from shared.imports.base import uploader_of
 from shared.imports.choices import Choices
-from shared.imports.columns import Column, normalise_code, text_up_to
-from shared.imports.headings import is_serial_heading, normalise_heading
-from shared.imports.importer import Entry, ParsedRow
-from shared.imports.layout import Heading, Layout
-from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
-from shared.imports.periods import parse_last_period
+from shared.imports.importer import Entry, ParsedRow, failures
+from shared.imports.layout import Layout
 from shared.imports.processing import run_next
-from shared.imports.questions import Option, Question, answer, ask_to_choose, unknown_value
+from shared.imports.questions import Option, Question, ask_to_choose, unknown_value
 from shared.imports.rows import Place
-from shared.imports.surveys import option_text
-from shared.imports.units import split_unit
-from shared.parsing.numbers import number_in_own_unit
+from shared.imports.validation import SameAgain
 from shared.people.matching import PersonNotFound, PersonUnclear
 from shared.refusal import Refusal
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
-_OWNER = replace(
-    ORGANISATION,
-    en=OWNER[1],
-    also=(ORGANISATION.en, *ORGANISATION.also, *VILLAGE_HEADINGS),
-)
-_ENDED = Column("until", *ENDED_ON, "", "", parse=parse_last_period, listed=False)
-_ID = Column(
-    "row_id", *ROW_ID, "", "", parse=lambda text, _: parse_row_id(text, "row_id"), listed=False
-)
-_TOWN = re.compile("(?:所[在属])?[乡镇街][乡镇街道、/（）()]*|town", re.I)
-_BRACKET = re.compile(r"\((?:单位:?)?([^()]+)\)\W*$")
 _SAME_NAME = ask_to_choose(
     "rows with a known name",
     "有的行与台账中已有的记录编号相同，或同名、同组织，但内容不同。如何处理？",
@@ -82,6 +62,15 @@ _SAME_NAME = ask_to_choose(
         "update": ("是同一条，用表格中填写的内容更新", "The same rows: update them"),
         "skip": ("是同一条，跳过", "The same rows: skip them"),
         "add": ("是另一条，新增", "Other rows: add them"),
+    },
+)
+_EQUAL_LINES = ask_to_choose(
+    "equal rows",
+    "有的行与前面的一行完全相同。是重复登记了吗？",
+    "Some rows are equal to an earlier row. Were they entered twice?",
+    {
+        "skip": ("是重复的，只导入一条", "Yes: import one of each"),
+        "add": ("不是，各算一条", "No: each is a row of its own"),
     },
 )
 
@@ -96,11 +85,12 @@ class RowImporter(RegisterImporter):
         self.register, self._store = register, context.store.custom_registers
         self.name, self.confidential = IMPORT_PREFIX + register["_id"], register["names_people"]
         self.key_name = "imports/registers" if context.store.data_keys.available else ""
-        self._own = [column for column in shown_columns(register) if column["kind"] != "file"]
-        ended = [_ENDED] if register["counting"] == "stock" else []
-        self.columns = (*map(self._build_column, self._own), _OWNER, *ended, _ID)
+        self._own = list_imported(register)
+        self._reader = RegisterReader(register, context.today)
+        self.columns = self._reader.columns
         self._matcher = RowMatcher(register, cache(self._copies.with_successors), context)
         self._places_by_id: dict[str, Place] = {}
+        self._places_by_values: dict[tuple[str, ...], Place] = {}
         self._home_id = organisation_id_of(self._copies.successor_path(register))
         self._room = MAX_ROWS - register["row_count"]
 
@@ -111,34 +101,20 @@ class RowImporter(RegisterImporter):
         return str(home["path"])
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
-        """Propose the only heading that resembles a missing column, and ask about other units."""
-        for layout in layouts:
-            for column in self._own:
-                similar = [item for item in layout.headings_of("") if _resembles(item, column)]
-                if len(similar) == 1 and not layout.headings_of(column["key"]):
-                    layout.assign(similar[0], column["key"])
-                is_owner = column["kind"] == "organisation" and column["name"] in _OWNER.also
-                if is_owner and layout.headings_of(column["key"]):
-                    layout.covered.add(_OWNER.name)
-                if column["unit"]:
-                    for heading in layout.headings_of(column["key"]):
-                        _check_unit(layout, heading, column["unit"])
-            for heading in layout.headings_of(""):
-                if _TOWN.fullmatch(heading.name) and not layout.headings_of(_OWNER.name):
-                    layout.assign(heading, _OWNER.name)
+        self._reader.interpret(layouts)
 
     def look_up(self, rows: Sequence[ParsedRow]) -> None:
         titles = (row.values.get(self.register["title_key"]) for row in rows)
-        row_ids = (row.values[_ID.name] for row in rows)
+        row_ids = (row.values[ID_COLUMN.name] for row in rows)
         self._matcher.look_up(set(filter(None, titles)), set(filter(None, row_ids)))
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry | None:
-        [row] = rows
-        stored = self._matcher.find_by_id(row.values[_ID.name])
+        row = self._reader.complete(rows[0])
+        stored = self._matcher.find_by_id(row.values[ID_COLUMN.name])
         if stored:
             first_place = self._places_by_id.setdefault(stored["_id"], row.place)
             if first_place != row.place:
-                raise errors.RegisterRowIdTwice(field=_ID.name, row=first_place)
+                raise errors.RegisterRowIdTwice(field=ID_COLUMN.name, row=first_place)
             erased = [key for key in stored.get("_erased", ()) if not stored.get(key)]
             row = row._replace(values={**row.values, **dict.fromkeys(erased)})
         if not (values := self._resolve_all(row, job)):
@@ -152,6 +128,11 @@ class RowImporter(RegisterImporter):
             return self._compare_identified(line, stored, staged, row, job)
         return self._compare(line, staged, row, job)
 
+    def check(self, row: ParsedRow, job: Document) -> Iterator[Refusal]:
+        yield from list_doubts(row)
+        errors_of_dates = failures(partial(self._reader.complete, row))
+        yield from (error for error in errors_of_dates if error.questions)
+
     def _read_line(self, values: Document, organisation_id: str, row: ParsedRow) -> Line:
         register = self.register
         today = self._context.today
@@ -159,8 +140,8 @@ class RowImporter(RegisterImporter):
         names = {key: person["name"] for key, person in people.items()}
         record: Document = {**values, **derive(register, values, {}, names, today)}
         record |= {"_id": new_id(), "organisation_id": organisation_id, "status": "open"}
-        if until := row.values.get(_ENDED.name):
-            record["until"] = ending_day(register, record, until, today, _ENDED.name)
+        if until := row.values.get(ENDED_COLUMN.name):
+            record["until"] = ending_day(register, record, until, today, ENDED_COLUMN.name)
             record["status"] = "ended"
         before_merges = [
             {**values, key: earlier}
@@ -176,7 +157,7 @@ class RowImporter(RegisterImporter):
         return self._matcher.find_known(keys) | super().known(keys)
 
     def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
-        values = rows[0].values
+        values = self._reader.complete(rows[0]).values
         texts = [
             values[item["key"]][:40] + item["unit"] for item in self._own if values[item["key"]]
         ]
@@ -231,6 +212,8 @@ class RowImporter(RegisterImporter):
 
     def _compare(self, line: Line, staged: Document, row: ParsedRow, job: Document) -> Entry | None:
         """Compare a line with the rows of its name. Raises RegisterRowMayExist, RegisterFull."""
+        if self._is_left_out_as_copy(line, row):
+            return None
         similar = self._matcher.list_similar(line)
         for stored in similar:
             is_same = self._matcher.is_equal(line, stored) or stored["_digests"][0] in line.digests
@@ -238,6 +221,20 @@ class RowImporter(RegisterImporter):
                 return self._repeat(stored, staged)
         similar = [stored for stored in similar if stored["status"] == "open"]
         return self._decide(line, similar, staged, row, job)
+
+    def _is_left_out_as_copy(self, line: Line, row: ParsedRow) -> bool:
+        """Ask about equal lines in a list of what exists. Raises SameAgain."""
+        if self.register["counting"] != "stock":
+            return False
+        choice = row.answers.get(_EQUAL_LINES.key)
+        if choice == "add":
+            self._matcher.count_equal_lines()
+            return False
+        key = line.row["organisation_id"], line.digests[0], line.row.get("until", "")
+        first_place = self._places_by_values.setdefault(key, row.place)
+        if first_place != row.place and choice != "skip":
+            raise SameAgain(row=first_place).asking(_EQUAL_LINES)
+        return first_place != row.place
 
     def _repeat(self, stored: Document, staged: Document) -> Entry:
         key = f"row {stored['_id']}"
@@ -272,31 +269,6 @@ class RowImporter(RegisterImporter):
                 raise errors.RegisterFull(limit=f"{MAX_ROWS:,}")
         return entry
 
-    def _build_column(self, column: RegisterColumn) -> Column:
-        heading, unit = heading_of(column), column["unit"]
-        return Column(
-            column["key"],
-            heading,
-            heading,
-            "",
-            "",
-            parse=partial(self._parse, column),
-            required=is_required(self.register, column),
-            choices={
-                text: (text, text, option_text(normalise_code(text))) for text in column["choices"]
-            },
-            also=(column["name"],),
-            keeps_none=any(
-                re.fullmatch("暂?无|没有|不适用|(?i:none|n/a)", c) for c in column["choices"]
-            ),
-            same_for_all=column["kind"] in ("choice", "counting_date"),
-            unit=unit,
-        )
-
-    def _parse(self, column: RegisterColumn, text: str, formats: Sequence[str]) -> str:
-        parse = parse_last_period if column["kind"] in DATES else text_up_to(MAX_TEXT)
-        return clean_value(self.register, column, parse(text, formats), self._context.today)
-
     def _resolve_all(self, row: ParsedRow, job: Document) -> dict[str, str]:
         """Resolve the filled cells. The first refusal carries the questions about all of them."""
         values, refusals, questions = dict[str, str](), list[Refusal](), list[Question]()
@@ -326,9 +298,9 @@ class RowImporter(RegisterImporter):
 
     def _find_owner(self, row: ParsedRow, job: Document) -> Document:
         """Without an owner's column, a column of the register that is headed like one serves."""
-        if _OWNER.name not in row.present:
+        if OWNER_COLUMN.name not in row.present:
             for column in shown_columns(self.register, "organisation"):
-                if column["name"] in _OWNER.also and (text := row.values[column["key"]]):
+                if column["name"] in OWNER_COLUMN.also and (text := row.values[column["key"]]):
                     return self._names_within(job["organisation_id"]).find(text, column["key"])
         return self._find_organisation(row, job)
 
@@ -349,27 +321,3 @@ def run_row_imports(context: Context) -> None:
         for name in names:
             register = store.custom_registers.get(name.removeprefix(IMPORT_PREFIX))
             run_next(RowImporter(register, context), database=store.database, clock=context.clock)
-
-
-def _resembles(heading: Heading, column: RegisterColumn) -> bool:
-    names = (_BRACKET.sub("", normalise_heading(name)) for name in (heading.name, column["name"]))
-    short, long = sorted((re.sub("时间|年月|年份", "日期", name) for name in names), key=len)
-    return len(short) > 1 and short in long and not is_serial_heading(heading.name)
-
-
-def _check_unit(layout: Layout, heading: Heading, unit: str) -> None:
-    """Ask about a unit, such as 公顷, that the import's own reader of units does not know."""
-    if split_unit(heading.label)[1]:
-        return
-    stated, key = _BRACKET.search(normalise_code(heading.label)), f"unit of {heading.name}"
-    if (
-        stated
-        and number_in_own_unit(f"1{stated[1]}", unit) != 1
-        and layout.answers.get(key) != unit
-    ):
-        options = [
-            Option("不是，不导入此列", "No: leave the column out", Choices({heading.name: ""})),
-            answer(key, unit, "是的", "Yes"),
-        ]
-        zh = f"“{heading.label}”列的数字是以“{unit}”为单位吗？"
-        layout.ask(Question(key, zh, f"Are the numbers in “{heading.label}” in {unit}?", options))

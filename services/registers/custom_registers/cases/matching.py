@@ -41,7 +41,8 @@ class RowMatcher:
         self._untitled: dict[tuple[str, str], list[Document]] | None = None
         self._claimed_ids: set[str] = set()
         self._occurrences: Counter[tuple[str, str]] = Counter()
-        self._counts_equal_lines = register["counting"] == "amount"
+        self._counts_by_year = register["counting"] == "amount"
+        self._counts_equal_lines = self._counts_by_year
         self._keys = [row["key"] for row in shown_columns(register) if row["kind"] != "file"]
 
     def look_up(self, titles: Collection[str], row_ids: Collection[str]) -> None:
@@ -54,6 +55,10 @@ class RowMatcher:
     def find_by_id(self, row_id: str | None) -> Document | None:
         """Return the row, unless the id is from another register or installation."""
         return self._by_id.get(row_id) if row_id else None
+
+    def count_equal_lines(self) -> None:
+        """Treat equal lines as separate rows, as the user may choose for a list of what exists."""
+        self._counts_equal_lines = True
 
     def claim(self, stored: Document) -> None:
         """Note that a line stands for this row, so that an equal line is another one."""
@@ -83,7 +88,7 @@ class RowMatcher:
             stored
             for stored in rows
             if stored["_id"] not in self._claimed_ids
-            and not (self._counts_equal_lines and stored.get(key) != line.values.get(key))
+            and not (self._counts_by_year and stored.get(key) != line.values.get(key))
         ]
 
     def _list_untitled(self, line: Line) -> list[Document]:

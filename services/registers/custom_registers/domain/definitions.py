@@ -172,10 +172,14 @@ def change_columns(
         naming = shown_columns(register, "text", "volunteer")
         naming.sort(key=lambda column: not _FULL_NAME.fullmatch(column["name"]))
         register["title_key"] = naming[0]["key"] if naming else ""
-    register["names_people"] |= any(map(_names_people, columns.values()))
+    register["names_people"] |= any(map(is_about_people, columns.values()))
 
 
-def _names_people(column: RegisterColumn) -> bool:
+def is_id_heading(name: str) -> bool:
+    return bool(_ID_HEADING.search(name))
+
+
+def is_about_people(column: RegisterColumn) -> bool:
     is_personal = column["kind"] != "number" and _ABOUT_PEOPLE.search(column["name"])
     return column["kind"] == "volunteer" or bool(is_personal)
 
@@ -186,7 +190,7 @@ def _tidy(change: RegisterColumn, field: str) -> RegisterColumn:
     column["unit"] = change["unit"] if kind in NUMBERS else ""
     column["choices"] = [*dict.fromkeys(change["choices"])] if kind == "choice" else []
     column["required"] &= kind != "file"  # a spreadsheet brings none
-    if _ID_HEADING.search(column["name"]):
+    if is_id_heading(column["name"]):
         raise RegisterTakesNoIdNumbers(field=f"{field}.name")
     if kind == "number" and not column["unit"]:
         raise RegisterUnitMissing(field=f"{field}.unit")

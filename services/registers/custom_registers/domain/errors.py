@@ -131,6 +131,21 @@ class RegisterRowIdTwice(Invalid):
     en = "Row {row} has the same ID. Clear the ID of a line that you copied to add a new row."
 
 
+class RegisterAmountUnclear(Invalid):
+    zh = "这个数与其他行相差悬殊，请确认是元还是万元。"
+    en = "This number is far from the others. Confirm its unit."
+
+
+class RegisterYearUnclear(Invalid):
+    zh = "表格可能跨年，请确认这个日期的年份。"
+    en = "The list may cross New Year. Confirm the year of this date."
+
+
+class RegisterFileGone(Conflict):
+    zh = "上传的表格已失效（超过一天，或已用于建立台账）。请重新上传，或建好台账后再导入。"
+    en = "The uploaded file has expired or has been used. Upload it again, or import it afterwards."
+
+
 class RegisterTooLargeForExcel(Conflict):
     zh = "超过{limit}个单元格，请导出 CSV，或先按组织、年度筛选。"
     en = "This is more than {limit} cells. Export CSV, or filter by organisation or year."

@@ -66,13 +66,17 @@ def clean_value(register: Register, column: RegisterColumn, text: str, today: da
         text += "元" if unit == "万元" and text.endswith("万") else ""
         text = f"{parse_value(Indicator(key, '', '', unit), text, key):f}"
     bars_phones = kind in NUMBERS or (kind == "text" and not register["names_people"])
-    if bars_phones and _MOBILE.search(text):
+    if bars_phones and has_mobile(text):
         raise RegisterTakesNoPhones(field=key)
     if kind == "choice" and text not in column["choices"]:
         raise NotARegisterChoice(field=key, choices=" / ".join(column["choices"]))
     if kind == "counting_date" and not date(FIRST_YEAR, 1, 1) <= first_day(text) <= today:
         raise CountingDateOutOfRange(field=key, first=f"{FIRST_YEAR}-01-01")
     return text
+
+
+def has_mobile(text: str) -> bool:
+    return bool(_MOBILE.search(text))
 
 
 def counting_day(period: str | None, today: date) -> str:

@@ -4,16 +4,22 @@ from collections.abc import Callable
 from typing import Any
 
 from flask import Response, request
-from marshmallow import Schema
+from marshmallow import Schema, ValidationError
 from werkzeug.datastructures import MultiDict
 
 from services.registers.context import Context
 from services.registers.custom_registers.api.routes import REGISTER
 from services.registers.custom_registers.api.schemas import (
+    CustomRegisterRequest,
     CustomRegisterSettings,
-    NewCustomRegister,
 )
 from services.registers.custom_registers.cases.definitions import DEFINITIONS, get_own_register
+from services.registers.custom_registers.cases.from_file import (
+    HeldFile,
+    define_register,
+    hold_file,
+    open_file,
+)
 from services.registers.custom_registers.cases.presets import list_presets
 from services.registers.custom_registers.cases.rows import READS
 from services.registers.custom_registers.domain.definitions import (
@@ -24,17 +30,19 @@ from services.registers.custom_registers.domain.definitions import (
     Register,
     get_column,
 )
-from services.registers.custom_registers.domain.errors import RegisterRetired
+from services.registers.custom_registers.domain.errors import RegisterFileGone, RegisterRetired
 from services.registers.figures.domain.registers import REGISTERS_URL
 from services.registers.replicas.views import resolve_organisation
 from shared.cases import CaseRepository, Record
 from shared.cases.display import AccessRow, Names
 from shared.cases.repository import PAGE_SIZE
+from shared.imports.http import raise_upload_limit
 from shared.json_types import JsonDict
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.form_data import form_to_json
 from shared.pages.notices import Undo
 from shared.parsing.cells import join_list
+from shared.refusal import Refusal
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 
@@ -44,26 +52,13 @@ _FIRST_COLUMNS = 3
 def pages(context: Context) -> Pages:
     routes = Pages("custom_registers", __name__, url_prefix=REGISTERS_URL)
     cases = CaseRepository(DEFINITIONS, context)
+    # Must run before the CSRF check, which reads the form.
+    routes.before_request_funcs.setdefault(None, []).insert(0, raise_upload_limit)
 
     @routes.route("/new", methods=["GET", "POST"])
     @allow("coordinator")
     def define() -> Response:
-        by, presets = current(), list_presets()
-        preset = presets.get(request.args.get("preset", ""), {"columns": []})
-        home = resolve_organisation(None, by, context=context)
-        form = Form(_initial_values(preset) | {"organisation_id": home["_id"]})
-        if form.sent and _save(form, NewCustomRegister(), lambda body: cases.create(body, by=by)):
-            return done(
-                f"{REGISTERS_URL}/{form.result['_id']}", "台账已建立。", "Register created."
-            )
-        return _show_form(
-            form,
-            None,
-            title=t("新建台账", "New register"),
-            back=("/desk/registers", t("台账", "Registers")),
-            presets=presets,
-            organisations=context.store.copies.choices(by.paths("coordinator")),
-        )
+        return _define(context)
 
     @routes.route(f"{REGISTER}/settings", methods=["GET", "POST"])
     @allow("coordinator")
@@ -83,6 +78,73 @@ def pages(context: Context) -> Pages:
 
     _add_actions(routes, cases, context)
     return routes
+
+
+def _define(context: Context) -> Response:
+    """Show or save the form of a new register: empty, from a preset, or from an uploaded file."""
+    by = current()
+    home = resolve_organisation(None, by, context=context)
+    upload = Form(name="upload")
+    upload.sent = "file" in request.files
+    if upload.sent and upload.attempt(lambda: _hold_upload(home["_id"], context)):
+        url = f"{REGISTERS_URL}/new?upload={upload.result.upload_id}"
+        return done(url, "已读取表格，请核对。", "File read. Check the register.")
+    presets = list_presets()
+    held = _open_upload(upload, context)
+    start = (
+        held.definition if held else presets.get(request.args.get("preset", ""), {"columns": []})
+    )
+    form = Form(_initial_values(start) | {"organisation_id": home["_id"]})
+    form.sent &= not upload.sent
+    if form.sent and _save(form, CustomRegisterRequest(), lambda body: _create(body, context)):
+        url = f"{REGISTERS_URL}/{form.result['_id']}"
+        if import_id := form.result.get("import_id"):
+            zh = "台账已建立。请核对表格中的记录，再确认导入。"
+            return done(f"{url}/import/{import_id}", zh, "Register created. Review its rows.")
+        return done(url, "台账已建立。", "Register created.")
+    if upload.sent:
+        form.status = upload.status
+    return _show_form(
+        form,
+        None,
+        title=t("新建台账", "New register"),
+        back=("/desk/registers", t("台账", "Registers")),
+        presets=presets,
+        organisations=context.store.copies.choices(by.paths("coordinator")),
+        upload=upload,
+        held=held,
+    )
+
+
+def _hold_upload(organisation_id: str, context: Context) -> HeldFile:
+    file = request.files["file"]
+    if not file.filename:
+        raise ValidationError({"file": [t("请选择表格。", "Choose a file.")]})
+    return hold_file((file.filename, file.read()), organisation_id, current(), context)
+
+
+def _open_upload(upload: Form, context: Context) -> HeldFile | None:
+    """Return the file that the address names. If it is gone, the upload form says so."""
+    if upload.sent or not (upload_id := request.args.get("upload")):
+        return None
+    try:
+        return open_file(upload_id, current(), context)
+    except RegisterFileGone as error:
+        if "upload_id" not in request.form:  # otherwise saving says so
+            upload.add_error("file", t(error.zh, error.en))
+        return None
+
+
+def _create(body: JsonDict, context: Context) -> JsonDict:
+    """Create the register without the file's columns that she ticked to leave out."""
+    columns = body["columns"]
+    kept = [index for index, column in enumerate(columns) if not column["is_hidden"]]
+    try:
+        return define_register(body | {"columns": [columns[n] for n in kept]}, current(), context)
+    except Refusal as error:
+        slots = {str(position): str(index) for position, index in enumerate(kept)}
+        error.field = error.field and (_renamed(error.field, slots) or error.field)
+        raise
 
 
 def _add_actions(routes: Pages, cases: CaseRepository, context: Context) -> None:
@@ -125,7 +187,7 @@ def _initial_values(register: Record) -> JsonDict:
         for column in register["columns"]
     ]
     # Fields are named by a stored column's key, so that two people's edits merge by column.
-    slots = {column.get("key", str(index)): column for index, column in enumerate(columns)}
+    slots = {column.get("key") or str(index): column for index, column in enumerate(columns)}
     return {**register, "columns": slots}
 
 

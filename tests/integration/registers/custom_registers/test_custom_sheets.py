@@ -49,7 +49,7 @@ def test_an_export_fills_another_register_alike(county, kind):
 
 def test_another_unit_in_a_heading_is_a_question(county):
     register = Workshops(county, {"name": "面积", "kind": "number", "unit": "亩"})
-    for heading in ("面积（公顷）", "面积（单位：公顷）", "面积（万元）"):
+    for heading in ("面积（英亩）", "面积（单位：株）", "面积（万元）"):
         assert problem(register.upload(f"名称,{heading}\n甲,2\n")) == "file-ambiguous"
     register.finish(register.upload("名称,面积（亩）,产值\n甲,2.5亩,3\n"))
     assert (register.figure("c6"), register.figure("c3")) == (2.5, 3)

@@ -1,5 +1,8 @@
 """An import recognises the rows that a register has: by their id, or else by their values."""
 
+import json
+from io import BytesIO
+
 import pytest
 
 from tests.integration.registers.custom_registers.conftest import Workshops
@@ -113,3 +116,15 @@ def test_an_undated_row_keeps_the_end_that_was_typed(workshops, county):
     assert county.ok("County", f"{row}/end", {"day": "2024-06-01"})["until"] == "2024-06-01"
     assert "2024-06-01" in export(workshops)
     assert (workshops.figure(), workshops.figure(half=1) or 0) == (0, 0)
+
+
+def test_equal_lines_of_a_stock_are_one_row_or_two_as_she_answers(workshops):
+    [question] = workshops.finish(workshops.upload(GIFTS))["questions"]
+    once, twice = (json.dumps(option["choices"]).encode() for option in question["options"])
+
+    jobs = [
+        workshops.finish(workshops.upload(GIFTS, mapping=(BytesIO(mapping), "a.json")))
+        for mapping in (once, twice, twice)
+    ]
+
+    assert [(job["accepted"], job["repeated"]) for job in jobs] == [(1, 0), (1, 1), (0, 2)]

@@ -32,7 +32,7 @@ from shared.imports.dates import numeral_to_digits
 from shared.imports.headings import is_serial_heading, normalise_heading
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Option, Question, ask_to_choose
-from shared.imports.reading.lines import LineSorter
+from shared.imports.reading.lines import sort_again
 from shared.imports.reading.other_people import ask_who, quote_column
 from shared.refusal import Invalid
 
@@ -99,8 +99,7 @@ def interpret(layouts: Sequence[Layout], today: date) -> None:
         _People(layout, today).assign()
         _assign_ticks(layout)
         if layout.fields != proposed:  # a line with only a newly known column is a record
-            layout.data, layout.skipped, layout.sections, layout.doubtful = [], {}, {}, set()
-            LineSorter(layout, COLUMNS).run()
+            sort_again(layout, COLUMNS)
         _assign_household_marks(layout)
         layout.offers += offer_adults(layout) if layout.is_on_page else ()
         layout.offers += (*propose_inexact(layout, "types"), *propose_inexact(layout, "more_types"))

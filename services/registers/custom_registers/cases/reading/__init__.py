@@ -1,0 +1,1 @@
+"""Read an office's own sheet for a register, or as a new one. Nothing here reads records."""

@@ -1,0 +1,273 @@
+"""Settle the unit of a column of numbers, and doubt money whose size contradicts its unit.
+
+The shared reader takes a unit from the heading, the title or a note. The rules here cover a column
+of units, rates such as 元/人, and 850000 in a register that keeps 万元 where nothing says 元.
+"""
+
+import re
+from collections.abc import Mapping, Sequence
+from decimal import Decimal
+from statistics import median_high, median_low
+
+from services.registers.custom_registers.cases.reading.findings import (
+    assume,
+    filled_cells,
+    findings_of,
+    sample_texts,
+)
+from services.registers.custom_registers.cases.reading.headings import leave_empty
+from services.registers.custom_registers.cases.reading.vocabulary import subject_of, unit_in
+from services.registers.custom_registers.domain.definitions import RegisterColumn
+from services.registers.custom_registers.domain.errors import RegisterAmountUnclear
+from shared.imports.choices import EACH, Choices
+from shared.imports.columns import Column, normalise_code
+from shared.imports.layout import Heading, Layout
+from shared.imports.place_names import name_key
+from shared.imports.questions import Option, Question
+from shared.imports.reading.meanings import units_in_heading
+from shared.imports.units import (
+    PEOPLE,
+    amount_in,
+    is_money,
+    is_plain_number,
+    is_unit,
+    size_of,
+    stated_units,
+    with_unit,
+)
+from shared.parsing.numbers import YUAN, number_in
+from shared.spreadsheets.number_formats import Money
+
+TEN_THOUSAND_YUAN = "万元"
+_LABELS = {YUAN: "yuan", TEN_THOUSAND_YUAN: "× 10,000 yuan"}
+_BRACKET = re.compile(r"\((?:单位:?)?([^()/]+)(/[^()]+)?\)\W*$")
+_REMARK = re.compile(r"[含不税实预约合总截填选大小\d]|[年月]$")
+_UNIT_HEADING = re.compile("(?:计量|金额|货币|数量)?单位")
+_COUNT_HEADING = re.compile("[人户件份]数|数量|人次")
+_LARGE_SUM = re.compile("[贷借]款(?!贴息|利息)|授信|产值|投[资入]|营业额|销售额|注册资")
+# As 万元, the usual amount of a row is suspect from the first number, and absurd from the second.
+_SUSPECT = 1_000
+_ABSURD = 5_000
+_OUTLIER_RATIO = 1_000
+_SMALL = 100
+
+
+class AmountReader:
+    """Settles one column of numbers. ``captions`` are the table's texts that state a unit."""
+
+    def __init__(
+        self, layout: Layout, heading: Heading, own: RegisterColumn, column: Column
+    ) -> None:
+        self._layout = layout
+        self._heading = heading
+        self._own = own
+        self._column = column
+        self._native = column.unit
+        self._key = f"unit of {heading.name}"
+
+    def run(self, captions: Sequence[str], *, has_money: bool, is_export: bool) -> None:
+        layout = self._layout
+        name = self._heading.name
+        if self._own["kind"] != "number":  # an age or a price holds for each row that it spans
+            layout.merged_amounts[name] = EACH
+        if not layout.sample(self._heading):
+            return
+        if name not in layout.choices.units and self._asks_about_bracket():
+            return
+        if is_export:
+            return
+        self._apply_unit_column()
+        in_heading = units_in_heading(self._heading, self._column)
+        units = in_heading or stated_units(captions, self._native, f"{name} {self._column.zh}")
+        if is_money(self._native):
+            chosen = layout.choices.units.get(name)
+            self._check_money({chosen} if chosen else units, is_in_heading=bool(in_heading))
+        elif has_money and not in_heading and units == {"万"}:  # 单位：万 is about the money
+            assume(layout, Choices(units={name: self._native}))
+
+    def _asks_about_bracket(self) -> bool:
+        """Read a rate such as 万元/年, and ask about a unit that does not convert."""
+        layout = self._layout
+        heading = self._heading
+        bracket = _BRACKET.search(name_key(heading.parts[-1])) if heading.parts else None
+        unit = bracket[1] if bracket else unit_in(heading.name)
+        per = bracket[2] if bracket and bracket[2] else ""
+        is_own = unit + per in (
+            name_key(self._native),
+            *re.split("[()]", name_key(self._own["name"])),
+        )
+        if not unit or is_own or layout.answers.get(self._key) == self._native:
+            return False
+        is_attendance = self._native == PEOPLE and unit == "人次"
+        if not (is_attendance or amount_in(f"1{unit}", self._native) or unit in ("千", "万")):
+            if not is_unit(unit) and _REMARK.search(unit):
+                return False
+            if size_of(unit, self._native) and self._native != PEOPLE:
+                return False
+            self._ask_if_in(self._native, is_likely=not is_unit(unit))
+            return True
+        is_count = any(_COUNT_HEADING.search(item.name) for item in layout.headings)
+        if per and per != "/年" and is_count and self._own["kind"] == "number":
+            self._ask_if_in(unit, is_likely=False)
+            return True
+        if per:
+            assume(layout, Choices(units={heading.name: unit}))
+        return False
+
+    def _ask_if_in(self, unit: str, *, is_likely: bool) -> None:
+        name = self._heading.name
+        label = self._heading.label
+        yes = Option("是的", "Yes", Choices(units={name: unit}))
+        no = Option("不是，不导入此列", "No: leave the column out", Choices({name: ""}))
+        no = no._replace(choices=no.choices | leave_empty(self._own))
+        zh = f"“{label}”列的数字就是“{self._own['name']}”，以“{unit}”为单位吗？"
+        en = f"Are the numbers in “{label}” the “{self._own['name']}”, in {unit}?"
+        self._layout.ask(Question(self._key, zh, en, [yes, no] if is_likely else [no, yes]))
+
+    def _apply_unit_column(self) -> None:
+        """Give each number the unit in the cell beside it, where a column 单位 converts it."""
+        layout = self._layout
+        position = self._heading.position
+        for other in layout.headings:
+            if abs(other.position - position) != 1:
+                continue
+            is_units = _UNIT_HEADING.fullmatch(subject_of(other.name))
+            units = set(sample_texts(layout, other)) if is_units else set()
+            sizes = {size_of(unit, self._native) if is_unit(unit) else None for unit in units}
+            if None in sizes or not (sizes - {1} or (sizes and is_money(self._native))):
+                continue
+            unit = ""
+            for line in layout.data:
+                unit = other.text_in(line) if is_unit(other.text_in(line)) else unit
+                if unit and (text := self._heading.text_in(line)):
+                    line.cells[position] = with_unit(text, unit)
+
+    def _check_money(self, units: set[str], *, is_in_heading: bool) -> None:
+        layout = self._layout
+        cells = dict(filled_cells(layout, self._heading))
+        sizes = {size_of(unit, YUAN) for unit in units}
+        is_open = self._heading.name not in layout.choices.units
+        if None in sizes:  # dollars, or a chosen unit that only the shared reader knows
+            if is_open:
+                self._ask_if_in(self._native, is_likely=False)
+            return
+        unit = min(units, default=self._native)
+        if len(units) == 1 and sizes != {1}:
+            self._read_signs_as(unit, cells)
+        numbers = read_plain_numbers(cells)
+        if not numbers:
+            return
+        likely = guess_money_unit(self._heading.label, [*cells.values()])
+        is_scaled = size_of(unit, YUAN) != 1
+        is_unstated = is_open and not (units or is_scaled)
+        may_ask = layout.is_on_page or any("万" in text for text in cells.values())
+        if len(units) > 1:
+            self._ask_for_unit(likely or self._native, cells, numbers)
+        elif is_open and is_scaled and likely == YUAN and self._doubts_scale(units, is_in_heading):
+            self._ask_for_unit(YUAN, cells, numbers)
+        elif is_unstated and may_ask and likely == TEN_THOUSAND_YUAN:
+            self._ask_for_unit(likely, cells, numbers)
+        elif is_scaled:
+            self._doubt_large_numbers(unit, cells, numbers)
+        elif layout.is_on_page:
+            self._doubt_small_numbers(cells, numbers)
+
+    def _doubt_large_numbers(
+        self, unit: str, cells: Mapping[int, str], numbers: Mapping[int, Decimal]
+    ) -> None:
+        """Ask about 80000 between 5 and 12 in a column of 万元."""
+        usual = min(median_low(numbers.values()), min(numbers.values()) * _SMALL)
+        least = max(usual * _OUTLIER_RATIO, _SUSPECT if self._layout.is_on_page else 2 * _ABSURD)
+        self._doubt_cells({n: cells[n] for n in numbers if numbers[n] >= least}, YUAN, unit)
+
+    def _doubt_small_numbers(
+        self, cells: Mapping[int, str], numbers: Mapping[int, Decimal]
+    ) -> None:
+        """Ask about 5 between 50000 and 80000 in a column of yuan."""
+        most = min(median_high(numbers.values()) / _OUTLIER_RATIO, _SMALL - 1)
+        small = {number: cells[number] for number in numbers if numbers[number] <= most}
+        if _LARGE_SUM.search(self._heading.label):
+            self._doubt_cells(small, TEN_THOUSAND_YUAN, YUAN)
+        else:
+            self._doubt_cells(small, YUAN, TEN_THOUSAND_YUAN)
+
+    def _doubts_scale(self, units: set[str], is_in_heading: bool) -> bool:
+        """Decide whether numbers that look like yuan are worth a question."""
+        texts = sample_texts(self._layout, self._heading)
+        usual = median_low(read_plain_numbers(dict(enumerate(texts))).values() or [0])
+        if is_in_heading:
+            return self._layout.is_on_page and usual >= _ABSURD
+        if self._layout.is_on_page:
+            return not units or usual >= _SUSPECT
+        is_marked = any(isinstance(text, Money) or re.search("[万元¥￥]", text) for text in texts)
+        return usual >= (_SUSPECT if is_marked and not units else _ABSURD)
+
+    def _read_signs_as(self, unit: str, cells: dict[int, str]) -> None:
+        """Read ¥1.50 under a heading in 万元 as 1.50 of them, as its cell's format means it."""
+        signed = {n: text for n, text in cells.items() if normalise_code(text).startswith("¥")}
+        bare = {n: normalise_code(text).lstrip("¥ ") for n, text in signed.items()}
+        small = {n: bare[n] for n, value in read_plain_numbers(bare).items() if value < _SUSPECT}
+        values = {signed[number]: text + unit for number, text in small.items()}
+        assume(self._layout, Choices(values={self._column.name: values} if values else {}))
+
+    def _ask_for_unit(
+        self, likely: str, cells: Mapping[int, str], numbers: Mapping[int, Decimal]
+    ) -> None:
+        name = self._heading.name
+        label = self._heading.label
+        text = cells[next(iter(numbers))]
+        options = [
+            Option(
+                f"{text}{unit}", f"{text} {_LABELS.get(unit, unit)}", Choices(units={name: unit})
+            )
+            for unit in dict.fromkeys((likely, YUAN, TEN_THOUSAND_YUAN, self._native))
+        ]
+        zh = f"“{label}”列的 {text} 是多少钱？整列没有写单位的数字都照此计算。"
+        en = f"How much is {text} in “{label}”? The answer holds for all of its plain numbers."
+        self._layout.ask(Question(self._key, zh, en, options))
+
+    def _doubt_cells(self, cells: Mapping[int, str], likely: str, other: str) -> None:
+        if not cells:
+            return
+        layout = self._layout
+        addresses = {layout.address(n, self._heading.position): text for n, text in cells.items()}
+        address, text = next(iter(addresses.items()))
+        options = [
+            Option(
+                f"{text}{unit}",
+                f"{text} {_LABELS.get(unit, unit)}",
+                Choices(cells={at: with_unit(cell, unit) for at, cell in addresses.items()}),
+            )
+            for unit in (likely, other)
+        ]
+        label = self._heading.label
+        zh = f"“{label}”列有 {len(cells)} 个数与其他行相差悬殊，如 {address} 的 {text}。是多少钱？"
+        en = f"In “{label}”, {text} ({address}) is far from the rest. How much is it?"
+        question = Question(f"size of {address}", zh, en, options)
+        for number in cells:
+            error = RegisterAmountUnclear(field=self._column.name)
+            findings_of(layout).add_doubt(number, error, question)
+
+
+def read_plain_numbers(cells: Mapping[int, str]) -> dict[int, Decimal]:
+    """Return the cells that are a number other than zero, without a unit."""
+    distinct = {text: number_in(text) for text in set(cells.values()) if is_plain_number(text)}
+    return {number: value for number, text in cells.items() if (value := distinct.get(text))}
+
+
+def guess_money_unit(heading: str, texts: Sequence[str]) -> str:
+    """Return the unit that the size of a column's plain numbers suggests, or "" for none.
+
+    500, 800 and 1000 are yuan. A loan of 5, or a 10 beside 8万, is 万元.
+    """
+    numbers = [*read_plain_numbers(dict(enumerate(texts))).values()]
+    if not numbers:
+        return ""
+    usual = median_low(numbers)
+    is_large_sum = _LARGE_SUM.search(heading)
+    is_round = usual >= 2 * _SMALL and not any(number % 50 for number in numbers)
+    is_shown_as_yuan = usual >= _SMALL and any(isinstance(text, Money) for text in texts)
+    if usual >= _SUSPECT or is_shown_as_yuan or (is_round and not is_large_sum):
+        return YUAN
+    is_beside_large = any("万" in text for text in texts) and usual < _SMALL / 2
+    return TEN_THOUSAND_YUAN if is_large_sum or is_beside_large else ""

@@ -1,0 +1,287 @@
+"""Complete a table's dates from its title and from each other, and ask where that is not enough."""
+
+import re
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from datetime import date
+from itertools import pairwise
+
+from services.registers.custom_registers.cases.reading.columns import UnclearDate, parse_date_cell
+from services.registers.custom_registers.cases.reading.findings import (
+    assume,
+    filled_cells,
+    findings_of,
+)
+from services.registers.custom_registers.cases.reading.vocabulary import subject_of
+from services.registers.custom_registers.domain.errors import RegisterYearUnclear
+from shared.imports.captions import stated_month, stated_year
+from shared.imports.choices import KEEP, Choices
+from shared.imports.columns import normalise_code
+from shared.imports.dates import DayUnclear
+from shared.imports.layout import Heading, Layout, Statement
+from shared.imports.periods import lacks_year, parse_last_period
+from shared.imports.questions import Option, Question, answer
+from shared.imports.years import YEAR, propose_own_years
+from shared.refusal import Invalid
+from shared.time.periods import first_day
+
+YEAR_HEADINGS = (YEAR.zh, *YEAR.also)
+_YEAR = re.compile(r"(?<!\d)(?:19|20)\d\d(?!\d)")
+_FILING_DAY = re.compile(r"(?:日期|时间)[:：] *(\d{4}\D\d\d?\D\d\d?)")
+_SHORT_DAY = re.compile(r"(\d\d?)\.([123])")
+_SHORT_MONTH = re.compile(r"(\d{4})\.1")
+_SHORT_YEAR = re.compile(r"(\d\d)[-/.](\d\d?)[-/.](\d\d?)")
+_LEAP_YEAR = 2000
+_YEARS_OFFERED = 3
+_MAX_EXAMPLES = 3
+_LAST_MONTHS = (11, 12)
+_FIRST_MONTHS = (1, 2, 3)
+
+Cells = Mapping[int, str]
+"""The texts of a column by row number."""
+
+
+def join_date_parts(layout: Layout, fields: Sequence[str] = ()) -> None:
+    """Write 3 under 月 and 5 under 日 as 3月5日, and take the year from 年 or from above them.
+
+    The columns must be unused, or have one of the ``fields``.
+    """
+    headings = layout.headings_of("", *fields)
+    unused = {subject_of(item.parts[-1]): item for item in headings if item.parts}
+    month = unused.get("月") or unused.get("月份")
+    if not month:
+        return
+    day = unused.get("日")
+    last = ""
+    for line in layout.data:
+        last = month.text_in(line).removesuffix("月") or (last if day else "")
+        number = day.text_in(line).removesuffix("日") if day else ""
+        if re.fullmatch(r"\d\d?", last) and month.position < len(line.cells):
+            line.cells[month.position] = f"{last}月" + f"{number}日" * bool(number)
+    if year := unused.get("年"):
+        layout.assign(year, YEAR.name)
+    elif stated := stated_year(" ".join(month.parts[:-1])):
+        layout.stated[YEAR.name] = [Statement("", stated)]
+
+
+def settle_dates(layout: Layout, fields: Sequence[str], period_field: str, today: date) -> None:
+    """Settle the columns of dates. ``period_field`` is the one by whose year rows count."""
+    headings = layout.headings_of(*fields)
+    if period_field and layout.headings_of(period_field):
+        layout.stated.pop(period_field, None)
+        layout.section_fields.discard(period_field)
+    columns = {heading: _read_cells(layout, heading) for heading in headings}
+    yearless = [text for cells in columns.values() for text in cells.values() if lacks_year(text)]
+    if yearless:
+        _settle_year(layout, columns, yearless, today)
+    for heading, cells in columns.items():
+        if not _settle_shortened(layout, heading, cells, today):
+            _ask_about_new_year(layout, heading, _read_cells(layout, heading), today)
+    if not yearless:
+        propose_own_years(layout, layout.headings_of(period_field) if period_field else ())
+        layout.stated.pop(YEAR.name, None)
+        layout.section_fields.discard(YEAR.name)
+        for heading in layout.headings_of(YEAR.name):
+            layout.assign(heading, "")
+
+
+def _read_cells(layout: Layout, heading: Heading) -> dict[int, str]:
+    """Return a column's texts after any replacement. 5日 takes the month of the title."""
+    field = layout.fields[heading.name]
+    cells = {number: normalise_code(text) for number, text in filled_cells(layout, heading)}
+    months = set(filter(None, map(stated_month, layout.titles)))
+    days = [text for text in cells.values() if re.fullmatch(r"\d\d?[日号]", text)]
+    if days and len(months) == 1:
+        assume(layout, Choices(values={field: {day: f"{min(months)}月{day}" for day in days}}))
+    replaced = layout.choices.values.get(field, {})
+    return {number: replaced.get(text, text) for number, text in cells.items()}
+
+
+def _settle_year(
+    layout: Layout, columns: Mapping[Heading, Cells], yearless: Sequence[str], today: date
+) -> None:
+    """Apply the answer about the year, and prepare the question for rows that still lack one."""
+    key = f"year of {layout.reference(layout.header[0].number)}"
+    if year := stated_year(layout.answers.get(key, "")):
+        layout.stated[YEAR.name] = [Statement("", year)]
+    captions = " ".join([layout.sheet_name, *layout.titles, *layout.notes])
+    filed = _FILING_DAY.search(captions)
+    latest = min(filter(None, (filed and _read_day(filed[1]), today)))
+    texts = (text for cells in columns.values() for text in cells.values())
+    written = Counter(match[0] for text in texts if (match := _YEAR.match(text)))
+    named = _YEAR.findall(_FILING_DAY.sub("", captions))
+    recent = map(str, range(latest.year, latest.year - _YEARS_OFFERED, -1))
+    years = dict.fromkeys([*(year for year, _ in written.most_common(3)), *named[:3], *recent])
+    # In January, 3月5日 is of last year.
+    last = max(filter(None, map(_read_day, set(yearless))), default=date(_LEAP_YEAR, 1, 1))
+    ranked = sorted(years, key=lambda year: f"{year}-{last:%m-%d}" > str(latest))
+    options = [answer(key, year, f"{year}年", year) for year in ranked]
+    if len(written) > 1 and (above := _take_years_from_above(layout, columns)):
+        options.insert(0, Option("与上方最近的日期同年", "That of the date above", above))
+    zh = f"“{yearless[0][:20]}”等日期没有写年份。是哪一年？"
+    en = f"Dates such as “{yearless[0][:20]}” have no year. Which year is it?"
+    findings_of(layout).year_question = Question(key, zh, en, options, ("answers", key))
+
+
+def _take_years_from_above(layout: Layout, columns: Mapping[Heading, Cells]) -> Choices | None:
+    edits = {}
+    for heading, cells in columns.items():
+        year = ""
+        for number, text in cells.items():
+            if match := _YEAR.match(text):
+                year = match[0]
+            elif lacks_year(text):
+                if not year or _SHORT_DAY.fullmatch(text):
+                    return None
+                edits[layout.address(number, heading.position)] = f"{year}年{text}"
+    return Choices(cells=edits)
+
+
+def _read_day(text: str) -> date | None:
+    """Return the first day that a text means. One without a year is placed in a leap year."""
+    with suppress(Invalid):
+        return first_day(parse_last_period(f"{_LEAP_YEAR}年{text}" if lacks_year(text) else text))
+    return None
+
+
+def _list_readings(text: str, today: date) -> list[str]:
+    """List what a cell may mean if a spreadsheet dropped its last zero, or its year is short."""
+    if match := _SHORT_DAY.fullmatch(text):
+        days = [f"{match[1]}月{match[2]}日", f"{match[1]}月{match[2]}0日"]
+        return [day for day in days if _read_day(day)]
+    if match := _SHORT_MONTH.fullmatch(text):
+        has_october = f"{match[1]}-10" <= f"{today:%Y-%m}" or int(match[1]) > today.year
+        return [f"{match[1]}年1月", *[f"{match[1]}年10月"] * has_october]
+    with suppress(Invalid):
+        if (match := _SHORT_YEAR.fullmatch(text)) and isinstance(
+            parse_date_cell(text), UnclearDate
+        ):
+            days = [
+                f"20{match[1]}年{match[2]}月{match[3]}日",
+                f"20{match[3]}年{match[2]}月{match[1]}日",
+            ]
+            return [day for day in days if _read_day(day)]
+    return []
+
+
+def _choose_by_spelling(text: str, readings: Sequence[str], spellings: str, years: str) -> str:
+    """Return the reading that the column's other cells prove, or "".
+
+    Beside 4.10 the column keeps its zeros, so 3.1 is the 1st. Beside only 4.05, it is the 10th.
+    """
+    if len(readings) == 1:
+        return readings[0]
+    if _SHORT_YEAR.fullmatch(text):
+        return readings[0] if readings[0][:4] in years else ""
+    start = r"^\d{4}\." if _SHORT_MONTH.fullmatch(text) else r"^\d\d?\."
+    single = "[2-9]" if _SHORT_MONTH.fullmatch(text) else "[4-9]"
+    if re.search(rf"{start}\d0$", spellings, re.M):
+        return readings[0]
+    is_padded = re.search(rf"{start}0\d$", spellings, re.M)
+    return readings[1] if is_padded and not re.search(f"{start}{single}$", spellings, re.M) else ""
+
+
+def _settle_shortened(layout: Layout, heading: Heading, cells: Cells, today: date) -> bool:
+    """Read cells such as 3.1 and 2025.1 where that is certain. Return whether any is asked."""
+    field = layout.fields[heading.name]
+    readings = {
+        text: found for text in set(cells.values()) if (found := _list_readings(text, today))
+    }
+    if not readings:
+        return False
+    spellings = "\n".join(set(cells.values()))
+    years = " ".join([layout.sheet_name, *layout.titles, spellings])
+    certain = {
+        text: reading
+        for text, found in readings.items()
+        if (reading := _choose_by_spelling(text, found, spellings, years))
+    }
+    assume(layout, Choices(values={field: certain} if certain else {}))
+    unclear = {n: readings[text] for n, text in cells.items() if text in readings.keys() - certain}
+    if not unclear:
+        return False
+    variants = (
+        _choose_by_order({n: certain.get(text, text) for n, text in cells.items()}, unclear),
+        {number: found[0] for number, found in unclear.items()},
+        {number: found[1] for number, found in unclear.items()},
+    )
+    options = {str(item): _offer_dates(layout, heading, cells, item) for item in variants}
+    text = cells[next(iter(unclear))]
+    zh = f"“{heading.label}”列的 {text} 有两种读法。是哪个日期？"
+    en = f"In “{heading.label}”, {text} can be read in two ways. Which date is it?"
+    key = f"dates in {layout.address(min(unclear), heading.position)}"
+    question = Question(key, zh, en, [*options.values()])
+    for number, (first, second) in unclear.items():
+        error = DayUnclear(field=field, first=first, second=second)
+        findings_of(layout).add_doubt(number, error, question)
+    return True
+
+
+def _choose_by_order(cells: Cells, unclear: Mapping[int, Sequence[str]]) -> dict[int, str]:
+    """Choose the readings that keep the rows in order: between 3.8 and 3.15, 3.1 is the 10th."""
+    days = {text: _read_day(text) for text in set(cells.values())}
+    following: dict[int, date] = {}
+    day = date.max
+    for number in reversed([*cells]):
+        following[number] = day
+        day = day if number in unclear else days[cells[number]] or day
+    chosen: dict[int, str] = {}
+    previous = date.min
+    for number, text in cells.items():
+        if found := unclear.get(number):
+            fitting = (
+                item for item in found if previous <= (_read_day(item) or day) <= following[number]
+            )
+            is_order = _SHORT_YEAR.fullmatch(text)
+            chosen[number] = found[0] if is_order else next(fitting, found[0])
+        previous = (_read_day(chosen[number]) if found else days[text]) or previous
+    return chosen
+
+
+def _offer_dates(layout: Layout, heading: Heading, cells: Cells, dates: Cells) -> Option:
+    pairs = [*dict.fromkeys(f"{cells[number]} → {text}" for number, text in dates.items())]
+    label = "; ".join(pairs[:_MAX_EXAMPLES]) + " …" * (len(pairs) > _MAX_EXAMPLES)
+    edits = {layout.address(number, heading.position): text for number, text in dates.items()}
+    english = re.sub(r"(?:(\d{4})年)?(\d+)月(?:(\d+)日)?", _word_in_english, label)
+    return Option(label, english, Choices(cells=edits))
+
+
+def _word_in_english(match: re.Match[str]) -> str:
+    month = f"{date(_LEAP_YEAR, int(match[2]), 1):%B}" if 0 < int(match[2]) <= 12 else match[2]
+    return " ".join(filter(None, (match[3], month, match[1])))
+
+
+def _ask_about_new_year(layout: Layout, heading: Heading, cells: Cells, today: date) -> None:
+    """Ask about a January that follows December in a list that states one year."""
+    years = {statement.text for statement in layout.stated.get(YEAR.name, ())}
+    key = f"new year in {layout.address(layout.header[-1].number, heading.position)}"
+    if len(years) != 1 or YEAR.name in layout.section_fields or key in layout.answers:
+        return
+    if not all(map(lacks_year, cells.values())) or not (year := min(years)).isdecimal():
+        return
+    days = {text: _read_day(text) for text in set(cells.values())}
+    months = {number: day.month for number, text in cells.items() if (day := days[text])}
+    turns = [later for earlier, later in pairwise(months) if months[later] < months[earlier]]
+    before = {n: cells[n] for n in months if turns and n < turns[0]}
+    after = {n: cells[n] for n in months if turns and n >= turns[0]}
+    if len(turns) != 1 or months[max(before)] not in _LAST_MONTHS or months[turns[0]] > 2:
+        return
+    moves = []
+    if all(months[number] in _FIRST_MONTHS for number in after) and int(year) < today.year:
+        moves.append({number: f"{int(year) + 1}年{text}" for number, text in after.items()})
+    if all(months[number] in _LAST_MONTHS for number in before):
+        is_festival = re.search("春节|元旦|两节|新春", " ".join(layout.titles))
+        earlier_year = {number: f"{int(year) - 1}年{text}" for number, text in before.items()}
+        moves.insert(0 if is_festival else len(moves), earlier_year)
+    if not moves:
+        return
+    options = [_offer_dates(layout, heading, cells, dates) for dates in moves]
+    options.append(answer(key, KEEP, f"都是{year}年", f"All are in {year}"))
+    last = before[max(before)]
+    zh = f"{after[turns[0]]} 排在 {last} 之后。这张表跨年了吗？"
+    en = f"{after[turns[0]]} follows {last}. Does the list cross New Year?"
+    question = Question(key, zh, en, options)
+    for number in {number for dates in moves for number in dates}:
+        error = RegisterYearUnclear(field=layout.fields[heading.name])
+        findings_of(layout).add_doubt(number, error, question)

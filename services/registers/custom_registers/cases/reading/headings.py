@@ -1,0 +1,210 @@
+"""Find a register's columns under other headings, and ask before a summed one stays empty."""
+
+import re
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from services.registers.custom_registers.cases.reading import vocabulary as words
+from services.registers.custom_registers.cases.reading.columns import (
+    OWNER_COLUMN,
+    list_imported,
+    part_key,
+)
+from services.registers.custom_registers.cases.reading.findings import sample_texts
+from services.registers.custom_registers.cases.reading.likeness import (
+    Certainty,
+    Likeness,
+    holds_dates,
+    is_amount,
+    judge,
+    mostly,
+)
+from services.registers.custom_registers.domain.definitions import (
+    DATES,
+    Register,
+    RegisterColumn,
+    is_required,
+    shown_columns,
+)
+from shared.imports.choices import Choices
+from shared.imports.headings import is_serial_heading, normalise_heading
+from shared.imports.layout import Heading, Layout
+from shared.imports.masking import mask_ids
+from shared.imports.place_names import level_of, name_key
+from shared.imports.questions import Option, Question
+from shared.imports.reading.other_people import quote_column
+from shared.imports.years import YEAR
+from shared.people.names import is_full_name
+
+_PERIOD = re.compile(r"(?:\d\d?|[一二三四五六七八九十]{1,2})月份?|第?[1-4一二三四]季度|[上下]半年")
+_MAX_OPTIONS = 8
+
+
+class _Candidate(NamedTuple):
+    likeness: Likeness
+    heading: Heading
+
+
+def leave_empty(column: RegisterColumn) -> Choices:
+    """Return the answer that a summed column stays empty, which holds for the layout."""
+    return Choices(confirmed={f"no column for {column['name']}": column["key"]})
+
+
+class HeadingMatcher:
+    """Gives the columns of one table the fields of a register."""
+
+    def __init__(self, register: Register, layout: Layout) -> None:
+        self._register = register
+        self._layout = layout
+        self._columns = list_imported(register)
+        self._texts = {heading: sample_texts(layout, heading) for heading in layout.headings}
+        self._known = dict(layout.fields)
+
+    def assign_columns(self) -> None:
+        """Assign the best pairs first. Columns that fit equally well become a question."""
+        self._release_doubtful()
+        self._assign_owner()
+        least = Certainty.LIKELY if self._layout.is_on_page else Certainty.SURE
+        while ranked := [
+            (column, candidates)
+            for column in self._list_missing()
+            if (candidates := self._rank(column)) and candidates[0].likeness.certainty >= least
+        ]:
+            column, candidates = max(ranked, key=lambda pair: _priority(pair[1]))
+            self._assign(column, candidates)
+            self._columns.remove(column)
+        self._columns = list_imported(self._register)
+        for column in shown_columns(self._register, "organisation"):
+            if column["name"] in OWNER_COLUMN.also and self._layout.headings_of(column["key"]):
+                self._layout.covered.add(OWNER_COLUMN.name)
+
+    def assign_title(self) -> None:
+        """Propose the likeliest column of text as the rows' names, if no heading says so."""
+        key = self._register["title_key"]
+        column = next((item for item in self._list_missing() if item["key"] == key), None)
+        if not column or not self._layout.is_on_page:
+            return
+        is_person = words.meaning_of_text(words.subject_of(column["name"])) in words.PEOPLE
+        for heading in self._list_free():
+            texts = self._texts[heading]
+            subject = words.subject_of(heading.label)
+            is_varied = 2 * len(set(texts)) > len(self._layout.data[: len(texts) * 2])
+            is_other = mostly(texts, is_amount) or holds_dates(heading, texts)
+            is_other |= words.meaning_of_text(subject) not in ("", "topic", *words.PEOPLE)
+            is_other |= bool(words.find_all(words.QUALIFIERS, subject) - words.MILD_QUALIFIERS)
+            is_other |= mostly(texts, lambda text: level_of(text) or re.match(r"\d{7}", text))
+            if is_varied and not is_other and mostly(texts, is_full_name) == is_person:
+                self._layout.assign(heading, key)
+                return
+
+    def ask_about_sums(self) -> None:
+        """Ask about each summed column that no filled column of the table supplies."""
+        layout = self._layout
+        for column in shown_columns(self._register, "number"):
+            sources = layout.headings_of(column["key"], part_key(column))
+            is_settled = leave_empty(column).confirmed.items() <= layout.choices.confirmed.items()
+            is_settled |= column["key"] in layout.choices.constants or column["required"]
+            if layout.data and not (is_settled or any(map(layout.sample, sources))):
+                self._ask_about_sum(column, sources)
+
+    def _ask_about_sum(self, column: RegisterColumn, blank: Sequence[Heading]) -> None:
+        layout = self._layout
+        candidates = self._rank(column)[:_MAX_OPTIONS]
+        released = Choices(dict.fromkeys((heading.name for heading in blank), ""))
+        options = []
+        for _, heading in candidates:
+            label = quote_column(layout, heading)
+            options.append(Option(label, label, released | Choices({heading.name: column["key"]})))
+        certainty = candidates[0].likeness.certainty if candidates else Certainty.UNLIKELY
+        empty = Option("表中没有，这一项不填", "None: leave it empty", leave_empty(column))
+        options.insert(len(options) if certainty >= Certainty.LIKELY else 0, empty)
+        name = column["name"]
+        question = Question(
+            f"sum {column['key']}",
+            f"台账要合计“{name}”，但表中没有找到它的数字。是哪一列？",
+            f"The register adds up “{name}”, but its numbers were not found. Which column is it?",
+            options,
+        )
+        if certainty >= (Certainty.LIKELY if layout.is_on_page else Certainty.UNKNOWN):
+            layout.ask(question)
+        else:
+            layout.propose(question)
+
+    def _release_doubtful(self) -> None:
+        """Judge again a heading known only by its last line, such as 人数 under 其中妇女."""
+        for column in self._columns:
+            for heading in self._layout.headings_of(column["key"]):
+                whole = words.subject_of("".join(heading.parts))
+                if heading.parts[1:] and whole != words.subject_of(column["name"]):
+                    self._layout.assign(heading, "")
+
+    def _assign_owner(self) -> None:
+        layout = self._layout
+        own = {normalise_heading(column["name"]) for column in self._columns}
+        has_own_place = any(map(words.VILLAGE.fullmatch, own))
+        patterns = [words.VILLAGE] if layout.is_on_page and not has_own_place else []
+        for pattern in (*patterns, words.TOWN):
+            for heading in layout.headings_of(""):
+                is_free = not layout.headings_of(OWNER_COLUMN.name)
+                is_own = any(name in normalise_heading(heading.name) for name in own)
+                if is_free and pattern.fullmatch(name_key(heading.name)):
+                    layout.assign(
+                        heading, "" if is_own and pattern is words.TOWN else OWNER_COLUMN.name
+                    )
+
+    def _list_missing(self) -> list[RegisterColumn]:
+        taken = {*self._layout.fields.values(), *self._layout.choices.constants}
+        return [item for item in self._columns if taken.isdisjoint((item["key"], part_key(item)))]
+
+    def _list_free(self, *also: str) -> list[Heading]:
+        return [
+            heading
+            for heading in self._layout.headings_of("", *also)
+            if heading.parts and not self._layout.is_chosen(heading)
+            if not is_serial_heading(heading.name) and mask_ids(heading.name) == heading.name
+            if "身份证" not in heading.name
+        ]
+
+    def _rank(self, column: RegisterColumn) -> list[_Candidate]:
+        is_needed = is_required(self._register, column)
+        candidates = [
+            _Candidate(likeness, heading)
+            for heading in self._list_free(YEAR.name if column["kind"] in DATES else "")
+            if (likeness := judge(column, heading, self._texts[heading], is_needed=is_needed))
+        ]
+        if column["kind"] == "number" and (parts := _find_parts(candidates)):
+            likeness = max(part.likeness for part in parts)._replace(certainty=Certainty.SURE)
+            candidates = [item for item in candidates if item not in parts]
+            candidates += [_Candidate(likeness, part.heading) for part in parts]
+        return sorted(candidates, key=lambda candidate: candidate.likeness, reverse=True)
+
+    def _assign(self, column: RegisterColumn, candidates: Sequence[_Candidate]) -> None:
+        best = [item for item in candidates if item.likeness == candidates[0].likeness]
+        is_summed = column["kind"] == "number"
+        is_asked = self._layout.is_on_page or is_summed or is_required(self._register, column)
+        is_asked |= all(self._known.get(item.heading.name) == column["key"] for item in best)
+        field = part_key(column) if is_summed and _find_parts(best) else column["key"]
+        for _, heading in best if is_asked or len(best) == 1 else ():
+            self._layout.assign(heading, field)
+
+
+def _priority(candidates: Sequence[_Candidate]) -> tuple[Likeness, bool]:
+    is_alone = all(item.likeness != candidates[0].likeness for item in candidates[1:])
+    return candidates[0].likeness, is_alone
+
+
+def _find_parts(candidates: Sequence[_Candidate]) -> list[_Candidate]:
+    """Return the columns that make up the whole where none holds it: 男 and 女, or the months."""
+    if not candidates:
+        return []
+    group = max(candidates, key=lambda item: item.likeness).heading.parts[:-1]
+    siblings = [item for item in candidates if item.heading.parts[:-1] == group]
+    names = [words.subject_of(item.heading.parts[-1]) for item in siblings]
+    if len(names) < 2 or any(re.search(f"{words.TOTAL.pattern}|其中", name) for name in names):
+        return []
+    if any(item.likeness.score < 0 < len(group) for item in siblings):
+        return []
+    is_by_sex = sorted(re.sub("性|人数", "", name) for name in names) == ["女", "男"]
+    is_by_source = all(re.search("[央省市县区镇村]级?(?:财政|资金|补助)?$", name) for name in names)
+    is_whole = is_by_sex or all(map(_PERIOD.fullmatch, names)) or (group and is_by_source)
+    return siblings if is_whole else []

@@ -1,0 +1,172 @@
+"""Interpret the tables of a file for one register, and complete the values of their rows."""
+
+import re
+from collections.abc import Sequence
+from datetime import date
+from decimal import Decimal
+from itertools import pairwise
+
+from services.registers.custom_registers.cases.reading.amounts import AmountReader
+from services.registers.custom_registers.cases.reading.columns import (
+    ENDED_COLUMN,
+    ID_COLUMN,
+    UnclearDate,
+    build_columns,
+    list_imported,
+    part_key,
+)
+from services.registers.custom_registers.cases.reading.dating import (
+    YEAR_HEADINGS,
+    join_date_parts,
+    settle_dates,
+)
+from services.registers.custom_registers.cases.reading.findings import (
+    Findings,
+    findings_of,
+    list_doubts,
+)
+from services.registers.custom_registers.cases.reading.headings import HeadingMatcher
+from services.registers.custom_registers.cases.reading.lines import (
+    doubt_bare_totals,
+    skip_form_lines,
+)
+from services.registers.custom_registers.domain.definitions import (
+    DATES,
+    Register,
+    date_key,
+    get_column,
+    shown_columns,
+)
+from services.registers.custom_registers.domain.rows import clean_value
+from shared.imports.choices import ABOVE, EMPTY, KEEP, SKIP, Choices
+from shared.imports.columns import CellMissing, blaming
+from shared.imports.importer import ParsedRow
+from shared.imports.layout import Layout
+from shared.imports.periods import YearMissing, parse_last_period
+from shared.imports.questions import Option, Question, Tick
+from shared.imports.reading.lines import sort_again
+from shared.imports.units import is_money, unit_captions
+from shared.imports.years import YEAR, Yearless, read_with_year
+
+_OF_ANOTHER_YEAR = re.compile("出生|生日|到期|还款|截止")
+
+
+class RegisterReader:
+    """The import columns of a register, with the rules for reading an office's sheet into them."""
+
+    def __init__(self, register: Register, today: date) -> None:
+        self.columns = build_columns(register, today)
+        self._register = register
+        self._today = today
+        self._own = list_imported(register)
+        self._dates = shown_columns(register, *DATES)
+        self._sums = shown_columns(register, "number")
+        self._period_key = date_key(register) if register["counting"] == "amount" else ""
+
+    def interpret(self, layouts: Sequence[Layout]) -> None:
+        known = [dict(layout.fields) for layout in layouts]
+        matchers = [self._match(layout) for layout in layouts]
+        title_key = self._register["title_key"]
+        has_names = bool(title_key) and any(item.headings_of(title_key) for item in layouts)
+        for layout, matcher, fields in zip(layouts, matchers, known, strict=True):
+            is_related = len(layouts) == 1 or layout.headings_of(*(c["key"] for c in self._own))
+            if is_related and not has_names:
+                matcher.assign_title()
+            if layout.fields != fields and not layout.is_verbatim:
+                sort_again(layout, self.columns)
+            if is_related and has_names and not layout.headings_of(title_key):
+                self._ask_about_summary(layout)
+            elif is_related and not _is_export(layout):
+                matcher.ask_about_sums()
+            self._settle(layout)
+
+    def complete(self, row: ParsedRow) -> ParsedRow:
+        """Return the row with its dates read and its parts added up. Raises Invalid."""
+        for error in list_doubts(row):
+            raise error
+        values = dict(row.values)
+        years = (values[column["key"]] for column in self._own if column["name"] in YEAR_HEADINGS)
+        year = next((text for text in years if isinstance(text, str)), values[YEAR.name])
+        row = row._replace(values={**values, YEAR.name: year})
+        for column in self._dates:
+            if period := self._read_date(row, column["key"], column["name"]):
+                values[column["key"]] = clean_value(self._register, column, period, self._today)
+        if ENDED_COLUMN.name in values:
+            values[ENDED_COLUMN.name] = self._read_date(row, ENDED_COLUMN.name, "")
+        for column in (column for column in self._sums if not values[column["key"]]):
+            if parts := [Decimal(p.value) for p in row.parts if p.field == part_key(column)]:
+                total = f"{sum(parts):f}"
+                values[column["key"]] = clean_value(self._register, column, total, self._today)
+            elif column["required"]:
+                raise CellMissing(field=column["key"])
+        return row._replace(values=values)
+
+    def _read_date(self, row: ParsedRow, key: str, name: str) -> str | None:
+        cell = row.values[key]
+        if isinstance(cell, UnclearDate):
+            with blaming(key):
+                return parse_last_period(cell.text)
+        if isinstance(cell, Yearless) and key != self._period_key and _OF_ANOTHER_YEAR.search(name):
+            raise YearMissing(field=key)
+        try:
+            period: str | None = read_with_year(row, key, parse_last_period, self._today.year)
+        except YearMissing as error:
+            question = findings_of(row).year_question
+            raise (error.asking(question) if question else error) from None
+        return period
+
+    def _match(self, layout: Layout) -> HeadingMatcher:
+        layout.findings = Findings()
+        if self._dates:
+            join_date_parts(layout, [column["key"] for column in self._dates])
+        matcher = HeadingMatcher(self._register, layout)
+        matcher.assign_columns()
+        return matcher
+
+    def _settle(self, layout: Layout) -> None:
+        is_export = _is_export(layout)
+        if not is_export:
+            skip_form_lines(layout)
+            sums = {h: c["unit"] for c in self._sums for h in layout.headings_of(c["key"])}
+            doubt_bare_totals(layout, sums)
+            self._offer_dates_above(layout)
+        dates = [*(column["key"] for column in self._dates), ENDED_COLUMN.name]
+        settle_dates(layout, dates, "" if is_export else self._period_key, self._today)
+        captions = unit_captions([layout.sheet_name, *layout.titles, *layout.notes])
+        has_money = any(is_money(column["unit"]) for column in self._own)
+        columns = {column.name: column for column in self.columns}
+        for own in (column for column in self._own if column["unit"]):
+            for heading in layout.headings_of(own["key"], part_key(own)):
+                reader = AmountReader(layout, heading, own, columns[layout.fields[heading.name]])
+                reader.run(captions, has_money=has_money, is_export=is_export)
+
+    def _offer_dates_above(self, layout: Layout) -> None:
+        """Offer the date above for the blanks of a list that writes each day only once."""
+        for heading in layout.headings_of(self._period_key) if self._period_key else ():
+            texts = layout.texts(heading)
+            merged = sum(merge.bottom - merge.top for merge in layout.merges_in(heading))
+            is_repeated = any(text and text == other for text, other in pairwise(texts))
+            is_open = heading.name not in layout.choices.blanks
+            if is_open and texts.count("") > merged + 1 and texts[0] and not is_repeated:
+                on, off = (Choices(blanks={heading.name: rule}) for rule in (ABOVE, EMPTY))
+                zh = f"“{heading.label}”空白的行与上一行是同一天"
+                en = f"A blank “{heading.label}” is the date above it"
+                layout.offers.append(Tick(zh, en, on, off))
+
+    def _ask_about_summary(self, layout: Layout) -> None:
+        """Ask about a table without names beside one that has them. It may total the other."""
+        if layout.choices.sheets.get(layout.key) == KEEP or not layout.data:
+            return
+        if not layout.headings_of(*(column["key"] for column in self._sums)):
+            return
+        name = layout.label or layout.title
+        skip, keep = (Choices(sheets={layout.key: use}) for use in (SKIP, KEEP))
+        zh = f"“{name}”没有名称列，可能是其他表的汇总。要导入吗？"
+        en = f"“{name}” names no rows, so it may total another table. Import it?"
+        options = [Option("是汇总，跳过", "No, it is a summary", skip), Option("导入", "Yes", keep)]
+        if not get_column(self._register, self._register["title_key"])["required"]:
+            layout.ask(Question(f"summary {layout.key}", zh, en, options))
+
+
+def _is_export(layout: Layout) -> bool:
+    return layout.is_verbatim or bool(layout.headings_of(ID_COLUMN.name))

@@ -1,0 +1,127 @@
+"""Suggest the type, unit and options of a new register's column from its heading and its cells."""
+
+import re
+from collections import Counter
+from collections.abc import Sequence
+
+from services.registers.custom_registers.cases.reading import vocabulary as words
+from services.registers.custom_registers.cases.reading.amounts import (
+    TEN_THOUSAND_YUAN,
+    guess_money_unit,
+)
+from services.registers.custom_registers.cases.reading.likeness import (
+    holds_dates,
+    is_amount,
+    mostly,
+)
+from services.registers.custom_registers.domain.definitions import MAX_CHOICES, RegisterColumn
+from shared.imports.layout import Heading
+from shared.imports.place_names import name_key
+from shared.imports.units import amount_in, is_money, is_unit, size_of, stated_units
+from shared.parsing.numbers import YUAN
+from shared.people.names import is_full_name
+
+MAX_NAME_LENGTH = 40
+_CODE = re.compile(f"号$|号码|[编代]码|期次|批次|组别?$|[年月]份|年度|{words.PHONE.pattern}")
+_CATEGORY = re.compile("类[别型]|种类|[级性]别|[等星]级|是否|状态|[病癌]种|形式|面貌|学历|文化程度")
+_USUAL_UNITS = {"people": "人", "households": "户", "sessions": "场", "things": "件"}
+_UNITS_IN_NAMES = ("人次", "户次", "学时", "课时", "期", "次", "天", "亩", "份", "套", "册")
+_CAPTION_UNITS = {"area": ("亩", "平方米"), "weight": ("公斤",), "lessons": ("小时",)}
+_PAIRS = (["是", "否"], ["女", "男"])
+_MAX_CHOICE_LENGTH = 12
+_MAX_UNNAMED_CHOICES = 6
+
+
+def name_of(heading: Heading, *, with_group: bool) -> str:
+    """Name a column without its unit: 吸纳就业 for 吸纳就业（人） over 合计."""
+    parts = [_without_unit(part) for part in heading.parts if not is_unit(part)]
+    if parts[1:] and words.TOTAL.fullmatch(parts[-1]):
+        parts.pop()
+    if parts[1:]:
+        group = re.sub("(?:基本)?(?:情况|信息)$|[:：]$", "", parts[-2])
+        is_clear = len(parts[-1]) > 2 and not parts[-1].startswith("其中")
+        parts = [parts[-1]] if is_clear and not with_group else [group, parts[-1]]
+    return "".join(parts)[:MAX_NAME_LENGTH] or heading.letter
+
+
+def _without_unit(part: str) -> str:
+    text = " ".join(part.split()).strip("*")
+    text = re.sub(r"(?<=[^\x00-\x7f]) | (?=[^\x00-\x7f])", "", text)
+    if (unit := words.unit_in(text)) and not re.search(r"[(（].*[/／]", text):
+        ending = (
+            rf"[ (（\[【/]*(?:单位[:：]?)?(?:{re.escape(unit)}|㎡)[)）\]】]$|/?{re.escape(unit)}$"
+        )
+        return re.sub(ending, "", text) or text
+    return text
+
+
+def suggest_column(
+    name: str, heading: Heading, texts: Sequence[str], captions: Sequence[str]
+) -> RegisterColumn:
+    """Suggest a column. ``captions`` are the table's texts that state units."""
+    column = RegisterColumn(
+        key="", name=name, kind="text", unit="", choices=[], required=False, is_hidden=False
+    )
+    subject = words.subject_of(name)
+    is_measured = words.measure_of_heading(heading.parts)
+    is_number = mostly(texts, is_amount) if texts else bool(is_measured)
+    is_dated = holds_dates(heading, texts) if texts else bool(words.DATE.search(subject))
+    if is_dated and not words.unit_in(heading.name):
+        column["kind"] = "date"
+    elif is_number and not _CODE.search(subject):
+        unit = _suggest_unit(heading, texts, captions)
+        if all(amount_in(text, unit) is not None for text in filter(is_amount, texts)):
+            qualifiers = words.find_all(words.QUALIFIERS, subject)
+            is_summed = unit not in ("", "%", "岁") and "rate" not in qualifiers
+            is_summed &= not (
+                words.NOT_AMOUNT.search(subject) or re.search("/[^年]", name_key(name))
+            )
+            column["kind"] = "number" if is_summed else "plain_number"
+            column["unit"] = unit
+    if column["kind"] == "text" and (choices := _suggest_choices(subject, texts)):
+        column["kind"] = "choice"
+        column["choices"] = choices
+    return column
+
+
+def _suggest_unit(heading: Heading, texts: Sequence[str], captions: Sequence[str]) -> str:
+    """Take the unit from the heading, the captions or the cells, or else from what is counted."""
+    measure = words.measure_of_heading(heading.parts)
+    for part in reversed(heading.parts):
+        if (unit := words.unit_in(part)) and words.measure_of_unit(unit) == measure:
+            return TEN_THOUSAND_YUAN if unit == "万" else unit.replace("m2", "平方米")
+    endings = Counter(re.sub(r"^[\d,，. ]+", "", re.sub("^[¥￥].*", YUAN, text)) for text in texts)
+    written = [unit for unit, _ in endings.most_common() if unit and is_unit(unit)]
+    if measure == "money" or any(
+        is_money(unit) or (unit == "万" and not measure) for unit in written
+    ):
+        stated = [unit for unit in stated_units(captions, YUAN) if size_of(unit, YUAN)]
+        if len(stated) == 1:
+            return TEN_THOUSAND_YUAN if stated[0] == "万" else stated[0]
+        is_large = all("万" in text for text in texts) and texts
+        return TEN_THOUSAND_YUAN if is_large else guess_money_unit(heading.label, texts) or YUAN
+    if written:
+        return written[0]
+    for native in _CAPTION_UNITS.get(measure, ()):
+        if len(units := stated_units(captions, native)) == 1:
+            return min(units)
+    subject = words.subject_of(heading.name).removesuffix("数")
+    named = (unit for unit in _UNITS_IN_NAMES if subject.endswith(unit) and "场" not in subject)
+    return next(named, _USUAL_UNITS.get(measure, "")) if measure else ""
+
+
+def _suggest_choices(subject: str, texts: Sequence[str]) -> list[str]:
+    """Return the options of a column of categories. Later rows can have no others."""
+    counts = Counter(texts)
+    values = [*{name_key(text): text for text, _ in reversed(counts.most_common())}.values()][::-1]
+    for pair in _PAIRS:
+        if values and set(values) <= set(pair):
+            return [*pair]
+    is_short = all(len(text) <= _MAX_CHOICE_LENGTH and "\n" not in text for text in values)
+    if not is_short or not 2 <= len(values) <= MAX_CHOICES or mostly(values, is_amount):
+        return []
+    if _CATEGORY.search(subject):
+        return values if len(values) < len(texts) else []
+    is_open = words.meaning_of_text(subject) or words.VILLAGE.fullmatch(subject)
+    is_few = len(values) <= _MAX_UNNAMED_CHOICES and 4 * len(values) <= len(texts)
+    return values if is_few and not (is_open or mostly(values, is_full_name)) else []

@@ -1,0 +1,84 @@
+"""A register takes its columns from a file, whose rows then need no second upload."""
+
+from io import BytesIO
+
+from webtest import Upload
+
+from services.registers.import_export.cases.jobs import run_imports
+from shared.ids import new_id
+from tests.integration.registers.custom_registers.conftest import problem
+
+LOANS = """2025年妇女小额贷款台账,,,,,
+单位：元、人,,,,,
+序号,所在村,借款人,身份证号,贷款金额,放款时间,备注
+1,Hill,王秀英,330603197503120021,850000,3月5日,续贷
+2,Lake,李桂兰,330603198004050042,1.5万,4.18,
+合计,,,,865000,,
+""".encode()
+
+
+def upload(county, content=LOANS, by="County"):
+    form = {"organisation_id": county.ids["County"], "file": (BytesIO(content), "a.csv")}
+    headers = {"Authorization": f"Bearer {county.token(by)}"}
+    client = county.app.test_client()
+    return client.post("/api/v1/custom-registers/uploads", data=form, headers=headers)
+
+
+def form_with(page, field):
+    return next(form for form in page.forms.values() if field in form.fields)
+
+
+def test_the_page_leads_from_a_file_to_the_review_of_its_rows(county):
+    browser = county.browser("County", "zh")
+    form = form_with(browser.get("/desk/registers/custom/new"), "file")
+    form["file"] = Upload("a.csv", LOANS)
+    page = form.submit().follow()
+    assert "王秀英" in page.html.select_one("#file-preview").text
+    assert "330603" not in page.text
+    form = form_with(page, "title")
+    form["columns.0.name"] = "姓名"
+    form["columns.1.name"] = "本金"
+    form["columns.1.unit"] = "万元"
+    form["columns.3.is_hidden"] = True
+
+    review = form.submit()
+    run_imports(context=county.context)
+
+    [register] = county.ok("County", "custom-registers")["items"]
+    assert [column["name"] for column in register["columns"]] == ["姓名", "本金", "放款时间"]
+    job_id = review.location.rpartition("/")[2]
+    path = f"imports/custom-registers/{register['custom_register_id']}/{job_id}/review"
+    rows = county.ok("County", path)["rows"]
+    assert [row["text"]["zh"] for row in rows if row["result"] == "new"] == [
+        "王秀英 · 85万元 · 2025-03-05 · Hill",
+        "李桂兰 · 1.5万元 · 2025-04-18 · Lake",
+    ]
+    assert "已失效" in browser.get(page.request.url).text
+
+
+def test_a_file_serves_its_uploader_once_and_a_retry_adds_nothing(county):
+    body = upload(county).json["definition"]
+    elsewhere = body | {"organisation_id": county.ids["East"]}
+    assert county.refusal("East", "custom-registers", elsewhere) == "register-file-gone"
+    key = new_id()
+
+    first = county.ok("County", "custom-registers", body, key=key)
+
+    assert county.ok("County", "custom-registers", body, key=key) == first
+    again = body | {"title": "另一本"}
+    assert county.refusal("County", "custom-registers", again) == "register-file-gone"
+    assert county.database.custom_registers.count_documents({}) == 1
+    assert county.database.imports.distinct("_id", {"file": {"$ne": None}}) == [first["import_id"]]
+
+
+def test_a_refused_or_expired_file_is_not_kept(county):
+    assert problem(upload(county, b"")) == "not-a-table"
+    assert upload(county, by="East").status_code == 403
+    assert county.database.imports.count_documents({}) == 0
+    body = upload(county).json["definition"]
+
+    county.context.clock.advance(days=1)
+    run_imports(context=county.context)
+
+    assert county.refusal("County", "custom-registers", body) == "register-file-gone"
+    assert county.database.imports.count_documents({"file": {"$ne": None}}) == 0

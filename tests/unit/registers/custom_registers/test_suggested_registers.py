@@ -1,0 +1,87 @@
+"""A new register takes its name and columns from a sheet."""
+
+import pytest
+
+from services.registers.custom_registers.cases.reading.suggestion import suggest_register
+from shared.imports.organisations import OrganisationNames
+from shared.spreadsheets import NotATable
+from tests.unit.registers.custom_registers.office_layouts import LAYOUTS
+from tests.unit.registers.custom_registers.sheets import TODAY, workbook
+
+_MARKS = {"counting_date": "@", "date": "~", "number": "+", "plain_number": "=", "choice": "?"}
+_PATHS = {"青山镇妇联": "/t/", "青禾村妇联": "/t/a/", "桥头村妇联": "/t/b/"}
+PLACES = OrganisationNames(
+    (
+        {"_id": path[-2], "name": name, "path": path, "code": "", "status": "active"}
+        for name, path in _PATHS.items()
+    ),
+    "t",
+)
+
+
+def suggest(sheet, merges=""):
+    return suggest_register(workbook(sheet, merges), PLACES, TODAY)
+
+
+def describe(suggestion):
+    texts = []
+    for column in (item.column for item in suggestion.columns):
+        setting = column["unit"] or "/".join(column["choices"])
+        texts.append(
+            _MARKS.get(column["kind"], "") + column["name"] + f":{setting}" * bool(setting)
+        )
+    return " ".join([suggestion.counting, *texts])
+
+
+@pytest.mark.parametrize(
+    ("name", "register"),
+    [
+        (
+            "loans in yuan, with a form's line and signatures",
+            "amount 借款人 +借款额度:元 +贴息金额:元 @放款时间",
+        ),
+        ("small loans in a register of yuan", "amount 姓名 +贷款金额:万元 @日期"),
+        (
+            "cancer relief with ditto marks",
+            "amount 患者姓名 ~出生年月 患病类型 +补助资金:万元 @发放时间",
+        ),
+        (
+            "training by sex, with shortened days",
+            "amount 培训内容 @时间 +参训人数男:人 +参训人数女:人 授课老师",
+        ),
+        (
+            "jobs in all and for women",
+            "stock 工坊名称 +带动就业:人 +带动就业其中：妇女:人 +年销售额:元 +总投资:元",
+        ),
+        ("orchards in hectares", "stock 基地名称 +种植面积:亩 +年产值:元"),
+        ("schools under a town's total", "stock 家长学校名称 校长 负责人手机 +学员数:人 @创办年月"),
+        ("a ledger with a month and a day", "amount @日期 摘要 +支出金额:元"),
+    ],
+)
+def test_columns_get_their_types_and_units(name, register):
+    assert describe(suggest(LAYOUTS[name].sheet, LAYOUTS[name].merges)) == register
+
+
+def test_the_title_outlasts_its_place_and_year():
+    layout = LAYOUTS["loans in yuan, with a form's line and signatures"]
+    suggestion = suggest(layout.sheet, layout.merges)
+    assert (suggestion.title, suggestion.unit) == ("妇女小额贷款台账", "笔")
+    assert (suggestion.owner, suggestion.row_count, suggestion.names_people) == ("B", 3, True)
+
+
+def test_codes_stay_text_and_repeated_headings_are_told_apart():
+    suggestion = suggest(
+        """所在村|名称|编号|电话|电话|类别|年龄|银行卡号|
+        外村|甲|007|13800138000|05758812|种植|40|6222020200112233445|有
+        别村|乙|012|13900139000|05758813|养殖|51|6222020200112233446
+        别村|丙|013|||种植|38"""
+    )
+    assert describe(suggestion) == "stock 名称 所在村 编号 电话 电话 E ?类别:种植/养殖 =年龄 I"
+    assert [item.heading for item in suggestion.left_out] == ["银行卡号"]
+    assert "13800138000" not in str(suggestion.columns)
+
+
+@pytest.mark.parametrize("sheet", ["王秀英|13800138000\n李桂兰|13900139000", "序号|身份证号\n1|"])
+def test_a_sheet_without_usable_headings_is_refused(sheet):
+    with pytest.raises(NotATable):
+        suggest(sheet)
