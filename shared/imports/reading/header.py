@@ -52,6 +52,8 @@ class HeaderFinder:
         first = min(wide, default=0) if first is None else first
         best, best_score = Header(first, first), (0, False)
         forms = {*filter(self._is_form, range(len(widths)))}
+        captions = (index for index in range(first) if widths[index] == 1)  # 金额单位：元
+        forms.update(index for index in captions if _has_blanks(self._lines[index].cells))
         for index in range(len(widths)):
             for header in (Header(index, last) for last in range(index, len(self._lines))[:2]):
                 known = len(self.fields_in(header)) if forms.isdisjoint(header) else 0

@@ -23,7 +23,7 @@ from shared.imports.choices import EACH, Choices
 from shared.imports.columns import Column, normalise_code
 from shared.imports.layout import Heading, Layout
 from shared.imports.place_names import name_key
-from shared.imports.questions import Option, Question
+from shared.imports.questions import Option, Question, Tick
 from shared.imports.reading.meanings import units_in_heading
 from shared.imports.units import (
     PEOPLE,
@@ -45,6 +45,7 @@ _REMARK = re.compile(r"[含不税实预约合总截填选大小\d]|[年月]$")
 _UNIT_HEADING = re.compile("(?:计量|金额|货币|数量)?单位")
 _COUNT_HEADING = re.compile("[人户件份]数|数量|人次")
 _LARGE_SUM = re.compile("[贷借]款(?!贴息|利息)|授信|产值|投[资入]|营业额|销售额|注册资")
+_SMALL_SUM = re.compile("慰问|[救补资]助|补贴|[贴利]息|奖|助学|单价")
 # As 万元, the usual amount of a row is suspect from the first number, and absurd from the second.
 _SUSPECT = 1_000
 _ABSURD = 5_000
@@ -157,7 +158,7 @@ class AmountReader:
         numbers = read_plain_numbers(cells)
         if not numbers:
             return
-        likely = guess_money_unit(self._heading.label, [*cells.values()])
+        likely = guess_money_unit([self._heading.label, *layout.titles], [*cells.values()])
         is_scaled = size_of(unit, YUAN) != 1
         is_unstated = is_open and not (units or is_scaled)
         may_ask = layout.is_on_page or any("万" in text for text in cells.values())
@@ -168,9 +169,21 @@ class AmountReader:
         elif is_unstated and may_ask and likely == TEN_THOUSAND_YUAN:
             self._ask_for_unit(likely, cells, numbers)
         elif is_scaled:
+            self._offer_own_unit(cells[next(iter(numbers))], is_stated=bool(units))
             self._doubt_large_numbers(unit, cells, numbers)
         elif layout.is_on_page:
             self._doubt_small_numbers(cells, numbers)
+
+    def _offer_own_unit(self, text: str, *, is_stated: bool) -> None:
+        """Show that a number without any unit is taken as 万元."""
+        if is_stated or not self._layout.is_on_page:
+            return
+        name = self._heading.name
+        on, off = (Choices(units={name: unit}) for unit in (self._native, YUAN))
+        zh = f"{self._heading.label} {text} → {text}{self._native}（否则为 {text}元）"
+        unit = _LABELS.get(self._native, self._native)
+        en = f"{self._heading.label} {text} → {text} {unit}, rather than {text} yuan"
+        self._layout.offers.append(Tick(zh, en, on, off))
 
     def _doubt_large_numbers(
         self, unit: str, cells: Mapping[int, str], numbers: Mapping[int, Decimal]
@@ -255,18 +268,24 @@ def read_plain_numbers(cells: Mapping[int, str]) -> dict[int, Decimal]:
     return {number: value for number, text in cells.items() if (value := distinct.get(text))}
 
 
-def guess_money_unit(heading: str, texts: Sequence[str]) -> str:
+def guess_money_unit(captions: Sequence[str], texts: Sequence[str]) -> str:
     """Return the unit that the size of a column's plain numbers suggests, or "" for none.
 
-    500, 800 and 1000 are yuan. A loan of 5, or a 10 beside 8万, is 万元.
+    500, 800 and 1000 are yuan, and so is a 慰问金 of 260. A loan of 5, or a 10 beside 8万, is 万元.
+    The first of the ``captions`` that says what the money is for counts.
     """
     numbers = [*read_plain_numbers(dict(enumerate(texts))).values()]
     if not numbers:
         return ""
     usual = median_low(numbers)
-    is_large_sum = _LARGE_SUM.search(heading)
+    purposes = (text for text in captions if _LARGE_SUM.search(text) or _SMALL_SUM.search(text))
+    purpose = next(purposes, "")
+    is_small_sum = _SMALL_SUM.search(purpose)
+    is_large_sum = purpose and not is_small_sum
     is_round = usual >= 2 * _SMALL and not any(number % 50 for number in numbers)
     is_shown_as_yuan = usual >= _SMALL and any(isinstance(text, Money) for text in texts)
+    if is_small_sum and usual >= _SMALL:
+        return YUAN
     if usual >= _SUSPECT or is_shown_as_yuan or (is_round and not is_large_sum):
         return YUAN
     is_beside_large = any("万" in text for text in texts) and usual < _SMALL / 2

@@ -23,14 +23,18 @@ from services.registers.custom_registers.domain.definitions import (
 from services.registers.custom_registers.domain.rows import clean_value, parse_row_id
 from shared.imports.captions import stated_month, stated_year
 from shared.imports.columns import CellUnreadable, Column, normalise_code, text_up_to
-from shared.imports.dates import DayUnclear
+from shared.imports.dates import DayUnclear, numeral_to_digits
 from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
 from shared.imports.questions import Option
 from shared.imports.surveys import option_text
 from shared.imports.units import amount_in
 from shared.imports.years import YEAR, Yearless, parse_period_or_yearless
+from shared.language.numerals import chinese_numeral
 
 _NONE = re.compile("暂?无|没有|不适用|(?i:none|n/a)")
+_DAY_OF_EVENT = re.compile(
+    r"(?:发放|慰问|活动|培训|捐赠|救助)(?:日期|时间): *(\d{4})[年./-](\d\d?)[月./-](\d\d?)"
+)
 _SAME_ANSWERS = {"是": ("√", "✓", "✔", "有", "Y"), "否": ("×", "✗", "X", "N")}
 
 
@@ -133,12 +137,19 @@ def _build_part(register: Register, column: RegisterColumn, today: date) -> Colu
 
 
 def _list_labels(choice: str, choices: Sequence[str]) -> tuple[str, ...]:
-    marks = (mark for mark in _SAME_ANSWERS.get(choice, ()) if mark not in choices)
+    others = _SAME_ANSWERS.get(choice, ())
+    if stars := re.fullmatch("([1-5一二三四五])星级?", choice):
+        count = int(numeral_to_digits(stars[1]))
+        spellings = (f"{count}星", f"{chinese_numeral(count)}星")
+        others = ("★" * count, *spellings, *(f"{text}级" for text in spellings))
+    marks = (mark for mark in others if mark not in choices)
     return (choice, choice, option_text(normalise_code(choice)), *marks)
 
 
 def _stated_period(caption: str) -> str | None:
-    """Return 2025年 or 2025年3月 for a title that dates all of its rows."""
+    """Return 2025年, 2025年3月 or the day in 发放时间：2025年3月5日, which dates all rows."""
+    if day := _DAY_OF_EVENT.search(normalise_code(caption)):
+        return f"{day[1]}年{int(day[2])}月{int(day[3])}日"
     if not (year := stated_year(caption)):
         return None
     month = stated_month(caption)

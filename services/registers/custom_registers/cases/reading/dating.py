@@ -71,6 +71,10 @@ def settle_dates(layout: Layout, fields: Sequence[str], period_field: str, today
     if period_field and layout.headings_of(period_field):
         layout.stated.pop(period_field, None)
         layout.section_fields.discard(period_field)
+    elif statements := layout.stated.get(period_field):
+        fullest = max(statements, key=lambda statement: len(statement.text))
+        if all(fullest.text.startswith(statement.text) for statement in statements):
+            layout.stated[period_field] = [fullest]
     columns = {heading: _read_cells(layout, heading) for heading in headings}
     yearless = [text for cells in columns.values() for text in cells.values() if lacks_year(text)]
     if yearless:

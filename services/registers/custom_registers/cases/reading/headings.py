@@ -135,7 +135,11 @@ class HeadingMatcher:
         for column in self._columns:
             for heading in self._layout.headings_of(column["key"]):
                 whole = words.subject_of("".join(heading.parts))
-                if heading.parts[1:] and whole != words.subject_of(column["name"]):
+                is_doubtful = words.find_all(words.QUALIFIERS, "".join(heading.parts[:-1]))
+                has_rival = [*self._known.values()].count(column["key"]) > 1
+                if heading.parts[1:] and (is_doubtful or has_rival):
+                    if whole == words.subject_of(column["name"]):
+                        continue
                     self._layout.assign(heading, "")
 
     def _assign_owner(self) -> None:
@@ -172,7 +176,7 @@ class HeadingMatcher:
             for heading in self._list_free(YEAR.name if column["kind"] in DATES else "")
             if (likeness := judge(column, heading, self._texts[heading], is_needed=is_needed))
         ]
-        if column["kind"] == "number" and (parts := _find_parts(candidates)):
+        if parts := _find_parts(column, candidates):
             likeness = max(part.likeness for part in parts)._replace(certainty=Certainty.SURE)
             candidates = [item for item in candidates if item not in parts]
             candidates += [_Candidate(likeness, part.heading) for part in parts]
@@ -183,7 +187,7 @@ class HeadingMatcher:
         is_summed = column["kind"] == "number"
         is_asked = self._layout.is_on_page or is_summed or is_required(self._register, column)
         is_asked |= all(self._known.get(item.heading.name) == column["key"] for item in best)
-        field = part_key(column) if is_summed and _find_parts(best) else column["key"]
+        field = part_key(column) if _find_parts(column, best) else column["key"]
         for _, heading in best if is_asked or len(best) == 1 else ():
             self._layout.assign(heading, field)
 
@@ -193,9 +197,10 @@ def _priority(candidates: Sequence[_Candidate]) -> tuple[Likeness, bool]:
     return candidates[0].likeness, is_alone
 
 
-def _find_parts(candidates: Sequence[_Candidate]) -> list[_Candidate]:
+def _find_parts(column: RegisterColumn, candidates: Sequence[_Candidate]) -> list[_Candidate]:
     """Return the columns that make up the whole where none holds it: 男 and 女, or the months."""
-    if not candidates:
+    is_part = re.search(f"[男女]|{_PERIOD.pattern}", column["name"])
+    if not candidates or is_part or column["kind"] != "number":
         return []
     group = max(candidates, key=lambda item: item.likeness).heading.parts[:-1]
     siblings = [item for item in candidates if item.heading.parts[:-1] == group]

@@ -18,6 +18,7 @@ _AMOUNT = re.compile(
     r"[¥￥]? ?(\d[\d,，.]*) ?[^\d]{0,4}|[零壹贰叁肆伍陆柒捌玖拾佰仟万元圆角分整]{2,}"
 )
 _MAX_DIGITS = 9
+_PLAIN_AMOUNTS = ("金额", "总金额", "人数", "总人数", "数量")
 
 
 class Certainty(IntEnum):
@@ -134,6 +135,8 @@ def _judge_amount(pair: _Pair, texts: Sequence[str]) -> Likeness | None:
     is_subgroup = (subgroup & pair.differences) or re.fullmatch("[男女]性?", pair.other)
     if not pair.differences <= words.MILD_QUALIFIERS or (is_subgroup and pair.differences):
         return Likeness(Certainty.UNKNOWN if pair.is_contained else Certainty.UNLIKELY, score)
+    if is_total and pair.own in _PLAIN_AMOUNTS:  # 合计 rather than 慰问金 beside 物资折价
+        return Likeness(Certainty.SURE, score + 5)
     if is_related or pair.shared_qualifiers:
         return Likeness(Certainty.SURE, score)
     if pair.own_subjects and pair.other_subjects:

@@ -10,6 +10,7 @@ from services.registers.custom_registers.cases.reading.amounts import AmountRead
 from services.registers.custom_registers.cases.reading.columns import (
     ENDED_COLUMN,
     ID_COLUMN,
+    OWNER_COLUMN,
     UnclearDate,
     build_columns,
     list_imported,
@@ -30,6 +31,7 @@ from services.registers.custom_registers.cases.reading.lines import (
     doubt_bare_totals,
     skip_form_lines,
 )
+from services.registers.custom_registers.cases.reading.vocabulary import VILLAGE
 from services.registers.custom_registers.domain.definitions import (
     DATES,
     Register,
@@ -43,6 +45,7 @@ from shared.imports.columns import CellMissing, blaming
 from shared.imports.importer import ParsedRow
 from shared.imports.layout import Layout
 from shared.imports.periods import YearMissing, parse_last_period
+from shared.imports.place_names import name_key
 from shared.imports.questions import Option, Question, Tick
 from shared.imports.reading.lines import sort_again
 from shared.imports.units import is_money, unit_captions
@@ -61,6 +64,12 @@ class RegisterReader:
         self._own = list_imported(register)
         self._dates = shown_columns(register, *DATES)
         self._sums = shown_columns(register, "number")
+        self._places = [
+            column
+            for column in shown_columns(register, "text")
+            if column["key"] == register["title_key"]
+            and VILLAGE.fullmatch(name_key(column["name"]))
+        ]
         self._period_key = date_key(register) if register["counting"] == "amount" else ""
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
@@ -91,6 +100,10 @@ class RegisterReader:
         for column in self._dates:
             if period := self._read_date(row, column["key"], column["name"]):
                 values[column["key"]] = clean_value(self._register, column, period, self._today)
+        for column in (column for column in self._places if column["key"] not in row.present):
+            is_named = OWNER_COLUMN.name in row.present  # the sheet's 村 is the register's 村名
+            place = values[OWNER_COLUMN.name] if is_named else None
+            values[column["key"]] = values[column["key"]] or place
         if ENDED_COLUMN.name in values:
             values[ENDED_COLUMN.name] = self._read_date(row, ENDED_COLUMN.name, "")
         for column in (column for column in self._sums if not values[column["key"]]):

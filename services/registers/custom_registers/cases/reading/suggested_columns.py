@@ -28,6 +28,7 @@ _USUAL_UNITS = {"people": "人", "households": "户", "sessions": "场", "things
 _UNITS_IN_NAMES = ("人次", "户次", "学时", "课时", "期", "次", "天", "亩", "份", "套", "册")
 _CAPTION_UNITS = {"area": ("亩", "平方米"), "weight": ("公斤",), "lessons": ("小时",)}
 _PAIRS = (["是", "否"], ["女", "男"])
+_TICKS = set("是否√✓✔×✗")
 _MAX_CHOICE_LENGTH = 12
 _MAX_UNNAMED_CHOICES = 6
 
@@ -35,6 +36,7 @@ _MAX_UNNAMED_CHOICES = 6
 def name_of(heading: Heading, *, with_group: bool) -> str:
     """Name a column without its unit: 吸纳就业 for 吸纳就业（人） over 合计."""
     parts = [_without_unit(part) for part in heading.parts if not is_unit(part)]
+    parts = parts or [*heading.parts[:1]]
     if parts[1:] and words.TOTAL.fullmatch(parts[-1]):
         parts.pop()
     if parts[1:]:
@@ -74,7 +76,7 @@ def suggest_column(
             qualifiers = words.find_all(words.QUALIFIERS, subject)
             is_summed = unit not in ("", "%", "岁") and "rate" not in qualifiers
             is_summed &= not (
-                words.NOT_AMOUNT.search(subject) or re.search("/[^年]", name_key(name))
+                words.NOT_AMOUNT.search(subject) or re.search("/[^年人户]", name_key(name))
             )
             column["kind"] = "number" if is_summed else "plain_number"
             column["unit"] = unit
@@ -99,7 +101,7 @@ def _suggest_unit(heading: Heading, texts: Sequence[str], captions: Sequence[str
         if len(stated) == 1:
             return TEN_THOUSAND_YUAN if stated[0] == "万" else stated[0]
         is_large = all("万" in text for text in texts) and texts
-        return TEN_THOUSAND_YUAN if is_large else guess_money_unit(heading.label, texts) or YUAN
+        return TEN_THOUSAND_YUAN if is_large else guess_money_unit([heading.label], texts) or YUAN
     if written:
         return written[0]
     for native in _CAPTION_UNITS.get(measure, ()):
@@ -114,6 +116,8 @@ def _suggest_choices(subject: str, texts: Sequence[str]) -> list[str]:
     """Return the options of a column of categories. Later rows can have no others."""
     counts = Counter(texts)
     values = [*{name_key(text): text for text, _ in reversed(counts.most_common())}.values()][::-1]
+    if values and set(values) <= _TICKS:
+        return [*_PAIRS[0]]
     for pair in _PAIRS:
         if values and set(values) <= set(pair):
             return [*pair]

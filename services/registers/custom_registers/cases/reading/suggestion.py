@@ -39,10 +39,11 @@ from shared.imports.place_names import name_key
 from shared.imports.reading.cells import remove_merged_copies
 from shared.imports.reading.lines import LineSorter
 from shared.imports.reading.tables import find_tables
-from shared.imports.units import unit_captions
+from shared.imports.units import is_money, unit_captions
 from shared.parsing.identity_numbers import has_identity_number
 from shared.people.names import is_full_name
 from shared.spreadsheets import NotATable, Sheet, iter_sheets
+from shared.spreadsheets.sheets import MAX_ROWS, too_long
 
 _USUAL_HEADING = re.compile(
     r"[^\d:，。]{0,10}(?:序号|姓名|名称|日期|时间|金额|[人户]数|数量|备注|电话|类[别型]|地[点址]|负责人"
@@ -71,6 +72,7 @@ _SECRET = ("台账不加密，不登记身份证号和账号", "ID and account n
 _SIGNED = ("签字栏", "for signatures")
 _HIDDEN = ("在表格中被隐藏", "hidden in the sheet")
 _IN_DATE = ("并入日期", "part of the date")
+_IN_AMOUNT = ("用于换算金额", "converts the amount beside it")
 _TOO_MANY = (f"每本台账最多{MAX_COLUMNS}列", f"a register has at most {MAX_COLUMNS} columns")
 
 
@@ -102,7 +104,8 @@ class Suggestion(NamedTuple):
 
 def suggest_register(file: tuple[str, bytes], places: KnownPlaces, today: date) -> Suggestion:
     """Read the file's largest table. Raises NotATable, TableTooLarge."""
-    layout = _find_table(file)
+    layouts = _find_tables(file)
+    layout = layouts[0]
     join_date_parts(layout)
     owner = _find_owner(layout, places)
     reasons = {heading: _why_left_out(layout, heading, owner) for heading in layout.headings}
@@ -125,18 +128,25 @@ def suggest_register(file: tuple[str, bytes], places: KnownPlaces, today: date) 
         names_people or any(is_about_people(item.column) for item in columns),
         columns,
         [LeftOut(heading.label, reason) for heading, reason in reasons.items() if reason],
-        len(layout.data),
+        sum(len(item.data) for item in layouts),
         layout.headings,
         owner.letter if owner else "",
     )
 
 
-def _find_table(file: tuple[str, bytes]) -> Layout:
-    layouts = (layout for sheet in iter_sheets(*file) for layout in _list_tables(sheet))
+def _find_tables(file: tuple[str, bytes]) -> list[Layout]:
+    """Return the largest table, and then the others that have its headings."""
+    layouts: list[Layout] = []
+    for sheet in iter_sheets(*file):
+        layouts += _list_tables(sheet)
+        if sum(len(item.data) for item in layouts) > MAX_ROWS:
+            raise too_long(MAX_ROWS)
     layout = max(layouts, key=lambda item: len(item.data) * len(item.headings), default=None)
     if layout is None or not _has_header(layout):
         raise NotATable(name=file[0], zh="没有找到表头", en="it has no header", field="file")
-    return layout
+    parts = [heading.parts for heading in layout.headings]
+    alike = (item for item in layouts if [heading.parts for heading in item.headings] == parts)
+    return [layout, *(item for item in alike if item is not layout)]
 
 
 def _list_tables(sheet: Sheet) -> list[Layout]:
@@ -153,7 +163,7 @@ def _list_tables(sheet: Sheet) -> list[Layout]:
 
 
 def _as_usual_heading(text: str) -> str | None:
-    subject = words.subject_of(text) if text else ""
+    subject = "" if re.match(r"[^(（]*[:：]", text) else words.subject_of(text)
     return subject if _USUAL_HEADING.fullmatch(subject) else None
 
 
@@ -202,6 +212,7 @@ def _why_left_out(layout: Layout, heading: Heading, owner: Heading | None) -> Wo
         (mostly(texts, lambda text: has_identity_number(text) or mask_ids(text) != text), _SECRET),
         (re.search("签[名字收章]|手印", name) and not texts, _SIGNED),
         (heading.position in layout.hidden_columns, _HIDDEN),
+        (mostly(texts, is_money), _IN_AMOUNT),
         (has_month and heading.parts[-1:] in (("年",), ("日",)), _IN_DATE),
     )
     return next((reason for applies, reason in reasons if applies), None)
@@ -222,6 +233,9 @@ def _suggest_columns(layout: Layout, headings: Sequence[Heading]) -> list[Sugges
         if column["choices"]:  # an option may first appear after the sample
             texts = [text for _, text in filled_cells(layout, heading)]
             column = suggest_column(name, heading, texts, captions)
+        before = columns[-1].column if columns else column
+        if words.TOTAL.fullmatch(name) and column["kind"] == "plain_number" and before["unit"]:
+            column |= {"kind": "number", "unit": before["unit"]}
         shown = (heading.text_in(line) for line in layout.data[:_PREVIEW_ROWS])
         samples = [mask_numbers(text)[:_MAX_SHOWN_LENGTH] for text in shown]
         columns.append(SuggestedColumn(column, heading.letter, samples))
