@@ -437,6 +437,5 @@ def test_ticked_columns_give_the_highest_present_post(office):
 
 
 def test_a_column_for_each_post_imports_every_woman_once(office):
-    office.add_term()
     table = "主席,联系电话,副主席,执委\n韩梅,13800138000,陶兰,沈菊、顾竹\n"
     assert (office.import_list(table)["accepted"], office.import_list(table)["repeated"]) == (4, 4)

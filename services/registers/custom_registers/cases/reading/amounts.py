@@ -47,10 +47,10 @@ _COUNT_HEADING = re.compile("[人户件份]数|数量|人次")
 _LARGE_SUM = re.compile("[贷借]款(?!贴息|利息)|授信|产值|投[资入]|营业额|销售额|注册资")
 _SMALL_SUM = re.compile("慰问|[救补资]助|补贴|[贴利]息|奖|助学|单价")
 # As 万元, the usual amount of a row is suspect from the first number, and absurd from the second.
-_SUSPECT = 1_000
-_ABSURD = 5_000
+_SUSPECT = Decimal(1_000)
+_ABSURD = Decimal(5_000)
 _OUTLIER_RATIO = 1_000
-_SMALL = 100
+_SMALL = Decimal(100)
 
 
 class AmountReader:
@@ -207,7 +207,7 @@ class AmountReader:
     def _doubts_scale(self, units: set[str], is_in_heading: bool) -> bool:
         """Decide whether numbers that look like yuan are worth a question."""
         texts = sample_texts(self._layout, self._heading)
-        usual = median_low(read_plain_numbers(dict(enumerate(texts))).values() or [0])
+        usual = median_low(read_plain_numbers(dict(enumerate(texts))).values() or [Decimal(0)])
         if is_in_heading:
             return self._layout.is_on_page and usual >= _ABSURD
         if self._layout.is_on_page:

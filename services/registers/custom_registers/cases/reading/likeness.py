@@ -122,7 +122,9 @@ def _judge_amount(pair: _Pair, texts: Sequence[str]) -> Likeness | None:
     is_alike = measure == own_measure or (measure == "things" and own_measure != "money")
     is_related = pair.is_contained or bool(pair.own_subjects & pair.other_subjects)
     if not pair.is_equal:
-        if not mostly(texts, is_amount) or (is_other and is_summed):
+        is_unfit = mostly(texts, lambda text: not is_amount(text))
+        is_blank = not texts and not pair.other.endswith("男")  # it leaves 女 as the whole
+        if is_unfit or is_blank or (is_other and is_summed):
             return None
         if measure and own_measure and not is_alike and pair.own not in pair.parts[-1]:
             return None

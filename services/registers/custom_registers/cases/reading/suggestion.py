@@ -222,7 +222,7 @@ def _suggest_columns(layout: Layout, headings: Sequence[Heading]) -> list[Sugges
     captions = unit_captions([layout.sheet_name, *layout.titles, *layout.notes])
     short_names = [name_of(heading, with_group=False) for heading in headings]
     taken: set[str] = set()
-    columns = []
+    columns: list[SuggestedColumn] = []
     for heading, short in zip(headings, short_names, strict=True):
         name = name_of(heading, with_group=short_names.count(short) > 1)
         name = "日期" if heading.parts[-1:] == ("月",) else name
