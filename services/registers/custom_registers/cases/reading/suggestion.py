@@ -64,7 +64,7 @@ _EVENT_UNITS = {"培训": "期", "活动|讲座|宣讲": "场"}
 _PREVIEW_ROWS = 3
 _MAX_SHOWN_LENGTH = 30
 
-_SERIAL = ("序号无需设列", "a serial number needs no column")
+_SERIAL = ("只是行号", "only numbers the rows")
 _HAS_OWNER = ("作为每条记录的所属组织", "becomes each row's organisation")
 _HAS_PLACE = ("所属组织已包含", "follows from the organisation")
 _HAS_BUILT_IN = ("每条记录已自带", "every row has it already")
