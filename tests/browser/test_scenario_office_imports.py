@@ -98,6 +98,14 @@ def test_a_list_is_shown_first_and_asks_one_question_at_a_time(
         expect(page.locator("#questions legend")).to_contain_text("周红")
         expect(page.locator("#row-4 .asked")).to_have_text("已退出")
         assert page_checks.layout(page) == []
+        if profile.script:  # any cell is edited in place
+            page.locator("#row-2 td").first.click()
+            for key in ("Escape", "ArrowDown", "Enter"):
+                page.keyboard.press(key)
+            page.keyboard.type("李枚")
+            with page.expect_navigation():
+                page.keyboard.press("Enter")
+            expect(page.locator("#row-3 .edited")).to_contain_text("李枚")
         page.locator("main .page-actions .more > summary").click()
         page.locator("main .page-actions .ask-once > summary").click()
         page.locator("main [name=discard]").click()

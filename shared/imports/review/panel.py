@@ -67,6 +67,8 @@ class CardWriter:
     def _write_options(self, card: Card) -> CardView:
         question = card.question
         title, note = split_question(_text(question))
+        if not (question["options"] or question["typed"] or note):
+            note = t("请在该列的表头上方选择含义。", "Choose its meaning above that column.")
         answers = []
         shortcuts = []
         for number, option in enumerate(question["options"]):
@@ -82,9 +84,13 @@ class CardWriter:
         if len(answers) > _MAX_BUTTONS:
             others = [item for item in answers if _is_one_of_many(item, question["options"])]
         about = self._word_concerned(card.subjects)
+        if not about and question["count"]:
+            about = word_rows(question["rows"], 3)
+        elif self._word_names(card.subjects) in title:
+            about = ""
         return CardView(
             title,
-            about or (word_rows(question["rows"], 3) if question["count"] else ""),
+            about,
             note,
             answers=[answer for answer in answers if answer not in others],
             others=[(answer.value, answer.label) for answer in others],
@@ -99,8 +105,10 @@ class CardWriter:
         is_about_rows = bool(card.column or tick["off"].get("rows"))
         if is_about_rows:
             labels = {"on": t("导入", "Import"), "off": t("不导入", "Leave out")}
-        else:
+        elif self._ask_about_meaning(tick):
             labels = {"on": t("是", "Yes"), "off": t("不是", "No")}
+        else:
+            labels = {"on": t("对", "Yes"), "off": t("不对", "No")}
         answers = [Answer(field, value, label) for value, label in labels.items()]
         if not tick["is_open"]:
             proposed = answers.pop(0 if tick["is_on"] else 1)

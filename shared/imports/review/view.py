@@ -17,7 +17,7 @@ from shared.imports.review.cells import (
 )
 from shared.imports.review.headings import Options, list_headings, list_meanings
 from shared.imports.review.model import Caption, SheetRow
-from shared.imports.review.panel import CardWriter
+from shared.imports.review.panel import CardWriter, split_question
 from shared.imports.review.position import Position
 from shared.imports.review.repairs import Review
 from shared.imports.review.statuses import WRONG, count_lines, status_of
@@ -38,6 +38,12 @@ class CardLink(NamedTuple):
     query: str
     number: int
     title: str
+
+
+def _shorten(choice: str) -> str:
+    """Drop the advice that follows the question of an answer."""
+    asked, arrow, answer = choice.partition(" → ")
+    return split_question(asked)[0] + arrow + answer if arrow else choice
 
 
 class ReviewView:
@@ -156,7 +162,7 @@ class ReviewView:
         first: dict[str, int] = {}
         for index, choice in enumerate(self.overview["choices"]):
             first.setdefault(t(choice["zh"], choice["en"]), index)
-        return [(index, text) for text, index in first.items()][:_MAX_LISTED_CHOICES]
+        return [(index, _shorten(text)) for text, index in first.items()][:_MAX_LISTED_CHOICES]
 
     def caption_menu(self, caption: Caption) -> tuple[str, Options]:
         """Return a caption's label, and the fields that it can state."""
@@ -165,7 +171,8 @@ class ReviewView:
             for field in self.fields.values()
             if field.name in caption["fields"] or not (field.unit or field.secret or field.repeats)
         )
-        return t(*CAPTIONS[caption["name"]]), list_meanings(statable)
+        options = [("", t("不使用", "Not used")), *list_meanings(statable)[1:]]
+        return t(*CAPTIONS[caption["name"]]), options
 
     def _shown_head(self) -> list[SheetRow]:
         """Return the title and header lines while one is edited, or may have been misjudged."""

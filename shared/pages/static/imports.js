@@ -58,6 +58,18 @@
     });
   });
 
+  /* The second click of a double click would answer the next question, which appears in the same place. */
+  form.addEventListener("click", function (event) {
+    if (event.detail > 1 && event.target.closest("button")) { event.preventDefault(); }
+  });
+
+  /* A shadow beside the results shows that further columns lie under them. */
+  function markHiddenColumns() {
+    frame.classList.toggle("has-more-columns", frame.scrollWidth - frame.clientWidth - frame.scrollLeft > 1);
+  }
+  frame.addEventListener("scroll", markHiddenColumns);
+  if (window.ResizeObserver) { new ResizeObserver(markHiddenColumns).observe(frame.firstElementChild); }
+
   /* One of the declarations is needed, which the browser can ask for without a round trip. */
   function requireDeclaration() {
     if (Number(bar.getAttribute("data-required"))) {

@@ -25,6 +25,17 @@ UNTIDY = """幸福镇巾帼志愿者花名册
 3,吴杏珍,1390000120,和平村,
 4,徐美华,13900001207,和屏村,
 5,杨丽,13900001208,和平村,已退出
+6,沈菊英,13900001202,和平,周末有空
+7,马 兰,,和平村,无手机
+8,孙晓霞,139-0000-1209,和平村委会,
+9,陈桂芳,13900001210,同上,周三不行
+10,钱美娟,１３９００００１２１１,和平村,
+11,朱秀英,/,和平村,党员
+12,何静,13900001213,和平村,
+13,冯月华,+86 13900001214,和平村,
+14,蒋丽萍,13900001215,和平村,会急救
+15,韩金凤,13900001216,和平村,
+合计,15人
 """
 PLAIN = "姓名,出生年月\n王兰,1970年5月\n李梅,1971年6月\n"
 
@@ -51,9 +62,10 @@ def texts(page, selector):
     return [words(element) for element in page.html.select(selector)]
 
 
-def test_an_untidy_list_takes_two_answers_one_correction_and_one_tick(volunteers, browser):
+def test_an_untidy_list_of_fifteen_takes_eight_steps(volunteers, browser):
+    """She chooses the file, uploads it, answers twice, corrects, saves, ticks and imports."""
     page = upload(browser, UNTIDY)
-    assert chips(page) == ["新增 1", "待确认 3", "需修改 1"]
+    assert chips(page) == ["新增 11", "待确认 3", "需修改 1", "不导入 1"]
     assert texts(page, ".doubtful-cell") == ["和屏村", "和屏村", "已退出"]
     assert texts(page, "#row-5 .status") == ["手机号少1位"]
     assert question(page) == "杨丽的备注是“已退出”，是否导入？"
@@ -63,16 +75,16 @@ def test_an_untidy_list_takes_two_answers_one_correction_and_one_tick(volunteers
     page = press(page, "不导入", "#questions")
     assert texts(page, ".asked") == ["和屏村", "和屏村"]
     assert "涉及赵小红、徐美华" in texts(page, ".question")[0]
-    assert texts(page, "#decide button") == ["先导入 1 人"]
-    page = save(press(page, "和平村", "#questions"), cell_5_2="13900001205")
-    assert chips(page) == ["新增 4", "不导入 1"]
+    assert texts(page, "#decide button") == ["先导入 11 人"]
+    page = save(press(page, "和平村 读音相同", "#questions"), cell_5_2="13900001205")
+    assert chips(page) == ["新增 14", "不导入 2"]
 
     form = page.forms["decide"]
     assert not form["consent_and_adults"].checked
     form["consent_and_adults"] = True
     form.submit()
     people = stored(volunteers)
-    assert people.keys() == {"周阿妹", "赵小红", "吴杏珍", "徐美华"}
+    assert (len(people), "杨丽" in people) == (14, False)
     assert people["吴杏珍"]["phone"] == "+8613900001205"
     assert all(person["adult"] for person in people.values())
 
@@ -104,7 +116,11 @@ def test_consent_can_be_declared_without_ages(volunteers, browser):
 def test_an_unused_heading_keeps_only_some_rows_and_brings_them_back(browser):
     page = upload(browser, "姓名,学历\n王兰,高中\n李梅,本科\n周红,高中\n陈英,初中\n")
     settings = press(page, "学历: 按内容筛选")
-    assert texts(settings, ".filter-value label") == ["高中 2 行", "本科 1 行", "初中 1 行"]
+    assert texts(settings, ".filter-value label") == [
+        "高中 （2 行）",
+        "本科 （1 行）",
+        "初中 （1 行）",
+    ]
     refused = send(settings, keep_1_0=False, keep_1_1=False, keep_1_2=False)
     assert (refused.status_int, "请至少勾选一种" in refused.text) == (422, True)
     page = press(settings, "只要这些: 本科")
