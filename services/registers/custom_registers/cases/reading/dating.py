@@ -216,7 +216,8 @@ def _settle_shortened(layout: Layout, heading: Heading, cells: Cells, today: dat
     en = f"In “{heading.label}”, {text} can be read in two ways. Which date is it?"
     key = f"dates in {layout.address(min(unclear), heading.position)}"
     question = Question(key, zh, en, [*options.values()])
-    for number, (first, second) in unclear.items():
+    for number, found in unclear.items():
+        first, second = ("-".join(n.zfill(2) for n in re.findall(r"\d+", day)) for day in found)
         error = DayUnclear(field=field, first=first, second=second)
         findings_of(layout).add_doubt(number, error, question)
     return True
