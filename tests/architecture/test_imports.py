@@ -55,6 +55,7 @@ PURE = {
     "shared.parsing.numbers",
     "shared.parsing.text",
     "shared.refusal",
+    "shared.rotas.records",
     "shared.spreadsheets.csv_text",
     "shared.spreadsheets.package",
     "shared.spreadsheets.sheets",

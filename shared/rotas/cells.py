@@ -1,0 +1,101 @@
+"""The cells of a sheet as tokens, with each merged cell in every position that it covers."""
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+
+from shared.rotas import tokens as kinds
+from shared.rotas.names import KnownNames
+from shared.rotas.tokens import Token, normalise, select, shape_of, tokenise
+from shared.spreadsheets.columns import column_name
+from shared.spreadsheets.sheets import Sheet
+
+_DITTO = ("同上", "同前", "〃", "″")
+_TITLE = re.compile(
+    r"[\w)] ?(?:表|名[单册]|安排|月历|日历|接龙|排班|如下)\W*(?:\(.*\))?$"
+    r"|^[【\[].*值班.*[】\]]$|[周月]值班\W*$"
+    r"|\b(?:rota|roster|schedule)\b"
+)
+_NOTE = re.compile(
+    r"\W*(?:备? ?注(?:意(?:事项)?)?|说 ?明|(?:值班|工作)?要求|温馨提示|图例|notes?) ?:"
+)
+
+
+@dataclass(slots=True, eq=False)
+class Cell:
+    where: str
+    text: str  # normalised
+    tokens: list[Token]
+    is_hidden: bool = False
+    is_title: bool = False
+
+    @property
+    def shape(self) -> str:
+        return shape_of(self.tokens)
+
+    @property
+    def is_note(self) -> bool:
+        return bool(_NOTE.match(self.text))
+
+    def has(self, kinds: str) -> bool:
+        return any(token.kind in kinds for token in self.tokens)
+
+
+@dataclass(slots=True, eq=False)
+class Row:
+    """A row's filled cells by column. One that ``is_line`` is a title, a note or running text."""
+
+    number: int
+    cells: dict[int, Cell]
+    is_line: bool = False
+    is_header: bool = False
+
+    @property
+    def distinct(self) -> list[Cell]:
+        """The cells from the left, a merged one once."""
+        return list(dict.fromkeys(self.cells.values()))
+
+    def has(self, kinds: str) -> bool:
+        return any(cell.has(kinds) for cell in self.cells.values())
+
+
+def build_cell(where: str, text: str, names: KnownNames, *, is_hidden: bool = False) -> Cell:
+    """Tokenise a text. A title has no names, although 文明实践站值班表 may begin like one."""
+    cell = Cell(where, normalise(text), tokenise(text, names), is_hidden)
+    first_name = cell.shape.find(kinds.NAME)
+    is_listing = re.search("[:DW]", cell.shape[: max(first_name, 0)])
+    if not (is_listing or cell.is_note or "\n" in cell.text.strip()) or first_name < 0:
+        cell.is_title = bool(_TITLE.search(re.sub(r"(?<![a-z])\s", "", cell.text)))
+    for token in select(cell.tokens, kinds.NAME) if cell.is_title else ():
+        token.kind = kinds.WORD
+    return cell
+
+
+def build_rows(sheet: Sheet, prefix: str, names: KnownNames) -> list[Row]:
+    """Return the rows. ``prefix`` starts each address."""
+    rows: dict[int, Row] = {}
+    for line in sheet.lines:
+        row = rows[line.number] = Row(line.number, {})
+        above = rows.get(line.number - 1, row).cells
+        for column, text in enumerate(line.cells):
+            where = f"{prefix}{column_name(column)}{line.number}"
+            if text in _DITTO and column in above:
+                copies = [replace(token) for token in above[column].tokens]
+                row.cells[column] = replace(above[column], where=where, tokens=copies)
+            elif text:
+                is_hidden = line.hidden or column in sheet.hidden_columns
+                row.cells[column] = build_cell(where, text, names, is_hidden=is_hidden)
+    for top, left, bottom, right in sheet.merged:
+        if top in rows and (cell := rows[top].cells.get(left)):
+            for row in (rows[number] for number in range(top, bottom + 1) if number in rows):
+                row.cells |= dict.fromkeys(range(left, right + 1), cell)
+    for row in rows.values():
+        row.cells = dict(sorted(row.cells.items()))
+    return [row for row in rows.values() if row.cells]
+
+
+def split_lines(row: Row, text: str, names: KnownNames) -> Iterator[Row]:
+    """Yield a row for each line of a lone cell, which may hold a whole message."""
+    for line in filter(str.strip, text.split("\n")):
+        cell = build_cell(row.distinct[0].where, line, names, is_hidden=row.distinct[0].is_hidden)
+        yield Row(row.number, {0: cell}, is_line=True)

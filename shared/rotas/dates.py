@@ -1,0 +1,192 @@
+"""The patterns of the days, weekdays and times that rotas write, and their values."""
+
+import re
+from collections.abc import Sequence
+from datetime import date, timedelta
+
+from shared.imports.dates import numeral_to_digits
+from shared.people.details import HAN
+from shared.rotas.records import Day, Slot, list_minutes
+
+WEEKDAY_SIGNS = {sign: number for number, sign in enumerate("一二三四五六日")} | {"天": 6, "七": 6}
+_ENGLISH_WEEKDAYS = ("mon", "tue", "wed", "thu", "fri", "sat", "sun")
+_ENGLISH_MONTHS = (
+    *("jan(?:uary)?", "feb(?:ruary)?", "mar(?:ch)?", "apr(?:il)?", "may", "june?", "july?"),
+    *("aug(?:ust)?", "sep(?:t|tember)?", "oct(?:ober)?", "nov(?:ember)?", "dec(?:ember)?"),
+)
+_TO = r" ?(?:[-–—~至到]+|to) ?"
+_Y = r"20\d\d"
+_M = r"(?:1[0-2]|0?[1-9])"
+_D = r"(?:3[01]|[12]\d|0?[1-9])(?!\d)"
+_NOT_A_DAY = r"(?![:点时月人名次个]|小时|号[门岗楼线]|\.\d)"
+_WEEK = "(?:星期|礼拜|周)"
+# 周三妹 is a name, and the 天 of 周一天气 no Sunday.
+_SIGN = (
+    rf"[一二三四五六日天](?![^\W\d一二三四五六日上下早晚全白夜中休至到和及值起周a-z](?![{HAN}]))"
+)
+_FULL_DAY = (
+    rf"(?:(?:{_Y} ?年 ?)?{_M} ?月 ?{_D}{_NOT_A_DAY}|{_Y}[-./]{_M}[-./]{_D}"
+    rf"|{_M}[./]{_D}{_NOT_A_DAY}|{_M}-{_D}(?![日号]){_NOT_A_DAY}) ?[日号]?(?<! )"
+)
+_BARE_DAY = rf"{_D}{_NOT_A_DAY} ?[日号]"
+_NOTED = rf"(?: ?\({_WEEK}?{_SIGN}\))"
+DATE = (
+    rf"(?:{_FULL_DAY}|{_BARE_DAY})(?:{_NOTED}?{_TO}(?:{_FULL_DAY}|{_D}{_NOT_A_DAY}[日号]?){_NOTED}?)?"
+    rf"|{_D}{_TO}{_BARE_DAY}|{_Y}(?:0[1-9]|1[0-2])[0-3]\d(?!\d)|^4\d{{4}}$|^5[0-4]\d{{3}}$"
+)
+MONTH = (
+    rf"(?:{_Y} ?年度? ?)?(?:{_M}月?(?:{_TO}|、)(?:{_Y}年)?{_M} ?月份?(?! ?\d)|{_M} ?月份?(?!\d)"
+    rf"|第?[一二三四1-4]季度)|{_Y}[-./]{_M}(?![-./]?\d)|{_Y} ?年度?"
+)
+NTH_WEEKDAY = rf"第[一二三四五1-5]个{_WEEK}{_SIGN}"
+WEEK = (
+    r"第[\d一二三四五六七八九十]{1,3}周|[本这下单双隔]周(?![一二三四五六日])|[本这下单双隔](?=周)"
+)
+WEEKDAYS = (
+    rf"每?{_WEEK}(?:{_SIGN}|[1-7](?![\d:月日号]))"
+    rf"(?:(?:{_TO}|[、,/和及])?(?:{_WEEK}{_SIGN}|(?!日班|一起|[一二三四]班|天[气天]){_SIGN}))*"
+    r"|每?周末|双休日|工作日|每[天日]"
+    r"|\b(?:mon|tues?|wed(?:nes)?|thu(?:rs?)?|fri|sat(?:ur)?|sun)(?:day)?\b"
+)
+_TIME = r"(?:2[0-4]|[01]?\d)(?::[0-5]\d(?::00)?|[点时](?:半|[0-5]?\d分|[0-5]\d(?![月日号]))?)"
+CLOCK = rf"(?:{_TIME}|\d\d?(?={_TO}\d\d?[点时])){_TO}(?:次日|[上中下]午|晚上?|凌晨)?{_TIME}|{_TIME}"
+SHIFT = (
+    "[上中下]午班?|早[上晨班]|傍晚|晚[上间班]|夜[间里班]|白[天班]|[日中午]班|[全整][天日]班?|[上放]学"
+    rf"|第?[a-d甲乙丙丁一二三四1-4]班|(?<![{HAN}])[早中午晚夜](?![{HAN}])"
+    rf"|(?<=\()[上下全白](?=\))|(?<![{HAN}])[上下](?=:)"
+    r"|\b(?:morning|afternoon|evening|night|all day|am|pm)\b"
+)
+SHORT_SHIFTS = {"上": "上午", "下": "下午", "全": "全天", "白": "白班", "日": "白班"}
+_LATE = re.compile("下午|晚|夜|放学|afternoon|evening|pm")
+_NUMERAL = re.compile(
+    r"(?<![周期拜第一二三四五六])(?:[二三]?十[一二三四五六七八九]?|[一二三四五六七八九])(?=[月日号点])"
+    r"|二[〇零○0o][〇零○一二三四五六七八九]{2}(?=年)"
+)
+_DOTTED_TIMES = re.compile(
+    rf"(?<![\d.])(\d\d?)\.([03]0)({_TO})(?!\1\.)(\d\d?)\.([03]0)(?![\d日号])"
+)
+_EXCEL_EPOCH = date(1899, 12, 30)
+_LONGEST_STEP = 20
+
+
+def write_in_digits(text: str) -> str:
+    """Rewrite 十一月二日, Nov 2 and 8.30-11.30 in the forms that the patterns read."""
+    text = _NUMERAL.sub(lambda match: numeral_to_digits(re.sub("[○o]", "0", match[0])), text)
+    if re.search("[a-z]{3}", text):
+        for number, name in enumerate(_ENGLISH_MONTHS, 1):
+            text = re.sub(rf"\b{name}\.? (20\d\d)\b", rf"\1年{number}月", text)
+            text = re.sub(rf"\b(\d\d?) {name}\b", rf"{number}月\1日", text)
+            text = re.sub(rf"\b{name}\.? (\d\d?)\b", rf"{number}月\1日", text)
+    return _DOTTED_TIMES.sub(r"\1:\2\3\4:\5", text)
+
+
+def read_date(text: str) -> Slot:
+    """Read a match of DATE."""
+    if text.isdecimal() and len(text) == 5:
+        day = _EXCEL_EPOCH + timedelta(days=int(text))
+        return Slot(Day(day.year, day.month, day.day))
+    if text.isdecimal():
+        return Slot(Day(int(text[:4]), int(text[4:6]), int(text[6:])))
+    start = re.match(f"{_FULL_DAY}|{_D}", text)
+    cut = start.end() if start else 0
+    first = _read_day(text[:cut])
+    if not re.search(r"\d", text[cut:]):
+        return Slot(first)
+    last = _read_day(text[cut:])
+    if not first.month and last.day < first.day <= 12:  # 11-2日
+        return Slot(Day(0, first.day, last.day))
+    return Slot(first, continue_day(last, first, is_later=True))
+
+
+def _read_day(text: str) -> Day:
+    numbers = [0, 0, *map(int, re.findall(r"\d+", text))]
+    return Day(*numbers[-3:])
+
+
+def continue_day(day: Day, before: Day, *, is_later: bool = False) -> Day:
+    """Give a bare day the month of the one before it: 11月30日、1日 ends in December."""
+    if day.month:
+        is_next_year = day.month < before.month
+        return day._replace(year=day.year or (before.year and before.year + is_next_year))
+    turns = before.day - day.day > (0 if is_later else _LONGEST_STEP)
+    if not before.month:
+        return day._replace(offset=before.offset + (turns and is_later))
+    years, month = divmod(before.month - 1 + turns, 12)
+    return Day(before.year and before.year + years, month + 1, day.day)
+
+
+def read_month(text: str) -> Slot:
+    """Read a match of MONTH."""
+    year = int(text[:4]) if re.match(_Y, text) else 0
+    rest = re.sub(_Y, "", text)
+    if quarter := re.search("(.)季度", rest):
+        last = 3 * int(numeral_to_digits(quarter[1]))
+        return Slot(year=year, months=(last - 2, last - 1, last))
+    months = [int(number) for number in re.findall(r"\d+", rest)]
+    if len(months) == 2 and "、" not in rest:
+        months = [
+            (months[0] + step - 1) % 12 + 1 for step in range((months[1] - months[0]) % 12 + 1)
+        ]
+    return Slot(year=year, months=tuple(months))
+
+
+def read_week(text: str) -> Slot:
+    """Read a match of WEEK. Alternate weeks have no number."""
+    label = text if text.endswith("周") else f"{text}周"
+    number = numeral_to_digits(text[1:-1]) if text.startswith("第") else ""
+    week = int(number) if number.isdecimal() else {"本": 1, "这": 1, "下": 2}.get(text[0], 0)
+    return Slot(week=week, week_label=label)
+
+
+def read_nth_weekday(text: str) -> Slot:
+    """Read 第二个周六 as the Saturday from the 8th to the 14th."""
+    last = 7 * int(numeral_to_digits(text[1]))
+    return Slot(Day(0, 0, last - 6), Day(0, 0, min(last, 31)), (WEEKDAY_SIGNS[text[-1]],))
+
+
+def read_weekdays(text: str) -> Slot:
+    """Read a match of WEEKDAYS."""
+    is_weekly = text.startswith("每")
+    if text.isascii():
+        return Slot(weekdays=(_ENGLISH_WEEKDAYS.index(text[:3]),))
+    for pattern, named in (("末|双休", range(5, 7)), ("工作", range(5)), ("每[天日]", range(7))):
+        if re.search(pattern, text):
+            return Slot(weekdays=tuple(named), is_weekly=is_weekly)
+    days: list[int] = []
+    for joiner, sign in re.findall(rf"({_TO})?{_WEEK}?([一二三四五六日天1-7])", text):
+        day = int(sign) - 1 if sign.isdecimal() else WEEKDAY_SIGNS[sign]
+        while joiner and (days[-1] + 1) % 7 != day:
+            days.append((days[-1] + 1) % 7)
+        days.append(day)
+    return Slot(weekdays=tuple(sorted(set(days))), is_weekly=is_weekly)
+
+
+def read_clock(text: str) -> Slot:
+    """Read a match of CLOCK. 11:00-1:00 ends at 13:00."""
+    minutes = [
+        60 * int(hour) + int(minute or 0) + 30 * bool(half)
+        for hour, minute, half in re.findall(r"(\d\d?)(?:[:点时](\d\d?)?(?::00)?(半)?)?", text)
+    ]
+    if len(minutes) == 2 and minutes[1] < minutes[0] < 13 * 60 and "次日" not in text:
+        minutes[1] += 12 * 60
+    return Slot(shifts=(_write_clock(minutes),))
+
+
+def _write_clock(minutes: Sequence[int]) -> str:
+    return "-".join(f"{minute // 60 % 24:02}:{minute % 60:02}" for minute in minutes)
+
+
+def combine_shifts(shifts: Sequence[str]) -> tuple[str, ...]:
+    """Let times replace the word before them: 下午 and 02:00-04:00 are 14:00-16:00."""
+    combined: list[str] = []
+    for shift in shifts:
+        minutes = list_minutes(shift)
+        before = list_minutes(combined[-1]) if combined else []
+        if minutes and combined and not before:
+            if _LATE.match(combined.pop()) and 60 <= minutes[0] < 12 * 60:
+                minutes = [minute + 12 * 60 for minute in minutes]
+        elif len(minutes) == len(before) == 1:  # a start and an end in two cells
+            combined.pop()
+            minutes = before + minutes
+        combined.append(_write_clock(minutes) if minutes else shift)
+    return tuple(dict.fromkeys(combined))

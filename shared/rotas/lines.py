@@ -1,0 +1,172 @@
+"""Read running text, such as a WeChat message, and the titles and notes around a table."""
+
+import re
+from collections.abc import Iterator
+from dataclasses import replace
+
+from shared.rotas import tokens as kinds
+from shared.rotas.cells import Cell, Row
+from shared.rotas.mentions import ROLES, Mention, quote, read_mentions
+from shared.rotas.records import Slot, Turn, list_minutes
+from shared.rotas.slots import build_slots, combine
+from shared.rotas.tokens import AXIS_KINDS, Token, promote_words, select, shape_of
+
+_LONGEST_HEADING = 4  # characters of other words
+_DAYS = kinds.DATE + kinds.WEEKDAY
+
+
+class LineReader:
+    """Reads lines from the top, and carries each heading to the lines under it.
+
+    ``caption`` holds for everything below: the month, a week, a range. ``days`` are those of the
+    latest heading or line.
+    """
+
+    def __init__(self, sheet_name: Cell) -> None:
+        is_named = not sheet_name.has(kinds.NAME)
+        self._base = build_slots(select(sheet_name.tokens, "MK" * is_named))[0]
+        self._sheet_place = _join_places(sheet_name.tokens)
+        self.caption = self._base
+        self.place = self._sheet_place
+        self.days: list[Slot] = []
+        self.has_names = False  # since the latest title
+        self._label: Token | None = None
+        self._subheading = ""
+        self._takes_bare_names = False
+        self._is_under_names = False
+        self._is_in_notes = False
+        self._number = 0
+
+    def read(self, row: Row) -> Iterator[Turn]:
+        first, *others = row.distinct
+        tokens = [*first.tokens]
+        for cell in others:
+            tokens += [Token(" ", " "), *cell.tokens]
+        line = replace(first, tokens=tokens, is_title=any(cell.is_title for cell in row.distinct))
+        if row.number > self._number + 1 and self._is_under_names:
+            self._takes_bare_names = False
+        self._number = row.number
+        self._is_in_notes = line.is_note or (self._is_in_notes and not _starts_anew(line))
+        if re.search(r"[DWS]\)?[: ]", line.shape) and not (self._is_in_notes or line.is_title):
+            promote_words(tokens)
+        self._is_under_names = line.has(kinds.NAME)
+        if self._is_under_names:
+            yield from self._read_names(line)
+        elif self._is_in_notes or line.has(kinds.SIGNER):
+            self._note_label(line)
+        else:
+            self._read_heading(line)
+
+    def _note_label(self, line: Cell) -> None:
+        """Keep the days for the names after 例：王芳, which explains a sign-up list."""
+        self._label = None
+        if not line.text.startswith(("例", "示例", "格式")):
+            self.days = []
+
+    def _read_heading(self, line: Cell) -> None:
+        if line.is_title:
+            self._start_rota(line)
+        words = sum(len(token.text) for token in select(line.tokens, kinds.WORD))
+        is_prose = not line.is_title and (words > _LONGEST_HEADING or line.has(kinds.REMARK_KINDS))
+        slots = build_slots(line.tokens)
+        self._label = next(iter(select(line.tokens, kinds.LEADER)), None)
+        if re.fullmatch("[(]?v[fH)]*:?", line.shape) and line.text.endswith((":", "】")):
+            self._subheading = _join_places(line.tokens)
+        if is_prose and self.has_names:
+            self.days = []
+        elif is_prose:
+            self._extend_caption(replace(slots[0], shifts=()))
+        else:
+            self._extend_caption(slots[0] if len(slots) == 1 else slots[0].without_days())
+            self._set_days(line, slots)
+        self._takes_bare_names = not (is_prose and self.has_names)
+
+    def _start_rota(self, title: Cell) -> None:
+        if self.has_names:
+            self.caption = replace(self._base, year=self._base.year or self.caption.year)
+            self.days = []
+        self.has_names = False
+        self._subheading = ""
+        self.place = _join_places(title.tokens) or self._sheet_place
+        if "固定" in title.text or "每周" in title.text:
+            self.caption = replace(self.caption, is_weekly=True)
+
+    def _extend_caption(self, slot: Slot) -> None:
+        """Take a month, a week or a range. A new one ends the week and range before it."""
+        stated = replace(slot if slot.last else slot.without_days(), shifts=(), weekdays=())
+        if stated.months or stated.week_label or stated.last:
+            self.days = []
+            if self.has_names:
+                self.caption = replace(self.caption.without_days(), week=0, week_label="")
+        self.caption = stated.over(self.caption)
+
+    def _set_days(self, line: Cell, slots: list[Slot]) -> None:
+        shifts = slots[0].shifts
+        if re.search("W W|D D|n n", line.shape):  # the head of a table whose columns are lost
+            self.days = []
+        elif line.has(_DAYS):
+            self.days = slots
+        elif len(shifts) == 1 and (self.caption.shifts or not self.days):
+            self.caption = replace(self.caption, shifts=shifts)
+            self.days = []
+        elif shifts:
+            own = shifts if len(shifts) == 1 or "全" in line.text else ()
+            self.days = [replace(day, shifts=own) for day in self.days]
+
+    def _read_names(self, line: Cell) -> Iterator[Turn]:
+        mentions = read_mentions(line.tokens)
+        is_aside = self._is_in_notes or mentions[0].turn.role == "signer"
+        may_continue = line.has(kinds.SHIFT + kinds.LEADER) or re.match("[Hv]+:", line.shape)
+        is_listed = self._takes_bare_names and not re.match("[^N]*wN", line.shape)
+        inherited = self.days if (is_listed or may_continue) and not is_aside else []
+        for mention in mentions:
+            if mention.is_known or not self._is_in_notes:
+                turn = self._describe(mention, line)
+                for slot in mention.slots:
+                    slots = self._complete(slot, inherited, is_aside=is_aside)
+                    yield from (replace(turn, slot=complete) for complete in slots)
+        if is_aside:
+            return
+        self.has_names = True
+        is_open_ended = line.shape.endswith(",") and not line.text.endswith(("。", ";"))
+        if re.match(f"[^N]*[{_DAYS}]", line.shape):
+            self.days = [
+                replace(slot, shifts=slot.shifts * is_open_ended) for slot in mentions[-1].slots
+            ]
+            self._takes_bare_names = is_open_ended
+        elif re.match("[^N]*S", line.shape):
+            shifts = mentions[-1].slots[0].shifts * is_open_ended
+            self.days = [replace(day, shifts=shifts) for day in self.days]
+
+    def _complete(self, slot: Slot, inherited: list[Slot], *, is_aside: bool) -> list[Slot]:
+        slot = slot.with_whole_week()
+        if slot.has_days:
+            return [slot.over(self.caption)]
+        if inherited and not is_aside:
+            return [own.over(self.caption) for own in combine([slot], inherited)]
+        return [slot.over(self.caption.without_days())]
+
+    def _describe(self, mention: Mention, line: Cell) -> Turn:
+        turn = mention.turn
+        place = " ".join(filter(None, (self.place, turn.place or self._subheading)))
+        turn = replace(turn, where=line.where, place=place)
+        if line.is_hidden:
+            turn = replace(turn, role="hidden", label="")
+        elif self._label and not turn.role and not line.has(AXIS_KINDS + kinds.HEADING):
+            turn = replace(turn, role=ROLES[self._label.kind], label=self._label.text)
+        # A chat that is copied from WeChat names each sender with the time of her message.
+        is_sender = re.fullmatch("N[ ,]*[DW]? ?S", line.shape) and any(
+            len(list_minutes(shift)) == 1 for shift in mention.slots[0].shifts
+        )
+        if is_sender or (self._is_in_notes and not mention.is_settled):
+            turn = replace(turn, remark=quote(line.tokens))
+        return turn
+
+
+def _starts_anew(line: Cell) -> bool:
+    """Return whether a line after a note is a rota's again, and no further note."""
+    return line.is_title or bool(re.fullmatch(r"[DWKM][DWKMSNHp :,()]*", shape_of(line.tokens)))
+
+
+def _join_places(tokens: list[Token]) -> str:
+    return "".join(token.text for token in select(tokens, kinds.PLACE))

@@ -1,0 +1,113 @@
+"""Read the marks of a sheet, such as √, 上 and ○, by the sheet's own key."""
+
+import re
+from collections.abc import Iterable, Iterator
+from typing import Literal, NamedTuple
+
+from shared.rotas import tokens as kinds
+from shared.rotas.dates import SHORT_SHIFTS
+from shared.rotas.names import KnownNames
+from shared.rotas.slots import build_slots
+from shared.rotas.tokens import normalise, select, tokenise
+
+_TICKS = "√✓✔☑✅"
+_SYMBOL = r"[√✓✔☑✅×✗✘❌○◯〇●◎⊙△▲▽▼☆★□■◇◆※#*]"
+_SAYS = r"(?:[=:—→]+|-(?!\d)|表示|代表|即|为|是|指)"
+_EXPLAINED = re.compile(
+    rf"(?:^|(?<=[\s,;:。、(]))([^\s,;:。、(=]{{1,2}}?) ?{_SAYS} ?(.+?)"
+    rf"(?=$|[,;。]|[\s、][^\s\d,;:、]{{1,2}} ?{_SAYS}|[\s、]\d ?=)"
+)
+_LEAD = re.compile(r"^\W*(?:备? ?注|说 ?明|图例|符号(?:说明)?|标记|notes?|key) ?:")
+_OFF = re.compile(r"[假休缺旷停未不没无]|\b(?:off|leave|absent)\b")
+_PARTLY = re.compile("迟到|早退|半|[替代换调]班|备|机动|待|加班")
+_ON = re.compile(
+    r"出勤|值[班勤守]|[到在上]岗|参加|上班|[已签]到|到场|正常|服务|排班|\b(?:on|present)\b"
+)
+_SHORT_SHIFTS = SHORT_SHIFTS | {"早": "早", "中": "中", "午": "中午", "晚": "晚", "夜": "夜"}
+_USUAL_ON = re.compile(rf"[{_TICKS}vy值是到班]|yes|{_ON.pattern}")
+_USUAL_OFF = re.compile(
+    r"[×✗✘❌x否无0]|no|(?:请?[事病]?假|[调轮公]?休息?|休假|缺[勤席岗]?|未到|旷工?)"
+)
+_BLANK = re.compile(r"[-—–/\\.·_\s]*")
+_NOBODY = KnownNames(())
+
+
+class Meaning(NamedTuple):
+    """A mark's meaning. ``words`` are the key's, if it has any for the mark."""
+
+    kind: Literal["on", "off", "blank", "unknown"]
+    shifts: tuple[str, ...] = ()
+    words: str = ""
+
+
+class Key:
+    """The meanings that a sheet's titles and notes give its marks."""
+
+    def __init__(self, texts: Iterable[str]) -> None:
+        self._words: dict[str, str] = {}
+        self._meanings: dict[str, Meaning] = {}
+        for text in texts:
+            for line in normalise(text).split("\n"):
+                plain = re.sub("[“”\"'‘’「」]", "", _LEAD.sub("", line)).strip()
+                for mark, words in (*_explain_symbols(plain), *_EXPLAINED.findall(plain)):
+                    if words := words.strip(" )"):
+                        self._words.setdefault(_unify(mark), words[:30])
+
+    def explain(self, mark: str) -> Meaning | None:
+        """Return the meaning that the key gives."""
+        plain = _unify(mark)
+        words = self._words.get(plain) or self._words.get(f"{plain}班")
+        if words is None:
+            return None
+        if _PARTLY.search(words):
+            return Meaning("unknown", words=words)
+        if _OFF.search(words):
+            return Meaning("off", words=words)
+        shifts = _read_shifts(words)
+        return Meaning("on" if shifts or _ON.search(words) else "unknown", shifts, words)
+
+    def read(self, mark: str) -> Meaning:
+        """Return the key's meaning, or else the one that every office gives the mark.
+
+        ○ and 1 have none: they mean a turn in one office, and leave or an hour in another.
+        """
+        if mark not in self._meanings:
+            self._meanings[mark] = self.explain(mark) or self._read_usual(mark)
+        return self._meanings[mark]
+
+    def _read_usual(self, mark: str) -> Meaning:
+        text = _unify(mark)
+        if _BLANK.fullmatch(text):
+            return Meaning("blank")
+        if _USUAL_OFF.fullmatch(text):
+            return Meaning("off")
+        if _USUAL_ON.fullmatch(text):
+            return Meaning("on")
+        signs = re.sub(r"[+/、,]|午$(?<=上下午)", "", text)
+        if all(sign in _SHORT_SHIFTS for sign in signs) and signs not in ("上午", "下午", "中午"):
+            return Meaning("on", tuple(_SHORT_SHIFTS[sign] for sign in signs))
+        tokens = tokenise(mark, _NOBODY)
+        if select(tokens, kinds.SHIFT) and all(token.kind in "S ,()" for token in tokens):
+            return Meaning("on", build_slots(tokens)[0].shifts)
+        return Meaning("unknown")
+
+
+def _unify(mark: str) -> str:
+    text = re.sub(f"[{_TICKS}]", "√", "".join(normalise(mark).split()))
+    return re.sub("[✗✘❌]", "×", re.sub("[◯〇]", "○", text))
+
+
+def _read_shifts(words: str) -> tuple[str, ...]:
+    return build_slots(select(tokenise(words, _NOBODY), kinds.SHIFT))[0].shifts
+
+
+def _explain_symbols(text: str) -> Iterator[tuple[str, str]]:
+    """Read √出勤 ○请假, and 出勤打√，请假打○."""
+    pieces = re.split(f"({_SYMBOL})", text)
+    before = [re.split("[,;。、]", piece)[-1].strip() for piece in pieces[:-1:2]]
+    after = [re.split("[,;。、]", piece)[0].strip() for piece in pieces[2::2]]
+    ends_with_symbol = bool(after) and not re.search(
+        r"\w", re.sub("表示|标[记注]|号", "", after[-1])
+    )
+    for mark, words in zip(pieces[1::2], before if ends_with_symbol else after, strict=True):
+        yield mark, re.sub(rf"^{_SAYS} ?|(?:的?请?[打画划记用填为]|[:=])$", "", words)

@@ -1,0 +1,216 @@
+"""Relate the names of one cell or line to the days, shifts, labels and remarks beside them."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+from itertools import pairwise
+
+from shared.rotas import tokens as kinds
+from shared.rotas.records import Role, Slot, Turn
+from shared.rotas.slots import build_slots
+from shared.rotas.tokens import AXIS_KINDS, DAY_KINDS, NEGATION, Token, select, shape_of
+
+ROLES: dict[str, Role] = {kinds.LEADER: "leader", kinds.SIGNER: "signer"}
+_MAX_REMARK = 60
+_LONGEST_LABEL = 8
+# Shapes whose meaning is certain. The group "on" serves, and "off" does not.
+_SETTLED = tuple(
+    re.compile(pattern)
+    for pattern in (
+        r"(?P<off>N) ?\(?O\)?[, ]*\(?f?(?P<on>N)R(?![ :]?N)",  # 王芳请假，李娟替
+        r"(?P<on>N)(?:R| ?\(R ?)(?P<off>N)",  # 李娟替王芳
+        r"(?P<off>N) ?\(f?(?P<on>N)R\)",  # 王芳（李娟替）
+        r"(?P<off>N) ?\(R:(?P<on>N)\)",  # 王芳（替班：李娟）
+        r"(?P<off>N) ?A ?(?P<on>N)",  # 王芳→李娟
+        r"(?P<on>N) ?\(R\)",
+        r"(?P<off>N) ?\(O\)",
+        r"(?<!N,)(?P<off>N)(?:O| O(?! ?N))(?!:)",
+        r"^[^NDW]*(?P<off>N) ?[DW](?:\(W\))? ?S? ?\(?O\)?,?$",  # 王芳11月5日请假
+    )
+)
+_BRACKET = re.compile(r" ?\([^()]*\)")
+
+
+@dataclass(slots=True)
+class Mention:
+    """A name, with what its own cell or line says. ``turn`` lacks its place in the file."""
+
+    turn: Turn
+    is_known: bool
+    slots: list[Slot] = field(default_factory=list)
+    is_settled: bool = False  # a remark says for certain whether she serves
+
+
+def quote(tokens: Sequence[Token]) -> str:
+    """Return the text without phone and ID numbers."""
+    words = ("…" if token.kind == kinds.DIGITS else token.text for token in tokens)
+    return " ".join("".join(words).split())[:_MAX_REMARK]
+
+
+def read_mentions(tokens: Sequence[Token]) -> list[Mention]:
+    """Read a text. A sentence that begins with a date is read by itself."""
+    stops = (match.start() for match in re.finditer(", ?D", shape_of(tokens)))
+    starts = [0, *(at for at in stops if tokens[at].text in ";。"), len(tokens)]
+    return [row for start, end in pairwise(starts) for row in _read_sentence(tokens[start:end])]
+
+
+def _read_sentence(tokens: Sequence[Token]) -> list[Mention]:
+    positions = [at for at, token in enumerate(tokens) if token.kind == kinds.NAME]
+    if not positions:
+        return []
+    mentions = {
+        at: Mention(Turn("", tokens[at].text, Slot()), tokens[at].is_known) for at in positions
+    }
+    ends = [*positions[1:], len(tokens)]
+    gaps = [list(tokens[: positions[0]])]
+    gaps += (list(tokens[at + 1 : end]) for at, end in zip(positions, ends, strict=True))
+    brackets = [_take_bracket(gap) for gap in gaps[1:]]
+    listed = list(mentions.values())
+    _assign_slots(listed, gaps, brackets)
+    _assign_labels(listed, gaps, brackets)
+    _assign_details(listed, gaps, brackets)
+    _settle_remarks(mentions, tokens)
+    return listed
+
+
+def _take_bracket(gap: list[Token]) -> list[Token]:
+    """Remove and return the bracket that directly follows a name."""
+    match = _BRACKET.match(shape_of(gap))
+    bracket = gap[: match.end()] if match else []
+    del gap[: len(bracket)]
+    return bracket
+
+
+def _assign_slots(
+    mentions: list[Mention], gaps: list[list[Token]], brackets: list[list[Token]]
+) -> None:
+    following = _find_following(gaps)
+    if kinds.SHIFT not in following and not select(gaps[0], kinds.SHIFT):
+        for gap, bracket in zip(gaps[1:], brackets, strict=True):
+            if re.fullmatch("S[ ,]+", shape_of(gap)):  # 王芳上午 李娟
+                bracket.append(gap.pop(0))
+    leading = "".join(kind for kind in AXIS_KINDS if kind not in following)
+    before = [Slot()]
+    for mention, gap in zip(mentions, gaps, strict=False):
+        if stated := select(_drop_vacant(gap), leading):
+            before = _continue_slots(before, stated)
+        mention.slots = before
+    after = [Slot()]
+    for mention, gap, bracket in reversed(list(zip(mentions, gaps[1:], brackets, strict=True))):
+        if stated := select(gap, following):
+            after = build_slots(stated)
+        for own in (after, build_slots(bracket)):
+            general = mention.slots
+            if any(slot.has_days for slot in own):
+                general = [slot if slot.last else slot.without_days() for slot in general]
+            mention.slots = [slot.over(other) for slot in own for other in general]
+
+
+def _find_following(gaps: list[list[Token]]) -> str:
+    """Days follow their names if none comes before the first name, and so do shifts."""
+    return "".join(
+        group
+        for group in (DAY_KINDS, kinds.SHIFT)
+        if re.search(f"[{group}](?!\\)?:)", shape_of(gaps[-1])) and not select(gaps[0], group)
+    )
+
+
+def _continue_slots(before: list[Slot], stated: list[Token]) -> list[Slot]:
+    slots = build_slots(stated)
+    if not select(stated, kinds.DATE + kinds.WEEKDAY):
+        return [slots[0].over(slot) for slot in before]
+    general = before[0]
+    if not (general.last and not select(stated, kinds.DATE)):
+        general = general.without_days()
+    return [slot.over(replace(general, shifts=())) for slot in slots]
+
+
+def _drop_vacant(gap: list[Token]) -> list[Token]:
+    """Drop the days and shifts that nobody has: the 上午 of 上午：无 下午：王芳."""
+    kept: list[Token] = []
+    closed: set[str] = set()
+    for token in gap:
+        if token.kind in f":{kinds.WORD}{kinds.REMARK_KINDS}":
+            closed = {earlier.kind for earlier in kept}
+        elif token.kind in AXIS_KINDS:
+            if token.kind in closed:
+                finer = kinds.SHIFT if token.kind == kinds.SHIFT else "DWS"
+                kept = [earlier for earlier in kept if earlier.kind not in finer]
+                closed = set()
+            kept.append(token)
+    return kept
+
+
+def _assign_labels(
+    mentions: list[Mention], gaps: list[list[Token]], brackets: list[list[Token]]
+) -> None:
+    """A label such as 带班领导 or 请假： holds until the next label, day or shift."""
+    label = None
+    place = ""
+    for index, mention in enumerate(mentions):
+        gap = gaps[index]
+        if index and re.match("L(?! ?:)", shape_of(gap)):
+            gap = gap[1:]  # it belongs to the name before
+        if re.search(f"[{AXIS_KINDS}Hfwv]", shape_of(gap)) and not select(gap, kinds.DIGITS):
+            label = None
+        if match := re.search(r"([LG]|OH?(?=:)|^O)[^LG]*$", shape_of(gap)):
+            is_ended = gap[match.start()].kind != kinds.SIGNER and re.search("[HfS]:", match[0][2:])
+            label = (
+                None
+                if is_ended or (index and match[0][:2] in ("O", "O ", "O,"))
+                else gap[match.start()]
+            )
+        places = re.finditer("v" if index == 0 else "v(?=[fH]* ?:)", shape_of(gap))
+        place = "".join(gap[match.start()].text for match in places) or place
+        attached = gaps[index + 1][:1] if re.match("L(?! ?:)", shape_of(gaps[index + 1])) else []
+        own = select([*brackets[index], *attached], "".join(ROLES))
+        _label(mention, own[0] if own else label, place)
+
+
+def _label(mention: Mention, label: Token | None, place: str) -> None:
+    mention.turn = replace(mention.turn, place=place)
+    if label and label.kind in ROLES:
+        mention.turn = replace(mention.turn, role=ROLES[label.kind], label=label.text)
+    elif label and label.kind == kinds.OFF:
+        mention.turn = replace(mention.turn, is_off=True)
+        mention.is_settled = True
+
+
+def _assign_details(
+    mentions: list[Mention], gaps: list[list[Token]], brackets: list[list[Token]]
+) -> None:
+    """Note a phone or village after a name, and doubt her turn for any other words."""
+    words = select([token for gap in gaps for token in gap], kinds.WORD)
+    is_sentence = sum(len(word.text) for word in words) > _LONGEST_LABEL or any(
+        NEGATION.search(word.text) and word.text != "无" for word in words
+    )
+    for mention, gap, bracket in zip(mentions, gaps[1:], brackets, strict=True):
+        trailing = re.match(r"[ ,:Hfp]*(?:[wv](?![fH]* ?:))?", shape_of(gap))
+        own = [*bracket, *gap[: trailing.end() if trailing else 0]]
+        digits = [re.sub(r"\D", "", token.text)[-4:] for token in select(own, kinds.DIGITS)]
+        hints = digits or [token.text for token in select(own, kinds.PLACE)]
+        doubtful = words if is_sentence else select(own, kinds.WORD)
+        remark = " ".join(token.text for token in doubtful)[:_MAX_REMARK]
+        mention.turn = replace(mention.turn, hint="".join(hints[:1]), remark=remark)
+
+
+def _settle_remarks(mentions: dict[int, Mention], tokens: Sequence[Token]) -> None:
+    """Apply 请假 and 替 where their meaning is certain, and otherwise doubt every other name."""
+    shape = shape_of(tokens)
+    for pattern in _SETTLED:
+        for match in list(pattern.finditer(shape)):
+            for group in match.groupdict():
+                mention = mentions[match.start(group)]
+                mention.turn = replace(mention.turn, is_off=group == "off")
+                mention.is_settled = True
+            used = re.sub("[NORA]", "_", match[0])
+            shape = shape[: match.start()] + used + shape[match.end() :]
+    leading = "".join(kind for kind in "DWS" if kind in shape_of(tokens).partition("N")[0])
+    if leading:  # 下午：休息 is about nobody
+        shape = re.sub(rf"([{leading}]\)?:? ?)[OC](?![ :]*N)", r"\1_", shape)
+    if any(mention.is_settled for mention in mentions.values()):
+        shape = re.sub("OH?(?=:)|^O", "_", shape)  # the label of those who are off
+    if re.search(rf"[{kinds.REMARK_KINDS}]|N ?\(N\)", shape):
+        for mention in mentions.values():
+            if not mention.is_settled:
+                mention.turn = replace(mention.turn, remark=quote(tokens))

@@ -1,0 +1,86 @@
+"""Find names in a text, however they are separated or padded."""
+
+import re
+from collections.abc import Iterable, Iterator
+from itertools import product
+
+from shared.people.details import HAN
+from shared.people.names import is_full_name
+
+_PADDED = re.compile(rf"(?<![{HAN}\d])[{HAN}](?:\s+[{HAN}](?![{HAN}]))+")
+_PADDED_SURNAME = re.compile(rf"(?<![{HAN}\d])([{HAN}]) +([{HAN}]{{2}})(?![{HAN}])")
+_MAX_RUN = 15
+
+
+class KnownNames:
+    """The names of the people whom a rota may mean."""
+
+    def __init__(self, names: Iterable[str]) -> None:
+        self._names: dict[str, str] = {}
+        for name in names:
+            words = name.casefold().split()
+            self._names[" ".join(words) if name.isascii() else "".join(words)] = name
+        self._lengths = sorted({len(key) for key in self._names} - {0, 1}, reverse=True)
+        self._starts = {key[:2] for key in self._names}
+
+    def unpad(self, text: str) -> str:
+        """Close up 王　芳, 沈 桂芳 and 星 期 一, but not the weekdays 一 二 三."""
+
+        def close(match: re.Match[str]) -> str:
+            joined = "".join(match[0].split())
+            return match[0] if re.fullmatch("[一二三四五六日]+", joined) else joined
+
+        def close_known(match: re.Match[str]) -> str:
+            is_name = match[1] + match[2] in self._names and match[2] not in self._names
+            return match[1] + match[2] if is_name else match[0]
+
+        return _PADDED_SURNAME.sub(close_known, _PADDED.sub(close, text))
+
+    def split(self, text: str) -> Iterator[tuple[str, bool]]:
+        """Yield the known names and the pieces between them, each with whether it is a name.
+
+        The names cover as much as possible: 李明华丽 is 李明 and 华丽, even if there is a 李明华.
+        """
+        covered = [0] * (len(text) + 1)
+        chosen = [0] * len(text)
+        for start in reversed(range(len(text))):
+            covered[start] = covered[start + 1]
+            for length in self._list_lengths(text, start):
+                total = length + covered[start + length]
+                if total > covered[start] or (total == covered[start] and not chosen[start]):
+                    covered[start] = total
+                    chosen[start] = length
+        rest = 0
+        for start, length in enumerate(chosen):
+            if length and start >= rest:
+                yield text[rest:start], False
+                yield self._names[text[start : start + length]], True
+                rest = start + length
+        yield text[rest:], False
+
+    def _list_lengths(self, text: str, start: int) -> Iterator[int]:
+        if text[start : start + 2] not in self._starts:
+            return
+        for length in self._lengths:
+            key = text[start : start + length]
+            if len(key) == length and key in self._names:
+                neighbours = text[start - 1 : start] + text[start + length : start + length + 1]
+                if not (key.isascii() and re.search("[a-z]", neighbours)):
+                    yield length
+
+
+def cut_into_names(word: str) -> list[str]:
+    """Return the full names that a word consists of, if there is one way to cut it."""
+    if is_full_name(word):
+        return [word]
+    if not 4 <= len(word) <= _MAX_RUN:
+        return []
+    for count in range((len(word) + 2) // 3, len(word) // 2 + 1):
+        cuts = []
+        for lengths in (cut for cut in product((3, 2), repeat=count) if sum(cut) == len(word)):
+            names = [word[sum(lengths[:at]) :][:length] for at, length in enumerate(lengths)]
+            if all(map(is_full_name, names)):
+                cuts.append(names)
+        if cuts:
+            return cuts[0] if len(cuts) == 1 else []
+    return []

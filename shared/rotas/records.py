@@ -1,0 +1,95 @@
+"""The turns of a rota, with their days and shifts as far as the sheet gives them."""
+
+import re
+from dataclasses import dataclass, replace
+from typing import Literal, NamedTuple
+
+Role = Literal["", "leader", "signer", "hidden"]
+"""Why a name may not be on duty: it is a 带班领导's, a 制表人's, or in a hidden row or column."""
+
+
+class Day(NamedTuple):
+    """A written day. An unknown year or month is 0.
+
+    A day without a month lies ``offset`` months after the title's, as the 1 after a calendar's 31.
+    """
+
+    year: int
+    month: int
+    day: int
+    offset: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class Slot:
+    """Days and shifts. With one day, ``weekdays`` only check it; otherwise they choose days."""
+
+    first: Day | None = None
+    last: Day | None = None
+    weekdays: tuple[int, ...] = ()  # 0 is Monday
+    shifts: tuple[str, ...] = ()  # "上午", "08:30-11:30" or "08:30"
+    year: int = 0  # this and the rest come from titles and headings
+    months: tuple[int, ...] = ()
+    week: int = 0  # 本周 is 1, 下周 2 and 第3周 3
+    week_label: str = ""
+    is_weekly: bool = False
+
+    @property
+    def has_days(self) -> bool:
+        return bool(self.first or self.weekdays)
+
+    def over(self, general: "Slot") -> "Slot":
+        """Fill in what is missing from a more general statement, such as a heading."""
+        dated = self if self.first else general
+        if self.last and general.first and not general.last:
+            dated = general
+        weekly = self if self.week_label else general
+        return Slot(
+            first=_within(dated.first, general),
+            last=dated.last,
+            weekdays=self.weekdays or general.weekdays,
+            shifts=self.shifts or general.shifts,
+            year=self.year or general.year,
+            months=self.months or general.months,
+            week=weekly.week,
+            week_label=weekly.week_label,
+            is_weekly=self.is_weekly or general.is_weekly,
+        )
+
+    def with_whole_week(self) -> "Slot":
+        """Read 第一周 without any day as all its days."""
+        is_whole = self.week_label and not self.has_days
+        return replace(self, weekdays=tuple(range(7))) if is_whole else self
+
+    def without_days(self) -> "Slot":
+        return replace(self, first=None, last=None, weekdays=())
+
+
+def list_minutes(shift: str) -> list[int]:
+    """Return the one or two times of a shift in minutes, or none if it is a word."""
+    return [60 * int(hour) + int(minute) for hour, minute in re.findall(r"(\d\d):(\d\d)", shift)]
+
+
+def _within(day: Day | None, general: Slot) -> Day | None:
+    """Give a bare day its month from a range: under 11月30日–12月4日, 1日 is in December."""
+    if not day or day.month or not (general.first and general.first.month and general.last):
+        return day
+    end = general.first if day.day >= general.first.day else general.last
+    return Day(end.year, end.month, day.day)
+
+
+@dataclass(frozen=True, slots=True)
+class Turn:
+    """One name with its days and shifts."""
+
+    where: str  # a cell such as "C4" or "11月!C4", or the number of a line
+    name: str
+    slot: Slot
+    is_off: bool = False  # leave, a rest day, or somebody else stands in
+    role: Role = ""
+    label: str = ""  # the words that give the role
+    place: str = ""  # the post or site, which tells two duties on one sheet apart
+    hint: str = ""  # what tells namesakes apart: a village, or the end of a phone number
+    remark: str = ""  # words beside the name that may change its meaning
+    mark: str = ""  # a mark whose meaning is unknown
+    mark_words: str = ""  # what the sheet's key says about that mark

@@ -1,0 +1,88 @@
+"""Complete the days that are clear only from their order: the 1 after a 31, and 11.1 after 11.9."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+from itertools import pairwise
+
+from shared.rotas import tokens as kinds
+from shared.rotas.cells import Row
+from shared.rotas.dates import continue_day
+from shared.rotas.records import Day
+from shared.rotas.tokens import Token, select
+
+_MONTH_TURN = 14  # a day that is this much lower than the one before it is in the next month
+
+
+def complete_days(rows: Sequence[Row]) -> None:
+    """Complete the days under each stated month, read across or else down."""
+    months: tuple[int, ...] = ()
+    found: dict[int, tuple[int, Token]] = {}
+    for row in rows:
+        for column, cell in row.cells.items():
+            if stated := select(cell.tokens, kinds.MONTH):
+                _complete(list(found.values()), months)
+                months = stated[0].slot.months
+                found = {}
+            if not (cell.is_title or cell.is_note or (row.is_line and row.has(kinds.SIGNER))):
+                days = select(cell.tokens, kinds.DATE)
+                for token in days if len(days) == 1 else ():  # a list of days has its own order
+                    found.setdefault(id(token), (column, token))
+    _complete(list(found.values()), months)
+
+
+def _first(token: Token) -> Day:
+    return token.slot.first or Day(0, 0, 0)
+
+
+def _complete(found: list[tuple[int, Token]], months: tuple[int, ...]) -> None:
+    down = [token for _, token in sorted(found, key=lambda pair: pair[0])]
+    for tokens in ([token for _, token in found], down):
+        days = _restore_tens(tokens)
+        if all(not 0 < earlier.day - later.day < _MONTH_TURN for earlier, later in pairwise(days)):
+            for token, day in zip(tokens, _add_months(days, months), strict=True):
+                last = token.slot.last and token.slot.last._replace(offset=0)
+                last = last and continue_day(last, day, is_later=True)
+                token.slot = replace(token.slot, first=day, last=last)
+            return
+
+
+def _restore_tens(tokens: Sequence[Token]) -> list[Day]:
+    """A spreadsheet shows the number 11.10 as 11.1."""
+    days = [_first(token) for token in tokens]
+    for at, token in enumerate(tokens):
+        if re.fullmatch(r"\d\d?\.[123]", token.text):
+            day = days[at]
+            before = [other.day for other in days[:at][-1:] if other.month == day.month]
+            after = [other.day for other in days[at + 1 : at + 2] if other.month == day.month]
+            is_tens = bool(after) and 0 < after[0] - 10 * day.day < 4
+            if before:
+                is_tens = day.day < before[0] <= 10 * day.day
+            days[at] = day._replace(day=10 * day.day) if is_tens else day
+    return days
+
+
+def _add_months(days: list[Day], months: tuple[int, ...]) -> list[Day]:
+    """Give days in order their months. Of a calendar's runs, the longest is the title's month."""
+    if any(day.month for day in days):
+        completed = days[:1]
+        for day in days[1:]:
+            is_bare = completed[-1].month and not day.month
+            completed.append(continue_day(day, completed[-1], is_later=True) if is_bare else day)
+        return completed
+    runs: list[list[Day]] = []
+    for day in days:
+        if not runs or day.day < runs[-1][-1].day:
+            runs.append([])
+        runs[-1].append(day)
+    if len(runs) == len(months) > 1:
+        return [day._replace(month=m) for run, m in zip(runs, months, strict=True) for day in run]
+    main = max(range(len(runs)), key=lambda at: len(runs[at]), default=0)
+    offsets = [0] * len(runs)
+    if main == 1 and runs[0][0].day > 20:
+        offsets[0] = -1
+    if main == len(runs) - 2 and runs[-1][-1].day <= _MONTH_TURN:
+        offsets[-1] = 1
+    return [
+        d._replace(offset=offset) for run, offset in zip(runs, offsets, strict=True) for d in run
+    ]
