@@ -72,6 +72,12 @@ HOW_TOS = (
         "/office/schedule/duties/{duty}?month={month}",
         _SUBMIT,
     ),
+    Shot(
+        "import-a-rota",
+        "coordinator",
+        "/office/schedule/duties/{duty}/import?month={month}",
+        "textarea[name=text]",
+    ),
     Shot("change-an-activity", "organiser", "/organise/{coming}", _link("/edit")),
     Shot("take-attendance", "organiser", "/onsite/{shift}"),
     Shot("end-an-activity", "organiser", "/onsite/{shift}", _SUBMIT, (_link("/close"),)),

@@ -29,12 +29,14 @@ from services.activities.day.pages import day, paste
 from services.activities.duties.api import changes as duty_changes_api
 from services.activities.duties.api import duties as duties_api
 from services.activities.duties.api import months as duty_months_api
+from services.activities.duties.api import rotas as duty_rotas_api
 from services.activities.duties.api import sheets as duty_sheets_api
 from services.activities.duties.pages import attendance as month_attendance
 from services.activities.duties.pages import changes as duty_changes
 from services.activities.duties.pages import duties as duties_pages
 from services.activities.duties.pages import month as duty_month
 from services.activities.duties.pages import people as duty_people
+from services.activities.duties.pages import rotas as duty_rotas
 from services.activities.duties.pages import sheet as month_sheet
 from services.activities.import_export import api as import_export_api
 from services.activities.import_export import pages as import_export_pages
@@ -131,6 +133,8 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         duty_changes_api.closure_blueprint(context),
         duty_changes_api.preview_blueprint(context),
         duty_sheets_api.blueprint(context),
+        duty_rotas_api.import_blueprint(context),
+        duty_rotas_api.review_blueprint(context),
         turnout_api.blueprint(context),
         messages_api.blueprint(context),
         add_people_api.blueprint(context),
@@ -188,6 +192,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         duty_month.rota_pages(context),
         duty_people.adding_pages(context),
         duty_people.person_pages(context),
+        duty_rotas.pages(context),
         month_sheet.pages(context),
         month_attendance.pages(context),
         past_activities_pages.pages(context),

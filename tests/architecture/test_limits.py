@@ -12,6 +12,7 @@ import pytest
 from services.activities.attendance.api.schemas import MAX_ROLL_CALL_ROWS
 from services.activities.bulletins.domain import records as bulletins
 from services.activities.duties.domain import days_off, filling, pattern
+from services.activities.duties.domain.rotas import MAX_ROTAS
 from services.activities.duties.operations.months import MAX_SEATS
 from services.activities.duties.views import sheet_picture
 from services.activities.import_export.domain.rows import MAX_SHIFTS
@@ -44,6 +45,7 @@ from shared.imports.validation import MAX_PROBLEMS
 from shared.office import search
 from shared.office.tasks import MAX_PER_KIND
 from shared.pages import carried_files
+from shared.rotas import reading
 from shared.spreadsheets.sheets import MAX_BYTES, MAX_COLUMNS, MAX_ROWS, MAX_UNCOMPRESSED
 from shared.spreadsheets.templates import errors as template_errors
 from shared.storage import downloads
@@ -83,6 +85,10 @@ LIMITS = {
         filling.MAX_SHIFTS,
         filling.MAX_PEOPLE,
         filling.TIME_LIMIT_SECONDS,
+    ],
+    "[Imported rota](duties.md#import-a-rota)": [
+        *(reading.MAX_CELLS, reading.MAX_CHARACTERS, reading.MAX_LINE_LENGTH),
+        *(reading.MAX_TURNS, MAX_ROTAS),
     ],
     "Picture of a month of duty": [sheet_picture.MAX_LINES],
     "Duty sheet": [schedule_views.MAX_SHIFTS, MAX_SHEET_NAMES],

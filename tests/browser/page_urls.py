@@ -122,6 +122,7 @@ _QUERIES = {
     "/office/rosters": "?show=1",
     "/office/schedule/day": "?shift={shift_id}",
     "/office/schedule/duties/<string:duty_id>": "?month={duty_month}",
+    "/office/schedule/duties/<string:duty_id>/import": "?month={duty_month}",
     "/office/schedule/duties/<string:duty_id>/sheet": "?month={duty_month}",
     "/office/schedule/duties/<string:duty_id>/attendance": "?month={duty_month}",
     "/office/schedule/duties/<string:duty_id>/sign-in-sheet": "?month={duty_month}",

@@ -80,7 +80,7 @@ class AttendancePlace(Schema):
     """One person at a shift. `state` is attended, pending, open or coming.
 
     For an open place, `came` is the page's proposal, and `note` may say why: unscanned, absent,
-    struck or reversed.
+    struck or reversed; or by an imported rota listed, unlisted or excused.
     """
 
     volunteer_id = fields.String()

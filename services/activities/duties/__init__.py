@@ -5,4 +5,5 @@ Each *day* of a duty is an activity of the duty's series, created ahead and clos
 sign-up. The *draft* is the seats to add and remove, of which nobody is notified until confirmation.
 A *standing assignment* drafts its person into the same cell every week or every other week.
 An *exchange* is one-off cover: a swap, a replacement or a move. A *closure* has no duty days.
+A *rota* is an office's own sheet or message, which ``shared.rotas`` reads into *turns*.
 """

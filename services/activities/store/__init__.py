@@ -16,7 +16,8 @@ from services.activities.closing.store.endings import Endings
 from services.activities.closing.store.photos import Photos
 from services.activities.courses.store import Learners
 from services.activities.credited_minutes.store import Credits
-from services.activities.duties.store import Duties, DutyEntries
+from services.activities.duties.store.duties import Duties, DutyEntries
+from services.activities.duties.store.rotas import DutyRotas
 from services.activities.invitations.store import Invitations
 from services.activities.kiosks.store import KioskCodes, Kiosks
 from services.activities.messages import store as messages_store
@@ -107,6 +108,7 @@ class Store:
         self.calendar = Calendar(database)
         self.duties = Duties(database)
         self.duty_entries = DutyEntries(database)
+        self.duty_rotas = DutyRotas(database)
         self.left_off_names = PublishedLeftOffNames(database)
         self.access_log = AccessLog(database)
         self.overview = Overview(database)

@@ -13,7 +13,8 @@ from services.activities.bulletins import store as bulletins_store
 from services.activities.closing.store import endings
 from services.activities.closing.store import photos as closing_store
 from services.activities.courses import store as courses_store
-from services.activities.duties import store as duties_store
+from services.activities.duties.store import duties as duties_store
+from services.activities.duties.store import rotas as duty_rotas_store
 from services.activities.invitations import store as invitations_store
 from services.activities.kiosks import store as kiosks_store
 from services.activities.messages import store as messages_store
@@ -142,6 +143,7 @@ FORMAT = Format(
         series.INDEXES,
         search_index.INDEXES,
         duties_store.INDEXES,
+        duty_rotas_store.INDEXES,
         reminders.INDEXES,
         agreements.INDEXES,
         remembered_names_store.INDEXES,

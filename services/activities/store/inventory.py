@@ -13,7 +13,7 @@ from services.activities.sign_ups.domain.authorship import without_guardians_res
 from services.activities.sign_ups.domain.questions import FORM_FIELDS
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.store.writer import SignUpWriter
-from shared.storage.inventory import Inventory, Located, Personal, derived, located
+from shared.storage.inventory import Inventory, Located, Personal, Report, derived, located
 from shared.storage.mongo import Db, transaction
 from shared.storage.powers import Power
 
@@ -167,7 +167,8 @@ INVENTORY = Inventory(
     ),
     erasure_steps=(_erase_reasons, _erase_guardians_responses),
     rebuilds={"activities": renew_search},
-    office=("cases", "kiosks", "looks", "news"),
+    reports=(Report("duty_rotas", ("turns", "file_name")),),
+    office=("cases", "duty_rotas", "kiosks", "looks", "news"),
     exempt=(
         *("series", "shift_turnout"),
         "counting_rules",
@@ -192,6 +193,7 @@ INVENTORY = Inventory(
     move_steps=(search_index.move_entries,),
     unlocated=(
         *("attendance_marks", "duty_entries", "duty_locks", "left_off_names"),
+        "duty_rotas",
         "identity_rule",
         *("generations", "kiosk_attempts", "kiosk_codes", "kiosks"),
         *("agreement_acceptances", "counting_rules"),
@@ -203,7 +205,7 @@ INVENTORY = Inventory(
         *("attendance_batches", "attendance_marks", "duty_entries", "left_off_names"),
         *("series", "shift_turnout"),
         "counting_rules",
-        "duty_locks",
+        *("duty_locks", "duty_rotas"),
         "identity_rule",
         "bulletins",
         "published_powers",

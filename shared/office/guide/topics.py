@@ -18,6 +18,7 @@ TOPICS = {
     "/office/schedule": Topic("fill-a-shift"),
     "/office/schedule/sheet": Topic("schedule", "Duty sheet"),
     "/office/schedule/duties": Topic("plan-a-month-of-duty"),
+    "/office/schedule/duties/*/import": Topic("import-a-rota"),
     "/office/schedule/duties/*/attendance": Topic("confirm-a-month"),
     "/office/schedule/duties/*/sign-in-sheet": Topic("confirm-a-month"),
     "/office/rosters": Topic("schedule", "Roster"),

@@ -214,6 +214,12 @@ COMMANDS: dict[str, tuple[str, list[Callable[[ActivitiesService], Call]]]] = {
     f"POST {DUTY}/months/<month>/copy": ("mark", [duties.copy_month]),
     f"POST {DUTY}/months/<month>/fill": ("mark", [duties.fill_month]),
     f"POST {DUTY}/months/<month>/sheet-names": ("mark", [duties.leave_name_off]),
+    f"POST {DUTY}/months/<month>/rotas": ("mark", [duties.paste_rota]),
+    f"POST {DUTY}/months/<month>/rotas/files": ("mark", [duties.upload_rota]),
+    f"POST {DUTY}/months/<month>/rotas/answers": ("mark", [duties.answer_rota]),
+    f"POST {DUTY}/months/<month>/rotas/place": ("mark", [duties.place_rota]),
+    f"POST {DUTY}/months/<month>/rotas/close": ("mark", [duties.close_rota]),
+    f"POST {DUTY}/months/<month>/rotas/undo": ("mark", [duties.undo_rota]),
     f"POST {DUTY}/months/<month>/discard": ("mark", [duties.discard_month]),
     f"POST {DUTY}/months/<month>/confirm": ("mark", [duties.confirm_month]),
     "POST /kiosks": ("id", [kiosks.add]),
@@ -253,6 +259,9 @@ def test_retry_gets_the_first_response(
             )
         if make in (add_photo, set_picture):
             data = {"photo" if make is add_photo else "picture": (io.BytesIO(picture()), "a.png")}
+            return service.client.post(f"/api/v1{call.path}", data=data, headers=call.by | key)
+        if make is duties.upload_rota:
+            data = {"file": (io.BytesIO(call.body["text"].encode()), "a.csv")}
             return service.client.post(f"/api/v1{call.path}", data=data, headers=call.by | key)
         headers = key | (call.headers or {})
         return service.request(method, call.path, call.body, by=call.by, **headers)

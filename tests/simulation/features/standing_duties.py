@@ -24,6 +24,7 @@ feature.check(one_answer.duty_days_agree)
 feature.check(one_answer.chinese_messages_are_chinese)
 
 _MAX_DUTIES = 2
+_MAX_QUESTIONS = 4
 _WEDNESDAY = 2
 _SHIFT_NUMBERS = (0, 1, 2)
 _TIMES = {
@@ -272,6 +273,33 @@ def act_on_month(county, turn):
         _confirm(county, organiser, path)
     else:
         county.call(organiser, f"POST {path}/{action}")
+
+
+@feature.action(weight=2)
+def import_rota(county, turn):
+    """Paste a rota and accept each first answer. It notifies nobody, and its undo restores all."""
+    duty, organiser, path = _pick_month(county, turn)
+    person = pick_volunteer(county, turn)
+    ending = turn.pick("then", ("undoes it", "confirms it", "leaves it"))
+    turn.say(f"{organiser} imports a rota with {person} into {duty} and {ending}")
+    county.bus.settle()
+    record = county.db.activities["people"].find_one({"_id": person.id}) or {}
+    before = snapshots.read_duty(county, duty.id)
+    text = f"{int(path[-2:])}月值班表\n每周三全天：{record.get('name') or '钱红'}"
+    known_ids = {row["rota_id"] for row in county.call(organiser, f"GET {path}/rotas")["items"]}
+    rotas = county.call(organiser, f"POST {path}/rotas", text=text)["items"]
+    [rota_id] = {row["rota_id"] for row in rotas} - known_ids
+    for _ in range(_MAX_QUESTIONS):
+        [questions] = [row["questions"] for row in rotas if row["rota_id"] == rota_id]
+        for question in questions[:1]:
+            answer = {"key": question["key"], "value": question["options"][0]["value"]}
+            rotas = county.call(organiser, f"POST {path}/rotas/answers", rota_id=rota_id, **answer)
+            rotas = rotas["items"]
+    if ending == "confirms it":
+        _confirm(county, organiser, path)
+    elif ending == "undoes it":
+        county.call(organiser, f"POST {path}/rotas/undo", rota_id=rota_id)
+        require_same(county, "an imported rota", before, snapshots.read_duty(county, duty.id))
 
 
 @feature.action()

@@ -35,6 +35,9 @@ EXEMPT = {
     "POST visit-pauses/{key}/lift": "A pause that is lifted stays on record as a period.",
     "POST journals/{journal_id}/reverse": "A reversal is a further entry, which Exact checks.",
     "POST back-entries/batches/{batch_id}/reverse": "Checked by features/batches.py.",
+    "POST schedule/duties/{duty_id}/months/{month}/rotas/undo": (
+        "Checked by features/standing_duties.py."
+    ),
     "POST records/handovers/{handover_id}/undo": "Checked by features/handovers.py.",
     "POST records/templates/{template_id}/corrections/reopen": "Checked by features/handovers.py.",
     "POST applications/{key}/reopen": _NEW_ROUND,

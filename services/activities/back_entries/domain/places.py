@@ -12,7 +12,7 @@ from services.activities.sign_ups.domain.roster_rows import valid_intervals
 from shared.ids import id_from
 
 PlaceState = Literal["attended", "pending", "open", "coming"]
-Note = Literal["", "unscanned", "absent", "struck", "reversed"]
+Note = Literal["", "unscanned", "absent", "struck", "reversed", "listed", "unlisted", "excused"]
 _PLANNED_STATUSES = ("accepted", "no_show")
 
 

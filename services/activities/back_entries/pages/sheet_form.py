@@ -121,6 +121,7 @@ class SheetForm(Form):
         self._known_ids: dict[str, str] = {}
         self.written: list[WrittenName] = []
         self.unused_lines: list[str] = []
+        self.decided_keys: set[str] = set()  # of the places that were read, ticked or not
         self.outcomes: Mapping[str, LineOutcome] = {}
         self.problems: dict[str, Problem] = {}
 
@@ -172,6 +173,7 @@ class SheetForm(Form):
 
     def _read_place(self, place: Place, row: ShiftSheet) -> None:
         key = place.key
+        self.decided_keys.add(key)
         line = Line(key, place.shift_id, place.volunteer_id)
         if stand_in := self.value(f"by.{key}").strip():
             line = replace(line, replaces_id=place.volunteer_id)

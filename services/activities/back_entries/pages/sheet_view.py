@@ -36,6 +36,9 @@ _NOTES = {
     "absent": Bilingual("已登记", "Recorded"),
     "struck": Bilingual("已剔除", "Struck"),
     "reversed": Bilingual("已冲销", "Reversed"),
+    "listed": Bilingual("值班表", "On the rota"),
+    "unlisted": Bilingual("值班表上没有", "Not on the rota"),
+    "excused": Bilingual("值班表上请假", "Off on the rota"),
 }
 _BATCH_BADGES = {
     SENT: (Bilingual("已提交", "Submitted"), "warning"),

@@ -6,7 +6,11 @@ from typing import Literal, TypedDict
 from shared.refusal import Invalid, NotFound
 
 Repeat = Literal["once", "weekly", "fortnightly"]
-EntryKind = Literal["member", "leave", "standing", "addition", "removal", "unnamed"]
+EntryKind = Literal[
+    "member", "leave", "standing", "addition", "removal", "unnamed", "listed", "imported"
+]
+Listing = Literal["listed", "unlisted", "excused"]
+"""What a rota says of a person on a past shift: it names her, only others, or her leave."""
 
 
 class NoSuchDuty(NotFound):
@@ -119,6 +123,13 @@ class Entry(TypedDict, total=False):
 
     # An addition.
     is_proposed: bool  # by automatic filling, which plans it afresh the next time
+
+    # What an imported rota added. A "listed" entry is attendance to confirm, and an "imported" one
+    # is a change that was confirmed. Both have ``month`` and ``cell_id``, and are settled.
+    rota_id: str
+    listing: Listing
+    times: list[datetime]  # her arrival and departure, if the rota's are shorter than the shift
+    change: EntryKind  # the kind that an "imported" entry had
 
 
 def is_series(duty: Duty) -> bool:

@@ -6,6 +6,7 @@ from services.activities.back_entries.domain.lines import list_service_roles
 from services.activities.back_entries.operations.sheets import Sheet, build_sheet
 from services.activities.context import Context
 from services.activities.duties.domain.month import Month
+from services.activities.duties.operations.rota_attendance import add_listed
 from services.activities.duties.operations.sheets import open_sheet
 from shared.security.auth import Identity
 
@@ -24,4 +25,5 @@ def open_attendance(
         if list_service_roles(cell.shift)
     }
     rows = [row for row in month.sign_ups.values() if row["shift_id"] in shifts]
-    return month, build_sheet([*shifts.values()], rows, context, trusts_no_shows=False)
+    sheet = build_sheet([*shifts.values()], rows, context, trusts_no_shows=False)
+    return month, add_listed(sheet, month, context)

@@ -149,8 +149,19 @@ def _clear_draft(month: Month, context: Context, session: ClientSession) -> None
             done.append(entry)
     assigned_ids = [seat.volunteer_id for cell in month.cells for seat in cell.seats]
     settled += settle_members(assigned_ids, month)
+    settled += _trace_imported(done, month)
     context.store.duty_entries.delete(done, session)
     context.store.duty_entries.put(settled, session)
+
+
+def _trace_imported(done: list[Entry], month: Month) -> list[Entry]:
+    """Return the confirmed changes of imported rotas, as the entries that an undo reverses."""
+    changed = {(cell.id, seat.volunteer_id) for cell, seat in month.changes()}
+    return [
+        entry | {"kind": "imported", "change": entry["kind"], "is_settled": True}
+        for entry in done
+        if "rota_id" in entry and (entry["cell_id"], entry["volunteer_id"]) in changed
+    ]
 
 
 def _settle_standing(standing: Entry, key: str) -> Entry:

@@ -17,6 +17,7 @@ from services.activities.duties.domain.day_edits import (
 from services.activities.duties.domain.days_off import find_day_off
 from services.activities.duties.domain.periods import settings_on
 from services.activities.duties.domain.records import Duty
+from services.activities.duties.domain.rotas import KEPT_DAYS
 from services.activities.programme.domain import validation
 from services.activities.programme.domain.charge import inherited_charge
 from services.activities.programme.domain.records import (
@@ -50,7 +51,9 @@ def keep_duties(*, context: Context) -> None:
         store.transaction(partial(store.duties.choose_lead, duty_id, now))
     for day in store.duties.list_days_to_close(now - CLOSE_AFTER):
         store.activities.save(day, {"status": "closed"}, now, Announcement(ActivityClosed))
-    store.duty_entries.delete_outdated(pattern.month_key(pattern.add_months(context.today, -1)))
+    last_month = pattern.month_key(pattern.add_months(context.today, -1))
+    store.duty_entries.delete_outdated(last_month)
+    store.duty_rotas.delete_outdated(last_month, now - timedelta(days=KEPT_DAYS))
 
 
 def ensure_month(duty_id: str, first: date, context: Context) -> None:

@@ -17,6 +17,7 @@ from services.activities.context import Context
 from services.activities.duties.domain import pattern
 from services.activities.duties.domain.month import Month
 from services.activities.duties.operations.attendance import open_attendance
+from services.activities.duties.operations.rota_attendance import settle_listed
 from services.activities.duties.pages import labels
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.not_found import NoSuchShift
@@ -107,6 +108,7 @@ def _record(duty_id: str, first: date, context: Context) -> Response:
         if form.value("do") == "check":
             form.look_up(sheet.shifts[0].activity, sheet.shifts[0].shift["shift_id"])
         elif form.attempt(lambda: form.submit(form.prepare())):
+            settle_listed(month, sheet, form.decided_keys, context)
             return done(labels.attendance_url(duty_id, first), *describe_result(form.result))
     return _show(month, sheet, form, context)
 

@@ -10,12 +10,13 @@ from flask import Response, abort, make_response, redirect, request
 from services.activities.context import Context
 from services.activities.duties.api import schemas
 from services.activities.duties.api.months import swap
+from services.activities.duties.api.rotas import list_rotas
 from services.activities.duties.domain.filling import MAX_PEOPLE
 from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.pattern import MONTHS_AHEAD
 from services.activities.duties.operations import confirmation, draft, exchanges, members, months
 from services.activities.duties.operations.discarding import discard_draft
-from services.activities.duties.pages import labels
+from services.activities.duties.pages import labels, rotas
 from services.activities.duties.pages.editor import EditorArgs, build_editor
 from services.activities.duties.pages.month_view import build_view
 from services.activities.programme.operations.permissions import require_managed_activity
@@ -103,6 +104,7 @@ def _show(duty_id: str, form: Form, context: Context) -> Response:
     everyone = 0
     if month.can_edit and not month.members:
         everyone = len(members.list_everyone(month.duty, caller, context))
+    imports = list_rotas(month, context) if month.can_edit else []
     is_coordinator = caller.reaches("coordinator", month.duty["organisation_path"])
     return show(
         "duties/month.html",
@@ -114,6 +116,9 @@ def _show(duty_id: str, form: Form, context: Context) -> Response:
         view=view,
         url=url,
         editor=editor,
+        rotas=[row for row in imports if row.is_open or row.rota_id == request.args.get("rota")],
+        waiting=rotas.name_waiting(month, view.names),
+        new_volunteer_url="/office/people" if is_coordinator else "",
         lacks_schedule=months.lacks_holiday_schedule(month, context),
         months_ahead=MONTHS_AHEAD if months.is_too_far_ahead(month.first, context) else None,
         version=confirmation.draft_version(month),
@@ -215,7 +220,12 @@ def _add_everyone(edit: _Edit) -> Response:
     return edit.done("已添加值班人员，不含您本人。", "Everyone but you has been added.")
 
 
+def _review_rota(edit: _Edit) -> Response:
+    return rotas.act(edit.duty_id, edit.first, edit.form, edit.context)
+
+
 _ACTIONS: dict[str, Callable[[_Edit], Response]] = {
+    **dict.fromkeys(rotas.ACTIONS, _review_rota),
     "assign": _assign,
     "remove": _remove,
     "replace": _replace,

@@ -92,6 +92,39 @@ def swap_seats(service: ActivitiesService) -> Call:
     return _call(service, f"/months/{DECEMBER}/swaps", body)
 
 
+def paste_rota(service: ActivitiesService) -> Call:
+    service.put_volunteer(name="沈桂芳")
+    return _call(service, f"/months/{DECEMBER}/rotas", {"text": "12月4日 沈桂芳"})
+
+
+def upload_rota(service: ActivitiesService) -> Call:
+    call = paste_rota(service)
+    return Call(f"{call.path}/files", call.body, call.by)
+
+
+def _call_rota(service: ActivitiesService, action: str) -> Call:
+    call = paste_rota(service)
+    [rota] = service.request("POST", call.path, call.body, by=call.by).json["items"]
+    answer = {"key": rota["questions"][0]["key"], "value": "yes"} if action == "answers" else {}
+    return Call(f"{call.path}/{action}", {"rota_id": rota["rota_id"], **answer}, call.by)
+
+
+def answer_rota(service: ActivitiesService) -> Call:
+    return _call_rota(service, "answers")
+
+
+def place_rota(service: ActivitiesService) -> Call:
+    return _call_rota(service, "place")
+
+
+def close_rota(service: ActivitiesService) -> Call:
+    return _call_rota(service, "close")
+
+
+def undo_rota(service: ActivitiesService) -> Call:
+    return _call_rota(service, "undo")
+
+
 def close_duty(service: ActivitiesService) -> Call:
     return _call(service, "/closures", {"first_day": "2026-12-09"})
 

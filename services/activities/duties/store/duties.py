@@ -286,6 +286,14 @@ class DutyEntries:
         if ids := [entry["_id"] for entry in entries]:
             self.rows.delete_many({"_id": {"$in": ids}}, session=session)
 
+    def settle_listed(self, entries: Sequence[Entry]) -> None:
+        """Keep of submitted attendance only that an import had listed it, for its undo."""
+        if entries:
+            own = {"_id": {"$in": [entry["_id"] for entry in entries]}, "kind": "listed"}
+            settled = {"$set": {"kind": "imported", "change": "listed"}}
+            self.rows.update_many(own | {"listing": "listed"}, settled)
+            self.rows.delete_many(own)
+
     def release_members(self, members: Iterable[Entry], session: ClientSession) -> None:
         """Delete those who joined through a discarded draft, unless they have other entries."""
         for member in members:
@@ -298,7 +306,7 @@ class DutyEntries:
 
     def delete_member(self, duty_id: str, volunteer_id: str, session: ClientSession) -> None:
         """Delete a person's entries, except those that concern the shifts she still has."""
-        kinds = {"$nin": ["removal", "unnamed"]}
+        kinds = {"$nin": ["removal", "unnamed", "listed", "imported"]}
         query = {"duty_id": duty_id, "volunteer_id": volunteer_id, "kind": kinds}
         self.rows.delete_many(query, session=session)
 

@@ -1,0 +1,83 @@
+"""Decide whom a rota's name means. A similar name is never matched, only offered."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+
+from services.activities.duties.domain.month import Month
+from services.activities.duties.domain.rotas import (
+    SKIP,
+    YES,
+    Issue,
+    NotPlaced,
+    Rota,
+    ask,
+    question_key,
+)
+from services.activities.replicas.domain import VolunteerReplica
+from shared.rotas.records import Turn
+
+
+class RotaPeople:
+    """The duty's people, and the ``others`` of the office who have one of the rota's names.
+
+    ``chosen`` gives the person for each id that is an answer, who may since have been merged.
+    ``remembered`` gives the one whom the office usually means by a name that nobody has.
+    """
+
+    def __init__(
+        self,
+        rota: Rota,
+        turns: Sequence[Turn],
+        month: Month,
+        others: Iterable[VolunteerReplica],
+        *,
+        chosen: Mapping[str, str],
+        remembered: Mapping[str, str],
+    ) -> None:
+        self._rota = rota
+        self._chosen = chosen
+        self._remembered = remembered
+        seated = {seat.volunteer_id for cell in month.cells for seat in cell.seats}
+        self._own_ids = (seated & month.people.keys()) | month.members.keys()
+        self._by_name: dict[str, dict[str, VolunteerReplica]] = defaultdict(dict)
+        for person in (*(month.people[key] for key in sorted(self._own_ids)), *others):
+            self._by_name[_unpad(person["name"])][person["_id"]] = person
+        self._villages: dict[str, set[str]] = defaultdict(set)
+        for turn in turns:
+            if turn.hint and not turn.hint.isdecimal():
+                self._villages[turn.name].add(turn.hint)
+
+    def identify(self, turn: Turn) -> str:
+        """Return the volunteer's id. Raises NotPlaced."""
+        namesakes = self._by_name.get(_unpad(turn.name), {})
+        about = turn.hint if namesakes else ""
+        key = question_key("person", turn.name, about)
+        volunteer_id = None if key in self._rota["answers"] else self._find(turn, namesakes)
+        if volunteer_id is None:
+            answer = ask(self._rota, "person", turn.name, list(namesakes), about=about)
+            if answer not in self._chosen:  # she has left since
+                raise NotPlaced(Issue("person", turn.name, (*namesakes, SKIP), key))
+            return self._chosen[answer]
+        if volunteer_id not in self._own_ids and volunteer_id not in self._chosen.values():
+            ask(self._rota, "join", "", (YES,))
+        return volunteer_id
+
+    def _find(self, turn: Turn, namesakes: Mapping[str, VolunteerReplica]) -> str | None:
+        """A phone or number decides between namesakes. Otherwise the duty's own person is meant."""
+        if not namesakes:
+            return self._remembered.get(turn.name)
+        if len(self._villages[turn.name]) > 1:
+            return None
+        ids = [key for key, person in namesakes.items() if _has_ending(person, turn.hint)]
+        ids = ids or [key for key in namesakes if key in self._own_ids] or list(namesakes)
+        is_doubted = len(namesakes) > 1 and bool(self._villages[turn.name])
+        return ids[0] if len(ids) == 1 and not is_doubted else None
+
+
+def _unpad(name: str) -> str:
+    return "".join(name.casefold().split())
+
+
+def _has_ending(person: VolunteerReplica, hint: str) -> bool:
+    numbers = (person.get("phone") or "", person["number"])
+    return hint.isdecimal() and any(number.endswith(hint) for number in numbers)

@@ -1,0 +1,67 @@
+"""What an imported rota has put into its month, and how much of that an undo still reaches."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from services.activities.back_entries.domain.places import has_attendance
+from services.activities.duties.domain.month import Cell, Month
+from services.activities.duties.domain.records import Entry
+from services.activities.duties.domain.rota_placing import Plan
+from services.activities.duties.domain.rotas import Rota
+
+
+@dataclass(slots=True)
+class Result:
+    """The entries of one rota, by what has become of them."""
+
+    drafted: list[Entry] = field(default_factory=list)  # additions and removals
+    waiting: list[Entry] = field(default_factory=list)  # attendance to confirm
+    notified: list[Entry] = field(default_factory=list)  # confirmed, and still to come
+    kept: list[Entry] = field(default_factory=list)  # submitted, or confirmed and now past
+
+
+class Review(NamedTuple):
+    """An import as it stands. ``plan`` has what is open, and what could be placed by now."""
+
+    rota: Rota
+    result: Result
+    plan: Plan
+
+
+def sort_entries(rota_id: str, month: Month) -> Result:
+    result = Result()
+    for entry in month.entries:
+        cell = month.cells_by_id.get(entry.get("cell_id", ""))
+        if entry.get("rota_id") != rota_id or cell is None:
+            continue
+        seat = cell.find_seat(entry["volunteer_id"])
+        if entry["kind"] == "listed":
+            if entry["listing"] == "listed":
+                (result.kept if _is_recorded(entry, cell, month) else result.waiting).append(entry)
+        elif entry["kind"] != "imported":
+            is_shown = entry["kind"] == "removal" or (seat and seat.state == "drafted")
+            if is_shown and cell.is_open and not entry.get("is_settled"):
+                result.drafted.append(entry)
+        elif not cell.is_open:
+            result.kept += [entry] * (entry["change"] != "removal")
+        elif bool(seat and seat.state == "confirmed") == (entry["change"] == "addition"):
+            result.notified.append(entry)
+    return result
+
+
+def _is_recorded(entry: Entry, cell: Cell, month: Month) -> bool:
+    return has_attendance(month.sign_ups.get((cell.shift_id, entry["volunteer_id"])))
+
+
+def list_waiting(month: Month) -> Iterator[tuple[Cell, Entry]]:
+    """Yield the attendance that rotas propose. For one place, the latest rota counts."""
+    latest = {
+        (entry["cell_id"], entry["volunteer_id"]): entry
+        for entry in month.entries
+        if entry["kind"] == "listed"
+    }
+    for (cell_id, _), entry in latest.items():
+        cell = month.cells_by_id.get(cell_id)
+        if cell and not _is_recorded(entry, cell, month):
+            yield cell, entry

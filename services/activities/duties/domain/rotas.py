@@ -1,0 +1,172 @@
+"""An imported rota: its turns as they were read, the answers given, and what is still open."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date, datetime
+from typing import Literal, TypedDict
+
+from shared.ids import id_from
+from shared.refusal import Conflict, Invalid, NotFound, Refusal
+from shared.rotas.records import Day, Role, Slot, Turn
+
+MAX_ROTAS = 20
+KEPT_DAYS = 60
+SKIP = "skip"
+YES = "yes"
+ALL = "all"
+HERE = "here"
+THERE = "there"
+
+QuestionKind = Literal[
+    "month", "months", "week", "weekday", "place", "role", "mark", "shift",
+    "person", "join", "remark", "replace",
+]  # fmt: skip
+NoteKind = Literal["no_day", "bad_day", "no_shift", "refused", "moved", "signer", "off"]
+
+
+class NoSuchRota(NotFound):
+    zh = "未找到这次导入，它可能已被撤销。"
+    en = "That import was not found. It may have been undone."
+
+
+class RotaMissing(Invalid):
+    zh = "请选择文件或粘贴值班表，二选一。"
+    en = "Either choose a file or paste the rota."
+
+
+class RotaWithoutNames(Invalid):
+    zh = "没有找到姓名或排班记号。请检查是否选错了文件，或只复制了表头。"
+    en = "No names or marks were found. Check that this is the rota, and that you copied all of it."
+
+
+class TooManyRotas(Conflict):
+    zh = "一个月最多导入{limit}次。请先撤销不需要的导入。"
+    en = "A month can have at most {limit} imports. Undo one that you do not need."
+
+
+class QuestionClosed(Conflict):
+    zh = "这个问题已经处理过了，请查看最新结果。"
+    en = "This question has been settled meanwhile. Check the result."
+
+
+class AnswerUnknown(Invalid):
+    zh = "请选择其中一项。"
+    en = "Choose one of the options."
+
+
+class StoredSlot(TypedDict):
+    days: list[list[int]]  # the first and the last, each as a Day
+    weekdays: list[int]
+    shifts: list[str]
+    year: int
+    months: list[int]
+    week: int
+    week_label: str
+    is_weekly: bool
+
+
+class StoredTurn(TypedDict):
+    texts: list[str]  # all that quotes the file, which an erasure edits; see store_turn
+    slot: StoredSlot
+    is_off: bool
+    role: Role
+    done: list[str]  # the cells that have her, by this import or already before it
+
+
+class Rota(TypedDict):
+    """A document of the ``duty_rotas`` collection. The file itself is not kept."""
+
+    _id: str
+    duty_id: str
+    month: str
+    read_for: str  # the month that it was uploaded to; another if it was passed on from there
+    at: datetime
+    file_name: str  # empty if it was pasted
+    turns: list[StoredTurn]  # none once its list is closed
+    answers: dict[str, str]  # by the key of the question
+
+
+@dataclass(frozen=True, slots=True)
+class Issue:
+    """Why a turn is not placed. Those with one ``key`` are one question, or were skipped by it."""
+
+    kind: QuestionKind | NoteKind
+    subject: str = ""
+    options: tuple[str, ...] = ()
+    key: str = ""
+    is_skipped: bool = False
+    refusal: Refusal | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Unplaced:
+    turn: Turn
+    day: date | None
+    issue: Issue
+
+
+class NotPlaced(Exception):
+    """Raised by a step of placing a turn that cannot go on."""
+
+    def __init__(self, issue: Issue) -> None:
+        super().__init__(issue.kind)
+        self.issue = issue
+
+
+def question_key(kind: QuestionKind, *subject: str) -> str:
+    return id_from(kind, *subject)
+
+
+def ask(
+    rota: Rota, kind: QuestionKind, subject: str, options: Sequence[str], *, about: str = ""
+) -> str:
+    """Return the answer. ``about`` tells equal subjects apart. Raises NotPlaced without one."""
+    key = question_key(kind, subject, about)
+    answer = rota["answers"].get(key)
+    if answer is None or answer == SKIP:
+        raise NotPlaced(Issue(kind, subject, (*options, SKIP), key, is_skipped=answer == SKIP))
+    return answer
+
+
+def store_turn(turn: Turn) -> StoredTurn:
+    slot = turn.slot
+    return {
+        "texts": [
+            *(turn.where, turn.name, turn.label, turn.place),
+            *(turn.hint, turn.remark, turn.mark, turn.mark_words),
+        ],
+        "slot": {
+            "days": [list(day) for day in (slot.first, slot.last) if day],
+            "weekdays": list(slot.weekdays),
+            "shifts": list(slot.shifts),
+            "year": slot.year,
+            "months": list(slot.months),
+            "week": slot.week,
+            "week_label": slot.week_label,
+            "is_weekly": slot.is_weekly,
+        },
+        "is_off": turn.is_off,
+        "role": turn.role,
+        "done": [],
+    }
+
+
+def load_turn(stored: StoredTurn) -> Turn:
+    where, name, label, place, hint, remark, mark, mark_words = stored["texts"]
+    fields = stored["slot"]
+    days = [Day(*numbers) for numbers in fields["days"]]
+    slot = Slot(
+        first=days[0] if days else None,
+        last=days[1] if days[1:] else None,
+        weekdays=tuple(fields["weekdays"]),
+        shifts=tuple(fields["shifts"]),
+        year=fields["year"],
+        months=tuple(fields["months"]),
+        week=fields["week"],
+        week_label=fields["week_label"],
+        is_weekly=fields["is_weekly"],
+    )
+    role = stored["role"]
+    return Turn(
+        where, name, slot, stored["is_off"], role, label, place, hint, remark, mark, mark_words
+    )

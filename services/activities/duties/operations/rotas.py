@@ -1,0 +1,288 @@
+"""Import a rota into a month, answer its questions, and undo it.
+
+Coming shifts go into the draft, and past ones wait on the attendance page. So an import notifies
+nobody and credits nothing. Each change is one transaction under the duty's lock.
+"""
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from datetime import UTC, date
+from typing import NamedTuple
+
+from pymongo.client_session import ClientSession
+
+from services.activities.context import Context
+from services.activities.duties.domain import rotas
+from services.activities.duties.domain.month import Month, NotFreeThen
+from services.activities.duties.domain.pattern import parse_month
+from services.activities.duties.domain.records import Entry
+from services.activities.duties.domain.rota_placing import Placement, Placing, Plan
+from services.activities.duties.domain.rota_results import Result, Review, sort_entries
+from services.activities.duties.domain.rotas import Issue, Rota, load_turn, store_turn
+from services.activities.duties.operations.members import build_change, build_entry, enrol
+from services.activities.duties.operations.months import (
+    change_month,
+    load_editable,
+    load_month,
+    log_availability,
+)
+from services.activities.duties.operations.rota_names import NameSearch
+from services.activities.publishing.operations.drafts import UnknownPerson
+from shared.ids import command_id, id_from
+from shared.imports.rows import mask_long_numbers
+from shared.rotas.reading import read_pasted_rota, read_rota
+from shared.security.auth import Identity
+from shared.spreadsheets import read_sheets
+
+_MAX_FILE_NAME = 100
+
+
+class Upload(NamedTuple):
+    name: str
+    content: bytes
+
+
+@dataclass(frozen=True, slots=True)
+class RotaRequest:
+    """One import of the month that begins on ``first``."""
+
+    duty_id: str
+    first: date
+    rota_id: str
+    by: Identity
+
+
+def import_rota(
+    duty_id: str, first: date, source: str | Upload, by: Identity, *, context: Context
+) -> str:
+    """Read a pasted text or a file, place what is certain, and return the import's id.
+
+    Raises NotATable, TableTooLarge, RotaTooLarge, RotaWithoutNames, TooManyRotas, TooManyMembers.
+    """
+    seen = load_editable(duty_id, first, by, context)
+    names = NameSearch(seen, by, context).directory.list_names()
+    file_name = ""
+    if isinstance(source, Upload):
+        file_name = mask_long_numbers(source.name)[:_MAX_FILE_NAME]
+        turns = read_rota(read_sheets(file_name, source.content), names)
+    else:
+        turns = read_pasted_rota(source, names)
+    if not turns:
+        raise rotas.RotaWithoutNames()
+    rota_id = command_id()
+
+    def change(month: Month, session: ClientSession) -> None:
+        rota = Rota(
+            _id=rota_id,
+            duty_id=duty_id,
+            month=month.key,
+            read_for=month.key,
+            at=context.clock(),
+            file_name=file_name,
+            turns=[store_turn(turn) for turn in turns],
+            answers={},
+        )
+        _add(rota, month, by, context, session)
+
+    change_month(duty_id, first, by, change, context)
+    return rota_id
+
+
+def _add(rota: Rota, month: Month, by: Identity, context: Context, session: ClientSession) -> None:
+    if len(context.store.duty_rotas.list_for_month(rota["duty_id"], month.key)) >= rotas.MAX_ROTAS:
+        raise rotas.TooManyRotas(limit=rotas.MAX_ROTAS)
+    _place(rota, month, by, context, session)
+
+
+def _plan(rota: Rota, month: Month, search: NameSearch, context: Context) -> Plan:
+    turns = [load_turn(turn) for turn in rota["turns"]]
+    return Placing(rota, turns, month, search.load_people(rota, turns), context.clock()).run()
+
+
+def _place(
+    rota: Rota, month: Month, by: Identity, context: Context, session: ClientSession
+) -> None:
+    """Write whatever can be placed with the rota's answers, and the rota itself."""
+    plan = _plan(rota, month, NameSearch(month, by, context), context)
+    placed = [*plan.additions, *(row for row in plan.attendance if row.listing == "listed")]
+    entries = enrol((row.volunteer_id for row in placed), month, context, is_drafted=True)
+    for row in plan.removals:
+        entries.append(build_change("removal", month, row.volunteer_id, row.cell, context))
+    for row in plan.additions:
+        entries.append(build_change("addition", month, row.volunteer_id, row.cell, context))
+    entries += _build_listings(rota, plan.attendance, month, context)
+    context.store.duty_entries.put([entry | {"rota_id": rota["_id"]} for entry in entries], session)
+    for position, cell_id in plan.done:
+        rota["turns"][position]["done"].append(cell_id)
+    context.store.duty_rotas.put(rota, session)
+    if plan.additions:
+        log_availability({row.volunteer_id for row in plan.additions}, month, by, context)
+
+
+def _build_listings(
+    rota: Rota, rows: list[Placement], month: Month, context: Context
+) -> Iterator[Entry]:
+    """Yield the attendance to confirm. An answer can tick a place, but never untick one again."""
+    existing = {entry["_id"] for entry in month.entries}
+    for row in rows:
+        key = id_from(rota["_id"], row.cell.id, row.volunteer_id)
+        if row.listing == "listed" or key not in existing:
+            entry = build_entry("listed", month, row.volunteer_id, context, _id=key)
+            entry |= {"month": month.key, "cell_id": row.cell.id, "is_settled": True}
+            entry["listing"] = row.listing
+            if row.times:
+                entry["times"] = [moment.astimezone(UTC) for moment in row.times]
+            yield entry
+
+
+def review_rotas(month: Month, search: NameSearch, by: Identity, context: Context) -> list[Review]:
+    """Return the month's imports, the latest first, and log whom they show to be free or busy."""
+    stored = context.store.duty_rotas.list_for_month(month.duty["_id"], month.key)
+    reviews = []
+    looked_up: set[str] = set()
+    for rota in stored:
+        plan = _plan(rota, month, search, context) if rota["turns"] else Plan()
+        reviews.append(Review(rota, sort_entries(rota["_id"], month), plan))
+        busy = {
+            row.turn.name for row in plan.unplaced if isinstance(row.issue.refusal, NotFreeThen)
+        }
+        looked_up.update(key for key, person in month.people.items() if person["name"] in busy)
+        looked_up.update(row.volunteer_id for row in plan.additions)
+    if looked_up:
+        log_availability(looked_up, month, by, context)
+    return reviews
+
+
+def _change_rota(
+    request: RotaRequest, change: Callable[[Rota, Month, ClientSession], None], context: Context
+) -> None:
+    """Raises NoSuchRota and the errors of change_month."""
+
+    def work(month: Month, session: ClientSession) -> None:
+        stored = context.store.duty_rotas.list_for_month(request.duty_id, month.key)
+        rota = next((row for row in stored if row["_id"] == request.rota_id), None)
+        if rota is None:
+            raise rotas.NoSuchRota()
+        change(rota, month, session)
+
+    change_month(request.duty_id, request.first, request.by, work, context)
+
+
+def answer_question(
+    request: RotaRequest, key: str, value: str, *, person: str = "", context: Context
+) -> date:
+    """Place what the answer settles, and return the month that shows the result.
+
+    ``person`` is a typed name or number in place of a ``value``. With neither, a skipped question
+    is asked again. Raises NoSuchRota, QuestionClosed, AnswerUnknown, UnknownPerson, PersonNotFound.
+    """
+    by = request.by
+    seen = load_editable(request.duty_id, request.first, by, context)
+    search = NameSearch(seen, by, context)
+    value = search.require(person, "person") if person else value
+    other_month = _find_other_month(request, key, seen, context) if value == rotas.THERE else None
+    if other_month:
+        load_editable(request.duty_id, other_month, by, context)  # which creates its days
+    names = []
+
+    def change(rota: Rota, month: Month, session: ClientSession) -> None:
+        plan = _plan(rota, month, NameSearch(month, by, context), context)
+        issue = next((row.issue for row in plan.unplaced if row.issue.key == key), None)
+        if issue is None:
+            raise rotas.QuestionClosed()
+        _check_answer(issue, value, search)
+        rota["answers"] = {k: v for k, v in (rota["answers"] | {key: value}).items() if v}
+        if other_month:
+            copy = _copy_for(rota, issue.subject, plan, context)
+            _add(copy, load_month(month.duty, other_month, by, context), by, context, session)
+        _place(rota, month, by, context, session)
+        if issue.kind == "person" and value not in ("", rotas.SKIP):
+            names.append(issue.subject)
+
+    _change_rota(request, change, context)
+    for name in names[:1]:
+        search.remember(name, value)
+    return other_month or request.first
+
+
+def _find_other_month(request: RotaRequest, key: str, seen: Month, context: Context) -> date | None:
+    for rota in context.store.duty_rotas.list_for_month(request.duty_id, seen.key):
+        if rota["_id"] == request.rota_id:
+            plan = _plan(rota, seen, NameSearch(seen, request.by, context), context)
+            for month in plan.elsewhere:
+                if rotas.question_key("month", month, "") == key:
+                    return parse_month(month)
+    return None
+
+
+def _check_answer(issue: Issue, value: str, search: NameSearch) -> None:
+    if value in issue.options or (issue.is_skipped and not value):
+        return
+    if issue.kind != "person" or not value:
+        raise rotas.AnswerUnknown(field="value")
+    if search.directory.find_by_id(value) is None:
+        raise UnknownPerson(field="person")
+
+
+def _copy_for(rota: Rota, month: str, plan: Plan, context: Context) -> Rota:
+    """Return another month's part as an import of its own, with the answers so far."""
+    turns = [store_turn(load_turn(rota["turns"][at])) for at in sorted(plan.elsewhere[month])]
+    own_keys = [rotas.question_key(kind, "", "") for kind in ("replace", "weekday")]
+    answers = {key: value for key, value in rota["answers"].items() if key not in own_keys}
+    copy = rota.copy()
+    copy.update({"_id": id_from(rota["_id"], month), "month": month, "at": context.clock()})
+    copy.update({"turns": turns, "answers": answers})
+    return copy
+
+
+def place_again(request: RotaRequest, *, context: Context) -> None:
+    """Place what has become possible, as after a new volunteer was added. Raises NoSuchRota."""
+
+    def change(rota: Rota, month: Month, session: ClientSession) -> None:
+        _place(rota, month, request.by, context, session)
+
+    _change_rota(request, change, context)
+
+
+def close_list(request: RotaRequest, *, context: Context) -> None:
+    """Delete the text of an import. It can still be undone. Raises NoSuchRota."""
+
+    def change(rota: Rota, month: Month, session: ClientSession) -> None:
+        context.store.duty_rotas.put(rota | {"turns": [], "answers": {}}, session)
+
+    _change_rota(request, change, context)
+
+
+def undo_rota(request: RotaRequest, *, context: Context) -> Result:
+    """Take back an import, and return what it had. Raises NoSuchRota.
+
+    The opposite of a confirmed change is drafted, since its person has been notified. Submitted
+    attendance stays.
+    """
+    entries = context.store.duty_entries
+    results = [Result()]
+
+    def change(rota: Rota, month: Month, session: ClientSession) -> None:
+        result = sort_entries(rota["_id"], month)
+        own = [entry for entry in month.entries if entry.get("rota_id") == rota["_id"]]
+        entries.delete((entry for entry in own if entry["kind"] != "member"), session)
+        entries.put([_reverse(entry, month, context) for entry in result.notified], session)
+        joined = [entry for entry in own if entry["kind"] == "member" and entry["month"]]
+        kept_ids = {entry["volunteer_id"] for entry in result.kept}
+        entries.release_members([e for e in joined if e["volunteer_id"] not in kept_ids], session)
+        context.store.duty_rotas.delete(rota, session)
+        search = NameSearch(month, request.by, context)
+        for name in {load_turn(turn).name for turn in rota["turns"]}:
+            if rotas.question_key("person", name, "") in rota["answers"]:
+                search.forget(name)
+        results.append(result)
+
+    _change_rota(request, change, context)
+    return results[-1]
+
+
+def _reverse(entry: Entry, month: Month, context: Context) -> Entry:
+    cell = month.cells_by_id[entry["cell_id"]]
+    if entry["change"] == "addition":
+        return build_change("removal", month, entry["volunteer_id"], cell, context)
+    return build_change("addition", month, entry["volunteer_id"], cell, context)

@@ -1,0 +1,114 @@
+"""The page that takes a rota, and the actions of its result on the month's page."""
+
+from collections import defaultdict
+from datetime import date
+
+from flask import Response, request
+
+from services.activities.context import Context
+from services.activities.duties.api.rotas import (
+    DutyRotaAnswer,
+    DutyRotaInput,
+    DutyRotaText,
+    list_rotas,
+)
+from services.activities.duties.domain.month import Month
+from services.activities.duties.domain.rota_results import list_waiting
+from services.activities.duties.domain.rotas import RotaMissing
+from services.activities.duties.operations import rotas
+from services.activities.duties.operations.sheets import open_sheet
+from services.activities.duties.pages import labels
+from shared.imports.http import raise_upload_limit
+from shared.pages import Form, Pages, done, show, t
+from shared.web import allow, current
+
+ACTIONS = ("rota_answer", "rota_place", "rota_close", "rota_undo")
+
+
+def pages(context: Context) -> Pages:
+    routes = Pages("duty_rota_import", __name__, url_prefix=labels.PREFIX)
+    # Must run before the CSRF check, which reads the form.
+    routes.before_request_funcs.setdefault(None, []).insert(0, raise_upload_limit)
+
+    @routes.route("/<string:duty_id>/import", methods=["GET", "POST"])
+    @allow("organiser")
+    def import_rota(duty_id: str) -> Response:
+        first = labels.chosen_month(context)
+        url = labels.month_url(duty_id, first)
+        month = open_sheet(duty_id, first, current(), context=context)
+        form = Form()
+
+        def submit() -> None:
+            rotas.import_rota(duty_id, first, _read_source(form), current(), context=context)
+
+        if form.sent and form.attempt(submit):
+            return done(
+                url, "已读取值班表，尚未通知任何人。", "The rota is read. Nobody is notified yet."
+            )
+        return show(
+            "duties/import.html",
+            title=t("导入值班表", "Import a rota"),
+            status=form.status,
+            back=(url, month.title),
+            form=form,
+            month=month,
+            month_name=labels.month_name(first),
+            url=url,
+            rotas=list_rotas(month, context),
+        )
+
+    return routes
+
+
+def _read_source(form: Form) -> str | rotas.Upload:
+    upload = request.files.get("file")
+    if bool(upload) == bool(form.value("text").strip()):
+        raise RotaMissing(field="file")
+    if upload:
+        return rotas.Upload(upload.filename or "", upload.read())
+    return str(form.load(DutyRotaText())["text"])
+
+
+def name_waiting(month: Month, names: dict[str, str]) -> dict[str, list[str]]:
+    """Return by cell the people whom a rota lists for a past shift that does not have them."""
+    waiting = defaultdict(list)
+    for cell, entry in list_waiting(month):
+        if entry["listing"] == "listed" and cell.find_seat(entry["volunteer_id"]) is None:
+            waiting[cell.id].append(names[entry["volunteer_id"]])
+    return waiting
+
+
+def act(duty_id: str, first: date, form: Form, context: Context) -> Response:
+    """Run one of ACTIONS."""
+    action = form.value("do")
+    body = form.load(DutyRotaAnswer() if action == "rota_answer" else DutyRotaInput())
+    rota = rotas.RotaRequest(duty_id, first, body["rota_id"], current())
+    url = labels.month_url(duty_id, first)
+    if action == "rota_answer":
+        person = "" if body["value"] else body["person"]
+        shown = rotas.answer_question(
+            rota, body["key"], body["value"], person=person, context=context
+        )
+        return done(
+            labels.month_url(duty_id, shown), "已按您的回答处理。", "Your answer is applied."
+        )
+    if action == "rota_place":
+        rotas.place_again(rota, context=context)
+        return done(url, "已排入，尚未通知。", "Added. Nobody is notified yet.")
+    if action == "rota_close":
+        rotas.close_list(rota, context=context)
+        return done(
+            url,
+            "已关闭清单，仍可在“导入值班表”中撤销。",
+            "The list is closed. You can still undo it under Import a rota.",
+        )
+    result = rotas.undo_rota(rota, context=context)
+    zh = "已撤销这次导入。"
+    en = "The import is undone."
+    if result.notified:
+        zh += f"已通知的{len(result.notified)}人次已在草稿中改回，请点“确认并通知”。"
+        en += f" Confirmed changes that the draft takes back: {len(result.notified)}. Confirm it."
+    if result.kept:
+        zh += f"已过去或已提交考勤的{len(result.kept)}人次保留，可在“考勤”中撤回或冲销。"
+        en += f" Past or submitted turns that stay: {len(result.kept)}. See Attendance."
+    return done(url, zh, en)

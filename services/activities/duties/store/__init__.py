@@ -1,0 +1,1 @@
+"""The collections of duties and of their imported rotas."""

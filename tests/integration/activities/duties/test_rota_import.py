@@ -1,0 +1,202 @@
+"""A rota goes into a month: as a draft, as attendance to confirm, or into the list of the rest."""
+
+from datetime import timedelta
+
+from webtest import Upload
+
+from services.activities.duties.operations.days import keep_duties
+from services.activities.store.inventory import INVENTORY
+from shared.privacy.reports import NameRedactor
+from shared.spreadsheets import write_xlsx
+from tests.integration.activities.browsers import main_text, organiser_browser
+from tests.integration.activities.duties.office import DECEMBER, JANUARY, DutyOffice, times
+from tests.integration.activities.samples import PATHS, TOWN
+
+NAMES = ("沈桂芳", "顾玉兰", "陶春梅")
+TWO_SHIFTS = times("08:30-11:30", "14:00-17:00")
+
+
+class RotaOffice(DutyOffice):
+    """A duty whose people are NAMES."""
+
+    def __init__(self, service, **fields):
+        super().__init__(service, **fields)
+        self.people = {name: service.put_volunteer(name=name) for name in NAMES}
+        self.ok("POST", "/people", {"volunteer_ids": [*self.people.values()]})
+
+    def paste(self, text, month=DECEMBER):
+        known_ids = {rota["rota_id"] for rota in self.rotas(month)}
+        rotas = self.act("rotas", {"text": text}, month)["items"]
+        return next(rota for rota in rotas if rota["rota_id"] not in known_ids)
+
+    def rotas(self, month=DECEMBER):
+        return self.ok("GET", f"/months/{month}/rotas")["items"]
+
+    def do(self, action, rota, **body):
+        rotas = self.act(f"rotas/{action}", {"rota_id": rota["rota_id"], **body})["items"]
+        return next((row for row in rotas if row["rota_id"] == rota["rota_id"]), None)
+
+    def answer(self, rota, kind, label="", **body):
+        question = next(row for row in rota["questions"] if row["kind"] == kind)
+        if not body:
+            body = {"value": next(o["value"] for o in question["options"] if label in o["label"])}
+        return self.do("answers", rota, key=question["key"], **body)
+
+    def seats(self, month=DECEMBER):
+        """Return each seat as "4 沈桂芳 drafted", with "pm" after the day of an afternoon."""
+        return [
+            f"{int(row['start'][8:10])}{'pm' * (row['start'][11:13] == '06')} "
+            f"{seat['name']} {seat['state']}"
+            for row in self.rows(month)
+            for seat in row["people"]
+        ]
+
+
+def reasons(rota):
+    return [(row["kind"], item["name"]) for row in rota["unplaced"] for item in row["items"]]
+
+
+def test_an_upload_is_drafted_resolved_and_undone_in_the_month(service):
+    duty = RotaOffice(service, times=TWO_SHIFTS)
+    service.put_volunteer(name="钱红")
+    rows = [
+        ["12月2日", "沈桂芳", "顾玉兰(请假)"],
+        ["12月4日", "钱红", "陶春美"],
+        ["12月5日", "沈桂芳", ""],
+    ]
+    page = organiser_browser(service).get(duty.url).click("导入值班表")
+    assert "导入后可撤销" in main_text(page)
+    form = page.forms["rota"]
+    assert "二选一" in main_text(form.submit(status=422))
+    form["file"] = Upload("值班表.xlsx", write_xlsx(["日期", "上午", "下午"], rows, "12月"))
+
+    page = form.submit().follow()
+    assert duty.seats() == ["2 沈桂芳 drafted"]
+    assert "名单上没有“陶春美”，这是谁？ C3 陶春美 12月4日 下午" in main_text(page)
+    assert "当天没有这一班" in main_text(page)
+    for value in (duty.people["陶春梅"], "yes"):
+        question = next(form for form in page.forms.values() if "value" in form.fields)
+        page = question.submit("value", value=value).follow()
+    assert duty.seats() == ["2 沈桂芳 drafted", "4 钱红 drafted", "4pm 陶春梅 drafted"]
+    assert duty.messages() == []
+    assert duty.paste("12月7日下午 陶春美")["drafted"] == 1, "the spelling is remembered"
+
+    for rota in duty.rotas():
+        duty.do("undo", rota)
+    assert duty.seats() == []
+    assert len(duty.ok("GET", "/people")["items"]) == len(NAMES)
+    assert service.store.remembered_names.rows.count_documents({}) == 0
+
+
+def test_each_doubt_is_one_question_and_places_nothing_until_answered(service):
+    duty = RotaOffice(service, times=TWO_SHIFTS)
+    twins = [service.put_volunteer(name="王芳", phone=f"+861370001000{n}") for n in (1, 2)]
+    duty.ok("POST", "/people", {"volunteer_ids": twins})
+    text = (
+        "12月2日 沈桂芳\n12月4日 顾玉兰\n12月7日(周三)上午 陶春梅\n12月11日上午 王芳\n"
+        "12月14日上午 王芳13700010002 带班：沈桂芳\n12月16日下午 顾玉兰(待定)\n1月4日全天 沈桂芳\n"
+        "12月18日全天 陶春梅\n注：12月18日下午陶春梅请假"
+    )
+    rota = duty.paste(text)
+    assert duty.seats() == ["14 王芳 drafted", "18 陶春梅 drafted"]
+    kinds = [row["kind"] for row in rota["questions"]]
+    assert kinds == ["month", "weekday", "role", "shift", "person", "remark"]
+
+    rota = duty.answer(rota, "month", value="there")
+    rota = duty.answer(rota, "weekday", value="weekday")
+    rota = duty.answer(rota, "role", value="skip")
+    rota = duty.answer(rota, "shift", "14:00")
+    rota = duty.answer(rota, "person", value=twins[0])
+    key = rota["questions"][0]["key"]
+    rota = duty.answer(rota, "remark", value="yes")
+
+    assert [seat.removesuffix(" drafted") for seat in duty.seats()] == [
+        *("2pm 沈桂芳", "4pm 顾玉兰", "9 陶春梅", "11 王芳", "14 王芳", "16pm 顾玉兰", "18 陶春梅")
+    ]
+    assert duty.seats(JANUARY) == ["4 沈桂芳 drafted", "4pm 沈桂芳 drafted"]
+    assert {*reasons(rota)} == {("role", "沈桂芳"), ("moved", "沈桂芳"), ("off", "陶春梅")}
+    late = {"rota_id": rota["rota_id"], "key": key, "value": "skip"}
+    assert duty.call("POST", f"/months/{DECEMBER}/rotas/answers", late).status_code == 409
+
+
+def test_a_corrected_rota_replaces_people_and_its_undo_drafts_them_back(service):
+    duty = RotaOffice(service, places=1)
+    text = "12月2日 沈桂芳\n12月4日 顾玉兰"
+    duty.paste(text)
+    duty.act("confirm", {})
+    assert duty.paste(text)["drafted"] == 0
+
+    rota = duty.paste("12月2日 陶春梅\n12月4日 顾玉兰请假\n12月7日 沈桂芳 顾玉兰")
+    assert ("refused", "顾玉兰") in reasons(rota)
+    rota = duty.answer(rota, "replace", value="yes")
+    duty.act("confirm", {})
+    assert duty.seats() == ["2 陶春梅 confirmed", "7 沈桂芳 confirmed"]
+
+    duty.do("undo", rota)
+    assert duty.seats() == [
+        *("2 陶春梅 removing", "2 沈桂芳 drafted", "4 顾玉兰 drafted", "7 沈桂芳 removing")
+    ]
+
+
+def test_past_days_wait_as_attendance_and_leave_is_unticked(service):
+    duty = RotaOffice(service)
+    for day in (2, 4):
+        duty.assign(day, duty.people["沈桂芳"])
+    duty.act("confirm", {})
+    start = service.sign_ups()[0]["start"].replace(day=8)
+    service.clock.advance(seconds=(start - service.clock.now).total_seconds())
+    rota = duty.paste(
+        "12月2日 沈桂芳请假，顾玉兰替\n12月4日 9:00-11:00 陶春梅\n12月7日 顾玉兰\n12月9日 陶春梅"
+    )
+    assert (rota["to_confirm"], rota["drafted"]) == (3, 1)
+
+    def places():
+        sheet = duty.ok("GET", f"/months/{DECEMBER}/attendance")["shifts"]
+        return [(p["name"], p["state"], p["came"]) for row in sheet for p in row["places"]]
+
+    browser = organiser_browser(service)
+    page = browser.get(duty.url).click("核对考勤")
+    assert [(name, came) for name, _, came in places()] == [
+        *(
+            ("沈桂芳", False),
+            ("顾玉兰", True),
+            ("沈桂芳", False),
+            ("陶春梅", True),
+            ("顾玉兰", True),
+        )
+    ]
+    form = page.forms["sheet-form"]
+    form[page.html.select("input[name^='came.']")[-1]["name"]].checked = False
+    form["reason"] = "已对照值班表"
+    assert "已提交2人次" in main_text(form.submit().follow())
+    marks = service.store.database["attendance_marks"].find({"kind": "present"})
+    lengths = sorted(mark["check_out_at"] - mark["check_in_at"] for mark in marks)
+    assert lengths == [timedelta(minutes=120), timedelta(minutes=150)]
+
+    submitted = places()
+    assert [state for _, state, _ in submitted] == ["pending"] * 4
+    duty.do("undo", rota)
+    assert places() == submitted
+
+    duty.paste("12月7日 陶春梅")
+    service.clock.advance(days=61)
+    keep_duties(context=service.context)
+    assert duty.rotas() == []
+    assert places() == submitted
+
+
+def test_an_organiser_finds_nobody_outside_her_organisations(service):
+    duty = RotaOffice(service)
+    stranger = service.put_volunteer(name="钱红", organisation_path="/" + "ee" * 12 + "/")
+    headers = service.organiser_headers(PATHS[TOWN])
+    path = f"{duty.path}/months/{DECEMBER}/rotas"
+
+    [rota] = service.request("POST", path, {"text": "12月2日 钱红"}, by=headers).json["items"]
+
+    [question] = rota["questions"]
+    assert [option["value"] for option in question["options"]] == ["skip"]
+    body = {"rota_id": rota["rota_id"], "key": question["key"], "value": stranger}
+    assert service.request("POST", f"{path}/answers", body, by=headers).status_code == 422
+    assert service.request("POST", path, {"text": "谢谢大家"}, by=headers).status_code == 422
+    [stored] = service.store.duty_rotas.rows.find()
+    assert "钱红" not in str(NameRedactor(["钱红"], []).redact_report(INVENTORY.reports[0], stored))

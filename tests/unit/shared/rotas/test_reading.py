@@ -1,0 +1,83 @@
+"""The reader gives each name of a rota its own days and shifts, or says what is open."""
+
+import re
+
+import pytest
+
+from services.activities.duties.domain.rota_days import Calendar
+from services.activities.duties.domain.rotas import NotPlaced, load_turn, store_turn
+from shared.rotas.reading import MAX_LINE_LENGTH, RotaTooLarge, read_pasted_rota, read_rota
+from shared.spreadsheets.sheets import Line, Merge, Sheet
+from tests.unit.shared.rotas.layouts import LAYOUTS, PEOPLE
+
+
+def build_sheet(text, merges="", name=""):
+    rows = [line.strip().replace("¶", "\n").split("|") for line in text.split("\n")]
+    ranges = [
+        Merge(int(top), ord(left) - ord("A"), int(bottom), ord(right) - ord("A"))
+        for left, top, right, bottom in re.findall(r"(\w)(\d+):(\w)(\d+)", merges)
+    ]
+    return Sheet(name, [Line(at, row) for at, row in enumerate(rows, 1)], merged=tuple(ranges))
+
+
+def describe(turns):
+    calendar = Calendar({"read_for": "2026-11", "answers": {}}, [turn.slot for turn in turns])
+    described = []
+    for turn in turns:
+        assert load_turn(store_turn(turn)) == turn
+        try:
+            days = [calendar.check_weekday(turn.slot, day) for day in calendar.list_days(turn.slot)]
+            when = ",".join(re.sub("^2026-11-0?", "", str(day)) for day in days)
+        except NotPlaced as reason:
+            when = reason.issue.kind
+        notes = [turn.is_off and "off", turn.role, turn.mark and f"mark={turn.mark}"]
+        notes.append(turn.remark and turn.role != "signer" and "remark")
+        described.append(" ".join(filter(None, [turn.name, when, *turn.slot.shifts, *notes])))
+    return described
+
+
+@pytest.mark.parametrize("name", LAYOUTS)
+def test_a_layout_gives_exactly_its_turns(name):
+    text, turns, merges = LAYOUTS[name]
+
+    assert describe(read_rota([build_sheet(text, merges)], PEOPLE)) == turns.split("; ")
+
+
+def test_an_office_that_knows_nobody_gets_the_same_names():
+    text, turns, merges = LAYOUTS["two blocks side by side"]
+
+    assert describe(read_rota([build_sheet(text, merges)], [])) == turns.split("; ")
+
+
+def test_each_sheet_has_its_own_month_and_names_its_cells():
+    sheets = [build_sheet("日期|姓名\n2|沈桂芳", name=name) for name in ("11月", "12月")]
+
+    turns = read_rota(sheets, PEOPLE)
+
+    assert describe(turns) == ["沈桂芳 2", "沈桂芳 2026-12-02"]
+    assert [turn.where for turn in turns] == ["11月!B2", "12月!B2"]
+
+
+def test_posts_villages_and_phone_endings_are_kept_but_no_whole_number():
+    text = "日期\t妇女之家\t儿童之家\n11月2日\t王芳(桥头村)\t王芳 13700010042 换 330603197503120021"
+
+    first, second = read_pasted_rota(text, PEOPLE)
+
+    assert (first.place, first.hint) == ("妇女之家", "桥头村")
+    assert (second.place, second.hint, second.remark) == ("儿童之家", "0042", "王芳 … 换 …")
+
+
+def test_a_hidden_row_is_doubted():
+    lines = [Line(1, ["日期", "姓名"]), Line(2, ["11月2日", "王芳"], hidden=True)]
+
+    assert describe(read_rota([Sheet("", lines)], PEOPLE)) == ["王芳 2 hidden"]
+
+
+def test_a_pasted_line_is_named_by_its_number():
+    assert [turn.where for turn in read_pasted_rota("值班表\n\n2日 王芳", PEOPLE)] == ["3"]
+
+
+@pytest.mark.parametrize("text", ["王" * (MAX_LINE_LENGTH + 1), "1、2、3日" * 60 + "王芳、" * 90])
+def test_a_line_that_is_too_long_or_dense_is_refused(text):
+    with pytest.raises(RotaTooLarge):
+        read_pasted_rota(text, PEOPLE)
