@@ -1,16 +1,24 @@
 """Date the columns whose headings are clear only beside their neighbours: 1, 2, 3 or 12月, 1月."""
 
 import re
+from calendar import monthrange
 from collections.abc import Sequence
+from datetime import date
 from itertools import pairwise
 
-from services.volunteers.earlier_hours.operations.cells import When
+from services.volunteers.earlier_hours.operations.cells import When, split_when
+from services.volunteers.earlier_hours.operations.reading.plan import Plan
 from services.volunteers.earlier_hours.operations.reading.table import (
     Meanings,
     label,
 )
 from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Question, answer
+from shared.rotas.dates import read_weekdays
+
+_WEEKDAY = re.compile("(?:星期|礼拜|周)[一二三四五六日天]")
+_ONE_WEEK = re.compile(r"[本这上下]周|第.{1,3}周|\d[日号]|\d\.\d\d? ?[-–—~至]")
+_WEEKLY = "weekly"
 
 
 def date_numbers(layout: Layout, meanings: Meanings, candidates: Sequence[Heading]) -> None:
@@ -73,3 +81,45 @@ def _first_year(layout: Layout, monthly: Sequence[Heading]) -> int:
     options = [answer(key, year, f"{year}年", year) for year in years]
     layout.ask(Question(key, zh, en, options, ("answers", key)))
     return 0
+
+
+def repeat_weekly_ticks(layout: Layout, plan: Plan, served: Sequence[Heading]) -> None:
+    """Ask whether a tick under 星期一 is one Monday, or each Monday of the title's month."""
+    slots = {item.name: plan.slots[item.name] for item in served if _WEEKDAY.search(item.label)}
+    slots = {name: slot for name, slot in slots.items() if slot.tick_minutes and not slot.when.day}
+    captions = [layout.sheet_name, *layout.titles]
+    texts = [*captions, *slots, *layout.sections.values()]
+    texts += (text for item in layout.headings_of("") for text in layout.texts(item)[:1])
+    if not slots or layout.headings_of("date", "day") or any(map(_ONE_WEEK.search, texts)):
+        return
+    whens = (split_when(text)[0] for text in captions)
+    month = next((when for when in whens if when.year and when.month), None)
+    key = f"weeks of ticks in {layout.key}"
+    given = layout.answers.get(key, "")
+    if not (re.fullmatch(r"[1-9]\d?", given) or (given == _WEEKLY and month)):
+        layout.ask(_ask_about_weeks(key, label(served), month))
+        return
+    for name, slot in slots.items():
+        weeks = _count_weekdays(name, month) if month and given == _WEEKLY else int(given)
+        plan.slots[name] = slot._replace(tick_minutes=slot.tick_minutes * weeks)
+
+
+def _count_weekdays(heading: str, month: When) -> int:
+    weekdays = read_weekdays("".join(_WEEKDAY.findall(heading))).weekdays
+    days = range(1, monthrange(month.year, month.month)[1] + 1)
+    return sum(date(month.year, month.month, day).weekday() in weekdays for day in days)
+
+
+def _ask_about_weeks(key: str, names: str, month: When | None) -> Question:
+    options = [answer(key, "1", "只值了一次", "Only once")]
+    if month:
+        zh = f"{month.month}月每周都值，节假日也算"
+        en = f"Every week of {month.period}, holidays included"
+        options.insert(0, answer(key, _WEEKLY, zh, en))
+    return Question(
+        key,
+        f"“{names}”下的勾是每周都值，还是只值一次？也可填写周数。",
+        f"Does a tick under “{names}” repeat each week? You can also enter the number of weeks.",
+        options,
+        ("answers", key),
+    )

@@ -17,6 +17,12 @@ from services.volunteers.earlier_hours.operations.headings import (
 from services.volunteers.earlier_hours.operations.reading.calendar import (
     continue_years,
     date_numbers,
+    repeat_weekly_ticks,
+)
+from services.volunteers.earlier_hours.operations.reading.marks import (
+    find_marked_days,
+    has_ticks,
+    settle_marks,
 )
 from services.volunteers.earlier_hours.operations.reading.plan import Plan, Slot
 from services.volunteers.earlier_hours.operations.reading.records_export import restates_minutes
@@ -68,6 +74,7 @@ class GridFinder:
         self._tick_key = f"length of ticks in {layout.key}"
         self.meanings = {item: self._read(item) for item in layout.headings}
         captions = " ".join([layout.sheet_name, *layout.titles, *layout.notes])
+        self._marked: list[Heading] = []
         self._says_hours = bool(TIME_WORD.search(captions) or "服务时间" in captions)
         self._says_other = bool(re.search("次数|积分|人次|补[贴助]|金额|天数|分数", captions))
 
@@ -78,6 +85,7 @@ class GridFinder:
                 layout.assign(heading, "")
         if layout.is_on_page and not layout.headings_of(*DURATION_FIELDS, "amounts"):
             self._prefer_approved()
+        self._marked = find_marked_days(layout, self.meanings)
         candidates = [item for item in self.meanings if self._is_candidate(item)]
         date_numbers(layout, self.meanings, candidates)
         continue_years(layout, self.meanings, candidates)
@@ -97,6 +105,8 @@ class GridFinder:
             assign_subtotals(layout, self._plan, self.meanings, subtotals)
             self._drop_restated([item for item in served if item not in balances])
         self._find_spans(served)
+        settle_marks(layout, served, self._marked)
+        repeat_weekly_ticks(layout, self._plan, served)
         self._offer_absences()
         layout.covered |= {item.name for item in served if self._is_known(item)}
 
@@ -183,7 +193,8 @@ class GridFinder:
             return False
         is_year = meaning.when.year and meaning.when == When(meaning.when.year)
         has_hours = meaning.when.day and any(map(cells.is_amount, filled(layout, heading)))
-        return bool((is_year or has_hours) and not meaning.title) or holds_amounts(layout, heading)
+        is_plain = (is_year or has_hours) and not meaning.title
+        return bool(is_plain) or heading in self._marked or holds_amounts(layout, heading)
 
     def _find_pairs(self) -> dict[Heading, Slot]:
         """Pair the columns of a table that repeats 日期, 活动, 时长 for each service."""
@@ -235,6 +246,8 @@ class GridFinder:
         if not any(filled(layout, item) for item in both):
             return [] if known else periods
         if self._select_ticks(both, known):
+            return both
+        if not known and set(both) <= set(self._marked):
             return both
         is_counted = self._says_other and not self._says_hours
         totals = [item for item in (*known, *subtotals) if not self.meanings[item].is_dated]
@@ -290,16 +303,15 @@ class GridFinder:
     def _select_ticks(self, columns: list[Heading], known: Sequence[Heading]) -> bool:
         """Keep the columns of ticks whose length is known, or ask for it if no column has hours."""
         layout = self._layout
-        ticked = [item for item in columns if any(map(cells.is_tick, filled(layout, item)))]
+        ticked = [item for item in columns if has_ticks(layout, item, self._marked)]
         ticked += [item for item in columns if item not in ticked and self._counts_ticks(item)]
         has_hours = any(self.meanings[item].is_time for item in known)
         if not ticked or has_hours or (known and not self._is_count(ticked, known[0])):
             return False
         for heading in known:
             layout.assign(heading, "")
-        columns[:] = [
-            item for item in columns if item in ticked or self.meanings[item].tick_minutes
-        ]
+        kept = (*ticked, *self._marked)
+        columns[:] = [item for item in columns if item in kept or self.meanings[item].tick_minutes]
         lacking = [item for item in ticked if not self._tick_minutes(item)]
         if layout.is_on_page and lacking[1:] and layout.answers.get(self._tick_key) != EACH:
             differs = answer(self._tick_key, EACH, "各列不同，逐列填写", "It differs by column")

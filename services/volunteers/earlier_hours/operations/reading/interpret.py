@@ -23,6 +23,7 @@ from services.volunteers.earlier_hours.operations.reading.plan import Plan
 from services.volunteers.earlier_hours.operations.reading.records_export import (
     settle_records_export,
 )
+from services.volunteers.earlier_hours.operations.reading.rotas import settle_rota
 from services.volunteers.earlier_hours.operations.reading.sources import SourceFinder
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
@@ -61,6 +62,7 @@ _TIME_RANGE = re.compile(r"\d[:：]\d\d ?[-–—~～至] ?\d\d?[:：]\d")
 
 def interpret(layouts: Sequence[Layout]) -> None:
     layouts = settle_records_export(layouts)
+    layouts = [layout for layout in layouts if not settle_rota(layout)]
     naming.name_people(layouts)
     name_holders(layouts)
     propose_name(layouts, COLUMNS)

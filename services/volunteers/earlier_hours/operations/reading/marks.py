@@ -1,0 +1,105 @@
+"""Read the marks under a sheet's days by its own key, as a duty's import does."""
+
+import re
+from collections.abc import Sequence
+
+from services.volunteers.earlier_hours.operations import cells
+from services.volunteers.earlier_hours.operations.reading.table import Meanings, filled
+from shared.imports.choices import Choices
+from shared.imports.layout import Heading, Layout
+from shared.imports.questions import Option, Question
+from shared.rotas.marks import Key
+from shared.rotas.records import list_minutes
+
+_FIELD = "amounts"
+_TICK = "√"
+_CIRCLES = ("○", "●")
+_MARK = re.compile(r"\D{1,2}")
+_WEEKDAY = re.compile("(?:星期|礼拜|周)[一二三四五六日天]")
+_HOURS = re.compile(r"[\d.一两二三四五六七八半个]+ ?(?:小时|分钟|h\b)")
+_MAX_MARKS = 12
+
+
+def _read_key(layout: Layout) -> Key:
+    return Key([*layout.titles, *layout.notes])
+
+
+def find_marked_days(layout: Layout, meanings: Meanings) -> list[Heading]:
+    """List the columns of days in a sheet of marks, however odd the marks of one day are."""
+    days = [
+        heading
+        for heading, meaning in meanings.items()
+        if meaning.when.day or 0 < meaning.number <= 31 or _WEEKDAY.search(heading.label)
+        if not layout.fields.get(heading.name) or layout.fields[heading.name] == _FIELD
+    ]
+    texts = {text for heading in days for text in filled(layout, heading)}
+    key = _read_key(layout)
+    marks = {text for text in texts if _MARK.fullmatch(text)}
+    if not any(cells.is_tick(mark) or key.read(mark).kind == "on" for mark in marks):
+        return []
+    return [
+        heading
+        for heading in days
+        if any(text in marks or cells.is_amount(text) for text in filled(layout, heading))
+    ]
+
+
+def has_ticks(layout: Layout, heading: Heading, marked: Sequence[Heading]) -> bool:
+    """Check for a tick, or for a mark that the key or an answer makes one."""
+    texts = set(filled(layout, heading))
+    if any(map(cells.is_tick, texts)) or heading not in marked:
+        return any(map(cells.is_tick, texts))
+    key = _read_key(layout)
+    chosen = layout.choices.values.get(_FIELD, {})
+    return any((chosen.get(text) or _translate(text, key)) == _TICK for text in texts)
+
+
+def settle_marks(layout: Layout, served: Sequence[Heading], marked: Sequence[Heading]) -> None:
+    """Apply the key, and ask once about each mark under a day that it leaves open."""
+    key = _read_key(layout)
+    texts = {text for heading in served for text in filled(layout, heading)}
+    under_days = {text for item in served if item in marked for text in filled(layout, item)}
+    marks = sorted(filter(_MARK.fullmatch, texts - set(layout.choices.values.get(_FIELD, ()))))
+    values = {}
+    for mark in marks[:_MAX_MARKS]:
+        is_explained = key.explain(mark) is not None
+        is_readable = cells.can_read(cells.parse_grid_cell, mark)
+        # A circle beside ticks is something else, but a script's file keeps its reading.
+        is_doubtful = mark in _CIRCLES and _TICK in texts and layout.is_on_page
+        if (is_explained or mark in under_days) and (value := _translate(mark, key)):
+            values[mark] = value
+        elif is_explained or is_doubtful or (mark in under_days and not is_readable):
+            layout.ask(_ask_about(mark, key.read(mark).words))
+    if values:
+        layout.choices = Choices(values={_FIELD: values}) | layout.choices
+
+
+def _translate(mark: str, key: Key) -> str:
+    """Return the hours or the tick that a mark stands for, or "" if that is not certain."""
+    meaning = key.read(mark)
+    if meaning.kind in ("off", "blank"):
+        return "0"
+    if meaning.kind == "unknown":
+        return ""
+    if stated := _HOURS.search(meaning.words):
+        return stated[0] if cells.read_minutes(stated[0]) else ""
+    spans = [list_minutes(shift) for shift in meaning.shifts]
+    if not spans:
+        return _TICK
+    if any(len(span) != 2 for span in spans):
+        return ""
+    return f"{sum((end - start) % cells.DAY_MINUTES for start, end in spans)}分钟"
+
+
+def _ask_about(mark: str, words: str) -> Question:
+    def option(value: str, zh: str, en: str) -> Option:
+        return Option(zh, en, Choices(values={_FIELD: {mark: value}}))
+
+    shown = f"“{mark}”" + f" ({words})" * bool(words)
+    return Question(
+        f"value of {_FIELD}: {mark}",
+        f"表中的{shown}算多少时长？也可填写小时数。",
+        f"How does {shown} count? You can also enter its hours.",
+        [option("0", "不计时长", "No hours"), option(_TICK, "和打勾一样", "The same as a tick")],
+        ("values", _FIELD, mark),
+    )
