@@ -45,6 +45,8 @@ class Impact:
     seats: tuple[SeatImpact, ...] = ()
     names: Mapping[str, str] = field(default_factory=dict)
     organisation_path: str = ""
+    also_notified: frozenset[str] = frozenset()
+    """The people who get a message even if they lose nothing."""
 
     @property
     def days(self) -> list[date]:
@@ -71,7 +73,8 @@ class Impact:
     @property
     def notified(self) -> int:
         """The number of people who get a message. Nobody has been told of a draft."""
-        return len({seat.volunteer_id for seat in self.seats if _is_notified(seat)})
+        affected = {seat.volunteer_id for seat in self.seats if _is_notified(seat)}
+        return len(affected | self.also_notified)
 
     @property
     def fingerprint(self) -> str:

@@ -247,7 +247,9 @@ def _measure_reversal(import_id: str, context: Context, session: ClientSession) 
     most_affected = [volunteer_id for volunteer_id, _ in Impact(seats).people[:MAX_NAMED]]
     people = context.store.people.find_many(most_affected, "number", "name")
     namesakes = Namesakes(people)
-    return Impact(seats, {person["_id"]: namesakes.label(person) for person in people})
+    names = {person["_id"]: namesakes.label(person) for person in people}
+    notified = frozenset(holders[group["volunteer_id"]]["_id"] for group in groups if group["rows"])
+    return Impact(seats, names, also_notified=notified)
 
 
 def log_names_read(impact: Impact, by: Identity, context: Context) -> None:
