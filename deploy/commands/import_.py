@@ -16,6 +16,7 @@ from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, T
 
 from deploy.admin import import_questions
 from deploy.admin.import_questions import QuestionsOpen
+from deploy.admin.import_undo import undo_import
 from deploy.local import run_file
 from deploy.local.discovery import STATE
 from deploy.local.service_environment import ROOT
@@ -218,6 +219,28 @@ def reverse_hours(client: "Client", import_id: str, reason: str) -> None:
     click.echo("the import is reversed")
 
 
+@command.command("undo")
+@click.argument("kind")
+@click.argument("import_id", metavar="ID")
+@click.option("--dry-run", is_flag=True, help="Only show what would be undone.")
+@click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
+@click.option("--reason", default="", help="Shown to those who lose hours or honours.")
+@click.pass_obj
+def undo(
+    client: "Client", /, kind: str, import_id: str, dry_run: bool, yes: bool, reason: str
+) -> None:
+    """Undo an import. Records used or edited since stay, and are listed.
+
+    KIND is the import's name in the API, such as volunteers, hours or families.
+    """
+
+    def confirm() -> bool:
+        return not dry_run and (yes or click.confirm("Undo this import?"))
+
+    client.sign_in()
+    undo_import(client, f"imports/{quote(kind)}/{quote(import_id, safe='')}", reason, confirm)
+
+
 def _hours(minutes: int, people: int) -> str:
     return agree(f"{minutes // 60:,} h {minutes % 60} min for {people:,} volunteer[s]", people)
 
@@ -242,6 +265,8 @@ def _report(client: "Client", kind: str, job: dict[str, Any], problems: Path) ->
         f"{rows} {verb}, {job['repeated']} already present, "
         f"{job['refused']} rejected, {job['skipped']} skipped by the mapping"
     )
+    if job.get("undo_until"):
+        click.echo(f"to undo: kindhours import undo {kind} {job['id']}")
     if "summary" in job:
         _report_hours(job, client.language)
     if job["ignored"]:
@@ -332,6 +357,13 @@ class Client:
         with Console(stderr=True).status(record["status"]) as status:
             for record in self._poll(f"{path}/approval", "status", "approving", "reversing"):
                 status.update(f"volunteers credited: {record['credited_people']:,}")
+        return record
+
+    def wait_for_undo(self, path: str) -> dict[str, Any]:
+        """Show the progress of a preview or undo, and return it once it has finished."""
+        with Console(stderr=True).status("checking") as status:
+            for record in self._poll(path, "state", "checking", "undoing"):
+                status.update(f"{record['state']}: {record['done']:,} of {record['total']:,}")
         return record
 
     def _poll(self, path: str, field: str, *running: str) -> Iterator[dict[str, Any]]:

@@ -26,8 +26,10 @@ from services.activities.sign_ups.operations.eligibility import recheck_activity
 from services.activities.sign_ups.operations.rescheduling import reschedule_sign_ups
 from services.activities.store import OUTBOXES
 from services.activities.store.inventory import INVENTORY
+from services.activities.store.references import REFERENCES
 from services.activities.turnout.operations import count_turnout, move_turnout
 from services.activities.voiding.operations import apply_voiding
+from shared.imports.undo.uses import use_check_handler
 from shared.messaging.batch import Batch, Handler
 from shared.messaging.outcomes import Outcome
 from shared.privacy.erasure import ServiceData
@@ -141,5 +143,8 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "activities.keep_credit": Handler(partial(_on_credits, context), gathers=True),
         "activities.follow_batch": Handler(
             lambda batch: follow_batches(batch.events, context=context)
+        ),
+        "activities.check_uses": use_check_handler(
+            "activities", context.store.database, REFERENCES, context.clock
         ),
     }

@@ -270,6 +270,9 @@ _HANDLER_LABELS = {
     "activities.accept_correction": Bilingual(
         "按审核结果更正考勤", "Applying approved corrections"
     ),
+    "activities.check_uses": Bilingual(
+        "撤销导入前核对记录是否已使用", "Checking what the undo of an import must keep"
+    ),
     "activities.handle_data_request": Bilingual(
         "导出或删除个人信息", "Exporting or erasing personal data"
     ),

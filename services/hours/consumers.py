@@ -28,6 +28,8 @@ from services.hours.replicas.operations import (
 )
 from services.hours.store import OUTBOXES
 from services.hours.store.inventory import INVENTORY
+from services.hours.store.references import REFERENCES
+from shared.imports.undo.uses import use_check_handler
 from shared.messaging.batch import Batch, Handler
 from shared.messaging.outcomes import Outcome
 from shared.privacy.erasure import ServiceData
@@ -109,4 +111,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "hours.keep_left_off_names": replication_handler(context.store.left_off_names.keep),
         "hours.keep_training": store_handler(replicate_training),
         "hours.supersede_certificates": store_handler(supersede_certificates),
+        "hours.check_uses": use_check_handler(
+            "hours", context.store.database, REFERENCES, context.clock
+        ),
     }

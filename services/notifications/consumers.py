@@ -16,7 +16,9 @@ from services.notifications.context import Context
 from services.notifications.inbox.operations import notify_volunteers
 from services.notifications.store import OUTBOXES
 from services.notifications.store.inventory import INVENTORY
+from services.notifications.store.references import REFERENCES
 from services.notifications.webhooks.operations.queue import queue_webhooks
+from shared.imports.undo.uses import use_check_handler
 from shared.messaging.batch import Batch, Handler
 from shared.privacy.erasure import ServiceData
 from shared.privacy.handler import data_request_handler
@@ -84,4 +86,7 @@ def handlers(
         ),
         "notifications.tell_group": Handler(handle_group_events),
         "notifications.tell_volunteer": Handler(handle_volunteer_events, gathers=True),
+        "notifications.check_uses": use_check_handler(
+            "notifications", context.store.database, REFERENCES, context.clock
+        ),
     }

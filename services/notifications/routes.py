@@ -47,6 +47,9 @@ _HANDLER_LABELS = {
     "notifications.send_code": Bilingual("发送重设密码的验证码", "Sending password reset codes"),
     "notifications.tell_group": Bilingual("发送企业微信群通知", "Notifying the WeCom group"),
     "notifications.tell_volunteer": Bilingual("发送志愿者通知", "Notifying volunteers"),
+    "notifications.check_uses": Bilingual(
+        "撤销导入前核对记录是否已使用", "Checking what the undo of an import must keep"
+    ),
     "notifications.handle_data_request": Bilingual(
         "导出或删除个人信息", "Exporting or erasing personal data"
     ),

@@ -41,9 +41,11 @@ from services.registers.rights_desk.cases.upkeep import (
 )
 from services.registers.store import OUTBOXES
 from services.registers.store.inventory import INVENTORY
+from services.registers.store.references import REFERENCES
 from shared.contracts.envelope import Event
 from shared.contracts.hours import HoursCorrected
 from shared.contracts.hours_imports import EarlierHoursReversed
+from shared.imports.undo.uses import use_check_handler
 from shared.messaging.batch import Batch, Handler
 from shared.privacy.erasure import ServiceData
 from shared.privacy.handler import data_request_handler
@@ -134,6 +136,9 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
             lambda batch: update_nominations(batch.events, context=context)
         ),
         "registers.count_honour": personal(count_honour),
+        "registers.check_uses": use_check_handler(
+            "registers", context.store.database, REFERENCES, context.clock
+        ),
     }
 
 

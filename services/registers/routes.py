@@ -191,6 +191,9 @@ _HANDLER_LABELS = {
     "registers.keep_site": Bilingual("更新网站名称和标志", "Updating the site name and logo"),
     "registers.keep_team": Bilingual("更新服务队资料", "Updating teams"),
     "registers.keep_volunteer": Bilingual("更新志愿者资料", "Updating volunteers"),
+    "registers.check_uses": Bilingual(
+        "撤销导入前核对记录是否已使用", "Checking what the undo of an import must keep"
+    ),
     "registers.handle_data_request": Bilingual(
         "导出或删除个人信息", "Exporting or erasing personal data"
     ),

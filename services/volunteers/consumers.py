@@ -15,6 +15,8 @@ from services.volunteers.people.operations import log_reads
 from services.volunteers.privacy.consumers import collect_replies
 from services.volunteers.registration.operations.register import register_entered
 from services.volunteers.reorganisation.operations import merge_organisation
+from services.volunteers.store.references import REFERENCES
+from shared.imports.undo.uses import use_check_handler
 from shared.messaging.batch import Batch, Handler
 from shared.replicas.usage import usage_handler
 from shared.replicas.volunteers import replication_handler
@@ -64,4 +66,7 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         "volunteers.keep_usage": usage_handler(context.store.database),
         "volunteers.keep_powers": Handler(lambda batch: replicate_powers(batch.events, context)),
         "volunteers.keep_sending": replication_handler(context.store.channels.keep),
+        "volunteers.check_uses": use_check_handler(
+            "volunteers", context.store.database, REFERENCES, context.clock
+        ),
     }

@@ -6,6 +6,7 @@ from services.volunteers.claims.operations.pairs import publish_pairs, review_pa
 from services.volunteers.context import Context
 from services.volunteers.earlier_hours.operations.decisions import import_hours
 from services.volunteers.import_export.operations.jobs import run_imports
+from services.volunteers.import_undo.operations.people import bring_back_served
 from services.volunteers.people.operations import forget_past_states, renew_identity_keys
 from services.volunteers.privacy.operations import hash_deleted_accounts
 from services.volunteers.reorganisation.operations import follow_moves
@@ -34,6 +35,7 @@ def jobs(context: Context) -> tuple[Job, ...]:
         Job("publish_pairs", 2, lambda: publish_pairs(context=context), rest=60),
         Job("review_pairs", 600, lambda: review_pairs(context=context)),
         Job("import_volunteers", 1, lambda: run_imports(context=context)),
+        Job("bring_back_served", 60, lambda: bring_back_served(context=context)),
         Job("import_hours", 1, lambda: import_hours(context=context)),
         Job(
             "renew_identity_keys",

@@ -78,6 +78,9 @@ _HANDLER_LABELS = {
     "volunteers.log_hours_read": Bilingual("记录时长查阅日志", "Logging who viewed hours"),
     "volunteers.log_look_up": Bilingual("记录人员查找日志", "Logging who looked people up"),
     "volunteers.log_key_use": Bilingual("记录 API 密钥的使用", "Logging the use of API keys"),
+    "volunteers.check_uses": Bilingual(
+        "撤销导入前核对记录是否已使用", "Checking what the undo of an import must keep"
+    ),
     "volunteers.keep_usage": Bilingual("更新菜单中的功能", "Updating the menu"),
     "volunteers.keep_powers": Bilingual("更新各人持有的权限", "Updating who holds which powers"),
     "volunteers.confirm_live": Bilingual("恢复发送验证码", "Resuming codes after a restore"),

@@ -20,7 +20,7 @@ from shared.cases.policy import Access
 from shared.cases.principals import Principal, actor_id
 from shared.cases.refusals import ActionNotAllowed, CaseLocked, FieldMissing
 from shared.cases.retention import RetentionPage, RetentionStatus
-from shared.cases.storage import FILES, ORDERS, CaseStorage, Order
+from shared.cases.storage import FILES, ORDERS, CaseStorage, Order, without_encrypted_values
 from shared.cases.transitions import Transition
 from shared.cases.views import (
     AccessLogPage,
@@ -41,6 +41,7 @@ from shared.refusal import NotFound, Refusal
 from shared.security.auth import OutOfScope, RoleMissing
 from shared.storage import paging
 from shared.storage.mongo import Document
+from shared.storage.outbox import OutboxEntry
 
 PAGE_SIZE, _BATCH_SIZE = 50, 500
 _NOT_WORTH_EXPLAINING = (OutOfScope, RoleMissing, ActionNotAllowed, CaseLocked, NotFound)
@@ -289,6 +290,13 @@ class CaseRepository:
         by_id = {case["_id"]: case for case in cases}
         return [by_id[case_id] for case_id in ids if case_id in by_id]
 
+    def list_stored(self, ids: Sequence[str], *, by: Principal) -> dict[str, Document]:
+        """Return cases by id to SYSTEM, with their bookkeeping and without encrypted values."""
+        authoriser = self._authoriser(by)
+        authoriser.check_system()
+        documents = authoriser.storage.find([{"_id": {"$in": [*ids]}}], len(ids))
+        return {document["_id"]: without_encrypted_values(document) for document in documents}
+
     def find_related(
         self, case_id: str, field_name: str, *, by: Principal, limit: int
     ) -> list[CaseView]:
@@ -471,6 +479,16 @@ class CaseRepository:
     def destroy(self, case_id: str, *, by: Principal) -> CaseView:
         """Delete a locked case's key, ciphertexts, blind hashes and files. Clear values remain."""
         return self._write(by, lambda writer: writer.destroy(case_id))
+
+    def discard(self, case_id: str, hook: Hook, *, by: Principal) -> list[OutboxEntry]:
+        """Delete a case without files, within ``session``, to undo the import that created it.
+
+        The hook takes back what else the case has written. The caller publishes the events.
+        """
+        if self._session is None:
+            raise ValueError("a case is discarded in the transaction that publishes its events")
+        writer = CaseWriter(self.case_type, self._context, self._session, by, {})
+        return writer.discard(case_id, hook)
 
     def _storage(self) -> CaseStorage:
         return CaseStorage(self.case_type, self._context, self._session)

@@ -178,6 +178,16 @@ class CaseStorage:
         )
         return saved or document
 
+    def delete(self, case_id: str, at: datetime) -> list[outbox.OutboxEntry]:
+        """Delete a case with its history and key, and return its unpublished events."""
+        if self._type.confidential:
+            self.destroy_content(case_id, at)
+        self._history.delete_many(self._entries_of(case_id), session=self._session)
+        deleted = self._cases.find_one_and_delete(
+            {"_id": case_id}, [outbox.FIELD], session=self._session
+        )
+        return list((deleted or {}).get(outbox.FIELD, ()))
+
     def load_with_events(self, ids: Sequence[str]) -> dict[str, Document]:
         """Return documents by id, with their unpublished events."""
         rows = self._cases.find({"_id": {"$in": [*ids]}}, session=self._session)

@@ -38,6 +38,7 @@ from shared.parsing.phones import parse_phone
 from shared.refusal import Conflict, Forbidden, NotFound
 from shared.sole_decisions.waivers import decide_alone
 from shared.storage.mongo import Document
+from shared.storage.outbox import OutboxEntry
 from shared.storage.repeats import is_retry
 
 ACCESS_REQUEST_DURATION = timedelta(hours=1)
@@ -45,7 +46,7 @@ _UNIQUE_WHILE_OPEN = "standing"
 
 
 class CaseWriter:
-    """One attempt at a transaction. Each public method returns the stored document.
+    """One attempt at a transaction. The public methods return the stored document.
 
     ``CaseRepository`` documents the operations and turns their results into views.
     """
@@ -218,6 +219,11 @@ class CaseWriter:
             hook(change)
         self._complete(change, None)
         return self._save(document, change)
+
+    def discard(self, case_id: str, hook: Hook) -> list[OutboxEntry]:
+        change = self._begin(self._load_as_system(case_id).document, (), {})
+        hook(change)
+        return [*self._storage.delete(case_id, self._now), *change.events]
 
     def set_locked(self, case_id: str, *, locked: bool) -> Document:
         return self._set_locked(self._load_as_system(case_id).document, locked=locked)

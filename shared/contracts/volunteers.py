@@ -21,6 +21,11 @@ def _stated_date() -> fields.String:
     return fields.String(metadata={"description": description})
 
 
+def _undone() -> fields.Boolean:
+    description = "True if the import that added the record was undone. It then counts in no year."
+    return fields.Boolean(metadata={"description": description})
+
+
 class QualificationExpiry(Schema):
     name = text()
     until = text(metadata={"description": "Last day of validity, YYYY-MM-DD."})
@@ -203,6 +208,7 @@ class VolunteerState(Contract):
         allow_none=True, metadata={"description": "The date of a recorded death, if it is known."}
     )
     registered_on = _stated_date()
+    undone = _undone()
     revision = integer()
 
 
@@ -419,6 +425,7 @@ class OrganisationChanged(Contract):
         allow_none=True, metadata={"description": "The organisation it was merged into."}
     )
     founded_on = _stated_date()
+    undone = _undone()
     revision = integer()
 
 
@@ -473,4 +480,5 @@ class TeamChanged(Contract):
     leader_ids = fields.List(fields.String(), required=True)
     status = fields.String(required=True, validate=validate.OneOf(("active", "dissolved")))
     founded_on = _stated_date()
+    undone = _undone()
     revision = integer()

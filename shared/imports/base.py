@@ -6,6 +6,7 @@ from typing import TypeVar
 from shared.imports import jobs
 from shared.imports.importer import Importer
 from shared.imports.processing import run_next
+from shared.imports.undo.steps import run_undos
 from shared.security.auth import Grant, Identity
 from shared.security.keyring import KeyRing
 from shared.storage.mongo import Db, Document
@@ -57,3 +58,18 @@ def run_pending(
         first = next(name for name in by_name if name in pending)
         run_next(by_name[first](context), database=database, clock=clock)
     jobs.expire_previews(database, clock())
+
+
+def undo_pending(
+    factories: Sequence[Callable[[ContextT], Importer]],
+    context: ContextT,
+    database: Db,
+    clock: Clock,
+) -> None:
+    """Advance the undos of a service, all of whose importers these are."""
+
+    def open_importer(name: str) -> Importer:
+        importers = (factory(context) for factory in factories)
+        return next(importer for importer in importers if importer.name == name)
+
+    run_undos(open_importer, database, clock)

@@ -18,6 +18,7 @@ from shared.imports.review.model import OVERVIEW, QUESTIONS, Overview
 from shared.imports.review.recorder import ReviewRecorder
 from shared.imports.review.sheet import error_text, masked_text
 from shared.imports.store import remembered, reviews, same_file
+from shared.imports.store.changes import UNDO_PERIOD
 from shared.imports.validation import ImportValidation
 from shared.storage.mongo import Db, Document
 from shared.time.clock import Clock
@@ -82,6 +83,8 @@ def check_file(
     is_imported = not (job["dry_run"] or is_refused(job, outcome))
     if is_imported and validation.entries:
         outcome |= sealed
+        if importer.reversers():
+            outcome["undo_until"] = clock() + UNDO_PERIOD
     if is_imported and job.get("layout"):
         remembered.remember(database, importer, job["layout"], choices, clock())
     return validation.entries, outcome

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from shared.imports.jobs import has_nothing_new
 from shared.imports.rows import Place
+from shared.imports.undo.state import is_undoing
 from shared.pages.words import Bilingual, t
 from shared.storage.mongo import Document
 
@@ -19,6 +20,9 @@ _AWAITING = JobStatus(Bilingual("待确认", "Awaiting confirmation"), "warning"
 _NOTHING_NEW = JobStatus(Bilingual("没有新内容", "Nothing new"), "secondary")
 _CHECKED = JobStatus(Bilingual("仅作检查", "Checked only"), "secondary")
 _DISCARDED = JobStatus(Bilingual("已放弃", "Discarded"), "secondary")
+_UNDOING = JobStatus(Bilingual("正在撤销", "Undoing"), "info")
+_UNDONE = JobStatus(Bilingual("已撤销", "Undone"), "secondary")
+_PARTLY_UNDONE = JobStatus(Bilingual("部分撤销", "Partly undone"), "warning")
 _STATUSES = {
     "waiting": JobStatus(Bilingual("正在检查", "Checking"), "info"),
     "writing": JobStatus(Bilingual("正在导入", "Importing"), "info"),
@@ -81,6 +85,10 @@ def describe_status(job: Document, is_undecided: bool, done_label: Bilingual) ->
         return _STATUSES[job["state"]]
     if job.get("discarded_at"):
         return _DISCARDED
+    if is_undoing(job):
+        return _UNDOING
+    if job.get("undone_at"):
+        return _PARTLY_UNDONE if job["undo_left"] else _UNDONE
     if is_undecided:
         return _NOTHING_NEW if has_nothing_new(job) else _AWAITING
     if job["state"] == "refused":

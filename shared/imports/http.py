@@ -18,6 +18,7 @@ from shared.imports.review import schemas
 from shared.imports.review.model import count_pages
 from shared.imports.review.repairs import Review
 from shared.imports.review.statuses import REFUSED
+from shared.imports.undo import api as undo_api
 from shared.refusal import NotFound
 from shared.spreadsheets.sheets import MAX_UPLOAD_BYTES
 from shared.storage.mongo import Db, Document
@@ -138,6 +139,8 @@ class Job(Input):
     finished_at = Instant(allow_none=True)
     discarded_at = Instant(metadata={"description": "when the preview was given up"})
     kept_until = Instant(metadata={"description": "deadline for confirming a preview"})
+    undo_until = Instant(metadata={"description": "deadline for undoing the import"})
+    undone_at = Instant()
 
 
 def blueprint(
@@ -244,6 +247,7 @@ def blueprint(
         """Confirm or discard a previewed import. Repeating this has no effect."""
         return _decide(open_review(job_id), **args)
 
+    undo_api.add_routes(routes, importer, database, clock)
     return routes
 
 

@@ -3,7 +3,7 @@
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from types import MappingProxyType
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from pymongo.client_session import ClientSession
 
@@ -15,6 +15,9 @@ from shared.imports.rows import ALONE, Place, Share
 from shared.refusal import Refusal
 from shared.spreadsheets.sheets import MAX_ROWS
 from shared.storage.mongo import Document
+
+if TYPE_CHECKING:
+    from shared.imports.undo.reverser import Reverser
 
 
 class Part(NamedTuple):
@@ -143,6 +146,10 @@ class Importer(ABC):
     @abstractmethod
     def write(self, records: Sequence[Any], job: Document, session: ClientSession) -> None:
         """Store the entries' records and their events."""
+
+    def reversers(self) -> Sequence["Reverser"]:
+        """Return the undo of each kind of change that ``write`` notes in its ``ChangeLog``."""
+        return ()
 
     def seal(self, data: bytes, job_id: str) -> bytes:
         """Prepare an uploaded file for storage. An importer of personal data must encrypt it."""

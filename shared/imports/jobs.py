@@ -39,6 +39,7 @@ A job's document:
     repeats_choices    True if the choices of that import were applied
     follows            the confirmed job of another importer, whose file this preview reads too
     same_file_jobs     the jobs that created people from the identical file
+    undo, undo_until, undone_at, undo_left   see shared.imports.undo.state
 """
 
 import zlib
@@ -61,6 +62,7 @@ from shared.imports.mapping import add_choices, read_rules
 from shared.imports.organisations import KnownPlaces
 from shared.imports.questions import FileAmbiguous
 from shared.imports.reading.meanings import ColumnsMissing
+from shared.imports.store import changes as changes_store
 from shared.imports.store import remembered, reviews, same_file
 from shared.memory import release_free_memory
 from shared.refusal import Conflict, Forbidden, NotFound
@@ -81,7 +83,9 @@ INDEXES: Indexes = {
         IndexModel([("name", ASCENDING), ("state", ASCENDING), ("_id", ASCENDING)]),
         ExpiryIndex("created_at", _RETENTION_SECONDS),
         IndexModel([("kept_until", ASCENDING)], sparse=True),
+        IndexModel("undo.state", sparse=True),
     ],
+    changes_store.COLLECTION: changes_store.INDEXES,
     STAGED: [IndexModel([("job_id", ASCENDING), ("_id", ASCENDING)])],
     reviews.COLLECTION: reviews.INDEXES,
     remembered.COLLECTION: remembered.INDEXES,
@@ -155,7 +159,8 @@ def start(
     upload, on_page = Upload(file, mapping), is_from_page(facts)
     find = partial(same_file.find_imports, importer, file[1], database[COLLECTION])
     same = ("organisation_id", "by") if importer.confidential else ("organisation_id",)
-    if on_page and (earlier := next(find(name=importer.name, **{n: facts[n] for n in same}), None)):
+    standing = {"name": importer.name, "undone_at": None} | {name: facts[name] for name in same}
+    if on_page and (earlier := next(find(**standing), None)):
         facts = {**facts, "imported_at": earlier.at}
         if earlier.mapping and not mapping:
             with suppress(BadMapping):  # they were made for an earlier release's columns

@@ -17,6 +17,7 @@ from shared.imports.review.form import Changes, read_changes
 from shared.imports.review.position import Position, read_position
 from shared.imports.review.repairs import Review
 from shared.imports.review.view import ReviewView
+from shared.imports.undo import pages as undo_pages
 from shared.pages.forms import Form
 from shared.pages.rendering import done, show
 from shared.pages.routes import Pages
@@ -197,6 +198,7 @@ def pages(config: ImportPageConfig, rule: str = "") -> Pages:
             data, f"{config.importer.name}-problems", kind, f"{config.title.zh}-问题清单"
         )
 
+    undo_pages.add_pages(routes, config)
     return routes
 
 
@@ -268,6 +270,7 @@ def _show_job(config: ImportPageConfig, job: Document, form: Form) -> Response:
         badge=config.status(job),
         imported=display.count_imported(job),
         next_step=_find_next_step(config, job),
+        undo_offer=undo_pages.offer_undo(job, config.clock()),
         mistakes=[] if overview else sheets.group_problems(job["problems"]),
         job=job,
         href=config.href,

@@ -33,6 +33,7 @@ DUTY_ROTA = "值班表 · duty rota"
 DUTY_CHANGED = "值班安排有调整 · the duty's schedule has changed"
 DUTY_CLOSED = "暂停值班 · the duty is closed"
 DUTY_HOLIDAY = "节假日不值班 · there is no duty on holidays"
+IMPORT_UNDONE = "导入已撤销 · the import was undone"
 REMARK = "备注 · Remark"
 
 _SEPARATOR = re.compile(" [/·] ")
@@ -61,6 +62,7 @@ _BILINGUAL = (
     DUTY_CHANGED,
     DUTY_CLOSED,
     DUTY_HOLIDAY,
+    IMPORT_UNDONE,
     REMARK,
 )
 TRANSLATIONS = {

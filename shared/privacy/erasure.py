@@ -14,6 +14,7 @@ from shared.contracts.catalogue import handlers_of
 from shared.contracts.envelope import compress_batch, decode_body, parse_body, serialise_batch
 from shared.health.bus_store import ASIDE
 from shared.imports import jobs
+from shared.imports.store import changes
 from shared.messaging import dead_letters
 from shared.messaging.connection import connection_to
 from shared.privacy.redaction import Redactor, without_keys
@@ -135,6 +136,13 @@ def _erase_temporary_data(database: Db, redactor: Redactor, names: NameRedactor)
     # An uploaded file cannot be edited, so unconfirmed previews expire now.
     jobs.expire_previews(database, datetime.max.replace(tzinfo=UTC))
     jobs.forget_choices(database)
+    changes.forget_records(database, redactor.record_ids)
+
+    def is_quoted(text: str) -> bool:
+        return redactor.has_contact(text) or names.is_mentioned(text)
+
+    for key in _scan(database, changes.COLLECTION, is_quoted):
+        changes.erase_values(database, key)
 
 
 def _redact_history(database: Db, redactor: Redactor) -> None:

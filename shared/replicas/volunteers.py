@@ -22,6 +22,7 @@ from shared.contracts.volunteer_fields import MERGE_FIELDS
 from shared.messaging.batch import Batch, Handler
 from shared.refusal import NotFound
 from shared.replicas.organisation_history import former_parent, former_path
+from shared.replicas.removals import follow_removals
 from shared.storage.mongo import Db, Document
 from shared.storage.read_cache import cacheable
 from shared.storage.subtrees import children_or, in_subtrees
@@ -130,6 +131,15 @@ class Replica(TypedReplica[Document]):
     """A replicated collection whose fields are chosen at run time."""
 
 
+class RemovableReplica(Replica):
+    """A replica of organisations or teams, which the undo of an import deletes."""
+
+    def keep(self, states: Iterable[State]) -> None:
+        listed = list(states)
+        super().keep(listed)
+        follow_removals(self.rows.database, self.rows.name, self._key, listed)
+
+
 class Replicas:
     """The replicas of people, organisations and teams, held in ``kept`` by collection name."""
 
@@ -143,9 +153,11 @@ class Replicas:
         people: Sequence[str] = (),
         organisations: Sequence[str] = ORGANISATION_FIELDS,
     ) -> None:
-        self.kept = {
-            "organisations": Replica(database, "organisations", "organisation_id", organisations),
-            "teams": Replica(database, "teams", "team_id", TEAM_FIELDS),
+        self.kept: dict[str, Replica] = {
+            "organisations": RemovableReplica(
+                database, "organisations", "organisation_id", organisations
+            ),
+            "teams": RemovableReplica(database, "teams", "team_id", TEAM_FIELDS),
         }
         if people:
             self.kept["people"] = Replica(

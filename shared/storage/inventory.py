@@ -126,7 +126,7 @@ def located(on_move: OnMove, *collections: str) -> tuple[Located, ...]:
 # rest hold at most ids, or files that are encrypted and expire within minutes.
 INFRASTRUCTURE = (
     *("outbox_history", "idempotency", "letters_aside", "imports", "imports_staged"),
-    *("imports_reviews", "imports_layouts"),
+    *("imports_reviews", "imports_layouts", "imports_changes", "imports_outbox", "removals"),
     *("archives", "archive_parts", "archive_files.chunks", "archive_files.files"),
     *("archive_files.pending", "archive_numbers"),
     *("bus_seen", "bus_wishes", "downloads", "endings", "format", "leases", "worker_beats"),

@@ -18,8 +18,10 @@ from shared.time.clock import system_clock
 RESPONSES = "idempotency"
 HEARTBEATS = "worker_beats"
 DATA_REPLIES = "data_replies"  # the outbox of shared/privacy/handler.py
+IMPORTS_OUTBOX = "imports_outbox"  # see shared/imports/undo/uses.py
 BUS_STATUS = "bus_seen"
 RESPONSE_TTL_SECONDS = 24 * 3600
+_IMPORTS_OUTBOX_SECONDS = 30 * 24 * 3600
 _STALE = timedelta(seconds=15)
 # Between one and two heartbeats, so that the second check after a leader's last beat replaces it.
 _LEADER_STALE = timedelta(seconds=12)
@@ -31,6 +33,7 @@ INDEXES: Indexes = {
     downloads.COLLECTION: downloads.INDEXES,
     revocations.COLLECTION: revocations.INDEXES,
     DATA_REPLIES: [outbox_index()],
+    IMPORTS_OUTBOX: [outbox_index(), ExpiryIndex("at", _IMPORTS_OUTBOX_SECONDS)],
     RESPONSES: [ExpiryIndex("at", RESPONSE_TTL_SECONDS)],
 }
 

@@ -382,6 +382,30 @@ EXAMPLES: dict[str, dict[str, Any]] = {
     "hours.hours_data_processed": {"request_id": "r1", "retained": 0},
     "notifications.notifications_data_processed": {"request_id": "r1", "retained": 0},
     "registers.registers_data_processed": {"request_id": "r1", "retained": 0},
+    **{
+        f"{service}.{service}_use_queried": {
+            "import_id": "i1",
+            "check_id": "c1",
+            "part": 0,
+            "kind": kind,
+            "record_ids": ["r1"],
+            "revisions": [0],
+        }
+        for service, kind in (
+            ("volunteers", "person"),
+            ("activities", "activity"),
+            ("registers", "venue"),
+        )
+    },
+    **{
+        f"{service}.{service}_use_reported": {
+            "import_id": "i1",
+            "check_id": "c1",
+            "part": 0,
+            "uses": [{"record_id": "r1", "reason": "sign_up"}],
+        }
+        for service in ("activities", "hours", "notifications", "registers")
+    },
     "registers.case_changed": _CASE,
     "registers.tasks_due": {"volunteer_id": "v1", "titles": ["讲座"], "last_day": "2026-11-30"},
     "registers.projects_due": {"volunteer_id": "v1", "titles": ["项目"], "last_day": "2026-11-30"},

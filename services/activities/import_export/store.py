@@ -30,9 +30,15 @@ def iter_activities(database: Db, path: str) -> Iterator[Activity]:
 def index_imported(database: Db) -> dict[str, list[str]]:
     """Return the ids of all imported activities by the key in their list."""
     ids = defaultdict(list)
-    for row in database[activities.COLLECTION].find({"imported": {"$ne": None}}, ["imported.key"]):
+    query = {"imported": {"$ne": None}, "import_undone": {"$ne": True}}
+    for row in database[activities.COLLECTION].find(query, ["imported.key"]):
         ids[row["imported"].get("key", row["_id"])].append(row["_id"])
     return ids
+
+
+def list_undone_ids(database: Db) -> set[str]:
+    """Return the ids that the voided activities of undone imports still hold."""
+    return set(database[activities.COLLECTION].distinct("_id", {"import_undone": True}))
 
 
 def count_attendees(database: Db, activity_ids: list[str]) -> Attendees:

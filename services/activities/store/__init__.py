@@ -58,7 +58,7 @@ from shared.replicas.office_calendar import Calendar
 from shared.sole_decisions.staff import Staff
 from shared.storage.batching import Batcher
 from shared.storage.format import migrate
-from shared.storage.kernel import DATA_REPLIES
+from shared.storage.kernel import DATA_REPLIES, IMPORTS_OUTBOX
 from shared.storage.mongo import RETRY_TIMEOUT_SECONDS, Busy, Db, transaction
 from shared.storage.saved_views import SavedViews
 from shared.time.clock import Clock, system_clock
@@ -78,6 +78,7 @@ OUTBOXES = (
     left_off_names.COLLECTION,
     BATCHES,
     DATA_REPLIES,
+    IMPORTS_OUTBOX,
 )
 
 

@@ -89,7 +89,10 @@ def restore(activity: Activity, reason: str, by: str, now: datetime) -> Activity
     if not (previous := activity.get("voided")):
         raise NotVoided
     log = _append_log(activity, "restored", reason, by, now)
-    return {**previous, "voided": None, "void_log": log}
+    changes: ActivityChanges = {**previous, "voided": None, "void_log": log}
+    if activity.get("import_undone"):
+        changes |= {"import_undone": False, "is_folded": False}
+    return changes
 
 
 def _append_log(

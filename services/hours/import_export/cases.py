@@ -22,11 +22,12 @@ from services.hours.import_export.operations.columns import (
 )
 from services.hours.profile_merges.operations import move_leftovers
 from services.hours.recognition.cases.records import HONOURS, LEVELS, TRAININGS
+from services.hours.recognition.cases.undoing import AddedHonours, AddedTrainings
 from services.hours.recognition.domain import AboutOneself, validate_record_date
 from shared.cases import CaseRepository
 from shared.conditions import birth_conditions, lifetime_conditions, require
 from shared.ids import id_from
-from shared.imports.base import BaseImporter, run_pending, uploader_of
+from shared.imports.base import BaseImporter, run_pending, undo_pending, uploader_of
 from shared.imports.columns import CellMissing
 from shared.imports.importer import Entry, ParsedRow
 from shared.imports.jobs import pending_names, record_outdated
@@ -35,6 +36,9 @@ from shared.imports.own_rows import check_own_row, waive_own_row
 from shared.imports.people import PeopleOfImport
 from shared.imports.periods import parse_last_period
 from shared.imports.questions import Question, answer
+from shared.imports.store.changes import ChangeLog
+from shared.imports.undo.cases import NEW_CASE
+from shared.imports.undo.reverser import Reverser
 from shared.imports.years import forget_unneeded_years, get_year, read_with_year
 from shared.people.directory import Directory
 from shared.refusal import Invalid
@@ -108,6 +112,8 @@ class _RecordImporter(BaseImporter):
         cases = CaseRepository(
             HONOURS if self.name == "honours" else TRAININGS, self._context, session
         )
+        log = ChangeLog(job, self._context.store.database, session)
+        [reverser] = self.reversers()
         for record in records:
             values = {
                 name: value
@@ -118,6 +124,8 @@ class _RecordImporter(BaseImporter):
             by = replace(uploader_of(job), alone_reason=record.get(ALONE_REASON))
             if not by.alone_reason or self._is_still_alone(record, case_id, job, session):
                 cases.create(values, by=by, case_id=case_id, check_people=False)
+                log.add(reverser.kind, case_id, NEW_CASE)
+        log.save()
 
     def _is_still_alone(
         self, record: Document, case_id: str, job: Document, session: ClientSession
@@ -236,6 +244,9 @@ class HonourImporter(_RecordImporter):
     name = "honours"
     columns = HONOUR_COLUMNS
 
+    def reversers(self) -> Sequence[Reverser]:
+        return [AddedHonours(self._context)]
+
 
 class TrainingImporter(_RecordImporter):
     """The importer of training records, which confer no qualification."""
@@ -243,11 +254,15 @@ class TrainingImporter(_RecordImporter):
     name = "trainings"
     columns = TRAINING_COLUMNS
 
+    def reversers(self) -> Sequence[Reverser]:
+        return [AddedTrainings(self._context)]
+
 
 def import_records(*, context: Context) -> None:
-    """Run all pending imports of honours and training records."""
+    """Run all pending imports of honours and training records, and their undos."""
     database, importers = context.store.database, [HonourImporter, TrainingImporter]
     has_jobs = bool(pending_names(database, [importer.name for importer in importers]))
     run_pending(importers, context, database, context.clock)
     if has_jobs:
         move_leftovers(context=context)  # the rows that name a merged duplicate
+    undo_pending(importers, context, database, context.clock)

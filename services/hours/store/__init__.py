@@ -57,7 +57,7 @@ from shared.replicas.office_calendar import PUBLISHED
 from shared.settings import Keys as MasterKeys
 from shared.sole_decisions.staff import Staff
 from shared.storage.format import migrate
-from shared.storage.kernel import DATA_REPLIES
+from shared.storage.kernel import DATA_REPLIES, IMPORTS_OUTBOX
 from shared.storage.mongo import Db, transaction
 from shared.storage.outbox import OutboxEntry
 
@@ -87,6 +87,7 @@ OUTBOXES = (
     health_store.COLLECTION,
     api_keys.COLLECTION,
     DATA_REPLIES,
+    IMPORTS_OUTBOX,
 )
 
 

@@ -20,11 +20,11 @@ from services.notifications.webhooks.store import Endpoints, WebhookDeliveries
 from shared.replicas.merges import Merges
 from shared.replicas.volunteers import Replicas
 from shared.storage.format import migrate
-from shared.storage.kernel import DATA_REPLIES
+from shared.storage.kernel import DATA_REPLIES, IMPORTS_OUTBOX
 from shared.storage.mongo import Db
 from shared.time.clock import TOLERANCE
 
-OUTBOXES = (alerts.COLLECTION, configuration.COLLECTION, DATA_REPLIES)
+OUTBOXES = (alerts.COLLECTION, configuration.COLLECTION, DATA_REPLIES, IMPORTS_OUTBOX)
 
 
 class Store:

@@ -28,6 +28,7 @@ from services.registers.store import Store
 from shared.contracts.envelope import Event
 from shared.ids import id_from
 from shared.messaging.outcomes import Hold
+from shared.replicas.removals import list_removed
 
 Rewrite = Callable[[Line | None, Event], Line]
 _LOCK = Lock()
@@ -172,10 +173,19 @@ def count_honour(events: Sequence[Event], *, context: Context) -> None:
 
 
 def count_unit(events: Sequence[Event], what: str, *, context: Context) -> None:
-    """Apply change events; ``what`` is "organisation" or "team"."""
+    """Apply replicated change events; ``what`` is "organisation" or "team"."""
+    store = context.store
     keyed_events = [(event["data"][f"{what}_id"], event) for event in events]
+    removed = list_removed(store.database, f"{what}s", (key for key, _ in keyed_events))
+
+    def delete_rows(session: ClientSession) -> None:
+        store.lines.put(store.lines.get_many(removed, session), dict.fromkeys(removed), session)
+
+    if removed:
+        with _LOCK:
+            store.transaction(delete_rows)
     apply_events(
-        keyed_events,
+        [(key, event) for key, event in keyed_events if key not in removed],
         lambda line, event: apply_unit_change(line, event, what, context.zone),
         context=context,
     )

@@ -41,7 +41,7 @@ from shared.settings import Keys
 from shared.sole_decisions.staff import Staff
 from shared.storage.data_keys import DataKeys
 from shared.storage.format import migrate
-from shared.storage.kernel import DATA_REPLIES
+from shared.storage.kernel import DATA_REPLIES, IMPORTS_OUTBOX
 from shared.storage.mongo import Db, transaction
 
 Result = TypeVar("Result")
@@ -57,6 +57,7 @@ OUTBOXES = (
     powers.COLLECTION,
     usage.COLLECTION,
     DATA_REPLIES,
+    IMPORTS_OUTBOX,
 )
 
 

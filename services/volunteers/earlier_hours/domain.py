@@ -142,6 +142,11 @@ class HoursImport(TypedDict):
     carried_minutes: NotRequired[int]  # added to wallets as a time bank's balances
 
 
+def can_reverse(record: HoursImport) -> bool:
+    status = record["status"]
+    return status == "approving" or (status != "reversing" and record["credited_people"] > 0)
+
+
 class OwnImport(Forbidden):
     zh = "不能审核自己提交的导入，请另一位妇联干部审核。"
     en = "You cannot approve an import that you submitted. Ask another coordinator."

@@ -11,7 +11,7 @@ from services.volunteers.earlier_hours.api import (
     HoursImportTerms,
     HoursSource,
 )
-from services.volunteers.earlier_hours.domain import HoursImport
+from services.volunteers.earlier_hours.domain import HoursImport, can_reverse
 from services.volunteers.earlier_hours.operations import decisions
 from services.volunteers.earlier_hours.operations.columns import MAX_SOURCE_LENGTH
 from services.volunteers.earlier_hours.views import (
@@ -26,6 +26,7 @@ from shared.impacts.pages import Confirmable, Summary, describe_impact, serve_co
 from shared.imports.http import file_response
 from shared.imports.jobs import list_edits
 from shared.imports.pages import Begin
+from shared.imports.undo.state import can_undo
 from shared.pages import Bilingual, Form, Pages, done, fragment, show, t
 from shared.pages.rendering import empty_fragment
 from shared.pages.words import minutes
@@ -116,7 +117,9 @@ def pages(context: Context) -> Pages:
             names=context.store.people.names(staff),
             offer=decisions.offer_approval(record, by, context),
             unmet_conditions=decisions.import_conditions(record, context),
-            can_reverse=decisions.can_reverse(record),
+            can_reverse=can_reverse(record),
+            undo_url=can_undo(context.store.database, import_id, context.clock())
+            and f"{UPLOAD_URL}/{import_id}/undo",
             rows=rows[:_PAGE_SIZE],
             edits=list_edits(context.store.database, import_id),
             left_out=[] if running else read_left_out(record, by, context=context),
@@ -156,7 +159,7 @@ def _confirm_reversal(record: HoursImport, context: Context) -> Response:
         "and certificates that list them become invalid. You can then upload the correct file.",
     )
     action = Confirmable(
-        title=t("冲销整次导入", "Reverse import"),
+        title=t("撤销导入", "Undo import"),
         back=(href, record["source"]),
         explanation=explanation,
         run=run,

@@ -18,6 +18,7 @@ from services.volunteers.claims.store import Claims
 from services.volunteers.directory import store as directory_store
 from services.volunteers.earlier_hours import store as earlier_hours_store
 from services.volunteers.import_export.store import ImportLookups
+from services.volunteers.import_undo.store import UndoLookups
 from services.volunteers.organisations.store import tree
 from services.volunteers.organisations.store.tree import Organisations
 from services.volunteers.people.store import people
@@ -42,6 +43,7 @@ from shared.replicas.merges import Merges
 from shared.security.keyring import KeyRing
 from shared.storage.data_keys import DataKeys
 from shared.storage.format import migrate
+from shared.storage.kernel import IMPORTS_OUTBOX
 from shared.storage.mongo import Db, transaction
 from shared.storage.saved_views import SavedViews
 
@@ -56,6 +58,7 @@ OUTBOXES = (
     site.COLLECTION,
     api_keys_store.COLLECTION,
     generation_checks.COLLECTION,
+    IMPORTS_OUTBOX,
 )
 
 
@@ -75,6 +78,7 @@ class Store:
         self.merges = Merges(database, INVENTORY)
         self.earlier_hours = earlier_hours_store.EarlierHours(database)
         self.import_lookups = ImportLookups(database)
+        self.undo_lookups = UndoLookups(database)
         self.organisations = Organisations(database)
         self.service_records = ServiceRecords(database)
         self.office_messages = directory_store.OfficeMessages(database)

@@ -24,13 +24,18 @@ from tests.integration.imports.conftest import ACTIVITY_SETTINGS, VOLUNTEER_SETT
 from tests.moving import IMPORTS
 from tests.shared_apps import clear_database
 
+_CASE_KEYS = {1: b"c" * 32}
 SETTINGS = {
     "volunteers": VOLUNTEER_SETTINGS,
     "hours": HOURS,
     "activities": ACTIVITY_SETTINGS,
-    "registers": RegistersSettings(),
+    "registers": RegistersSettings(case_keys=_CASE_KEYS),
 }
-STORE_ARGUMENTS = {"volunteers": [VOLUNTEER_SETTINGS], "hours": [HOURS.master_keys]}
+STORE_ARGUMENTS = {
+    "volunteers": [VOLUNTEER_SETTINGS],
+    "hours": [HOURS.master_keys],
+    "registers": [_CASE_KEYS],
+}
 JOBS = [
     ("volunteers", run_imports),
     ("volunteers", import_hours),

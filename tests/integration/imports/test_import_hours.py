@@ -603,11 +603,12 @@ def test_hours_are_uploaded_approved_and_reversed_in_the_browser(services):
     assert "&lt;b&gt;台账" in preview.text
     next(form for form in preview.forms.values() if form.action.endswith("/decide")).submit()
     imports.work()
+    imports.store.database["imports"].update_many({}, {"$unset": {"undo_until": ""}})  # as in 0.5
     assert "通过并计入" not in uploader.get(url).click("查看审核情况").text
     for field, expected in (("decision", [7_950, 180]), ("reason", [0, 0])):
         page = approver.get("/office/people/import-hours/records").click("时长.csv")
         if field == "reason":
-            question = page.click("冲销整次导入")
+            question = page.click("撤销导入")
             impact = " ".join(question.html.select_one("#impact").text.split())
             assert (
                 "135小时30分。 涉及2人：沈桂香（132小时30分）、李梅（3小时） 将通知2人。" in impact

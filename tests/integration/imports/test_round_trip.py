@@ -53,7 +53,7 @@ NOT_CARRIED = {
     # Statements about a person, which the new office makes itself, and unchecked pairs
     " adult stated_age entry_confirmed claimant_ids"
     # A death or deletion
-    " closed erased_at died_on before_death"
+    " closed erased_at undone died_on before_death"
     # Course qualifications, which become attested, and copies of the hours
     " earned service service_days period_minutes summary_writes"
     # The encrypted ID document, which is compared in clear
@@ -64,7 +64,7 @@ NOT_CARRIED = {
     "places": "",
     "activities": "shift_id role_id question_id option_ids search"
     # Publication, cancellation, voiding and edits
-    " published_at ended_at reopened_at reason cancelled cancelled_at by_closure voided void_log"
+    " published_at ended_at reopened_at reason cancelled cancelled_at by_closure voided void_log import_undone"
     " before summary_revision results_revision in_charge_gone handed_over_from"
     # The end of a person's charge with her role, and the office's choice to keep her
     " charge_ended in_charge_since"

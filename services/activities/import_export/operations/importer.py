@@ -23,7 +23,13 @@ from services.activities.import_export.domain.rows import (
 from services.activities.import_export.operations.columns import COLUMNS, parse_date_cell
 from services.activities.import_export.operations.results import read_results
 from services.activities.import_export.operations.settings import SettingCells
-from services.activities.import_export.store import index_imported
+from services.activities.import_export.operations.undoing import (
+    ARCHIVED,
+    DRAFT,
+    ArchivedActivities,
+    Drafts,
+)
+from services.activities.import_export.store import index_imported, list_undone_ids
 from services.activities.programme.domain import validation
 from services.activities.programme.domain.held_dates import get_held_dates
 from services.activities.programme.domain.records import Activity, required
@@ -31,12 +37,14 @@ from services.activities.programme.store.search import title_search_keys
 from services.activities.publishing.operations.drafts import as_point
 from shared.contracts.activity_fields import with_defaults
 from shared.ids import id_from, new_id
-from shared.imports.base import run_pending
+from shared.imports.base import run_pending, undo_pending
 from shared.imports.columns import OWN_SOURCE
 from shared.imports.importer import Entry, Importer, ParsedRow
 from shared.imports.layout import Layout
 from shared.imports.organisations import KnownPlaces, OrganisationNames
 from shared.imports.questions import ask_to_choose
+from shared.imports.store.changes import ChangeLog
+from shared.imports.undo.reverser import Reverser
 from shared.imports.years import forget_unneeded_years, get_year, read_with_year
 from shared.parsing.coordinates import to_wgs84
 from shared.refusal import Invalid
@@ -56,8 +64,9 @@ _ASK_ABOUT_PAST = ask_to_choose(
 
 
 def import_activities(*, context: Context) -> None:
-    """Run all pending activity import jobs."""
+    """Run all pending activity import jobs, and their undos."""
     run_pending([ImportActivities], context, context.store.database, context.clock)
+    undo_pending([ImportActivities], context, context.store.database, context.clock)
 
 
 class _Scope:
@@ -68,6 +77,7 @@ class _Scope:
         self.names = OrganisationNames(store.copies.within([path]), job["organisation_id"])
         self.settings = SettingCells(store, self.names, path, context.today)
         self.imported_ids = index_imported(store.database)
+        self.undone_ids = list_undone_ids(store.database)
         self.repeated_ids: set[str] = set()
 
 
@@ -141,6 +151,8 @@ class ImportActivities(Importer):
             "imported": {"source": source, "id": external_id, "job_id": job["_id"], "key": key},
             "revision": 1,
         }
+        while activity["_id"] in scope.undone_ids:
+            activity["_id"] = id_from(activity["_id"])
         earlier_ids = scope.imported_ids.get(key, [])
         if is_exported and external_id:  # an export adds nothing to its own installation
             earlier_ids = [*earlier_ids, external_id.partition("/")[0]]
@@ -165,6 +177,13 @@ class ImportActivities(Importer):
         """Insert the activities, with an ActivityClosed event for each archived one."""
         activities = cast(Sequence[Activity], records)
         self._store.activities.insert_imported(activities, self._clock(), session)
+        log = ChangeLog(job, self._store.database, session)
+        for activity in activities:
+            log.add(DRAFT if activity["status"] == "draft" else ARCHIVED, activity["_id"], {})
+        log.save()
+
+    def reversers(self) -> Sequence[Reverser]:
+        return [Drafts(self._context), ArchivedActivities(self._context)]
 
     def _complete(self, row: ParsedRow) -> Values:
         """Return a row's values with the year of its dates and the answer about past activities."""

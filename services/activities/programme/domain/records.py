@@ -194,6 +194,7 @@ class ActivityBase(TypedDict, total=False):
     before_series_edit: "ActivityChanges"  # previous values, for a retry of that command
     drafted_under: str  # id of the command that created it as one of several
     imported: dict[str, str | None]  # {source, id, job_id, key}; see import_export/domain
+    import_undone: bool  # voided and folded by the undo of its import
     head_counts: list[HeadCount]
     held_in: list[str]  # first and last month or year of an archived activity without days
     day_part: str  # of an archived activity without times; see held_dates.py

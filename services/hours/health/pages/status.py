@@ -37,6 +37,9 @@ _HANDLER_LABELS = {
     "hours.supersede_certificates": Bilingual(
         "更正后作废旧证明", "Superseding outdated certificates"
     ),
+    "hours.check_uses": Bilingual(
+        "撤销导入前核对记录是否已使用", "Checking what the undo of an import must keep"
+    ),
     "hours.handle_data_request": Bilingual(
         "导出或删除个人信息", "Exporting or erasing personal data"
     ),

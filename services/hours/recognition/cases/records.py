@@ -160,18 +160,18 @@ def _award(change: CaseChange) -> None:
         "organisation_path": person["organisation_path"],
         "unit": values["unit"] or organisation.get("name", ""),
     }
-    change.publish(HonourAwarded, **_honour_event_data(change.record))
+    change.publish(HonourAwarded, **honour_event_data(change.record))
 
 
 def _publish_honour_revoked(change: CaseChange) -> None:
     change.publish(
         HonourRevoked,
-        **_honour_event_data(change.record),
+        **honour_event_data(change.record),
         reason=change.record["revoked"]["reason"],
     )
 
 
-def _honour_event_data(row: Record) -> dict[str, Any]:
+def honour_event_data(row: Record) -> dict[str, Any]:
     names = ("volunteer_id", "title", "unit", "date", "organisation_id", "organisation_path")
     data = {"honour_id": row["_id"], **{name: row[name] for name in names}}
     return {**data, "level": row.get("level"), **origin_field(row)}

@@ -98,10 +98,15 @@ class Memberships:
 
 
 def count_heads(registrations: Iterable[Document]) -> Heads:
-    """Return what these volunteers add to the head counts. A merged duplicate adds nothing."""
+    """Return what these volunteers add to the head counts. A merged duplicate adds nothing.
+
+    Someone whose import was undone adds nothing to earlier years either.
+    """
     heads = Heads()
     for row in registrations:
         first, history = row.get("year", 0), sorted(row.get("years", {}).items())
+        if history and history[-1][1].get("undone"):
+            continue
         home: str | None = None
         for year, state in {max(int(key), first): state for key, state in history}.items():
             if home:
@@ -121,6 +126,7 @@ def _state(person: Mapping[str, Any]) -> Document:
         "organisation_id": person["organisation_id"],
         "left": person["status"] == "left",
         **({"merged": True} if person.get("merged_into") else {}),
+        **({"undone": True} if person.get("undone") else {}),
     }
 
 

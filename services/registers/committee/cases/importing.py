@@ -19,6 +19,8 @@ from services.registers.committee.cases.handover import blank_member
 from services.registers.committee.cases.post_columns import HOLDER_COLUMNS, read_post_columns
 from services.registers.committee.cases.records import MEMBERS, NOT_VOID, TERMS
 from services.registers.committee.cases.rosters import list_members
+from services.registers.committee.cases.undoing import AddedMembers, EditedMembers, note_member
+from services.registers.committee.store import contact_ids as list_contact_ids
 from services.registers.committee.store import link_contacts
 from services.registers.context import Context
 from shared.cases import SYSTEM, CaseRepository, CaseView, Record
@@ -49,6 +51,9 @@ from shared.imports.periods import parse_last_period, parse_span
 from shared.imports.place_names import level_of, name_key, place_of
 from shared.imports.questions import Question, ask_to_choose, unknown_value
 from shared.imports.reading.other_people import quote_column
+from shared.imports.store.changes import ChangeLog
+from shared.imports.undo.cases import read_history_length
+from shared.imports.undo.reverser import Reverser
 from shared.parsing.cells import split_list
 from shared.parsing.phones import parse_phone
 from shared.people.details import HAN
@@ -296,9 +301,15 @@ class CommitteeImporter(RegisterImporter):
         )
         return zh, en
 
+    def reversers(self) -> Sequence[Reverser]:
+        return [EditedMembers(self._context), AddedMembers(self._context)]
+
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
         members, by = CaseRepository(MEMBERS, self._context, session), uploader_of(job)
+        database = self._context.store.database
+        log = ChangeLog(job, database, session)
         for record in records:
+            earlier_length = None
             member = {name: value for name, value in record.items() if name != "same_as"}
             contact_ids = member.pop("contact_ids", ())
             where = {"term_id": member["term_id"], "status": "open"}
@@ -306,14 +317,18 @@ class CommitteeImporter(RegisterImporter):
             similar += [{"volunteer_id": member["volunteer_id"]}] if member["volunteer_id"] else []
             for stored in members.iterate(where | {"$or": similar}, by=SYSTEM):
                 if stored["_id"] == record.get("same_as") or _is_same(stored, member):
+                    earlier_length = read_history_length(members, stored["_id"])
                     saved = members.edit(stored["_id"], _added_seat(stored, member), by=by)
                     break
             else:
                 key = id_from(job["_id"], member["import_key"])
                 saved = members.create(member, by=by, case_id=key, check_people=False)
-            if contact_ids:
-                database, now = self._context.store.database, self._context.clock()
-                link_contacts(database, saved["holder_id"], contact_ids, now, session)
+            new_ids = set(contact_ids)
+            if new_ids:
+                new_ids -= set(list_contact_ids(database, saved["holder_id"], session))
+                link_contacts(database, saved["holder_id"], new_ids, self._context.clock(), session)
+            note_member(log, members, saved["_id"], earlier_length, new_ids)
+        log.save()
 
     def _find_office(self, row: ParsedRow, job: Document) -> Document:
         """Return the row's organisation. Ask if the title names another than the selected one."""

@@ -24,6 +24,7 @@ from services.registers.custom_registers.cases.row_type import (
     linked_people,
 )
 from services.registers.custom_registers.cases.rows import RegisterRows
+from services.registers.custom_registers.cases.undoing import AddedRows, UpdatedRows, noting_update
 from services.registers.custom_registers.domain import errors
 from services.registers.custom_registers.domain.definitions import (
     MAX_ROWS,
@@ -48,6 +49,9 @@ from shared.imports.processing import run_next
 from shared.imports.questions import Option, Question, ask_to_choose, unknown_value
 from shared.imports.rows import Place
 from shared.imports.validation import SameAgain
+from shared.imports.store.changes import ChangeLog
+from shared.imports.undo.cases import NEW_CASE
+from shared.imports.undo.reverser import Reverser
 from shared.people.matching import PersonNotFound, PersonUnclear
 from shared.refusal import Refusal
 from shared.security.auth import Identity
@@ -164,15 +168,21 @@ class RowImporter(RegisterImporter):
         text = " · ".join([*texts[:8], entry.record["owner"]])
         return (f"更新：{text}", f"Update: {text}") if "updates" in entry.record else (text, text)
 
+    def reversers(self) -> Sequence[Reverser]:
+        return [UpdatedRows(self.register, self._context), AddedRows(self.register, self._context)]
+
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
         register, added = self._store.get(self.register["_id"], session), list[Document]()
         homes = self._copies.organisations({item["row"]["organisation_id"] for item in records})
         common = {"register_id": register["_id"], "by": job["by"], HISTORY_LENGTH: 0}
         common["at"] = self._context.clock()
+        log = ChangeLog(job, self._context.store.database, session)
+        rows = RegisterRows(self.register, self._context, session)
         for record in records:
             row, is_written = record["row"], record["revision"] == register["revision"]
             if is_written and "updates" in record:
-                is_written = self._update(record, job, session)
+                with noting_update(log, rows, record["updates"]):
+                    is_written = self._update(record, job, session)
             elif is_written := is_written and register["row_count"] + len(added) < MAX_ROWS:
                 path = homes[row["organisation_id"]]["path"]
                 added.append({**row, **common, "organisation_path": path})
@@ -181,6 +191,9 @@ class RowImporter(RegisterImporter):
                 jobs.record_outdated(database, job["_id"], f"#{record['line']}", session)
         if added:
             self._store.insert_rows(register, added, session)
+        for row in added:
+            log.add(AddedRows.kind, row["_id"], NEW_CASE)
+        log.save()
 
     def _update(self, record: Document, job: Document, session: ClientSession) -> bool:
         rows = RegisterRows(self.register, self._context, session)

@@ -17,6 +17,7 @@ from pymongo.client_session import ClientSession
 from services.registers.custom_registers.domain.definitions import MAX_ROWS, ROW_COUNT, Register
 from services.registers.custom_registers.domain.errors import RegisterFull
 from services.registers.custom_registers.domain.rows import Row, sum_changes
+from shared.cases.indexes import HISTORY, HISTORY_LENGTH
 from shared.cases.refusals import NoSuchCase
 from shared.refusal import Changed
 from shared.storage.aggregation import aggregate_in_memory
@@ -25,6 +26,7 @@ from shared.storage.expiry import ExpiryIndex
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
 from shared.storage.rows import NEWEST_FIRST, indexes_by
+from shared.storage.subtrees import in_subtrees
 
 REGISTERS, ROWS, SUMS, READS = "custom_registers", "custom_rows", "custom_sums", "custom_reads"
 INDEXES: Indexes = {
@@ -89,6 +91,20 @@ class CustomRegisters:
     ) -> None:
         self.count_change(register, (), rows, session)
         self._rows.insert_many(rows, session=session)
+
+    def delete_rows(self, register: Register, ids: Sequence[str], session: ClientSession) -> None:
+        """Delete rows without files. A register that is left empty can be redefined freely."""
+        query = {"_id": {"$in": [*ids]}}
+        rows = self.find_rows(query, session=session)
+        self.count_change(register, rows, (), session)
+        self._rows.delete_many(query, session=session)
+        if edited := [f"{ROWS}/{row['_id']}/" for row in rows if row[HISTORY_LENGTH]]:
+            self._rows.database[HISTORY].delete_many(in_subtrees("_id", edited), session=session)
+        own = {"register_id": register["_id"]}
+        if not self.find_rows(own, 1, session):
+            self._sums.delete_many(own, session=session)
+            unused: Document = {"$set": {"used_keys": []}}
+            self._registers.update_one({"_id": register["_id"]}, unused, session=session)
 
     def count_change(
         self,

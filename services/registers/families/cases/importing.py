@@ -45,6 +45,7 @@ from services.registers.families.cases.sheets.people import (
     drop_parent_as_carer,
     relatives_in,
 )
+from services.registers.families.cases.undoing import AddedFamilies
 from services.registers.families.domain import (
     CHILD_TYPES,
     FAMILY_TYPES,
@@ -67,6 +68,9 @@ from shared.imports.masking import mask_ids
 from shared.imports.organisations import name_key
 from shared.imports.questions import Option, Question
 from shared.imports.rows import Place
+from shared.imports.store.changes import ChangeLog
+from shared.imports.undo.cases import NEW_CASE
+from shared.imports.undo.reverser import Reverser
 from shared.refusal import Conflict, Invalid, Refusal
 from shared.storage.mongo import Document
 
@@ -177,17 +181,23 @@ class FamilyImporter(RegisterImporter):
     def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
         return self._description
 
+    def reversers(self) -> Sequence[Reverser]:
+        return [AddedFamilies(self._context)]
+
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
         """Create a batch of validated families, and report those that someone added meanwhile."""
+        log = ChangeLog(job, self._context.store.database, session)
         for record in records:
             family = bson.decode(self.unseal(record["values"], job["_id"]))
             case_type = _CLOSED_FAMILIES if record.get("is_closed") else FAMILIES
             families = CaseRepository(case_type, self._context, session)
             try:
                 families.create(family, by=uploader_of(job), case_id=record["id"])
+                log.add(AddedFamilies.kind, record["id"], NEW_CASE)
             except DuplicateFamily:  # added since the file was checked
                 subject = f"#{record['row']}"
                 record_outdated(self._context.store.database, job["_id"], subject, session)
+        log.save()
 
     def _file(
         self, family: Document, listed: Document, row: ParsedRow, job: Document

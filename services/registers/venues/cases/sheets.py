@@ -14,6 +14,7 @@ from pymongo.client_session import ClientSession
 from services.registers.case_forms.cases.importer import RegisterImporter
 from services.registers.context import Context
 from services.registers.venues import domain
+from services.registers.venues.cases.undoing import AddedVenues
 from services.registers.venues.cases.venues import PLACES, STANDARD, position_of
 from services.registers.venues.views import own_types
 from shared.cases import SYSTEM, CaseChange, CaseRepository
@@ -44,6 +45,9 @@ from shared.imports.organisations import (
 )
 from shared.imports.periods import parse_last_period
 from shared.imports.questions import Option, Question, answer, unknown_value
+from shared.imports.store.changes import ChangeLog
+from shared.imports.undo.cases import NEW_CASE
+from shared.imports.undo.reverser import Reverser
 from shared.parsing.coordinates import MapMissing
 from shared.people.matching import PersonNotFound
 from shared.refusal import Conflict, Refusal
@@ -236,17 +240,23 @@ class PlaceImporter(RegisterImporter):
         )
         return zh, en
 
+    def reversers(self) -> Sequence[Reverser]:
+        return [AddedVenues(self._context)]
+
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
+        log = ChangeLog(job, self._context.store.database, session)
         for venue in records:
             values = {name: venue[name] for name in _FIELDS}
             dates = {name: venue[name] for name in venue.keys() - values.keys()}
             backdated = replace(PLACES, on_create=partial(_backdate, dates))
-            CaseRepository(backdated, self._context, session).create(
+            created = CaseRepository(backdated, self._context, session).create(
                 values,
                 by=uploader_of(job),
                 case_id=id_from(job["_id"], _key_of(venue)),
                 check_people=False,
             )
+            log.add(AddedVenues.kind, created["_id"], NEW_CASE)
+        log.save()
 
     def _types_for(self, row: ParsedRow, job: Document) -> dict[str, domain.VenueType]:
         """Return the types of the row's organisation or, if that is unknown, of the job's."""

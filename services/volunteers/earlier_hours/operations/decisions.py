@@ -30,6 +30,7 @@ from services.volunteers.earlier_hours.domain import (
     VolunteerRows,
     is_empty,
     wallet_change,
+    can_reverse,
 )
 from services.volunteers.earlier_hours.operations.bank_books import Book
 from services.volunteers.earlier_hours.operations.importer import HoursImporter
@@ -189,11 +190,6 @@ def reject_import(import_id: str, reason: str, by: Identity, *, context: Context
         action="reject", by=by.volunteer_id, at=context.clock(), reason=redact(reason)
     )
     return _decide(import_id, decision, check, by, context)
-
-
-def can_reverse(record: HoursImport) -> bool:
-    status = record["status"]
-    return status == "approving" or (status != "reversing" and record["credited_people"] > 0)
 
 
 def reverse_import(

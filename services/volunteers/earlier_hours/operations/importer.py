@@ -36,12 +36,16 @@ from services.volunteers.earlier_hours.operations.reading.amounts import read_am
 from services.volunteers.earlier_hours.operations.reading.bank.model import Account
 from services.volunteers.earlier_hours.operations.reading.interpret import interpret
 from services.volunteers.earlier_hours.operations.reading.plan import plan_of
+from services.volunteers.earlier_hours.operations.undoing import ImportedHours
+from services.volunteers.import_undo.operations.recording import Recorder
+from services.volunteers.import_undo.operations.reversers import build_reversers
 from services.volunteers.registration.operations.newcomers import add_newcomer
 from shared.conditions import lifetime_conditions, require
 from shared.imports.importer import Entry, Importer, ParsedRow, failures
 from shared.imports.jobs import record_outdated, submitters
 from shared.imports.layout import Layout
 from shared.imports.organisations import KnownPlaces
+from shared.imports.undo.reverser import Reverser
 from shared.parsing.identity_numbers import redact
 from shared.refusal import Invalid, Refusal
 from shared.storage.mongo import Document
@@ -236,13 +240,19 @@ class HoursImporter(Importer):
         if held:
             yield held
 
+    def reversers(self) -> Sequence[Reverser]:
+        return [ImportedHours(self._context), *build_reversers(self._context)]
+
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
         """Add the rows to the import, which awaits approval, and store its new people."""
         rows: dict[str, list[EarlierRow]] = {}
         captions: dict[str, set[str]] = {}
         banked: dict[str, CarriedAccount | None] = {}
         records = [record for record in records if record["rows"] or record.get("bank")]
-        ids = self._add_people(records, job, session)
+        recorder = Recorder(job, self._context, session)
+        ids = self._add_people(records, job, session, recorder)
+        recorder.note_hours()
+        recorder.save()
         for record in records:
             if key := ids.get(record["volunteer_id"], record["volunteer_id"]):
                 rows.setdefault(key, []).extend(record["rows"])
@@ -275,7 +285,7 @@ class HoursImporter(Importer):
             self._store.earlier_hours.mark_banked(job["_id"], banked, session)
 
     def _add_people(
-        self, records: Sequence[Document], job: Document, session: ClientSession
+        self, records: Sequence[Document], job: Document, session: ClientSession, recorder: Recorder
     ) -> dict[str, str | None]:
         """Map the planned ids to the stored, or to None if the organisation has closed since."""
         ids: dict[str, str | None] = {}
@@ -283,7 +293,9 @@ class HoursImporter(Importer):
             row["volunteer_id"]: row["person"] for row in records if "person" in row
         }.items():
             try:
-                ids[key] = add_newcomer(person, self._context, session)
+                stored_id = add_newcomer(person, self._context, session)
+                recorder.note_newcomer(key, stored_id)
+                ids[key] = stored_id
             except Refusal:
                 ids[key] = None
                 record_outdated(self._store.database, job["_id"], person["name"], session)

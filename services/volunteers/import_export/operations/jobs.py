@@ -3,11 +3,12 @@
 from collections.abc import Callable
 
 from services.volunteers.context import Context
+from services.volunteers.earlier_hours.operations.importer import HoursImporter
 from services.volunteers.import_export.operations.organisations import OrganisationImporter
 from services.volunteers.import_export.operations.qualifications import QualificationImporter
 from services.volunteers.import_export.operations.teams import TeamImporter
 from services.volunteers.import_export.operations.volunteers import VolunteerImporter
-from shared.imports.base import run_pending
+from shared.imports.base import run_pending, undo_pending
 from shared.imports.importer import Importer
 
 IMPORTERS: tuple[Callable[[Context], Importer], ...] = (
@@ -19,5 +20,6 @@ IMPORTERS: tuple[Callable[[Context], Importer], ...] = (
 
 
 def run_imports(*, context: Context) -> None:
-    """Run all pending jobs, first those that others depend on."""
+    """Run all pending jobs, first those that others depend on, and then the undos."""
     run_pending(IMPORTERS, context, context.store.database, context.clock)
+    undo_pending((*IMPORTERS, HoursImporter), context, context.store.database, context.clock)

@@ -10,6 +10,8 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.import_export.operations.places import Places, create_places
+from services.volunteers.import_undo.operations.recording import Recorder
+from services.volunteers.import_undo.operations.reversers import build_reversers
 from services.volunteers.organisations.domain.tree import (
     build_path,
     check_placement,
@@ -28,6 +30,7 @@ from shared.imports.jobs import record_outdated
 from shared.imports.layout import Layout
 from shared.imports.organisations import ORGANISATION, KnownPlaces
 from shared.imports.place_names import level_of, place_in_title, place_of
+from shared.imports.undo.reverser import Reverser
 from shared.refusal import Conflict, Forbidden, Invalid, Refusal
 from shared.security.keyring import KeyRing
 from shared.storage.mongo import Document
@@ -166,15 +169,19 @@ class OrganisationImporter(BaseImporter):
         """Return the keys (parent id with name, or area code) that an organisation already has."""
         return self._store.import_lookups.organisation_keys(keys)
 
+    def reversers(self) -> Sequence[Reverser]:
+        return build_reversers(self._context)
+
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
         """Insert the organisations, except below a parent that has gone since the check."""
         organisations = self._store.organisations
         organisations.lock(session)
+        recorder = Recorder(job, self._context, session)
         for record in records:
             node = cast(Organisation, {key: record[key] for key in record if key != "places"})
             parent_id = node["parent_id"] or ""
             try:
-                created = create_places(record.get("places", ()), self._context, session)
+                created = create_places(record.get("places", ()), self._context, session, recorder)
                 parent = created.get(parent_id) or organisations.get_active(
                     parent_id, session, field="parent_id"
                 )
@@ -183,6 +190,8 @@ class OrganisationImporter(BaseImporter):
                 continue
             node["parent_id"], node["path"] = parent["_id"], build_path(node["_id"], parent)
             organisations.insert(node, self._clock(), session)
+            recorder.note_organisation(node)
+        recorder.save()
 
     def _plan_all(self) -> None:
         """Plan each row once its parent is known: by its exact name if possible, else by any."""

@@ -6,6 +6,7 @@ from functools import cached_property
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
+from services.volunteers.import_undo.operations.recording import Recorder
 from services.volunteers.organisations.domain.tree import LEVELS, build_path, split_path
 from services.volunteers.organisations.operations import new_node
 from services.volunteers.people.domain import roles
@@ -108,6 +109,8 @@ class Places:
     def _new_id(self, parent: Organisation, name: str) -> str:
         """Return the id that a simultaneous import would choose, unless a renamed one has it."""
         key = id_from("listed place", parent["_id"], name)
+        while self._context.store.undo_lookups.was_removed(key):
+            key = id_from(key)
         return new_id() if self._context.store.organisations.find(key) else key
 
     def _find_new(
@@ -140,7 +143,7 @@ class Places:
 
 
 def create_places(
-    planned: Iterable[Organisation], context: Context, session: ClientSession
+    planned: Iterable[Organisation], context: Context, session: ClientSession, recorder: Recorder
 ) -> dict[str, Organisation]:
     """Store those that do not exist yet, and return all by their planned ids.
 
@@ -162,5 +165,6 @@ def create_places(
             current.setdefault("founded_on", "")
             organisations.lock(session)
             organisations.insert(current, context.clock(), session)
+            recorder.note_organisation(current)
         stored[node["_id"]] = current
     return stored

@@ -8,6 +8,8 @@ from typing import NamedTuple, cast
 from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
+from services.volunteers.import_undo.operations.recording import Recorder
+from services.volunteers.import_undo.operations.reversers import build_reversers
 from services.volunteers.people.domain.attributes import (
     attest,
     list_qualifications,
@@ -25,6 +27,7 @@ from shared.imports.own_rows import check_own_row, waive_own_row
 from shared.imports.people import PERSON_COLUMNS, PeopleOfImport, read_person
 from shared.imports.periods import parse_last_period
 from shared.imports.quoting import OPENING
+from shared.imports.undo.reverser import Reverser
 from shared.refusal import Invalid, Refusal
 from shared.security.auth import ALONE_REASON
 from shared.security.keyring import KeyRing
@@ -201,9 +204,13 @@ class QualificationImporter(BaseImporter):
         people = {person["_id"]: person for person in holders}
         return {key for key, row in rows.items() if self._is_stored(row, people[row.volunteer_id])}
 
+    def reversers(self) -> Sequence[Reverser]:
+        return build_reversers(self._context)
+
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
         store, at = self._store, self._context.clock()
         holder_ids = set()
+        recorder = Recorder(job, self._context, session)
         for record in records:
             row = _Attestation(*(record[name] for name in _Attestation._fields))
             named = store.people.get(row.volunteer_id, session)
@@ -221,6 +228,7 @@ class QualificationImporter(BaseImporter):
                     store.database, job["_id"], f"{person['number']} {row.name}", session
                 )
                 continue
+            recorder.note_qualification(named, row.name, row.until)
             if named.get("merged_into"):
                 entry = ("qualifications", row.name)
                 person = give_to_duplicate(named, entry, row.last_day, self._context, session)
@@ -229,6 +237,7 @@ class QualificationImporter(BaseImporter):
             else:
                 store.people.change(person, changes, told="qualifications", at=at, session=session)
         store.accesses.record(job["by"], list(holder_ids), "change", at, session)
+        recorder.save()
 
     def _is_stored(
         self, row: _Attestation, named: Volunteer, session: ClientSession | None = None

@@ -8,6 +8,7 @@ from pymongo.client_session import ClientSession
 from services.volunteers.context import Context
 from services.volunteers.import_export.operations.places import create_places
 from services.volunteers.office_notes.domain import add_remark
+from services.volunteers.import_undo.operations.recording import Recorder
 from services.volunteers.people.domain import evidence
 from services.volunteers.people.domain.documents import placeholder_document
 from services.volunteers.people.domain.inheritance import get_holdings
@@ -86,7 +87,10 @@ def is_member(named: Volunteer, holder: Volunteer, team: Team) -> bool:
 class ListWriter:
     """The writes of one transaction. Whatever exists by now is used, and not created again."""
 
-    def __init__(self, job: Document, context: Context, session: ClientSession) -> None:
+    def __init__(
+        self, job: Document, context: Context, session: ClientSession, recorder: Recorder
+    ) -> None:
+        self._recorder = recorder
         self._job, self._context, self._session = job, context, session
         self._store, self._at = context.store, context.clock()
         self._places: dict[str, Organisation] = {}
@@ -112,6 +116,7 @@ class ListWriter:
             else:
                 new.append(person)
         insert_people(new, self._context, self._session)
+        self._recorder.note_people(new)
         for team_id in {team_id for person in new for team_id in person["team_ids"]}:
             members = [person for person in new if team_id in person["team_ids"]]
             self._notify_added(self._store.teams.get(team_id, self._session), members)
@@ -128,12 +133,13 @@ class ListWriter:
             home_id = self.organisation(person["organisation_id"])["_id"]
             placed: Volunteer = {**person, "organisation_id": home_id}
             ids[person["_id"]] = add_newcomer(placed, self._context, self._session)
+            self._recorder.note_newcomer(person["_id"], ids[person["_id"]])
         return ids
 
     def create_places(self, planned: Sequence[Organisation]) -> None:
         """Raises NoSuchOrganisation, OrganisationClosed."""
         if any(node["_id"] not in self._places for node in planned):
-            self._places |= create_places(planned, self._context, self._session)
+            self._places |= create_places(planned, self._context, self._session, self._recorder)
 
     def organisation(self, planned_id: str) -> Organisation:
         """Return an organisation as it is now. Raises NoSuchOrganisation, OrganisationClosed."""
@@ -162,7 +168,9 @@ class ListWriter:
         if not team["revision"]:
             team = {**team, **changes, "revision": 1}
             teams.insert(team, self._at, self._session)
+            self._recorder.note_team(None, team)
         elif changes:
+            self._recorder.note_team(team, {**team, **changes})
             team = teams.change(team, changes, at=self._at, session=self._session)
         self._teams[team["organisation_id"], team["name"]] = team
 
@@ -180,6 +188,9 @@ class ListWriter:
         leaders = (holders[key]["_id"] for key in leader_ids)
         all_leader_ids = teams_domain.check_leaders([*team["leader_ids"], *leaders])
         joined = {key: teams_domain.join(team, holder) for key, holder in holders.items()}
+        for named in people:
+            leads = named["_id"] in leader_ids
+            self._recorder.note_member(named, team, leads=leads)
         self.save_team(team, all_leader_ids, founded_on)
         added = {
             holder["_id"]: named
@@ -263,5 +274,6 @@ class ListWriter:
         [linked] = store.former_identities.with_former_accounts([{**person, **changes}])
         if "former_account_ids" in linked:
             changes["former_account_ids"] = linked["former_account_ids"]
+        self._recorder.note_details(person, changes)
         store.people.change(person, changes, told="details", at=self._at, session=self._session)
         store.accesses.record(by, [person["_id"]], "change", self._at, self._session)

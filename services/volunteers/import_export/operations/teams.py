@@ -19,6 +19,8 @@ from services.volunteers.import_export.operations.saving import (
     lacks_date,
     new_team,
 )
+from services.volunteers.import_undo.operations.recording import Recorder
+from services.volunteers.import_undo.operations.reversers import build_reversers
 from services.volunteers.people.operations import get_holder
 from services.volunteers.records.domain.stated_dates import check_stated
 from services.volunteers.records.domain.types import Team, Volunteer
@@ -29,6 +31,7 @@ from shared.imports.base import BaseImporter
 from shared.imports.columns import CellUnreadable, Column, text_up_to
 from shared.imports.importer import Entry, ParsedRow
 from shared.imports.organisations import ORGANISATION, SELECTED, VILLAGE_HEADINGS, KnownPlaces
+from shared.imports.undo.reverser import Reverser
 from shared.refusal import Invalid, Refusal
 from shared.security.keyring import KeyRing
 from shared.storage.mongo import Document
@@ -203,8 +206,12 @@ class TeamImporter(BaseImporter):
         """Return the keys of the rows whose team, leaders and members are all stored already."""
         return {key for key in keys if self._is_stored(_TeamRow(*json.loads(key)))}
 
+    def reversers(self) -> Sequence[Reverser]:
+        return build_reversers(self._context)
+
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
-        writer = ListWriter(job, self._context, session)
+        recorder = Recorder(job, self._context, session)
+        writer = ListWriter(job, self._context, session, recorder)
         for record in records:
             try:
                 writer.create_places(record.get("places", ()))
@@ -217,6 +224,7 @@ class TeamImporter(BaseImporter):
                 writer.add_members(team, members, leaders, record.get("founded_on", ""))
             except Refusal:
                 writer.report_outdated(record["name"])
+        recorder.save()
 
     def _earlier_entry(self, row: _TeamRow, renamed: Sequence[Team]) -> Entry:
         """Accept an ambiguous row only if one of its possible teams has all its people already."""

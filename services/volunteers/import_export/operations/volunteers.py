@@ -36,6 +36,8 @@ from services.volunteers.import_export.operations.saving import (
 )
 from services.volunteers.import_export.operations.teams import TeamRenamed, find_renamed_teams
 from services.volunteers.office_notes.domain import add_remark, excerpt
+from services.volunteers.import_undo.operations.recording import Recorder
+from services.volunteers.import_undo.operations.reversers import build_reversers
 from services.volunteers.people.domain.documents import (
     IdentityDocument,
     build_external_key,
@@ -68,6 +70,7 @@ from shared.imports.masking import mask_numbers
 from shared.imports.organisations import KnownPlaces
 from shared.imports.questions import unknown_value
 from shared.imports.reading.remarks import join_remarks
+from shared.imports.undo.reverser import Reverser
 from shared.parsing.phones import PhoneUnreadable, mask_phone
 from shared.people.details import PersonDetails
 from shared.people.matching import differences
@@ -255,8 +258,13 @@ class VolunteerImporter(Importer):
             *lookups.numbers_taken(list(filter(formats.is_volunteer_number, keys))),
         }
 
+    def reversers(self) -> Sequence[Reverser]:
+        return build_reversers(self._context)
+
     def write(self, records: Sequence[ListedRecord], job: Document, session: ClientSession) -> None:
-        ListWriter(job, self._context, session).save_people(records)
+        recorder = Recorder(job, self._context, session)
+        ListWriter(job, self._context, session, recorder).save_people(records)
+        recorder.save()
 
     def seal(self, data: bytes, job_id: str) -> bytes:
         """Encrypt the uploaded file, which contains ID numbers."""

@@ -245,6 +245,7 @@ def event_payload(person: Volunteer) -> dict[str, Any]:
         **({key: person.get(key) for key in ("closed", "died_on")} if "closed" in person else {}),
         **{key: person.get(key) for key in MERGE_FIELDS if key in person},
         **({"registered_on": person["registered_on"]} if "registered_on" in person else {}),
+        **({"undone": person["undone"]} if "undone" in person else {}),
         **past_payload(person),
         **_guardians_payload(person),
         **_number_payload(person),

@@ -36,6 +36,14 @@ class FormerIdentities:
         """Return the hashes that the account keeps once it is deleted."""
         return self._add_hashes(person, self._identifiers(person))
 
+    def after_deletions(self, people: Sequence[Volunteer]) -> dict[str, list[str]]:
+        """Return ``after_deletion`` of several new records by id, reading the key once."""
+        key = self._data_keys.get_or_create(_KEY)
+        return {
+            person["_id"]: sorted(keyed_hash(key, text) for text in self._identifiers(person))
+            for person in people
+        }
+
     def after_replacing_document(self, person: Volunteer) -> list[str]:
         """Return the hashes that the account keeps once it has another ID document."""
         return self._add_hashes(person, [self._document_key(person)])
@@ -63,10 +71,11 @@ class FormerIdentities:
     def load_finder(self) -> Callable[[str], Volunteer | None]:
         """Return a function that finds who once had a document key or ``contact_identifier``.
 
-        It returns only ``_id`` and ``closed``, and a deleted account rather than another.
+        It returns only ``_id`` and ``closed``, and a deleted account rather than another. Those
+        whom the undo of an import removed are left out, since a file may add them again.
         """
         key = self._data_keys.get_many([_KEY]).get(_KEY)
-        query = {"former_identities": {"$exists": True}}
+        query = {"former_identities": {"$exists": True}, "undone": {"$ne": True}}
         rows = self._people.find(query, ["former_identities", "closed"])
         holders = {
             digest: cast(Volunteer, row)

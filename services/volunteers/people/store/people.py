@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date, datetime
 from typing import cast
 
-from pymongo import ASCENDING, DESCENDING, IndexModel
+from pymongo import ASCENDING, DESCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
 from pymongo.errors import DuplicateKeyError
@@ -401,6 +401,30 @@ class People:
         state |= {"change": told, **status_reason(changes)}
         event = outbox_entry(VolunteerChanged, person["_id"], state, at=at)
         return self._save(person, updates, [*events, event], session)
+
+    def rewrite(
+        self,
+        records: Sequence[tuple[Volunteer, Volunteer]],
+        *,
+        told: str,
+        at: datetime,
+        session: ClientSession,
+    ) -> None:
+        """Replace each stored record, read in this transaction, with the second of its pair.
+
+        Only the undo of an import uses this, for people without roles.
+        """
+        writes = []
+        for stored, content in records:
+            record: Volunteer = {**content, **_derive_search_fields(content)}
+            record["revision"] = stored["revision"] + 1
+            state = event_payload(record) | {"change": told}
+            event = outbox_entry(VolunteerChanged, record["_id"], state, at=at)
+            update: Document = {"$set": record, "$push": {"outbox": event}}
+            if dropped := stored.keys() - record.keys():
+                update["$unset"] = dict.fromkeys(dropped, "")
+            writes.append(UpdateOne({"_id": record["_id"]}, update))
+        self._documents.bulk_write(writes, session=session)
 
     def append_event(
         self,

@@ -305,6 +305,7 @@ class AccountState(MergeFields, SearchFields):
     second_factor_offered: NotRequired[SecondFactor]
     closed: NotRequired[str | None]  # "erased" or "deceased"; None after a death was undone
     erased_at: NotRequired[datetime]
+    undone: NotRequired[bool]  # erased by the undo of her import; False once she is brought back
     died_on: NotRequired[str | None]  # ISO 8601; None if unknown
     before_death: NotRequired[StatusBeforeDeath]
     not_before: NotRequired[datetime]  # access tokens issued earlier are revoked

@@ -1,0 +1,29 @@
+"""Delete the venues that an import added."""
+
+from services.registers.case_forms.cases.options import publish_change
+from services.registers.context import Context
+from services.registers.figures.cases import replace_fact_rows
+from services.registers.figures.domain.office_rows import place_rows
+from services.registers.venues.cases.venues import PLACES
+from shared.cases import CaseChange
+from shared.imports.undo.cases import AddedCases
+from shared.imports.undo.reverser import Undoing
+
+
+class AddedVenues(AddedCases):
+    kind = "venue"
+    title = ("阵地", "Venues")
+    effect = (
+        "从阵地名单和各项统计中删除，已打印的门口二维码失效。",
+        "They are deleted, also from all figures. Printed entrance signs stop working.",
+    )
+    is_shared = True
+    url = "/desk/places"
+
+    def __init__(self, context: Context) -> None:
+        super().__init__(PLACES, context)
+
+    def on_discard(self, change: CaseChange, undoing: Undoing) -> None:
+        replace_fact_rows(change, dict.fromkeys(place_rows(change.record)))
+        change.record["status"] = "done"
+        publish_change(change, PLACES)

@@ -1,0 +1,59 @@
+"""Take back an import's hours as part of its undo: reverse those credited, and reject the rest."""
+
+from services.volunteers.context import Context
+from services.volunteers.earlier_hours.domain import Decision, HoursImport, can_reverse
+from services.volunteers.import_undo.domain import HOURS
+from shared.imports.undo.reasons import GONE
+from shared.imports.undo.reverser import Changes, Label, Reverser, Undoing
+from shared.language.english import agree
+from shared.pages.words import minutes, t
+from shared.security.auth import Identity
+
+_EFFECT_ZH = (
+    "待审核的删除；已计入的冲销（包括后来的表格中因重复而跳过的行），并通知本人。"
+    "列有这些时长的服务证明随之失效。"
+)
+_EFFECT_EN = (
+    "Pending rows are deleted. Credited ones are reversed, including rows that later files "
+    "repeated, and the volunteers are notified. Certificates that list them become invalid."
+)
+
+
+class ImportedHours(Reverser):
+    kind = HOURS
+    title = ("本次导入的全部时长", "All hours of this import")
+    effect = (_EFFECT_ZH, _EFFECT_EN)
+    shows_reason = True
+
+    def __init__(self, context: Context) -> None:
+        self._repository = context.store.earlier_hours
+
+    def judge(self, changes: Changes, undoing: Undoing) -> list[str | None]:
+        record = self._repository.find(undoing.job["_id"], undoing.session)
+        has_hours = record and (can_reverse(record) or record["status"] == "pending")
+        return [None if has_hours else GONE]
+
+    def revert(self, changes: Changes, undoing: Undoing) -> None:
+        key = undoing.job["_id"]
+        record = self._repository.find(key, undoing.session)
+        is_credited = record is not None and can_reverse(record)
+        decision = Decision(
+            action="reverse" if is_credited else "reject",
+            by=undoing.by.volunteer_id,
+            at=undoing.at,
+            reason=undoing.reason,
+        )
+        status = "reversing" if is_credited else "rejected"
+        self._repository.decide(key, status, decision, undoing.session)
+        self._repository.delete_pending(key, undoing.session)
+
+    def label(self, changes: Changes, by: Identity) -> list[Label | None]:
+        records = (self._repository.find(change["record_id"]) for change in changes)
+        return [_label(record) if record else None for record in records]
+
+
+def _label(record: HoursImport) -> Label:
+    count = record["summary"]["people"]
+    people = t(f"{count}人", agree(f"{count} volunteer[s]", count))
+    text = f"{record['source']} · {people} · {minutes(record['summary']['minutes'])}"
+    return Label(text, f"/office/people/import-hours/records/{record['_id']}")

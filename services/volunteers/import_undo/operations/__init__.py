@@ -1,0 +1,1 @@
+"""The recording of an import's changes, and their reversers."""

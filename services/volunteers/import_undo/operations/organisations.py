@@ -1,0 +1,116 @@
+"""Delete the organisations that an import created."""
+
+from collections.abc import Sequence
+from typing import cast
+
+from services.volunteers.context import Context
+from services.volunteers.import_undo import domain
+from services.volunteers.import_undo.operations.labels import label_units
+from services.volunteers.import_undo.operations.recording import digest_content
+from services.volunteers.organisations.domain.tree import build_path, event_payload, split_path
+from services.volunteers.records.domain.types import Organisation
+from services.volunteers.store.references import REFERENCES
+from shared.contracts.volunteers import OrganisationChanged
+from shared.imports.store.changes import RecordChange
+from shared.imports.undo.reasons import GONE
+from shared.imports.undo.reverser import Changes, Label, Reverser, Undoing, list_record_ids
+from shared.imports.undo.steps import mark_brought_back
+from shared.security.auth import Identity
+from shared.storage.outbox import outbox_entry
+from shared.storage.references import find_referenced
+
+
+class AddedOrganisations(Reverser):
+    kind = domain.ORGANISATION
+    title = ("新建的组织", "Organisations created")
+    effect = ("从组织机构和各项统计中删除。", "They are deleted, also from all figures.")
+    is_shared = True
+
+    def __init__(self, context: Context) -> None:
+        self._context = context
+        self._lookups = context.store.undo_lookups
+
+    def judge(self, changes: Changes, undoing: Undoing) -> list[str | None]:
+        ids = list_record_ids(changes)
+        nodes = self._lookups.organisations(ids, undoing.session)
+        uses = self._find_uses(ids, undoing)
+        children = self._lookups.list_children(ids, undoing.session)
+        going = set(list_record_ids(undoing.list_going(self.kind))) - set(ids)
+        verdicts = []
+        for change in changes:
+            key = change["record_id"]
+            reason = _find_obstacle(nodes.get(key), change, undoing.by)
+            reason = reason or uses.get(key) or change.get("use")
+            if not reason and children.get(key, set()) - going:
+                reason = "members"
+            if not reason:
+                going.add(key)
+            verdicts.append(reason)
+        return verdicts
+
+    def _find_uses(self, ids: Sequence[str], undoing: Undoing) -> dict[str, str]:
+        moving_out = undoing.list_going(domain.DETAILS, {"before.organisation_id": {"$ne": None}})
+        going = [*undoing.list_going(domain.PERSON), *undoing.list_going(domain.TEAM), *moving_out]
+        tied = self._lookups.list_dependants(ids, set(list_record_ids(going)), undoing.session)
+        uses = find_referenced(undoing.database, REFERENCES, self.kind, ids, {}, undoing.session)
+        return uses | dict.fromkeys(tied, "members")
+
+    def revert(self, changes: Changes, undoing: Undoing) -> None:
+        self._context.store.organisations.lock(undoing.session)
+        ids = list_record_ids(changes)
+        nodes = self._lookups.organisations(ids, undoing.session)
+        undoing.events.extend(self._lookups.delete("organisations", ids, undoing.session))
+        for change in changes:
+            node = nodes[change["record_id"]]
+            change["copy"] = dict(node)
+            change["revision"] = node["revision"] + 1
+            state = event_payload({**node, "status": "closed", "revision": change["revision"]})
+            state["undone"] = True
+            event = outbox_entry(OrganisationChanged, node["_id"], state, at=undoing.at)
+            undoing.events.append(event)
+
+    def judge_again(self, changes: Changes, undoing: Undoing) -> list[str | None]:
+        uses = self._find_uses(list_record_ids(changes), undoing)
+        return [uses.get(change["record_id"]) for change in changes]
+
+    def bring_back(self, change: RecordChange, undoing: Undoing) -> None:
+        organisations = self._context.store.organisations
+        node = cast(Organisation, change["copy"])
+        if organisations.find(node["_id"], undoing.session):  # with an organisation below it
+            return
+        parent = find_home(node["path"].removesuffix(f"{node['_id']}/"), undoing, self._context)
+        restored: Organisation = {**node, "revision": change["revision"] + 1}
+        restored["parent_id"] = parent["_id"]
+        restored["path"] = build_path(node["_id"], parent)
+        organisations.lock(undoing.session)
+        if organisations.find_child(parent["_id"], node["name"], undoing.session):
+            restored["status"] = "closed"  # it was imported again meanwhile
+        organisations.insert(restored, undoing.at, undoing.session)
+
+    def label(self, changes: Changes, by: Identity) -> list[Label | None]:
+        nodes = self._lookups.organisations(list_record_ids(changes), None)
+        return label_units(changes, nodes, "/office/organisations")
+
+
+def find_home(path: str, undoing: Undoing, context: Context) -> Organisation:
+    """Return the organisation at ``path``, bringing it back if need be, or else the next above."""
+    organisations = context.store.organisations
+    key = split_path(path)[-1]
+    if not organisations.find(key, undoing.session):
+        for change in undoing.find(domain.ORGANISATION, {"record_id": key, "copy": {"$ne": None}}):
+            AddedOrganisations(context).bring_back(change, undoing)
+            mark_brought_back(change, "members", undoing)
+    node = organisations.find(key, undoing.session)
+    if node and (node["status"] == "active" or not node["parent_id"]):
+        return node
+    return find_home(path.removesuffix(f"{key}/"), undoing, context)
+
+
+def _find_obstacle(node: Organisation | None, change: RecordChange, by: Identity) -> str | None:
+    if node is None:
+        return GONE
+    if node.get("merger") or node.get("handover"):
+        return "merged"
+    if digest_content(node) != change["after"]["digest"]:
+        return "edited"
+    return None if by.reaches("administrator", node["path"]) else "administrator"

@@ -1,0 +1,101 @@
+"""Describe a preview or an undo: its counts, and its records by name."""
+
+from datetime import datetime
+from typing import Literal, NamedTuple, TypedDict
+
+from shared.fields import Words
+from shared.imports.importer import Importer
+from shared.imports.store.changes import find_changes, of_job
+from shared.imports.undo.reasons import REASONS
+from shared.imports.undo.reverser import Reverser
+from shared.imports.undo.state import UndoState, find_obstacle
+from shared.security.auth import Identity
+from shared.storage.mongo import Db, Document
+
+PAGE_SIZE = 100
+Listed = Literal["staying", "going"]
+
+
+class CountRow(NamedTuple):
+    reverser: Reverser
+    undone: int
+    staying: int
+
+
+class ListedRecord(TypedDict):
+    kind: str
+    title: Words
+    record_id: str
+    name: str  # empty if the caller may not see the record
+    href: str
+    reason: str
+    explanation: Words
+
+
+class RecordPage(TypedDict):
+    items: list[ListedRecord]
+    next_cursor: str | None
+
+
+def list_counts(importer: Importer, undo: UndoState) -> list[CountRow]:
+    counts = {count["kind"]: count for count in undo["counts"]}
+    return [
+        CountRow(reverser, count["undone"], count["staying"])
+        for reverser in importer.reversers()
+        if (count := counts.get(reverser.kind))
+    ]
+
+
+def list_awaited(undo: UndoState) -> list[str]:
+    """Name the services whose replies are missing."""
+    return sorted({part.partition("/")[0] for part in undo["awaited"]})
+
+
+def list_records(
+    importer: Importer, job: Document, outcome: Listed, cursor: str, by: Identity, database: Db
+) -> RecordPage:
+    """Return a page of the records that stay, or that a preview would undo."""
+    decided = {"undo_id": job.get("undo", {}).get("id", ""), "outcome": outcome}
+    following = {"_id": {"$gt": f"{job['_id']}/{cursor}"}}
+    changes = find_changes(database, of_job(job["_id"]), following, decided, limit=PAGE_SIZE + 1)
+    shown = changes[:PAGE_SIZE]
+    items: list[ListedRecord] = []
+    for reverser in importer.reversers():
+        own = [change for change in shown if change["kind"] == reverser.kind]
+        for change, label in zip(own, reverser.label(own, by) if own else (), strict=True):
+            reason = change.get("reason") or ""
+            record = ListedRecord(
+                kind=reverser.kind,
+                title=reverser.title,
+                record_id=change["record_id"],
+                name=label.text if label else "",
+                href=label.href if label else "",
+                reason=reason,
+                explanation=REASONS.get(reason, ("", "")),
+            )
+            items.append(record)
+    has_more = len(changes) > PAGE_SIZE
+    return {"items": items, "next_cursor": shown[-1]["_id"].partition("/")[2] if has_more else None}
+
+
+def describe_undo(importer: Importer, job: Document, now: datetime, language: str) -> Document:
+    """Return the API's form of a job's latest preview or undo."""
+    obstacle = find_obstacle(job, now)
+    described: Document = {"state": "none", "counts": [], "waiting_for": []}
+    described |= {name: job[name] for name in ("undo_until", "undone_at") if name in job}
+    if obstacle:
+        described["obstacle"] = obstacle.text(language)
+    if undo := job.get("undo"):
+        described |= {name: undo[name] for name in ("id", "state", "by", "at", "done", "total")}
+        described["waiting_for"] = list_awaited(undo)
+        described["counts"] = [
+            {"kind": row.reverser.kind, "undone": row.undone, "staying": row.staying}
+            | {"title": choose(row.reverser.title, language)}
+            | {"effect": choose(row.reverser.effect, language)}
+            for row in list_counts(importer, undo)
+        ]
+    return described
+
+
+def choose(words: Words, language: str) -> str:
+    return words[0] if language == "zh" else words[1]
