@@ -53,6 +53,7 @@ _PARTS = {
     "/office/activities/import/<string:job_id>": {"job_id": "activities_job_id"},
     "/office/people/import-hours/<string:job_id>": {"job_id": "import_id"},
     "/office/people/import/<string:job_id>": {"job_id": "volunteers_job_id"},
+    "/office/people/import/<string:job_id>/undo": {"job_id": "volunteers_job_id"},
     "/certificates/<string:number>": {"number": "certificate_number"},
     "/desk/plan/items/<string:key>/hand-down": {"key": "task_id"},
     "/desk/plan/items/<string:key>/targets": {"key": "task_id"},
@@ -202,6 +203,8 @@ def pages_of(office: SampleOffice, service: str) -> Iterator[PageUrl]:
         if _FILES.search(rule) or _REDIRECTS.search(rule) or rule in _EXCLUDED:
             continue
         if rule.startswith(tuple(_CASES)) and rule not in _PARTS:
+            continue
+        if rule.endswith("job_id>/undo") and rule not in _PARTS:  # one page for all imports
             continue
         if sample_awards.is_similar_page(rule):
             continue

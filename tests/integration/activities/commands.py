@@ -473,6 +473,18 @@ def confirm_import(service: ActivitiesService) -> Call:
     return Call(f"/imports/activities/{job['id']}/decision", {"accept_valid": True}, auth)
 
 
+def undo_import(service: ActivitiesService) -> Call:
+    call = confirm_import(service)
+    assert service.request("POST", call.path, call.body, by=call.by).status_code == 202
+    import_activities(context=service.context)
+    return Call(call.path.replace("decision", "undo"), {}, call.by)
+
+
+def preview_import_undo(service: ActivitiesService) -> Call:
+    call = undo_import(service)
+    return Call(f"{call.path}/preview", None, call.by)
+
+
 def repair_import(service: ActivitiesService) -> Call:
     call, body = confirm_import(service), {"choices": {"cells": {"A2": "改过"}}}
     return Call(call.path.replace("decision", "choices"), body, call.by)

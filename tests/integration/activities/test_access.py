@@ -160,6 +160,10 @@ TABLE = {
     "GET /imports/activities/{job}/mapping": "-xxxxoo",
     "POST /imports/activities/{job}/choices": "-xxxxoo",
     "POST /imports/activities/{job}/decision": "-xxxxoo",
+    "GET /imports/activities/{job}/undo": "-xxxxoo",
+    "GET /imports/activities/{job}/undo/records": "-xxxxoo",
+    "POST /imports/activities/{job}/undo": "-xxxxoo",
+    "POST /imports/activities/{job}/undo/preview": "-xxxxoo",
 }
 QUERIES = {
     "/activities/bulletins": f"?organisation_id={TOWN}",

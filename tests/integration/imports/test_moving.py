@@ -520,7 +520,7 @@ def test_every_route_needs_a_coordinator_of_the_organisation_and_can_be_retried(
         for rule in app.url_map.iter_rules()
         if rule.rule.startswith(MOVING_ROUTES)
     ]
-    assert len(rules) == 8 * len(IMPORTS) + len(SETTINGS)
+    assert len(rules) == 12 * len(IMPORTS) + len(SETTINGS)
 
     def send(service, rule, headers):
         path = rule.rule.removeprefix("/api/v1/")
@@ -543,6 +543,8 @@ def test_every_route_needs_a_coordinator_of_the_organisation_and_can_be_retried(
             403,
             elsewhere,
         ], rule
+        if "/undo" in rule.rule:
+            continue  # the same routes are retried for volunteers, hours and activities
         headers = seeded.colleague | {"Idempotency-Key": rule.endpoint}
         first = send(service, rule, headers)
         assert first.status_code in (200, 202), rule

@@ -64,7 +64,8 @@ NOT_CARRIED = {
     "places": "",
     "activities": "shift_id role_id question_id option_ids search"
     # Publication, cancellation, voiding and edits
-    " published_at ended_at reopened_at reason cancelled cancelled_at by_closure voided void_log import_undone"
+    " published_at ended_at reopened_at reason cancelled cancelled_at by_closure voided void_log"
+    " import_undone"
     " before summary_revision results_revision in_charge_gone handed_over_from"
     # The end of a person's charge with her role, and the office's choice to keep her
     " charge_ended in_charge_since"

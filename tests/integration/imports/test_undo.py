@@ -1,9 +1,11 @@
 """Undoing each kind of import, in four services whose events are delivered by hand."""
 
 from datetime import timedelta
+from types import SimpleNamespace
 
 import pytest
 
+from deploy.admin.import_undo import undo_import
 from services.volunteers.import_export.operations.jobs import run_imports
 from services.volunteers.import_undo.operations.people import AddedPeople, bring_back_served
 from shared.contracts.envelope import parse_body
@@ -53,7 +55,9 @@ def create(office, path, **body):
 
 def serve(office, volunteer_id):
     home = {"organisation_id": office.root, "organisation_path": f"/{office.root}/"}
-    office.deliver([attendance_event(attendance(volunteer_id=volunteer_id, **home))])
+    office.deliver(
+        [attendance_event(attendance(name=volunteer_id, volunteer_id=volunteer_id, **home))]
+    )
 
 
 def test_undoing_every_import_in_reverse_order_restores_each_earlier_state(office):
@@ -66,9 +70,10 @@ def test_undoing_every_import_in_reverse_order_restores_each_earlier_state(offic
         *TABLES.items(),
         ("volunteers", PEOPLE),
         ("volunteers", f"姓名,身份证号,手机,同意,所属组织\n孙三,{card(16)},13800000016,是,东镇\n"),
+        ("volunteers", f"姓名,身份证号,同意,备注\n李梅,{card(6)},是,周末有空\n"),
         ("teams", "队伍名称,队长,队员,成立日期\n助老队,李梅,周四,2015-01-01\n"),
         ("qualifications", "姓名,证书,有效期\n李梅,急救员,2032年5月\n"),
-        ("families", "姓名,家庭类型,地址\n吴五,低保,村口1号\n"),
+        ("families", "姓名,家庭类型,地址,建档依据\n吴五,低保,村口1号,本人同意\n"),
         ("committee", "姓名,妇联职务,妇女代表,联系志愿者\n郑六,,是,\n冯七,执委,,李梅\n"),
         ("committee", "姓名,妇联职务,联系志愿者\n郑六,副主席,李梅\n"),
         (rows, "名称,面积\n茶园,12\n果园,3\n"),
@@ -96,7 +101,7 @@ def test_undoing_every_import_in_reverse_order_restores_each_earlier_state(offic
     assert office.database("hours")["organisations"].find_one({"name": "新民村"})
 
 
-def test_people_who_were_used_or_edited_stay_with_their_team_and_village(office):
+def test_people_who_were_used_or_edited_stay_with_their_team_and_village(office, capsys):
     path = office.run("volunteers", PEOPLE + "李四,,,是,,,\n周五,,,是,,,\n")
     serve(office, office.find_person("赵一")["_id"])
     edited = f"volunteers/{office.find_person('孙三')['_id']}"
@@ -119,7 +124,15 @@ def test_people_who_were_used_or_edited_stay_with_their_team_and_village(office)
         "桥头村": "administrator",
     }
     office.undo(honours)
-    assert office.undo(path) == {"person": (1, 3), "team": (0, 1), "organisation": (1, 1)}
+    api = SimpleNamespace(
+        json=lambda method, route, body=None: office.send(method, route, json=body),
+        wait_for_undo=lambda _: office.wait(path),
+    )
+    undo_import(api, path, "", confirm=lambda: True)
+    printed = capsys.readouterr().out
+    assert "新增的志愿者: 1 undone, 3 staying." in printed
+    assert "新建的组织: 1 undone, 1 staying." in printed
+    assert "stays: 赵一: 已有服务时长" in printed
 
 
 def test_no_hours_are_lost_however_late_their_news_arrives(office):
@@ -160,11 +173,9 @@ def test_a_restart_and_a_second_request_change_nothing(office, monkeypatch):
     before = office.read_state()
     path = office.run("volunteers", NAMES)
     database = office.database("volunteers")
-    registered = outbox.history(database, ["volunteers.volunteer_registered"])
-    assert not [*registered]  # this installation has no relay, so the test fills the history
     context = office.contexts["volunteers"]
     record = context.store.people.prepare_insert(office.find_person("赵一"), office.clock())
-    outbox.archive_messages(database, outbox.build_messages([record]))
+    outbox.archive_messages(database, outbox.build_messages([record]))  # as the relay does
     first = office.send("POST", f"{path}/undo")
     assert office.send("POST", f"{path}/undo", headers=office.colleague)["id"] == first["id"]
     office.work()

@@ -69,7 +69,7 @@ class UndoInstallation(Installation):
         self.send("POST", f"{path}/decision", json={})
         self.work()
         job = self.send("GET", path)
-        assert job["accepted"] and job["state"] == "done", job
+        assert (job["state"], bool(job["accepted"])) == ("done", True), job
         return path
 
     def wait(self, path):

@@ -108,6 +108,14 @@ class Factory:
         run_imports(context=service.context)
         return job
 
+    def finished_import(self) -> str:
+        """Import one person and return the path of the undo."""
+        table = f"姓名,本人同意,来源,编号\n柳小云,是,旧系统,{self.next_count()}\n"
+        form = {"organisation_id": self.town, "file": (io.BytesIO(table.encode()), "people.csv")}
+        job = self.service.call("POST", "/imports/volunteers", "root", data=form).get_json()
+        run_imports(context=self.service.context)
+        return f"/imports/volunteers/{job['id']}/undo"
+
     def hours_form(self) -> dict[str, Any]:
         """Build an upload of one volunteer's earlier hours."""
         number = self.service.person("volunteer")["number"]
@@ -167,6 +175,10 @@ def on_person(rest: str = "", **body: Any) -> Callable[[Factory], tuple[str, Req
 def on_hours(ending: str = "", **body: Any) -> Entry:
     """Describe a route below an import of hours."""
     return Entry(COORDINATORS, lambda s: (s.hours_import(ending), {"json": body} if body else {}))
+
+
+def on_undo(ending: str = "") -> Entry:
+    return Entry(COORDINATORS, lambda s: (s.finished_import() + ending, {}))
 
 
 def provisional(factory: Factory) -> tuple[str, Request]:
@@ -538,6 +550,14 @@ ROUTES: dict[str, Entry] = {
     "GET /imports/hours/<job_id>/mapping": on_hours("/mapping"),
     "POST /imports/hours/<job_id>/choices": on_hours("/choices", remove=[]),
     "POST /imports/hours/<job_id>/decision": on_hours("/decision", accept_valid=True),
+    "GET /imports/hours/<job_id>/undo": on_hours("/undo"),
+    "GET /imports/hours/<job_id>/undo/records": on_hours("/undo/records"),
+    "POST /imports/hours/<job_id>/undo": on_hours("/undo"),
+    "POST /imports/hours/<job_id>/undo/preview": on_hours("/undo/preview"),
+    "GET /imports/volunteers/<job_id>/undo": on_undo(),
+    "GET /imports/volunteers/<job_id>/undo/records": on_undo("/records"),
+    "POST /imports/volunteers/<job_id>/undo": on_undo(),
+    "POST /imports/volunteers/<job_id>/undo/preview": on_undo("/preview"),
     "GET /imports/hours/<import_id>/approval": on_hours("/approval"),
     "GET /imports/hours/<import_id>/rows": on_hours("/rows"),
     "POST /imports/hours/<import_id>/approve": on_hours("/approve"),

@@ -434,6 +434,14 @@ def decide(factory: Factory) -> Send:
     return prepare_request(factory, "POST", path, "coordinator", json=body)
 
 
+def undo_import(factory: Factory) -> Send:
+    return prepare_request(factory, "POST", factory.finished_import(), "coordinator", json={})
+
+
+def preview_import_undo(factory: Factory) -> Send:
+    return prepare_request(factory, "POST", f"{factory.finished_import()}/preview", "coordinator")
+
+
 def upload_hours(factory: Factory) -> Send:
     headers, form = factory.service.signed_in("coordinator"), factory.hours_form()
     table = form.pop("file")[0].getvalue()
@@ -693,6 +701,10 @@ COMMANDS: dict[str, RetryCase] = {
     "DELETE /grants/<volunteer_id>/<role>/<organisation_id>": RetryCase(
         SAME_VALUES, [withdraw_role, resign_role]
     ),
+    "POST /imports/hours/<job_id>/undo": RetryCase("as for volunteers", []),
+    "POST /imports/hours/<job_id>/undo/preview": RetryCase("as for volunteers", []),
+    "POST /imports/volunteers/<job_id>/undo": RetryCase("id", [undo_import]),
+    "POST /imports/volunteers/<job_id>/undo/preview": RetryCase("id", [preview_import_undo]),
     "POST /imports/volunteers": RetryCase("id", [import_]),
     "POST /imports/volunteers/<job_id>/choices": RetryCase("id", [repair]),
     "POST /imports/volunteers/<job_id>/decision": RetryCase("mark", [decide]),

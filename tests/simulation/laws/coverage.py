@@ -18,6 +18,7 @@ _LOOKS_COVERED = re.compile(
     r"|discard|preview|effects|export)$|^GET exports/|^POST successions/.*/revoke$"
     r"|^GET activities/impacts/"
 )
+_IMPORT_UNDO = re.compile(r"\w+ imports/.+/undo")  # checked by features/import_undo.py
 _NEW_ROUND = "Reopening starts a new round of the case, and keeps the earlier one on record."
 _NO_IMPORT = "A list for reading; no import takes it."
 _MOVE_OUT = "Moving out and in is checked by features/moving_in.py and moving_hours.py."
@@ -70,4 +71,5 @@ def list_declared() -> set[str]:
 def list_undeclared(operations: Iterable[str]) -> list[str]:
     """Return the apparent inverses, previews and exports that have neither a law nor a reason."""
     known = list_declared() | EXEMPT.keys()
-    return sorted(name for name in operations if _LOOKS_COVERED.search(name) and name not in known)
+    apparent = (name for name in operations if _LOOKS_COVERED.search(name))
+    return sorted(name for name in apparent if not (name in known or _IMPORT_UNDO.match(name)))

@@ -7,8 +7,8 @@ from pymongo.client_session import ClientSession
 
 from services.volunteers.context import Context
 from services.volunteers.import_export.operations.places import create_places
-from services.volunteers.office_notes.domain import add_remark
 from services.volunteers.import_undo.operations.recording import Recorder
+from services.volunteers.office_notes.domain import add_remark
 from services.volunteers.people.domain import evidence
 from services.volunteers.people.domain.documents import placeholder_document
 from services.volunteers.people.domain.inheritance import get_holdings
@@ -252,6 +252,7 @@ class ListWriter:
         if not people or people[0].get("closed"):
             self.report_outdated(name)
         elif changes := add_remark(people[0], remark["text"]):
+            self._recorder.note_details(people[0], changes)
             store.people.change_silently(people[0], changes, self._session)
             changed_ids = [remark["volunteer_id"]]
             store.accesses.record(self._job["by"], changed_ids, "change", self._at, self._session)
