@@ -25,6 +25,7 @@ from services.hours.recognition.cases.records import HONOURS, LEVELS, TRAININGS
 from services.hours.recognition.cases.undoing import AddedHonours, AddedTrainings
 from services.hours.recognition.domain import AboutOneself, validate_record_date
 from shared.cases import CaseRepository
+from shared.cases.import_undo import NEW_CASE
 from shared.conditions import birth_conditions, lifetime_conditions, require
 from shared.ids import id_from
 from shared.imports.base import BaseImporter, run_pending, undo_pending, uploader_of
@@ -37,7 +38,6 @@ from shared.imports.people import PeopleOfImport
 from shared.imports.periods import parse_last_period
 from shared.imports.questions import Question, answer
 from shared.imports.store.changes import ChangeLog
-from shared.imports.undo.cases import NEW_CASE
 from shared.imports.undo.reverser import Reverser
 from shared.imports.years import forget_unneeded_years, get_year, read_with_year
 from shared.people.directory import Directory

@@ -21,6 +21,7 @@ class ImportUndoDecision(Input):
     preview_id = Id(load_default=None)
     reason = Prose(
         load_default="",
+        min=0,
         max=500,
         metadata={"description": "Shown to those who lose hours or honours."},
     )
@@ -60,7 +61,7 @@ class ImportUndoQuery(Input):
     """The records that stay, or those that a preview would undo."""
 
     outcome = fields.String(load_default="staying", validate=validate.OneOf(("staying", "going")))
-    cursor = Prose(load_default="", max=200)
+    cursor = Prose(load_default="", min=0, max=200)
 
 
 class ImportUndoRecord(Schema):

@@ -166,7 +166,7 @@ def test_no_hours_are_lost_however_late_their_news_arrives(office):
             person["team_ids"],
         )
         assert back["service"]["minutes"] > 0
-        assert office.database("hours")["people"].find_one(person["_id"])["closed"] is None
+        assert office.database("hours")["people"].find_one(person["_id"])["status"] == "active"
 
 
 def test_a_restart_and_a_second_request_change_nothing(office, monkeypatch):

@@ -106,9 +106,11 @@ class UndoInstallation(Installation):
             for name in names
             for row in self.database(service)[name].find(_STANDING)
         }
-        for key, person in state.items():
-            if key[1] == "people":
-                person["identity"] = person["identity"]["indexes"]
+        for (_, name, _), row in state.items():
+            if name == "people":
+                row["identity"] = row["identity"]["indexes"]
+            elif name == "custom_rows":  # the first and the latest
+                row["_digests"] = set(row["_digests"])
         for service in ("activities", "hours", "registers"):
             people = self.database(service)["people"]
             state[service] = sorted(people.distinct("_id", {"closed": None}))

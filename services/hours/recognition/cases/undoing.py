@@ -3,10 +3,10 @@
 from services.hours.context import Context
 from services.hours.recognition.cases.records import HONOURS, TRAININGS, honour_event_data
 from shared.cases import CaseChange
+from shared.cases.import_undo import AddedCases
 from shared.contracts.hours_rewards import HonourRevoked
 from shared.imports.jobs import submitters
 from shared.imports.store.changes import RecordChange
-from shared.imports.undo.cases import AddedCases
 from shared.imports.undo.reverser import Undoing
 from shared.storage.mongo import Document
 

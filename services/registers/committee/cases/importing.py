@@ -24,6 +24,7 @@ from services.registers.committee.store import contact_ids as list_contact_ids
 from services.registers.committee.store import link_contacts
 from services.registers.context import Context
 from shared.cases import SYSTEM, CaseRepository, CaseView, Record
+from shared.cases.import_undo import read_history_length
 from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.ids import id_from
 from shared.imports.base import uploader_of
@@ -52,7 +53,6 @@ from shared.imports.place_names import level_of, name_key, place_of
 from shared.imports.questions import Question, ask_to_choose, unknown_value
 from shared.imports.reading.other_people import quote_column
 from shared.imports.store.changes import ChangeLog
-from shared.imports.undo.cases import read_history_length
 from shared.imports.undo.reverser import Reverser
 from shared.parsing.cells import split_list
 from shared.parsing.phones import parse_phone

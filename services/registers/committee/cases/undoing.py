@@ -7,9 +7,9 @@ from services.registers.committee.cases.records import DUTIES, MEMBERS, MEMBERS_
 from services.registers.context import Context
 from services.registers.figures.cases import replace_fact_rows
 from shared.cases import SYSTEM, CaseChange, CaseRepository
+from shared.cases.import_undo import AddedCases, EditedCases, read_history_length
 from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.imports.store.changes import ChangeLog, RecordChange
-from shared.imports.undo.cases import AddedCases, EditedCases, read_history_length
 from shared.imports.undo.reverser import Undoing
 from shared.storage.mongo import Document
 

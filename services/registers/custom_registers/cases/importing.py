@@ -38,6 +38,7 @@ from services.registers.custom_registers.domain.rows import (
     ending_day,
 )
 from services.registers.figures.domain.rows import organisation_id_of
+from shared.cases.import_undo import NEW_CASE
 from shared.cases.indexes import HISTORY_LENGTH
 from shared.ids import new_id
 from shared.imports import jobs
@@ -51,6 +52,7 @@ from shared.imports.rows import Place
 from shared.imports.validation import SameAgain
 from shared.imports.store.changes import ChangeLog
 from shared.imports.undo.cases import NEW_CASE
+from shared.imports.surveys import option_text
 from shared.imports.undo.reverser import Reverser
 from shared.people.matching import PersonNotFound, PersonUnclear
 from shared.refusal import Refusal

@@ -9,9 +9,9 @@ from services.registers.custom_registers.cases.rows import log_read
 from services.registers.custom_registers.domain.definitions import Register
 from services.registers.figures.domain.registers import REGISTERS_URL
 from shared.cases import SYSTEM, CaseRepository
+from shared.cases.import_undo import CaseReverser, EditedCases, read_history_length
 from shared.cases.indexes import HISTORY_LENGTH
 from shared.imports.store.changes import ChangeLog, RecordChange
-from shared.imports.undo.cases import CaseReverser, EditedCases, read_history_length
 from shared.imports.undo.reverser import Changes, Label, Undoing, list_record_ids
 from shared.refusal import Refusal
 from shared.security.auth import Identity

@@ -57,6 +57,7 @@ from services.registers.families.domain import (
     people_of,
 )
 from shared.cases import SYSTEM, CaseChange, CaseRepository
+from shared.cases.import_undo import NEW_CASE
 from shared.ids import id_from
 from shared.imports.base import uploader_of
 from shared.imports.choices import SKIP, Choices
@@ -69,7 +70,6 @@ from shared.imports.organisations import name_key
 from shared.imports.questions import Option, Question
 from shared.imports.rows import Place
 from shared.imports.store.changes import ChangeLog
-from shared.imports.undo.cases import NEW_CASE
 from shared.imports.undo.reverser import Reverser
 from shared.refusal import Conflict, Invalid, Refusal
 from shared.storage.mongo import Document

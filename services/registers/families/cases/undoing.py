@@ -5,8 +5,8 @@ from services.registers.families.cases.families import FAMILIES, PAIRINGS
 from services.registers.families.cases.gifts import GIFTS
 from services.registers.families.cases.visits import VISITS
 from shared.cases import SYSTEM, CaseRepository
+from shared.cases.import_undo import AddedCases
 from shared.imports.store.changes import RecordChange
-from shared.imports.undo.cases import AddedCases
 from shared.imports.undo.reverser import Changes, Label, Undoing, list_record_ids
 from shared.security.auth import Identity
 from shared.storage.mongo import Document

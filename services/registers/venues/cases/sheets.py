@@ -18,6 +18,7 @@ from services.registers.venues.cases.undoing import AddedVenues
 from services.registers.venues.cases.venues import PLACES, STANDARD, position_of
 from services.registers.venues.views import own_types
 from shared.cases import SYSTEM, CaseChange, CaseRepository
+from shared.cases.import_undo import NEW_CASE
 from shared.contracts.activity_fields import is_withheld
 from shared.exports.archive import Cells, ExportTable, format_person
 from shared.exports.exporter import ExportScope
@@ -46,7 +47,6 @@ from shared.imports.organisations import (
 from shared.imports.periods import parse_last_period
 from shared.imports.questions import Option, Question, answer, unknown_value
 from shared.imports.store.changes import ChangeLog
-from shared.imports.undo.cases import NEW_CASE
 from shared.imports.undo.reverser import Reverser
 from shared.parsing.coordinates import MapMissing
 from shared.people.matching import PersonNotFound

@@ -6,7 +6,7 @@ from services.registers.figures.cases import replace_fact_rows
 from services.registers.figures.domain.office_rows import place_rows
 from services.registers.venues.cases.venues import PLACES
 from shared.cases import CaseChange
-from shared.imports.undo.cases import AddedCases
+from shared.cases.import_undo import AddedCases
 from shared.imports.undo.reverser import Undoing
 
 

@@ -7,8 +7,11 @@ values are read from the history, where an erasure reaches them.
 from collections.abc import Callable
 from typing import Any
 
-from shared.cases import SYSTEM, CaseChange, CaseRepository, CaseType
+from shared.cases.case_type import CaseType
+from shared.cases.changes import CaseChange
 from shared.cases.indexes import HISTORY_LENGTH
+from shared.cases.principals import SYSTEM
+from shared.cases.repository import CaseRepository
 from shared.imports.store import changes as changes_store
 from shared.imports.store.changes import RecordChange
 from shared.imports.undo.reasons import GONE
