@@ -14,7 +14,7 @@ REFERENCES = (
     Reference("person", "sign_ups", "volunteer_id", "sign_up"),
     Reference("person", "invitations", "volunteer_id", "invitation"),
     *references_to_people(INVENTORY, "activity", ignored=_REPLICAS),
-    *references_to_organisations(INVENTORY, "activity", ignored=["looks"]),
+    *references_to_organisations(INVENTORY, "activity", ignored=["cases", "looks"]),
     Reference("team", "activities", "team_ids", "activity", where={"voided": None}),
     Reference("venue", "activities", "place_id", "activity", where={"voided": None}),
     Reference("venue", "duties", "place_id", "activity"),
