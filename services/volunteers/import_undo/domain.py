@@ -32,6 +32,7 @@ _BOOKKEEPING = frozenset(
         *("pinyin", "sort_name", "name_pieces", "phone_reversed", "ancestors"),
         *("service", "service_days", "former_account_ids", "has_lost_leader"),
         *("organisation_path", "path", "moved_from", "untold", "handover", "former_homes"),
+        "adult",  # the finished import's page asks for it, about the whole list
         "identity",  # a key rotation rewrites it, and an edit shows in former_identities
     }
 )

@@ -25,6 +25,7 @@ REASONS: dict[str, Words] = {
     "register": ("台账或其他工作记录中已用到", "Used in a register or another office record"),
     "setting": ("设置中已用到", "Used in the settings"),
     "members": ("仍有人员、服务队或下级组织", "Still has people, teams or organisations"),
+    "team_members": ("仍有队员", "Still has members"),
     "team": ("所在的服务队保留", "The team stays"),
     "care": ("已有结对、走访或慰问", "Has a pairing, visit or gift"),
     "opened": ("同事已查看", "A colleague has opened it"),

@@ -119,7 +119,7 @@ def test_people_who_were_used_or_edited_stay_with_their_team_and_village(office,
         "孙三": "edited",
         "李四": "deceased",
         "周五": "recognition",
-        "助老队": "members",
+        "助老队": "team_members",
         "新民村": "administrator",
         "桥头村": "administrator",
     }
@@ -149,7 +149,7 @@ def test_no_hours_are_lost_however_late_their_news_arrives(office):
         "孙三": "hours",
         "钱二": "hours",
         "桥头村": "members",
-        "夜巡队": "members",
+        "夜巡队": "team_members",
     }
 
     office.run("volunteers", f"姓名,身份证号,同意\n赵一,{card(12)},是\n")

@@ -11,11 +11,12 @@ from shared.security.auth import Identity
 
 _EFFECT_ZH = (
     "待审核的删除；已计入的冲销（包括后来的表格中因重复而跳过的行），并通知本人。"
-    "列有这些时长的服务证明随之失效。"
+    "列有这些时长的服务证明随之失效。本次发放或结转的时间币一并收回，已花掉的人余额将为负数。"
 )
 _EFFECT_EN = (
     "Pending rows are deleted. Credited ones are reversed, including rows that later files "
-    "repeated, and the volunteers are notified. Certificates that list them become invalid."
+    "repeated, and the volunteers are notified. Certificates that list them become invalid. "
+    "Its time credits are taken back, so anybody who has spent them gets a negative balance."
 )
 
 

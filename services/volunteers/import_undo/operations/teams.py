@@ -56,7 +56,7 @@ class AddedTeams(_TeamReverser):
             if volunteer_id not in removed_ids and (volunteer_id, team_id) not in leaving
         }
         return [
-            change.get("use") or ("members" if change["record_id"] in staffed else None)
+            change.get("use") or ("team_members" if change["record_id"] in staffed else None)
             for change in changes
         ]
 
@@ -191,7 +191,7 @@ def find_teams(team_ids: list[str], undoing: Undoing, context: Context) -> list[
         domain.TEAM, {"record_id": {"$in": team_ids}, "copy": {"$ne": None}}
     ):
         AddedTeams(context).bring_back(change, undoing)
-        mark_brought_back(change, "members", undoing)
+        mark_brought_back(change, "team_members", undoing)
     teams = context.store.undo_lookups.teams(team_ids, undoing.session)
     return [key for key in team_ids if key in teams]
 
