@@ -51,6 +51,10 @@ class UndoLookups:
         rows = self._database[collection].find(query, WITHOUT_OUTBOX, session=session)
         return {row["_id"]: row for row in rows}
 
+    def is_taken(self, collection: str, unique: Document, session: ClientSession) -> bool:
+        """Return whether another record has the values that a removed one needs to come back."""
+        return self._database[collection].find_one(unique, ["_id"], session=session) is not None
+
     def led_teams(self, ids: Collection[str], session: ClientSession) -> dict[str, list[str]]:
         """Map those of the people who lead teams to the teams' ids."""
         led: dict[str, list[str]] = {}

@@ -51,7 +51,7 @@ class ChangeLog:
         self._job = job
         self._rows = database[COLLECTION]
         self._session = session
-        self._expires_at = job.get("undo_until", job["created_at"]) + _GRACE
+        self._expires_at: datetime = (job.get("undo_until") or job["created_at"]) + _GRACE
         self._inserts: dict[str, RecordChange] = {}
         self._updates: dict[str, RecordChange] = {}
 

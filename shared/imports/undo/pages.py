@@ -78,7 +78,7 @@ def _show(config: "ImportPageConfig", job: Document, form: Form) -> Response:
         undo = None  # what can be undone depends on who does it
     query = load_query(ImportUndoQuery())
     is_finished = undo and undo["state"] not in RUNNING
-    counts = views.list_counts(config.importer, undo) if is_finished else []
+    counts = views.list_counts(config.importer, undo) if undo and is_finished else []
     staying = sum(row.staying for row in counts)
     outcome: views.Listed = query["outcome"]
     if "outcome" not in request.args and not staying:

@@ -28,9 +28,9 @@ from services.volunteers.earlier_hours.domain import (
     RowsOutsideLifetime,
     Status,
     VolunteerRows,
+    can_reverse,
     is_empty,
     wallet_change,
-    can_reverse,
 )
 from services.volunteers.earlier_hours.operations.bank_books import Book
 from services.volunteers.earlier_hours.operations.importer import HoursImporter

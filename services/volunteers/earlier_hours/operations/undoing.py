@@ -1,7 +1,7 @@
 """Take back an import's hours as part of its undo: reverse those credited, and reject the rest."""
 
 from services.volunteers.context import Context
-from services.volunteers.earlier_hours.domain import Decision, HoursImport, can_reverse
+from services.volunteers.earlier_hours.domain import Decision, HoursImport, Status, can_reverse
 from services.volunteers.import_undo.domain import HOURS
 from shared.imports.undo.reasons import GONE
 from shared.imports.undo.reverser import Changes, Label, Reverser, Undoing
@@ -44,7 +44,7 @@ class ImportedHours(Reverser):
             at=undoing.at,
             reason=undoing.reason,
         )
-        status = "reversing" if is_credited else "rejected"
+        status: Status = "reversing" if is_credited else "rejected"
         self._repository.decide(key, status, decision, undoing.session)
         self._repository.delete_pending(key, undoing.session)
 

@@ -35,9 +35,9 @@ from services.volunteers.import_export.operations.saving import (
     TeamPlace,
 )
 from services.volunteers.import_export.operations.teams import TeamRenamed, find_renamed_teams
-from services.volunteers.office_notes.domain import add_remark, excerpt
 from services.volunteers.import_undo.operations.recording import Recorder
 from services.volunteers.import_undo.operations.reversers import build_reversers
+from services.volunteers.office_notes.domain import add_remark, excerpt
 from services.volunteers.people.domain.documents import (
     IdentityDocument,
     build_external_key,

@@ -56,7 +56,7 @@ class AddedPeople(Reverser):
         ids = list_record_ids(changes)
         people = self._lookups.people(ids, undoing.session)
         led = self._lookups.led_teams(ids, undoing.session)
-        verdicts = []
+        verdicts: list[str | None] = []
         for change, use in zip(changes, self.judge_again(changes, undoing), strict=True):
             person = people[change["record_id"]]
             if set(led.get(person["_id"], ())) - set(change["after"].get("led_ids", ())):
@@ -122,7 +122,7 @@ class AddedPeople(Reverser):
     def bring_back(self, change: RecordChange, undoing: Undoing) -> None:
         """Restore her profile. If she was entered again meanwhile, it is a duplicate to merge."""
         session = undoing.session
-        lookups = self._store.import_lookups
+        is_taken = partial(self._lookups.is_taken, "people", session=session)
         blank = self._store.people.get(change["record_id"], session)
         copy = domain.without_fields(cast(Volunteer, change["copy"]), [*_REPLICATED_TOTALS])
         totals = {name: value for name, value in blank.items() if name in _REPLICATED_TOTALS}
@@ -135,9 +135,9 @@ class AddedPeople(Reverser):
         if person["identity"]["kind"] == UNVERIFIED and copy["identity"]["kind"] != UNVERIFIED:
             person["by_name_only"] = True
             person["from_list"] = True
-        if "imported" in person and lookups.listed(person["imported"]["key"], session):
+        if "imported" in person and is_taken({"imported.key": person["imported"]["key"]}):
             del person["imported"]
-        if lookups.numbers_taken([person["number"]]):
+        if is_taken({"number": person["number"]}):
             person["number"] = blank["number"]
         rewrites = [(blank, person)]
         self._store.people.rewrite(rewrites, told="returned", at=undoing.at, session=session)

@@ -78,7 +78,8 @@ class AddedTeams(_TeamReverser):
         restored: Team = {**team, "revision": change["revision"] + 1}
         restored["organisation_id"] = home["_id"]
         restored["organisation_path"] = home["path"]
-        if self._store.import_lookups.team(home["_id"], team["name"], undoing.session):
+        namesake = {"organisation_id": home["_id"], "name": team["name"], "status": "active"}
+        if self._lookups.is_taken("teams", namesake, undoing.session):
             restored["status"] = "dissolved"  # it was imported again meanwhile
         self._store.teams.insert(restored, undoing.at, undoing.session)
 
