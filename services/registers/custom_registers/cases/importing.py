@@ -49,11 +49,9 @@ from shared.imports.layout import Layout
 from shared.imports.processing import run_next
 from shared.imports.questions import Option, Question, ask_to_choose, unknown_value
 from shared.imports.rows import Place
-from shared.imports.validation import SameAgain
 from shared.imports.store.changes import ChangeLog
-from shared.imports.undo.cases import NEW_CASE
-from shared.imports.surveys import option_text
 from shared.imports.undo.reverser import Reverser
+from shared.imports.validation import SameAgain
 from shared.people.matching import PersonNotFound, PersonUnclear
 from shared.refusal import Refusal
 from shared.security.auth import Identity
