@@ -28,7 +28,9 @@ class LineReader:
         self._sheet_place = _join_places(sheet_name.tokens)
         self.caption = self._base
         self.place = self._sheet_place
-        self.days: list[Slot] = []
+        is_day = is_named and sheet_name.has(_DAYS)
+        self._sheet_days = build_slots(sheet_name.tokens) if is_day else []
+        self.days = self._sheet_days
         self.has_names = False  # since the latest title
         self._label: Token | None = None
         self._subheading = ""
@@ -80,6 +82,8 @@ class LineReader:
             self._extend_caption(slots[0] if len(slots) == 1 else slots[0].without_days())
             self._set_days(line, slots)
         self._takes_bare_names = not (is_prose and self.has_names)
+        if not (self.days or self.has_names):
+            self.days = self._sheet_days
 
     def _start_rota(self, title: Cell) -> None:
         if self.has_names:

@@ -73,8 +73,8 @@ def find_name_columns(table: Sequence[Row]) -> set[int]:
     """Return the columns with names, except one of days that only mentions somebody."""
     names: Counter[int] = Counter()
     days: Counter[int] = Counter()
-    headed = set()
-    labelled = set()
+    headed: set[int] = set()
+    labelled: set[int] = set()
     for row in (row for row in table if not row.is_line):
         for column, cell in row.cells.items():
             if row.is_header:

@@ -156,10 +156,9 @@ class TableReader:
             if not (is_remark or is_side) or self._headers.says(column, _STATUS):
                 continue
             names = {token.text for token in select(cell.tokens, kinds.NAME)}
-            is_doubt = cell.has(REMARK_KINDS) or (is_remark and NEGATION.search(cell.text))
-            is_doubt = is_doubt or (
-                names and re.search("[替代顶换调]班", self._headers.label(column))
-            )
+            is_negative = is_remark and NEGATION.search(cell.text)
+            is_stand_in = names and re.search("[替代顶换调]班", self._headers.label(column))
+            is_doubt = cell.has(REMARK_KINDS) or is_negative or is_stand_in
             if not is_doubt or cell.text == "无":
                 continue
             others = (
@@ -316,7 +315,7 @@ def _find_block_starts(table: Sequence[Row], name_columns: set[int]) -> list[int
     def is_whole(start: int, end: int) -> bool:
         return all(any(start <= at < end for at in used) for used in (day_columns, name_columns))
 
-    starts = []
+    starts: list[int] = []
     for header in (row for row in table if row.is_header and not starts):
         first = header.distinct[0]
         twins = [cell for cell in header.distinct[1:] if cell.text == first.text]

@@ -99,7 +99,7 @@ class Placing:
             self._cells[cell.day].append(cell)
         own = [turn for turn in turns if turn.role != "signer" and self._is_in_month(turn)]
         self._has_own_days = bool(own)
-        places = dict.fromkeys(turn.place for turn in own if turn.place)
+        places = dict.fromkeys(turn.place for turn in own or turns if turn.place)
         known_as = f"{month.title} {month.duty['address']}"
         self._places = sorted(places, key=lambda place: place.split()[-1][-4:] not in known_as)
         self._named: dict[Cell, set[str]] = defaultdict(set)

@@ -9,7 +9,6 @@ from typing import NamedTuple, get_args
 from services.activities.context import Context
 from services.activities.duties.domain import rotas
 from services.activities.duties.domain.month import Month
-from services.activities.duties.domain.pattern import parse_month
 from services.activities.duties.domain.records import Entry
 from services.activities.duties.domain.rota_days import BY_DATE, BY_WEEKDAY
 from services.activities.duties.domain.rota_results import Review
@@ -23,6 +22,7 @@ from shared.web.problems import language
 
 _ORDER = [*get_args(rotas.QuestionKind), *get_args(rotas.NoteKind)]
 _LOSSES = ("no_day", "bad_day", "no_shift", "refused")
+_SAFER_WITHOUT = ("role", "remark", "mark")  # their first option places nobody
 _MAX_SEARCHED = 30  # names for which similar ones are offered at once
 _MAX_QUOTED_NAMES = 20
 _QUESTIONS = {
@@ -206,6 +206,8 @@ class RotaWording:
         if issue.kind == "person":
             options = self._list_people(issue)
             values = (rotas.SKIP,)
+        elif issue.kind in _SAFER_WITHOUT:
+            values = (rotas.SKIP, *values[:-1])
         return options + [Option(value, self._label(issue, value)) for value in values]
 
     def _list_people(self, issue: Issue) -> list[Option]:
@@ -285,7 +287,7 @@ def _describe_heading(issue: Issue) -> str:
 
 
 def _name_month(key: str) -> str:
-    first = parse_month(key)
+    first = date.fromisoformat(f"{key}-01")
     return t(f"{first.year}年{first.month}月", f"{first:%B %Y}")
 
 

@@ -119,12 +119,37 @@ def test_each_doubt_is_one_question_and_places_nothing_until_answered(service):
     assert duty.call("POST", f"/months/{DECEMBER}/rotas/answers", late).status_code == 409
 
 
+def test_an_outdated_title_two_posts_and_an_unknown_mark_are_asked_in_english(service):
+    duty = RotaOffice(service, times=TWO_SHIFTS)
+    rows = ["11月值班表", "姓名\t岗位\t2\t4\t7", "沈桂芳\t儿童之家\t上", "钱红\t妇女之家\t△\t下\t△"]
+    rota = duty.answer(duty.paste("\n".join(rows)), "month", value="here")
+    rota = duty.answer(rota, "place", "妇女之家")
+    rota = duty.answer(rota, "mark", "08:30")
+
+    page = organiser_browser(service, "en").get(duty.url)
+    form = next(form for form in page.forms.values() if "person" in form.fields)
+    form["person"] = "孙丽萍"
+    assert "孙丽萍" in form.submit(status=422).html.select_one("#trouble").text
+    service.put_volunteer(name="钱红")
+    duty.answer(duty.rotas()[0], "join", value="yes")
+
+    assert duty.seats() == ["2 钱红 drafted", "4pm 钱红 drafted", "7 钱红 drafted"]
+    assert duty.do("close", rota)["unplaced"] == []
+    assert "钱红" not in str(service.store.duty_rotas.rows.find_one())
+
+
 def test_a_corrected_rota_replaces_people_and_its_undo_drafts_them_back(service):
     duty = RotaOffice(service, places=1)
     text = "12月2日 沈桂芳\n12月4日 顾玉兰"
     duty.paste(text)
     duty.act("confirm", {})
     assert duty.paste(text)["drafted"] == 0
+    browser = organiser_browser(service)
+    form = browser.get(duty.url).click("导入值班表").forms["rota"]
+    form["file"] = Upload("a.xlsx", browser.get(duty.url).click("导出 Excel").body)
+    form.submit()
+    [exported] = [rota for rota in duty.rotas() if rota["file_name"]]
+    assert (exported["drafted"], exported["questions"], exported["unplaced"]) == (0, [], [])
 
     rota = duty.paste("12月2日 陶春梅\n12月4日 顾玉兰请假\n12月7日 沈桂芳 顾玉兰")
     assert ("refused", "顾玉兰") in reasons(rota)

@@ -376,5 +376,12 @@ LAYOUTS = {
         "11月值班统计表\n姓名|2|3|4\n顾玉兰|3|2.5|", "顾玉兰 2 mark=3; 顾玉兰 3 mark=2.5"
     ),
     "a closing sentence": Layout("11月5日：无\n有变动告诉王芳", "王芳 no_day"),
+    "names on the rows under their time": Layout(
+        """开始|结束|姓名
+        2026-11-02 8:30|2026-11-02 11:30|
+        ||沈桂芳
+        ||顾玉兰""",
+        "沈桂芳 2 08:30-11:30; 顾玉兰 2 08:30-11:30",
+    ),
     "English": Layout("Mon 2 Nov morning: Li Na", "Li Na 2 morning"),
 }

@@ -58,6 +58,12 @@ def test_each_sheet_has_its_own_month_and_names_its_cells():
     assert [turn.where for turn in turns] == ["11月!B2", "12月!B2"]
 
 
+def test_a_sheet_may_be_named_after_its_day():
+    sheet = build_sheet("11月值班表\n时段|姓名\n上午|沈桂芳", name="周二")
+
+    assert describe(read_rota([sheet], PEOPLE)) == ["沈桂芳 3,10,17,24 上午"]
+
+
 def test_posts_villages_and_phone_endings_are_kept_but_no_whole_number():
     text = "日期\t妇女之家\t儿童之家\n11月2日\t王芳(桥头村)\t王芳 13700010042 换 330603197503120021"
 
