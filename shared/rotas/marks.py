@@ -24,7 +24,7 @@ _ON = re.compile(
     r"出勤|值[班勤守]|[到在上]岗|参加|上班|[已签]到|到场|正常|服务|排班|\b(?:on|present)\b"
 )
 _SHORT_SHIFTS = SHORT_SHIFTS | {"早": "早", "中": "中", "午": "中午", "晚": "晚", "夜": "夜"}
-_USUAL_ON = re.compile(rf"[{_TICKS}vy值是到班]|yes|{_ON.pattern}")
+_USUAL_ON = re.compile(rf"[{_TICKS}vy值是到班]|yes|志愿者|volunteer|{_ON.pattern}")
 _USUAL_OFF = re.compile(
     r"[×✗✘❌x否无0]|no|(?:请?[事病]?假|[调轮公]?休息?|休假|缺[勤席岗]?|未到|旷工?)"
 )

@@ -136,7 +136,7 @@ class Classifier:
     def _is_side(self, column: int) -> bool:
         """Return whether a column gives the days or shifts of its rows."""
         label = self._labels.get(column, "")
-        is_labelled = re.search("日期|星期|时间|时段|班次|^[日号]$", label)
+        is_labelled = re.search("日期|星期|时间|时段|班次|开始|结束|^[日号]$", label)
         is_free = column not in self._name_columns and column not in self._dated_columns
         return column in self._side_columns or bool(is_labelled and is_free)
 
