@@ -15,11 +15,11 @@ from services.volunteers.earlier_hours.domain import (
 )
 from services.volunteers.earlier_hours.operations.bank_books import Book
 from services.volunteers.earlier_hours.operations.people import MatchedPerson
-from services.volunteers.earlier_hours.operations.reading.bank.figures import (
+from services.volunteers.earlier_hours.operations.reading.bank_figures import (
     find_unreadable,
     read_figures,
 )
-from services.volunteers.earlier_hours.operations.reading.bank.model import Account, RowKey
+from services.volunteers.earlier_hours.operations.reading.bank_model import Account, RowKey
 from services.volunteers.earlier_hours.operations.reading.plan import plan_of
 from services.volunteers.earlier_hours.store import EarlierGroup, EarlierHours
 from shared.imports.columns import CellUnreadable

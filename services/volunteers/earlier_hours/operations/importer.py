@@ -33,7 +33,7 @@ from services.volunteers.earlier_hours.operations.history import EarlierImports,
 from services.volunteers.earlier_hours.operations.people import MatchedPerson, PersonFinder
 from services.volunteers.earlier_hours.operations.preview import Preview
 from services.volunteers.earlier_hours.operations.reading.amounts import read_amounts
-from services.volunteers.earlier_hours.operations.reading.bank.model import Account
+from services.volunteers.earlier_hours.operations.reading.bank_model import Account
 from services.volunteers.earlier_hours.operations.reading.interpret import interpret
 from services.volunteers.earlier_hours.operations.reading.plan import plan_of
 from services.volunteers.earlier_hours.operations.undoing import ImportedHours

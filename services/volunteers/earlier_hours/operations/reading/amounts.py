@@ -19,12 +19,12 @@ from services.volunteers.earlier_hours.operations.cells import (
     parse_time_ranges,
 )
 from services.volunteers.earlier_hours.operations.headings import read_heading
-from services.volunteers.earlier_hours.operations.reading.bank.figures import (
+from services.volunteers.earlier_hours.operations.reading.bank_figures import (
     Figures,
     find_unreadable,
     read_figures,
 )
-from services.volunteers.earlier_hours.operations.reading.bank.model import FIELDS, Bank, EntryType
+from services.volunteers.earlier_hours.operations.reading.bank_model import FIELDS, Bank, EntryType
 from services.volunteers.earlier_hours.operations.reading.plan import Plan, Slot, plan_of
 from services.volunteers.earlier_hours.operations.reading.spans import Span, sum_spans
 from shared.imports.choices import Choices

@@ -11,12 +11,12 @@ from services.volunteers.earlier_hours.domain import Amount, BankAccount, BankLi
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
 from services.volunteers.earlier_hours.operations.reading import amounts
 from services.volunteers.earlier_hours.operations.reading.amounts import ROUNDING_MINUTES
-from services.volunteers.earlier_hours.operations.reading.bank.figures import (
+from services.volunteers.earlier_hours.operations.reading.bank_figures import (
     Figures,
     find_unreadable,
     read_figures,
 )
-from services.volunteers.earlier_hours.operations.reading.bank.model import Account, Bank, RowKey
+from services.volunteers.earlier_hours.operations.reading.bank_model import Account, Bank, RowKey
 from services.volunteers.earlier_hours.operations.reading.plan import Plan
 from services.volunteers.earlier_hours.operations.reading.summaries import SummaryLeftOut
 from services.volunteers.earlier_hours.operations.reading.workbook import DETAILS, person_key

@@ -5,7 +5,6 @@ from collections.abc import Sequence
 from itertools import pairwise
 
 from services.volunteers.earlier_hours.operations.cells import parse_figure
-from services.volunteers.earlier_hours.operations.reading.bank.model import EntryType
 from services.volunteers.earlier_hours.operations.reading.bank.words import (
     BANK_CAPTION,
     DEPOSITING,
@@ -13,6 +12,7 @@ from services.volunteers.earlier_hours.operations.reading.bank.words import (
     RECEIVING,
     SPENDING,
 )
+from services.volunteers.earlier_hours.operations.reading.bank_model import EntryType
 from services.volunteers.earlier_hours.operations.reading.table import holds, people_in_rows
 from shared.imports.columns import normalise_code
 from shared.imports.layout import Heading, Layout

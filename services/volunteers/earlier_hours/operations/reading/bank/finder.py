@@ -11,13 +11,13 @@ from services.volunteers.earlier_hours.operations.reading.bank.entry_types impor
     DESCRIPTION,
     Passbook,
 )
-from services.volunteers.earlier_hours.operations.reading.bank.model import FIELDS, Bank, EntryType
 from services.volunteers.earlier_hours.operations.reading.bank.words import (
     BANK_CAPTION,
     POINTS,
     Role,
     read_bank_heading,
 )
+from services.volunteers.earlier_hours.operations.reading.bank_model import FIELDS, Bank, EntryType
 from services.volunteers.earlier_hours.operations.reading.plan import Note, Plan
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,

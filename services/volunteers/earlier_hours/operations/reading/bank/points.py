@@ -3,7 +3,7 @@
 import re
 from decimal import Decimal
 
-from services.volunteers.earlier_hours.operations.reading.bank.model import Bank
+from services.volunteers.earlier_hours.operations.reading.bank_model import Bank
 from shared.imports.choices import SKIP, Choices
 from shared.imports.columns import normalise_code
 from shared.imports.layout import Layout

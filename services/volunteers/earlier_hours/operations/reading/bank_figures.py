@@ -4,7 +4,7 @@ from decimal import ROUND_HALF_UP, Decimal
 from typing import NamedTuple
 
 from services.volunteers.earlier_hours.operations.cells import Figure
-from services.volunteers.earlier_hours.operations.reading.bank.model import FIELDS, Bank, EntryType
+from services.volunteers.earlier_hours.operations.reading.bank_model import FIELDS, Bank, EntryType
 from shared.imports.importer import ParsedRow
 
 
