@@ -159,7 +159,7 @@ def start(
     upload, on_page = Upload(file, mapping), is_from_page(facts)
     find = partial(same_file.find_imports, importer, file[1], database[COLLECTION])
     same = ("organisation_id", "by") if importer.confidential else ("organisation_id",)
-    standing = {"name": importer.name, "undone_at": None} | {name: facts[name] for name in same}
+    standing = {"name": importer.name, "undone_at": None} | {key: facts.get(key) for key in same}
     if on_page and (earlier := next(find(**standing), None)):
         facts = {**facts, "imported_at": earlier.at}
         if earlier.mapping and not mapping:
