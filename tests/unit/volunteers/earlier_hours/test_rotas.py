@@ -15,14 +15,16 @@ def read_rows(rows, *labels):
     return read(workbook(("Sheet1", rows)), choosing(*labels) if labels else None)
 
 
-def test_all_columns_of_names_get_the_hours():
-    rows = [["日期", "白班", "夜班", "每班时长(小时)"], ["2025-09-08", "沈桂芳", "顾玉兰", 3]]
+@pytest.mark.parametrize(
+    "names", [("沈桂芳", "顾玉兰"), ("张杨舒雅", "顾沈玉兰"), ("卓玛", "央金")]
+)
+def test_all_columns_of_names_get_the_hours(names):
+    rows = [["日期", "白班", "夜班", "每班时长(小时)"], ["2025-09-08", *names, 3]]
 
-    reading = read_rows(rows, "everyone", "Each person")
+    reading = read_rows(rows, "everyone", "Each person", "白班")
 
     assert [(name, amount.minutes) for name, amount in reading.amounts] == [
-        ("沈桂芳", 180),
-        ("顾玉兰", 180),
+        (name, 180) for name in names
     ]
 
 

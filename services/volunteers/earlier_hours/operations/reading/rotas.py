@@ -21,6 +21,7 @@ from shared.rotas.names import KnownNames
 from shared.rotas.tokens import shape_of, tokenise
 
 _ON_DUTY = re.compile(r"(?:值[班勤守](?:人员?|员)|志愿者|[组队]员|人员) ?[\d一二三四甲乙AB]$")
+_ANY_NAME = re.compile(r"[^\W\d_]{2,}(?:·[^\W\d_]+)*")
 _NOBODY = KnownNames(())
 
 
@@ -38,9 +39,7 @@ class SheetIsRota(Invalid):
 
 def settle_rota(layout: Layout) -> bool:
     """Return whether the table waits for its columns of names to be joined, or is refused."""
-    columns = [
-        item for item in layout.headings if _heads_turns(item) and _holds_names(layout, item)
-    ]
+    columns = _find_columns_of_names(layout)
     has_other_name = any(item not in columns for item in layout.headings_of("name", "number"))
     if len(columns) < 2 or has_other_name or layout.is_verbatim:
         return False
@@ -62,12 +61,22 @@ def _heads_turns(heading: Heading) -> bool:
     return bool(is_turn or _ON_DUTY.search(heading.label)) and kinds.LEADER not in shape
 
 
-def _holds_names(layout: Layout, heading: Heading) -> bool:
-    return holds(layout, heading, lambda text: any(map(_is_name, split_names(text))))
+def _find_columns_of_names(layout: Layout) -> list[Heading]:
+    """Once she has said that 白班 holds the names, 夜班 does too, whatever the surnames in it."""
+    is_one_chosen = any(map(_heads_turns, layout.headings_of("name")))
+    is_name = _ANY_NAME.fullmatch if is_one_chosen else _is_usual_name
+
+    def has_name(text: str) -> bool:
+        return any(is_name(split_phone("".join(part.split()))[0]) for part in split_names(text))
+
+    return [
+        item for item in layout.headings if _heads_turns(item) and holds(layout, item, has_name)
+    ]
 
 
-def _is_name(text: str) -> bool:
-    return is_full_name(split_phone("".join(text.split()))[0])
+def _is_usual_name(word: str) -> bool:
+    """Accept four characters too, as in 张杨舒雅."""
+    return is_full_name(word) or (len(word) == 4 and is_full_name(word[:3]))
 
 
 def _can_join(layout: Layout, columns: Sequence[Heading]) -> bool:
