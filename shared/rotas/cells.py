@@ -49,6 +49,7 @@ class Row:
     cells: dict[int, Cell]
     is_line: bool = False
     is_header: bool = False
+    sender: str | None = None  # of the message that starts here
 
     @property
     def distinct(self) -> list[Cell]:

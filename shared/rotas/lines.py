@@ -6,6 +6,8 @@ from dataclasses import replace
 
 from shared.rotas import tokens as kinds
 from shared.rotas.cells import Cell, Row
+from shared.rotas.chats import drop_addressee, speaks_of_herself
+from shared.rotas.clauses import says_leave
 from shared.rotas.mentions import ROLES, Mention, quote, read_mentions
 from shared.rotas.records import Slot, Turn, list_minutes
 from shared.rotas.slots import build_slots, combine
@@ -38,8 +40,12 @@ class LineReader:
         self._is_under_names = False
         self._is_in_notes = False
         self._number = 0
+        self._sender = ""
 
     def read(self, row: Row) -> Iterator[Turn]:
+        if row.sender is not None:
+            self._start_message(row.sender)
+            return
         first, *others = row.distinct
         tokens = [*first.tokens]
         for cell in others:
@@ -49,6 +55,9 @@ class LineReader:
             self._takes_bare_names = False
         self._number = row.number
         self._is_in_notes = line.is_note or (self._is_in_notes and not _starts_anew(line))
+        drop_addressee(line)
+        if speaks_of_herself(line) and not self._is_in_notes:
+            yield from self._read_own_words(line)
         if re.search(r"[DWS]\)?[: ]", line.shape) and not (self._is_in_notes or line.is_title):
             promote_words(tokens)
         self._is_under_names = line.has(kinds.NAME)
@@ -58,6 +67,28 @@ class LineReader:
             self._note_label(line)
         else:
             self._read_heading(line)
+
+    def _start_message(self, sender: str) -> None:
+        """A rota may go on in its sender's next message, but not in somebody else's."""
+        if self._sender and sender != self._sender:
+            self.days = []
+            self._takes_bare_names = False
+        self._is_in_notes = False
+        self._sender = sender
+
+    def _read_own_words(self, line: Cell) -> Iterator[Turn]:
+        """Read 14号我请假 as the sender's leave, and doubt whatever else she says of a day."""
+        slots = build_slots(line.tokens)
+        is_dated = slots[0].has_days and not (slots[0].last or line.is_title)
+        if not (is_dated or line.has(kinds.OFF)):
+            return
+        words = [token for token in line.tokens if token.kind not in AXIS_KINDS]
+        is_off = len(slots) == 1 and says_leave(words)
+        turn = Turn(line.where, self._sender or "我", Slot(), is_off, place=self.place)
+        turn = replace(turn, remark="" if is_off else quote(line.tokens))
+        turn = turn if self._sender else replace(turn, role="unread")
+        for slot in slots:
+            yield replace(turn, slot=self._complete(slot, [], is_aside=True)[0])
 
     def _note_label(self, line: Cell) -> None:
         """Keep the days for the names after 例：王芳, which explains a sign-up list."""
@@ -123,11 +154,16 @@ class LineReader:
         may_continue = line.has(kinds.SHIFT + kinds.LEADER) or re.match("[Hv]+:", line.shape)
         is_listed = self._takes_bare_names and not re.match("[^N]*wN", line.shape)
         inherited = self.days if (is_listed or may_continue) and not is_aside else []
+        words = sum(len(token.text) for token in select(line.tokens, kinds.WORD))
+        is_prose = self._is_in_notes or words > (0 if self._sender else _LONGEST_HEADING)
+        is_change = line.has(_DAYS) and line.has(kinds.INSTEAD + kinds.ARROW)
         for mention in mentions:
-            if mention.is_known or not self._is_in_notes:
+            if mention.is_known or is_change or not self._is_in_notes:
                 turn = self._describe(mention, line)
                 for slot in mention.slots:
                     slots = self._complete(slot, inherited, is_aside=is_aside)
+                    if is_prose and not (slots[0].has_days or turn.role or turn.is_off):
+                        turn = replace(turn, role="note", remark="")
                     yield from (replace(turn, slot=complete) for complete in slots)
         if is_aside:
             return
@@ -158,7 +194,7 @@ class LineReader:
             turn = replace(turn, role="hidden", label="")
         elif self._label and not turn.role and not line.has(AXIS_KINDS + kinds.HEADING):
             turn = replace(turn, role=ROLES[self._label.kind], label=self._label.text)
-        # A chat that is copied from WeChat names each sender with the time of her message.
+        # A name with one time may be a turn, or the sender of a message.
         is_sender = re.fullmatch("N[ ,]*[DW]? ?S", line.shape) and any(
             len(list_minutes(shift)) == 1 for shift in mention.slots[0].shifts
         )

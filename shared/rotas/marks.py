@@ -18,6 +18,7 @@ _EXPLAINED = re.compile(
     rf"(?=$|[,;。]|[\s、][^\s\d,;:、]{{1,2}} ?{_SAYS}|[\s、]\d ?=)"
 )
 _LEAD = re.compile(r"^\W*(?:备? ?注|说 ?明|图例|符号(?:说明)?|标记|notes?|key) ?:")
+_YEAR = re.compile("二[〇○◯零][〇○◯零一二三四五六七八九]{2}")
 _OFF = re.compile(r"[假休缺旷停未不没无]|\b(?:off|leave|absent)\b")
 _PARTLY = re.compile("迟到|早退|半|[替代换调]班|备|机动|待|加班")
 _ON = re.compile(
@@ -41,13 +42,13 @@ class Meaning(NamedTuple):
 
 
 class Key:
-    """The meanings that a sheet's titles and notes give its marks."""
+    """The meanings that a sheet's titles and notes give its marks. A note goes first."""
 
     def __init__(self, texts: Iterable[str]) -> None:
         self._words: dict[str, str] = {}
         self._meanings: dict[str, Meaning] = {}
-        for text in texts:
-            for line in normalise(text).split("\n"):
+        for text in sorted(map(normalise, texts), key=lambda text: not _LEAD.match(text)):
+            for line in _YEAR.sub("", text).split("\n"):
                 plain = re.sub("[“”\"'‘’「」]", "", _LEAD.sub("", line)).strip()
                 for mark, words in (*_explain_symbols(plain), *_EXPLAINED.findall(plain)):
                     if words := words.strip(" )"):

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field, replace
 from itertools import pairwise
 
 from shared.rotas import tokens as kinds
+from shared.rotas.clauses import is_certain, split_shifts
 from shared.rotas.records import Role, Slot, Turn
 from shared.rotas.slots import build_slots
 from shared.rotas.tokens import AXIS_KINDS, DAY_KINDS, NEGATION, Token, select, shape_of
@@ -23,11 +24,13 @@ _SETTLED = tuple(
         r"(?P<off>N) ?\(R:(?P<on>N)\)",  # 王芳（替班：李娟）
         r"(?P<off>N) ?A ?(?P<on>N)",  # 王芳→李娟
         r"(?P<on>N) ?\(R\)",
-        r"(?P<off>N) ?\(O\)",
+        r"(?P<off>N) ?\((?:w,)?O(?:[, ]?O)*\)",  # 王芳（病假，未到）
         r"(?<!N,)(?P<off>N)(?:O| O(?! ?N))(?!:)",
         r"^[^NDW]*(?P<off>N) ?[DW](?:\(W\))? ?S? ?\(?O\)?,?$",  # 王芳11月5日请假
     )
 )
+_STAND_IN = re.compile(r"N ?R(?![ :]?N)|(?:A ?:?|R:) ?f?N")  # 由李娟代班, 改成李娟
+_VACANT = re.compile("[无缺空没不关停闭谁待暂休假]")
 _BRACKET = re.compile(r" ?\([^()]*\)")
 
 
@@ -51,7 +54,21 @@ def read_mentions(tokens: Sequence[Token]) -> list[Mention]:
     """Read a text. A sentence that begins with a date is read by itself."""
     stops = (match.start() for match in re.finditer(", ?D", shape_of(tokens)))
     starts = [0, *(at for at in stops if tokens[at].text in ";。"), len(tokens)]
-    return [row for start, end in pairwise(starts) for row in _read_sentence(tokens[start:end])]
+    mentions = []
+    for start, end in pairwise(starts):
+        clauses = split_shifts(tokens[start:end])
+        for clause in clauses:
+            mentions += _read_sentence(clause) or (_list_unread(clause) if clauses[1:] else [])
+    return mentions
+
+
+def _list_unread(clause: Sequence[Token]) -> list[Mention]:
+    """Keep a shift that has words in place of names, unless they say that nobody has it."""
+    rest = clause[shape_of(clause).find(kinds.SHIFT) :]
+    words = quote(select(rest, kinds.WORD))
+    if not words or _VACANT.search(words) or select(rest, kinds.REMARK_KINDS):
+        return []
+    return [Mention(Turn("", words, Slot(), role="unread"), False, build_slots(clause))]
 
 
 def _read_sentence(tokens: Sequence[Token]) -> list[Mention]:
@@ -194,6 +211,19 @@ def _assign_details(
         mention.turn = replace(mention.turn, hint="".join(hints[:1]), remark=remark)
 
 
+def _find_stand_ins(mentions: dict[int, Mention], tokens: Sequence[Token], shape: str) -> None:
+    """Note a stand-in whose text does not say for certain whom she replaces."""
+    for match in _STAND_IN.finditer(shape):
+        at = shape.index(kinds.NAME, match.start())
+        is_listed = re.search("N[ ,]*$", shape[:at]) or re.match("[ ,]*N", shape[at + 1 :])
+        if is_listed or not is_certain(tokens, *match.span()):
+            continue
+        names = [mention.turn.name for other, mention in mentions.items() if other < at]
+        if re.search(r"N ?\([^N)]*$", shape[:at]):  # 王芳（有事，由李娟代班）
+            names = names[-1:]
+        mentions[at].turn = replace(mentions[at].turn, replaces=tuple(names))
+
+
 def _settle_remarks(mentions: dict[int, Mention], tokens: Sequence[Token]) -> None:
     """Apply 请假 and 替 where their meaning is certain, and otherwise doubt every other name."""
     shape = shape_of(tokens)
@@ -203,8 +233,12 @@ def _settle_remarks(mentions: dict[int, Mention], tokens: Sequence[Token]) -> No
                 mention = mentions[match.start(group)]
                 mention.turn = replace(mention.turn, is_off=group == "off")
                 mention.is_settled = True
+            if len(match.groupdict()) == 2 and is_certain(tokens, *match.span()):
+                on = mentions[match.start("on")]
+                on.turn = replace(on.turn, replaces=(tokens[match.start("off")].text,))
             used = re.sub("[NORA]", "_", match[0])
             shape = shape[: match.start()] + used + shape[match.end() :]
+    _find_stand_ins(mentions, tokens, shape)
     leading = "".join(kind for kind in "DWS" if kind in shape_of(tokens).partition("N")[0])
     if leading:  # 下午：休息 is about nobody
         shape = re.sub(rf"([{leading}]\)?:? ?)[OC](?![ :]*N)", r"\1_", shape)

@@ -9,14 +9,16 @@ from shared.refusal import TooLarge
 from shared.rotas import structure
 from shared.rotas import tokens as kinds
 from shared.rotas.cells import Row, build_cell, build_rows, split_lines
+from shared.rotas.chats import mark_senders
 from shared.rotas.groups import expand_groups
 from shared.rotas.lines import LineReader
 from shared.rotas.marks import Key
 from shared.rotas.names import KnownNames
 from shared.rotas.records import Turn
+from shared.rotas.references import repeat_dittos, seat_stand_ins
 from shared.rotas.sequences import complete_days
 from shared.rotas.tables import TableReader
-from shared.rotas.tokens import normalise, shape_of, tokenise
+from shared.rotas.tokens import DITTO, normalise, shape_of, tokenise
 from shared.spreadsheets.sheets import Line, Sheet
 
 MAX_CELLS = 20_000
@@ -24,6 +26,7 @@ MAX_CHARACTERS = 100_000
 MAX_LINE_LENGTH = 1_000
 MAX_TURNS = 10_000
 _MAX_ROW_WORK = 300_000
+_MAX_REFERENCE_WORK = 1_000_000
 
 
 class RotaTooLarge(TooLarge):
@@ -74,7 +77,13 @@ def read_rota(sheets: Sequence[Sheet], known_names: Iterable[str]) -> list[Turn]
             turns.append(turn)
             if len(turns) > MAX_TURNS:
                 raise _too_large()
-    return list(dict.fromkeys(turns))
+    references = sum(turn.replaces is not None or bool(DITTO.match(turn.name)) for turn in turns)
+    if references * len(turns) > _MAX_REFERENCE_WORK:
+        raise _too_large()
+    turns = repeat_dittos(turns, MAX_TURNS)
+    if len(turns) > MAX_TURNS:
+        raise _too_large()
+    return list(dict.fromkeys(seat_stand_ins(turns)))
 
 
 def _check_size(sheets: Sequence[Sheet]) -> None:
@@ -118,6 +127,7 @@ def _split_columns(sheet: Sheet, names: KnownNames) -> Sheet:
 
 def _read_sheet(sheet: Sheet, prefix: str, names: KnownNames) -> Iterator[Turn]:
     rows = _mark_lines(build_rows(sheet, prefix, names), sheet, names)
+    rows = [row for row in mark_senders(rows, names) if not structure.is_total(row)]
     _check_density(rows)
     rows = expand_groups(rows, names)
     _check_density(rows)

@@ -4,8 +4,11 @@ import re
 from dataclasses import dataclass, replace
 from typing import Literal, NamedTuple
 
-Role = Literal["", "leader", "signer", "hidden"]
-"""Why a name may not be on duty: it is a 带班领导's, a 制表人's, or in a hidden row or column."""
+Role = Literal["", "leader", "signer", "hidden", "note", "unread"]
+"""Why a name may not be on duty: it is a 带班领导's, a 制表人's, hidden, or in a note.
+
+An "unread" turn has words in place of a name, such as a 同上 that is unclear.
+"""
 
 
 class Day(NamedTuple):
@@ -93,3 +96,5 @@ class Turn:
     remark: str = ""  # words beside the name that may change its meaning
     mark: str = ""  # a mark whose meaning is unknown
     mark_words: str = ""  # what the sheet's key says about that mark
+    # Only while reading: she stands in for one of these people, or if empty for anyone in her slot.
+    replaces: tuple[str, ...] | None = None

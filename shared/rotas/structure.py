@@ -15,6 +15,7 @@ DAYS = kinds.DATE + kinds.WEEKDAY
 NO_PEOPLE = re.compile("地点|岗位|点位|内容|事项|单位|所[在属]|住址|职务|农历|节日|^村|^社区")
 _DATE_HEADING = re.compile("日期|^[日号]$|^时间$|^date$")
 _WEEKDAY_HEADING = re.compile("^(?:星期|周|礼拜)几?$")
+_TOTAL = re.compile("人[数次]|[合小总共统]计|[次班]数|汇总|total")
 _WIDE = 3
 
 
@@ -38,6 +39,15 @@ def is_line(row: Row, *, is_first: bool) -> bool:
     return (
         is_first or first.is_title or is_wide or is_sentence or (is_period and not first.has("N"))
     )
+
+
+def is_total(row: Row) -> bool:
+    """Check for a row that only counts the others, such as 当日人数 2 4 1."""
+    label, *others = row.distinct
+    if not _TOTAL.search(label.text) or label.has(kinds.MONTH) or not others:
+        return False
+    is_named = any(token.is_known for token in label.tokens)
+    return not is_named and all(re.fullmatch(r"[\d.]+[人次]*|[-—/]", cell.text) for cell in others)
 
 
 def split_tables(rows: Sequence[Row]) -> Iterator[list[Row]]:
@@ -221,11 +231,11 @@ def _has_headings(row: Row) -> bool:
         return len(headings) > 1 and not row.has(kinds.DATE)
     others = [c for c in row.distinct if c not in headings and c.has(AXIS_KINDS + "vn")]
     signs = [cell for cell in row.distinct if cell.text in ("月", "日", *WEEKDAY_SIGNS)]
-    is_total = "计" in row.distinct[0].text
+    is_sum = "计" in row.distinct[0].text
     return (
         bool(headings)
         and len(headings) + len(others) + len(signs) > 1
-        and not is_total
+        and not is_sum
         and (row.distinct[0] in headings or not row.distinct[0].has(DAYS + kinds.NUMBER))
     )
 

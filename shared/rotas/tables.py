@@ -3,9 +3,11 @@
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from typing import NamedTuple
 
 from shared.rotas import tokens as kinds
 from shared.rotas.cells import Cell, Row
+from shared.rotas.clauses import says_leave
 from shared.rotas.dates import continue_day
 from shared.rotas.headers import Headers
 from shared.rotas.lines import LineReader
@@ -17,6 +19,7 @@ from shared.rotas.structure import DAYS, find_name_columns
 from shared.rotas.tokens import AXIS_KINDS, DAY_KINDS, NEGATION, REMARK_KINDS, Token, select
 
 _REMARKS = re.compile("备注|说明|[替代顶换调]班|变动|remark|note")
+_STAND_INS = re.compile("[替代顶]班")
 _ABSENTEES = re.compile("请假|缺[勤席岗]|休息人")
 _STATUS = re.compile("[出考]勤(?![人次天])|状态|[到在]岗(?!时)|是否")
 _SIGNED = re.compile(f"{_STATUS.pattern}|签到")
@@ -26,6 +29,12 @@ _END = re.compile("结束|截止|终止|止$")
 _MAX_MARK = 20
 _FAR = 10**6  # beyond every column
 Cells = dict[int, Cell]
+
+
+class _Found(NamedTuple):
+    column: int
+    mention: Mention
+    turn: Turn
 
 
 class TableReader:
@@ -89,17 +98,48 @@ class TableReader:
         if self._has_marks and not named and any(cell.has(kinds.SHIFT) for cell in sides.values()):
             named = owners  # her second row, under a name that was merged over both
         self._owners = {at: c for at, c in self._owners.items() if at not in columns} | named
-        for column, cell in named.items():
-            for mention in read_mentions(cell.tokens):
-                turn = self._describe(mention, column, cell, sides)
-                if turn.role != "signer" and self._headers.says(column, _REMARKS):
-                    turn = turn if mention.is_settled else replace(turn, remark=quote(cell.tokens))
-                    if not (mention.is_known or cell.has(REMARK_KINDS)):
-                        continue
-                elif not mention.is_settled:
-                    turn = self._apply_remarks(turn, block, named)
+        found = [
+            _Found(column, mention, self._describe(mention, column, cell, sides))
+            for column, cell in named.items()
+            for mention in read_mentions(cell.tokens)
+        ]
+        people = [row.turn for row in found if not (row.turn.role or self._is_aside(row.column))]
+        for column, mention, described in found:
+            turn: Turn | None = described
+            if described.role != "signer" and self._headers.says(column, _REMARKS):
+                turn = self._read_remark(mention, described, column, named[column], people)
+            elif people and self._is_aside(column):
+                others = {row.turn.name for row in found if row.column != column}
+                label = self._headers.label(column)[:_MAX_MARK]
+                turn = None if described.name in others else replace(described, remark=label)
+            elif not mention.is_settled:
+                turn = self._apply_remarks(described, block, people)
+            if turn:
                 slots = combine(mention.slots, self._list_row_slots(column, sides))
                 yield from self._place(turn, slots, column, block)
+
+    def _is_aside(self, column: int) -> bool:
+        """Return whether a column has remarks or signatures, which are about the row's people."""
+        is_signed = self._headers.says(column, _SIGNED)
+        is_turn = self._headers.has(column, DAYS + kinds.SHIFT)
+        return self._headers.says(column, _REMARKS) or (is_signed and not is_turn)
+
+    def _read_remark(
+        self, mention: Mention, turn: Turn, column: int, cell: Cell, people: Sequence[Turn]
+    ) -> Turn | None:
+        """Read a name among the remarks. One that only explains her leave is no further turn."""
+        if mention.is_settled:
+            return turn
+        own = [person for person in people if person.name == turn.name]
+        is_explained = own and all(person.is_off for person in own)
+        if is_explained and not cell.has(AXIS_KINDS + kinds.INSTEAD + kinds.ARROW + kinds.CHANGE):
+            return None
+        is_stand_in = cell.shape == kinds.NAME and self._headers.says(column, _STAND_INS)
+        if not (mention.is_known or is_stand_in or cell.has(REMARK_KINDS)):
+            return None
+        if people and (is_stand_in or turn.replaces == ()):
+            turn = replace(turn, replaces=tuple(person.name for person in people))
+        return replace(turn, remark=quote(cell.tokens))
 
     def _fill_down(self, block: Cells, columns: range) -> Cells:
         """Return the row's cells that are no names or marks, with those that blanks continue.
@@ -148,7 +188,7 @@ class TableReader:
             turn = replace(turn, is_off=True)
         return replace(turn, role="hidden", label="") if cell.is_hidden else turn
 
-    def _apply_remarks(self, turn: Turn, block: Cells, named: Cells) -> Turn:
+    def _apply_remarks(self, turn: Turn, block: Cells, people: Sequence[Turn]) -> Turn:
         """Apply a remark in another cell of the row, unless it is about somebody by name."""
         for column, cell in block.items():
             is_remark = self._headers.says(column, _REMARKS)
@@ -161,14 +201,10 @@ class TableReader:
             is_doubt = cell.has(REMARK_KINDS) or is_negative or is_stand_in
             if not is_doubt or cell.text == "无":
                 continue
-            others = (
-                select(other.tokens, kinds.NAME) for other in named.values() if other is not cell
-            )
-            people = [token.text for tokens in others for token in tokens]
-            if not names.isdisjoint(people):
+            if not names.isdisjoint([turn.name, *(person.name for person in people)]):
                 continue
-            if cell.shape == kinds.OFF and len(people) == 1 and not self._has_marks:
-                return replace(turn, is_off=True)
+            if says_leave(cell.tokens) and len(people) == 1 and not self._has_marks:
+                return turn if turn.role else replace(turn, is_off=True)
             turn = replace(turn, remark=quote(cell.tokens))
         return turn
 
@@ -237,12 +273,18 @@ class TableReader:
         return min(after_marks, default=_FAR)
 
     def _doubt_unsigned(self, turn: Turn, column: int, block: Cells) -> Turn:
-        """Doubt a name whose column of attendance is blank, where it is filled for others."""
+        """Doubt a name whose column of attendance is blank, or has somebody else's signature."""
         after = (at for at in self._filled if at > column and self._headers.says(at, _SIGNED))
         at = next(after, None)
-        if at is None or at in block or turn.remark:
+        if at is None or turn.remark or turn.is_off or turn.role:
             return turn
-        return replace(turn, remark=f"{self._headers.label(at)[:_MAX_MARK]}: —")
+        signed = "—"
+        if at in block:
+            names = [token.text for token in select(block[at].tokens, kinds.NAME)]
+            if not names or turn.name in names:
+                return turn
+            signed = "、".join(names)
+        return replace(turn, remark=f"{self._headers.label(at)[:_MAX_MARK]}: {signed}")
 
     def _find_status(self, column: int, block: Cells) -> Cell | None:
         for at, cell in block.items():

@@ -47,7 +47,18 @@ _READERS: dict[str, tuple[str, Callable[[str], Slot]]] = {
     "weekdays": (WEEKDAY, dates.read_weekdays),
     "shift": (SHIFT, lambda text: Slot(shifts=(dates.SHORT_SHIFTS.get(text, text),))),
 }
+_REFERENCE = (
+    r"(?:昨[天日]|[前上]一[天日]|(?:\d\d?月)?\d\d?[日号]|上?(?:周|星期)[一二三四五六日天]|上周)"
+    "(?:[上下]午)?|[上下]午"
+)
+DITTO = re.compile(
+    rf"(?:[和与跟同](?:{_REFERENCE}|上面?)的?(?:人员?)?(?:一样|相同)"
+    rf"|(?<![共陪相不合会协连如])同(?:{_REFERENCE}|[上前左])(?:人员)?|照旧)(?![{HAN}])"
+)
+"""Words that stand for the people of another shift. They are read as a name until the end."""
+_APART = rf"(?:(?<![{HAN}])|(?<=[日号午天]))"  # before a word of one letter, as in 3日由王芳代班
 _PATTERNS = {
+    NAME: DITTO.pattern,
     DIGITS: r"(?:\+?86)?1[3-9]\d[ -]?[\d*]{4}[ -]?\d{4}(?!\d)|0\d{2,3}-\d{7,8}",
     "clock": dates.CLOCK,
     "month": dates.MONTH,
@@ -63,16 +74,19 @@ _PATTERNS = {
     "|值[班勤守][人员]|姓名|序号|备注|开始|结束"
     "|(?:联系|手机)(?:电话|方式|号码?)|电话(?:号码)?|手机|[组成队]员|副?[组队]长|[合小总]计|农历|月份"
     r"|[出考全满]勤|[应实]到|签到|\b(?:date|day|name|time|shift|phone|volunteers?)\b",
-    SIGNER: "(?:制表|填表|填报|审核|审批|批准|经办|编制|排班(?=人)|统计(?=人)|复核)[人者]?"
-    "|记录人|签[字名章]|盖章|联系人?|联络[人员]|咨询|(?:例如?|示例|格式)(?=[: ])",
-    ARROW: "→|->|=>|[改换][为成由]",
+    SIGNER: "(?:制表|填表|填报|审核|审批|批准|经办|编制|排班(?=人)|复核)[人者]?"
+    "|(?:统计|汇总)(?:人|(?=:))|记录人|签[字名章]|盖章"
+    "|联系人?|联络[人员]|咨询|(?:例如?|示例|格式)(?=[: ])",
+    ARROW: f"→|->|=>|[改换][为成由]|{_APART}改(?![{HAN}])",
     CHANGE: r"对调|互换|调[换整]|(?:[换调][班岗]?|[?×✗✘❌])(?!休)|待定|取消|暂停"
     rf"|(?<![{HAN}])(?:原定?|现)(?![{HAN}])",
-    OFF: "请[事病]?假|[事病休年产放]假|[调轮公]休|休息|缺[勤席岗]|未到岗?|[没不]来|未参加|旷工"
+    OFF: "请(?:[事病个]|一?[天下])?假|[事病休年产放]假|[调轮公]休|休息"
+    "|[来去]不了|缺[勤席岗]|未到岗?|[没不]来|未参加|旷工"
     rf"|[假休缺](?![{HAN}])|\b(?:absent|on leave)\b",
     INSTEAD: "(?:代替|顶替|替换|[替代顶])(?!表)(?:值?班|[岗值])?人?",
     FILLER: "值[班勤守]|执勤|负责|参加|报名|党员|巾帼|元旦|春节|清明|端午|中秋|国庆|劳动节"
-    rf"|白露|谷雨|夏至|[廿初][一二三四五六七八九十]|(?<![{HAN}])(?:由|的?班|女|等)(?![{HAN}])",
+    rf"|白露|谷雨|夏至|[廿初][一二三四五六七八九十]|(?<![{HAN}])(?:的?班|[女等吧了])(?![{HAN}])"
+    rf"|{_APART}[由请让找](?![{HAN}])|由(?=[{HAN}]{{2,3}}[代替顶])",
     "number": r"\d+[x]?",
     "joiner": rf"[,、;/|&+。\\]|(?<![{HAN}])[和与及跟](?![{HAN}])|\band\b",
     "opening": r"[(\[【〔]",
@@ -125,7 +139,16 @@ def tokenise(text: str, names: KnownNames) -> list[Token]:
     shape = shape_of(tokens)
     tokens = tokens[len(shape) - len(shape.lstrip()) : len(shape.rstrip())]
     _find_listed_days(tokens)
+    _keep_other_dittos(tokens)
     return tokens
+
+
+def _keep_other_dittos(tokens: Sequence[Token]) -> None:
+    """Read the 同上 of 地点：同上 as a word, since it repeats no people."""
+    for match in re.finditer("[Hw][ :]*N", shape_of(tokens)):
+        last = tokens[match.end() - 1]
+        if DITTO.fullmatch(last.text) and not re.search("[人员者名]", tokens[match.start()].text):
+            last.kind = WORD
 
 
 def _scan(text: str) -> Iterator[Token]:
@@ -167,7 +190,7 @@ def _join_letters(tokens: Sequence[Token]) -> list[Token]:
 
 
 def _classify_word(token: Token) -> list[Token]:
-    if token.kind != WORD:
+    if token.kind != WORD or token.text == "小时":
         return [token]
     if is_full_name(token.text):
         return [Token(NAME, token.text)]
@@ -216,7 +239,7 @@ def promote_words(tokens: Sequence[Token]) -> None:
     for match in re.finditer(r"(?:^|(?<=[,:])|(?<=[DWS)]))[ ]?(w)(?![:Nn])", shape_of(tokens)):
         token = tokens[match.start(1)]
         is_word = NEGATION.search(token.text) or re.search(
-            "[节表假]$|^[请共]|同上|空缺", token.text
+            "[节表假人]$|^[请共]|同上|[缺我她谁]", token.text
         )
         if re.fullmatch(f"[{HAN}]{{2,4}}", token.text) and not is_word:
             token.kind = NAME

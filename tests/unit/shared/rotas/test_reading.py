@@ -73,6 +73,21 @@ def test_posts_villages_and_phone_endings_are_kept_but_no_whole_number():
     assert (second.place, second.hint, second.remark) == ("儿童之家", "0042", "王芳 … 换 …")
 
 
+@pytest.mark.parametrize(
+    "sender",
+    [
+        *("桥头-王芳 2026-10-30 19:40:05", "王芳 2026年10月30日 19:42", "王芳  10/30 19:42"),
+        *("王芳 19:42", "王芳 昨天 下午7:40", "王芳 星期五 7:42 PM", "王芳(10-30 19:42):"),
+        *("王芳\n2026年10月30日 19:42", "王芳:\n10-30 19:42", "王芳:", "[2026/10/30 19:42] 王芳:"),
+        *("2026-10-30 19:42:05 王芳", "————— 2026-10-30 —————\n王芳 19:42"),
+    ],
+)
+def test_a_sender_and_her_time_are_no_turn(sender):
+    turns = read_pasted_rota(f"{sender}\n11月2日 沈桂芳\n11月3日我请假", PEOPLE)
+
+    assert describe(turns) == ["沈桂芳 2", "王芳 3 off"]
+
+
 def test_a_hidden_row_is_doubted():
     lines = [Line(1, ["日期", "姓名"]), Line(2, ["11月2日", "王芳"], hidden=True)]
 
