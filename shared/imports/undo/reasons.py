@@ -15,7 +15,10 @@ REASONS: dict[str, Words] = {
     "power": ("已担任职务或负责事务", "Holds a role or is in charge of something"),
     "hours": ("已有服务时长", "Has hours of service"),
     "sign_up": ("已有报名或考勤", "Has a sign-up or attendance"),
-    "duty": ("已排入值班", "Is on a duty's rota"),
+    "duty": (
+        "是某项值班的人员：请先撤销值班表的导入，或在该值班中点“移出值班人员”",
+        "One of a duty's people: first undo the rota's import, or remove her from the duty",
+    ),
     "invitation": ("已收到活动邀请", "Was invited to an activity"),
     "certificate": ("已开具服务证明", "Has a certificate"),
     "recognition": ("已有荣誉、培训或评价记录", "Has an honour, training or evaluation"),

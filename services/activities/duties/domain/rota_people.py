@@ -6,7 +6,6 @@ from collections.abc import Iterable, Mapping, Sequence
 from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.rotas import (
     SKIP,
-    YES,
     Issue,
     NotPlaced,
     Rota,
@@ -58,9 +57,10 @@ class RotaPeople:
             if answer not in self._chosen:  # she has left since
                 raise NotPlaced(Issue("person", turn.name, (*namesakes, SKIP), key))
             return self._chosen[answer]
-        if volunteer_id not in self._own_ids and volunteer_id not in self._chosen.values():
-            ask(self._rota, "join", "", (YES,))
         return volunteer_id
+
+    def knows(self, name: str) -> bool:
+        return _unpad(name) in self._by_name or name in self._remembered
 
     def _find(self, turn: Turn, namesakes: Mapping[str, VolunteerReplica]) -> str | None:
         """A phone or number decides between namesakes. Otherwise the duty's own person is meant."""

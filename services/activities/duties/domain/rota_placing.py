@@ -71,6 +71,10 @@ class Plan:
     unplaced: list[Unplaced] = field(default_factory=list)
     elsewhere: dict[str, set[int]] = field(default_factory=dict)  # the turns of other months
 
+    @property
+    def has_questions(self) -> bool:
+        return any(row.issue.key and not row.issue.is_skipped for row in self.unplaced)
+
 
 class _Wish(NamedTuple):
     """A turn in one cell."""
@@ -136,14 +140,13 @@ class Placing:
     def _locate(self, position: int, turn: Turn) -> Iterator[_Wish]:
         """Yield the turn in each cell that it is about."""
         try:
-            if turn.role == "signer":
-                raise NotPlaced(Issue("signer", turn.label))
+            self._check_is_turn(turn)
             days = self._list_days(position, turn)
             if not days:
                 return
             self._check_belongs(turn)
         except NotPlaced as reason:
-            is_rest = turn.is_off and reason.issue.kind != "no_day"
+            is_rest = turn.is_off and reason.issue.kind not in ("no_day", "unread")
             self._leave_out(turn, None, Issue("off") if is_rest else reason.issue)
             return
         held = [day for day in days if day in self._cells]
@@ -155,6 +158,13 @@ class Placing:
             except NotPlaced as reason:
                 self._unsettled.update(() if reason.issue.is_skipped else self._cells[day])
                 self._leave_out(turn, day, reason.issue)
+
+    def _check_is_turn(self, turn: Turn) -> None:
+        """List a name that no answer could place, such as a 带班领导 who is no volunteer."""
+        if turn.role in ("signer", "note", "unread"):
+            raise NotPlaced(Issue(turn.role, turn.label))
+        if turn.role == "leader" and not self._people.knows(turn.name):
+            raise NotPlaced(Issue("leader"))
 
     def _list_days(self, position: int, turn: Turn) -> list[date]:
         """Return the turn's days in this month, and ask about those in another."""
@@ -234,6 +244,8 @@ class Placing:
         return [*sorted({describe_time(cell) for cell in self._month.cells}), ALL]
 
     def _ask_about_remark(self, turn: Turn, day: date) -> None:
+        """Ask who she is first: a remark on somebody who is left out changes nothing."""
+        self._people.identify(turn)
         is_personal = _ABOUT_ONE_PERSON.search(turn.remark)
         about = f"{turn.name} {day}" if is_personal else ""
         ask(self._rota, "remark", turn.remark, (YES,), about=about)

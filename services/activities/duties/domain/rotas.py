@@ -19,9 +19,11 @@ THERE = "there"
 
 QuestionKind = Literal[
     "month", "months", "week", "weekday", "place", "role", "mark", "shift",
-    "person", "join", "remark", "replace",
+    "person", "remark", "replace",
 ]  # fmt: skip
-NoteKind = Literal["no_day", "bad_day", "no_shift", "refused", "moved", "signer", "off"]
+NoteKind = Literal[
+    "no_day", "unread", "bad_day", "no_shift", "refused", "moved", "leader", "signer", "note", "off"
+]
 
 
 class NoSuchRota(NotFound):

@@ -101,7 +101,7 @@ def _plan(rota: Rota, month: Month, search: NameSearch, context: Context) -> Pla
 
 def _place(
     rota: Rota, month: Month, by: Identity, context: Context, session: ClientSession
-) -> None:
+) -> Plan:
     """Write whatever can be placed with the rota's answers, and the rota itself."""
     plan = _plan(rota, month, NameSearch(month, by, context), context)
     placed = [*plan.additions, *(row for row in plan.attendance if row.listing == "listed")]
@@ -117,6 +117,7 @@ def _place(
     context.store.duty_rotas.put(rota, session)
     if plan.additions:
         log_availability({row.volunteer_id for row in plan.additions}, month, by, context)
+    return plan
 
 
 def _build_listings(
@@ -171,7 +172,7 @@ def _change_rota(
 def answer_question(
     request: RotaRequest, key: str, value: str, *, person: str = "", context: Context
 ) -> date:
-    """Place what the answer settles, and return the month that shows the result.
+    """Place what the answer settles, and return the month to show: this one while it asks more.
 
     ``person`` is a typed name or number in place of a ``value``. With neither, a skipped question
     is asked again. Raises NoSuchRota, QuestionClosed, AnswerUnknown, UnknownPerson, PersonNotFound.
@@ -184,6 +185,7 @@ def answer_question(
     if other_month:
         load_editable(request.duty_id, other_month, by, context)  # which creates its days
     names = []
+    shown = [request.first]
 
     def change(rota: Rota, month: Month, session: ClientSession) -> None:
         plan = _plan(rota, month, NameSearch(month, by, context), context)
@@ -195,14 +197,15 @@ def answer_question(
         if other_month:
             copy = _copy_for(rota, issue.subject, plan, context)
             _add(copy, load_month(month.duty, other_month, by, context), by, context, session)
-        _place(rota, month, by, context, session)
+        is_asking = _place(rota, month, by, context, session).has_questions
+        shown.append(other_month if other_month and not is_asking else request.first)
         if issue.kind == "person" and value not in ("", rotas.SKIP):
             names.append(issue.subject)
 
     _change_rota(request, change, context)
     for name in names[:1]:
         search.remember(name, value)
-    return other_month or request.first
+    return shown[-1]
 
 
 def _find_other_month(request: RotaRequest, key: str, seen: Month, context: Context) -> date | None:
@@ -271,6 +274,7 @@ def undo_rota(request: RotaRequest, *, context: Context) -> Result:
         kept_ids = {entry["volunteer_id"] for entry in result.kept}
         entries.release_members([e for e in joined if e["volunteer_id"] not in kept_ids], session)
         context.store.duty_rotas.delete(rota, session)
+        _leave_out_of_source(rota, context, session)
         search = NameSearch(month, request.by, context)
         for name in {load_turn(turn).name for turn in rota["turns"]}:
             if rotas.question_key("person", name, "") in rota["answers"]:
@@ -279,6 +283,15 @@ def undo_rota(request: RotaRequest, *, context: Context) -> Result:
 
     _change_rota(request, change, context)
     return results[-1]
+
+
+def _leave_out_of_source(part: Rota, context: Context, session: ClientSession) -> None:
+    """Let the import that passed on an undone part list it as left out, to be answered again."""
+    key = rotas.question_key("month", part["month"], "")
+    for source in context.store.duty_rotas.list_for_month(part["duty_id"], part["read_for"]):
+        if id_from(source["_id"], part["month"]) == part["_id"] and key in source["answers"]:
+            source["answers"][key] = rotas.SKIP
+            context.store.duty_rotas.put(source, session)
 
 
 def _reverse(entry: Entry, month: Month, context: Context) -> Entry:

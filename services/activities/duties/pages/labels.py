@@ -109,10 +109,13 @@ def _describe_settings(duty: Duty) -> dict[str, str]:
     limit = t("每月次数不限", "No monthly limit")
     if count := duty["monthly_limit"]:
         limit = t(f"每人每月最多{count}次", f"At most {count} a month each")
+    days = t("每", "") + list_weekdays(duty["weekdays"])
+    if set(WEEKDAYS) <= set(duty["weekdays"]):
+        days = t("每天", "Every day")
     return {
         "title": duty["title"],
         "address": duty["address"],
-        "times": f"{t('每', '')}{list_weekdays(duty['weekdays'])} {times}",
+        "times": f"{days} {times}",
         "places": t(f"每班{duty['places']}人", f"{duty['places']} per shift"),
         "holidays": holidays,
         "limit": limit,

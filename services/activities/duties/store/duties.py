@@ -298,9 +298,13 @@ class DutyEntries:
         """Delete those who joined through a discarded draft, unless they have other entries."""
         for member in members:
             query = {"duty_id": member["duty_id"], "volunteer_id": member["volunteer_id"]}
-            other = self.rows.find_one(query | {"_id": {"$ne": member["_id"]}}, session=session)
-            if other:  # a draft of another month, which now decides whether she stays
-                self.put([member | {"month": other.get("month")}], session)
+            other = self.rows.find_one(query | {"kind": {"$ne": "member"}}, session=session)
+            if other:  # another month's draft or another import, which decides whether she stays
+                kept = member | {"month": other.get("month")}
+                kept.pop("rota_id", None)
+                if "rota_id" in other:
+                    kept["rota_id"] = other["rota_id"]
+                self.put([kept], session)
             else:
                 self.delete([member], session)
 

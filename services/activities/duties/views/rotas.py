@@ -21,7 +21,7 @@ from shared.people.namesakes import Namesakes
 from shared.web.problems import language
 
 _ORDER = [*get_args(rotas.QuestionKind), *get_args(rotas.NoteKind)]
-_LOSSES = ("no_day", "bad_day", "no_shift", "refused")
+_LOSSES = ("no_day", "unread", "bad_day", "no_shift", "refused")
 _SAFER_WITHOUT = ("role", "remark", "mark")  # their first option places nobody
 _MAX_SEARCHED = 30  # names for which similar ones are offered at once
 _MAX_QUOTED_NAMES = 20
@@ -41,7 +41,6 @@ _QUESTIONS = {
     "remark": Bilingual(
         "{1}处写着“{0}”，还算值班吗？", "“{0}” is written beside {1}. Does the turn count?"
     ),
-    "join": Bilingual("{1}还不是本项值班的人员，是否加入？", "Add to this duty's people: {1}?"),
     "replace": Bilingual(
         "有的班已经排了别人，或排了表上请假的人。是否以这张表为准？",
         "Some shifts have other people, or someone who is off on the rota. Follow the rota?",
@@ -61,6 +60,15 @@ _NOTES = {
     "off": Bilingual(
         "请假、休息或由别人替班，不算值班。", "On leave, resting or replaced: no duty."
     ),
+    "unread": Bilingual(
+        "看不出这里指的是谁。需要排班或请假的，请在月历中修改。",
+        "It is unclear whom this means. Make the change in the month if one is needed.",
+    ),
+    "leader": Bilingual(
+        "带班、负责或备班的人，不在志愿者名单上，不算值班。",
+        "In charge or on standby, and not one of your volunteers: no duty.",
+    ),
+    "note": Bilingual("写在说明或留言里，不算值班。", "Named in a note or a message: no duty."),
     "signer": Bilingual("制表、审核或联系人，不算值班。", "A signature or a contact: no duty."),
 }
 _ANSWERS = {
@@ -72,7 +80,6 @@ _ANSWERS = {
     ("mark", rotas.YES): Bilingual("值班", "On duty"),
     ("mark", rotas.SKIP): Bilingual("不值班（请假、休息等）", "Not on duty, such as leave"),
     ("remark", rotas.YES): Bilingual("算，排入", "Yes, place it"),
-    ("join", rotas.YES): Bilingual("加入并排班", "Add and place them"),
     ("replace", rotas.YES): Bilingual("以这张表为准，移出原来的人", "Yes, take the others off"),
     ("replace", rotas.SKIP): Bilingual("保留原来的安排", "Keep the month as it is"),
 }
@@ -114,6 +121,7 @@ class RotaView:
     kept: int
     unchanged: int  # already in the month
     placeable: int
+    joined: list[str]  # the names of those whom it added to the duty's people
     questions: list[Group]
     unplaced: list[Group]
 
@@ -166,6 +174,11 @@ class RotaWording:
             kept=len(result.kept),
             unchanged=0 if placed else done,
             placeable=len(plan.done),
+            joined=[
+                self._month.people[key]["name"]
+                for key, member in self._month.members.items()
+                if member.get("rota_id") == rota["_id"]
+            ],
             questions=questions,
             unplaced=[group for group in groups if group not in questions],
         )

@@ -94,7 +94,9 @@ def swap_seats(service: ActivitiesService) -> Call:
 
 def paste_rota(service: ActivitiesService) -> Call:
     service.put_volunteer(name="沈桂芳")
-    return _call(service, f"/months/{DECEMBER}/rotas", {"text": "12月4日 沈桂芳"})
+    return _call(
+        service, f"/months/{DECEMBER}/rotas", {"text": "12月2日 沈桂芳(待定)\n12月4日 沈桂芳"}
+    )
 
 
 def upload_rota(service: ActivitiesService) -> Call:

@@ -1,5 +1,6 @@
 """A rota goes into a month: as a draft, as attendance to confirm, or into the list of the rest."""
 
+from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 
 from webtest import Upload
@@ -71,12 +72,12 @@ def test_an_upload_is_drafted_resolved_and_undone_in_the_month(service):
     form["file"] = Upload("值班表.xlsx", write_xlsx(["日期", "上午", "下午"], rows, "12月"))
 
     page = form.submit().follow()
-    assert duty.seats() == ["2 沈桂芳 drafted"]
+    assert duty.seats() == ["2 沈桂芳 drafted", "4 钱红 drafted"]
+    assert "已加入值班人员：钱红" in main_text(page)
     assert "名单上没有“陶春美”，这是谁？ C3 陶春美 12月4日 下午" in main_text(page)
     assert "当天没有这一班" in main_text(page)
-    for value in (duty.people["陶春梅"], "yes"):
-        question = next(form for form in page.forms.values() if "value" in form.fields)
-        page = question.submit("value", value=value).follow()
+    question = next(form for form in page.forms.values() if "value" in form.fields)
+    question.submit("value", value=duty.people["陶春梅"]).follow()
     assert duty.seats() == ["2 沈桂芳 drafted", "4 钱红 drafted", "4pm 陶春梅 drafted"]
     assert duty.messages() == []
     assert duty.paste("12月7日下午 陶春美")["drafted"] == 1, "the spelling is remembered"
@@ -131,7 +132,7 @@ def test_an_outdated_title_two_posts_and_an_unknown_mark_are_asked_in_english(se
     form["person"] = "孙丽萍"
     assert "孙丽萍" in form.submit(status=422).html.select_one("#trouble").text
     service.put_volunteer(name="钱红")
-    duty.answer(duty.rotas()[0], "join", value="yes")
+    duty.do("place", rota)
 
     assert duty.seats() == ["2 钱红 drafted", "4pm 钱红 drafted", "7 钱红 drafted"]
     assert duty.do("close", rota)["unplaced"] == []
@@ -208,6 +209,47 @@ def test_past_days_wait_as_attendance_and_leave_is_unticked(service):
     keep_duties(context=service.context)
     assert duty.rotas() == []
     assert places() == submitted
+
+
+def test_overlapping_imports_take_their_people_along_when_undone(service):
+    duty = RotaOffice(service, weekdays=["mon", "tue", "wed", "thu", "fri", "sat", "sun"])
+    service.put_volunteer(name="钱红")
+    text = "12月2日 钱红 带班：孙书记\n12月4日 逄小妮(临时帮忙)\n1月4日 钱红\n注：钥匙找沈桂芳领取"
+    first = duty.paste(text)
+    assert [row["kind"] for row in first["questions"]] == ["month", "person"]
+    assert reasons(first) == [("leader", "孙书记"), ("note", "沈桂芳")]
+    page = organiser_browser(service).get(duty.url)
+    assert "每天 09:00" in main_text(page)
+    question = next(form for form in page.forms.values() if "value" in form.fields)
+    assert question.submit("value", value="there").location.endswith(DECEMBER)
+    second = duty.paste("12月7日 钱红")
+
+    [part] = duty.rotas(JANUARY)
+    duty.act("rotas/undo", {"rota_id": part["rota_id"]}, JANUARY)
+    [first] = [rota for rota in duty.rotas() if rota["rota_id"] == first["rota_id"]]
+    assert ("month", "钱红") in reasons(first)
+    duty.do("undo", first)
+    assert len(duty.ok("GET", "/people")["items"]) == len(NAMES) + 1
+    duty.do("undo", second)
+    assert len(duty.ok("GET", "/people")["items"]) == len(NAMES)
+
+
+def test_two_people_who_import_at_once_place_and_add_her_once(service):
+    duty = RotaOffice(service)
+    service.put_volunteer(name="钱红")
+    app = service.client.application
+    headers = service.organiser_headers()
+
+    def paste(text):
+        url = f"/api/v1{duty.path}/months/{DECEMBER}/rotas"
+        return app.test_client().post(url, json={"text": text}, headers=headers).status_code
+
+    with ThreadPoolExecutor(2) as pool:
+        assert list(pool.map(paste, ["12月2日 钱红"] * 2)) == [200, 200]
+
+    assert duty.seats() == ["2 钱红 drafted"]
+    assert sorted(rota["drafted"] for rota in duty.rotas()) == [0, 1]
+    assert service.store.duty_entries.rows.count_documents({"kind": "member"}) == len(NAMES) + 1
 
 
 def test_an_organiser_finds_nobody_outside_her_organisations(service):
