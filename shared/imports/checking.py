@@ -125,5 +125,7 @@ def _list_edits(overview: Overview, made: Choices) -> list[Document]:
     if more := len(listed) - len(edits):
         edits.append({"zh": f"另有 {more} 项", "en": f"{more} more"})
     if count := len(overview["choices"]) - len(choices):
-        edits.append({"zh": f"回答了 {count} 个问题", "en": f"Questions answered: {count}"})
+        # One answer may confirm many people or readings.
+        zh = f"核对时确认了 {count} 项（人员、读法等）"
+        edits.append({"zh": zh, "en": f"People, readings and other points confirmed: {count}"})
     return edits

@@ -103,6 +103,22 @@ class Namesakes:
         has_other_phone = people[0].get("phone") if is_full else not _fits_masks(people[0], row)
         return not has_other_phone and self._is_placed(people[0], row, may_be_above=True)
 
+    def find_by_village(self, row: ParsedRow) -> Document | None:
+        """Return the only person with the row's name, if the row gives her village and no number.
+
+        The village must be the row's own, and the very one of her profile: 王芳 of the town, or
+        under a title that names the village, is a name alone.
+        """
+        place = row.values.get("organisation")
+        if not place or "organisation" in row.captioned or not is_name_only(row):
+            return None
+        people = self._by_name.get(normalise_name(row.values["name"] or ""), [])
+        nodes = self._places.matches(place)
+        if len(people) != 1 or len(nodes) != 1 or nodes[0].get("level") != "village":
+            return None
+        is_hers = people[0]["organisation_path"] == nodes[0]["path"]
+        return people[0] if is_hers and _fits_masks(people[0], row) else None
+
     def is_answered(self, row: ParsedRow) -> bool:
         return bool(row.answers) and self._key(row) in row.answers
 

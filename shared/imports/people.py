@@ -145,6 +145,7 @@ class PeopleOfImport:
         if person and directory.is_in_scope(person) and person["name"] != ERASED_NAME:
             has_mask = is_masked(values["phone"]) or is_masked(values["identity_number"])
             is_doubtful = (self._confirms_names or has_mask) and is_name_only(row)
+            is_doubtful = is_doubtful and not self._namesakes.find_by_village(row)
             disagrees = self._namesakes.contradicts(row, person["_id"])
             if not (is_doubtful or disagrees or self._namesakes.is_answered(row)):
                 return person

@@ -75,7 +75,7 @@ def propose_name(layouts: Sequence[Layout], columns: Sequence[Column]) -> None:
     if not given.isdisjoint((column.name, *column.unless)):
         return
     for layout in (item for item in layouts if item.is_on_page and not item.is_verbatim):
-        match _find_name_columns(layout, column):
+        match find_name_columns(layout, column):
             case [heading] if not layout.is_chosen(heading):
                 layout.assign(heading, column.name)
                 layout.offers.append(
@@ -83,7 +83,7 @@ def propose_name(layouts: Sequence[Layout], columns: Sequence[Column]) -> None:
                 )
 
 
-def _find_name_columns(layout: Layout, column: Column) -> list[Heading]:
+def find_name_columns(layout: Layout, column: Column) -> list[Heading]:
     """List the columns of names that may be the rows' own. One that is half empty is not."""
     filled = {}
     for heading in layout.headings_of(""):
@@ -205,7 +205,13 @@ def _word_cell(layout: Layout, heading: Heading, column: Column, text: str) -> t
         en += f": {text} {dict(unit_options(column.unit)).get(unit, unit)}"
     if own := layout.readings.get(heading.name):
         zh, en = own[0].replace("{}", zh, 1), own[1].replace("{}", en, 1)
-    source, address = f"{heading.label} {text}", layout.address(number, heading.position)
+    address = layout.address(number, heading.position)
+    if column.name == "title":  # 摘要 上年结转 would read as one phrase
+        return (
+            f"“{heading.label}”列（如 {address} 的“{text}”）→ {zh}",
+            f"Column “{heading.label}” (“{text}” in {address}) → {en}",
+        )
+    source = f"{heading.label} {text}"
     return f"{source} → {zh}（{address}）", f"{source} → {en} ({address})"
 
 

@@ -104,6 +104,7 @@ def _show(config: "ImportPageConfig", job: Document, form: Form) -> Response:
         is_waiting=undo and undo["awaited"],
         counts=counts,
         going=sum(row.undone for row in counts),
+        extent=t(*views.word_undone(counts, job)),
         staying=staying,
         outcome=outcome,
         records=records,

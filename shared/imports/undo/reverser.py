@@ -72,6 +72,10 @@ class Reverser(ABC):
     def label(self, changes: Changes, by: Identity) -> list[Label | None]:
         """Name each record, or give None for one that the caller may not see."""
 
+    def word_extent(self, job: Document) -> Words | None:
+        """Say what its one change stands for, where a count of 1 would mislead."""
+        return None
+
     def judge_again(self, changes: Changes, undoing: Undoing) -> list[str | None]:
         """Return the reason for each removed record that this service used at the same moment."""
         return [None] * len(changes)

@@ -1,5 +1,6 @@
 """Describe a preview or an undo: its counts, and its records by name."""
 
+from collections.abc import Sequence
 from datetime import datetime
 from typing import Literal, NamedTuple, TypedDict
 
@@ -9,6 +10,7 @@ from shared.imports.store.changes import find_changes, of_job
 from shared.imports.undo.reasons import REASONS
 from shared.imports.undo.reverser import Reverser
 from shared.imports.undo.state import UndoState, find_obstacle
+from shared.language.english import agree
 from shared.security.auth import Identity
 from shared.storage.mongo import Db, Document
 
@@ -44,6 +46,22 @@ def list_counts(importer: Importer, undo: UndoState) -> list[CountRow]:
         for reverser in importer.reversers()
         if (count := counts.get(reverser.kind))
     ]
+
+
+def word_undone(counts: Sequence[CountRow], job: Document) -> Words:
+    """Word what an undo takes back: 3 项, or 14 人的时长及其他 2 项."""
+    extents = []
+    others = 0
+    for row in (row for row in counts if row.undone):
+        if extent := row.reverser.word_extent(job):
+            extents.append(extent)
+        else:
+            others += row.undone
+    if not extents:
+        return f"{others} 项", agree(f"{others} change[s]", others)
+    if others:
+        extents.append((f"其他 {others} 项", agree(f"{others} other change[s]", others)))
+    return "及".join(zh for zh, _ in extents), " and ".join(en for _, en in extents)
 
 
 def list_awaited(undo: UndoState) -> list[str]:

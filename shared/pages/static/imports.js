@@ -70,6 +70,10 @@
   frame.addEventListener("scroll", markHiddenColumns);
   if (window.ResizeObserver) { new ResizeObserver(markHiddenColumns).observe(frame.firstElementChild); }
 
+  /* The names are pinned beside the row numbers, which are wider in a long sheet. */
+  var corner = frame.querySelector("thead th");
+  frame.style.setProperty("--numbers", corner.getBoundingClientRect().width + "px");
+
   /* One of the declarations is needed, which the browser can ask for without a round trip. */
   function requireDeclaration() {
     if (Number(bar.getAttribute("data-required"))) {
@@ -186,14 +190,29 @@
     window.scrollTo({ top: state.scroll[0], behavior: "instant" });
     frame.scrollTo(state.scroll[1], state.scroll[2]);
   }
+  /* Scroll by whole columns, and no further than the cell needs. */
+  function revealColumn(cell) {
+    var needed = cell.offsetLeft + cell.offsetWidth + frame.querySelector(".status").offsetWidth - frame.clientWidth;
+    if (needed <= 0) { return; }
+    var headings = all("thead th:not(:first-child, .status)", frame).filter(function (heading) { return heading.offsetWidth; });
+    var covered = window.getComputedStyle(corner).left === "auto" ? 0 : corner.offsetWidth;
+    var stop = 0;
+    headings.forEach(function (heading) {
+      if (stop < needed && heading.offsetLeft <= cell.offsetLeft) { stop = heading.offsetLeft - covered; }
+      if (heading.classList.contains("pinned")) { covered += heading.offsetWidth; }
+    });
+    var last = headings[headings.length - 1];
+    var lacking = stop - (frame.scrollWidth - frame.clientWidth);
+    if (lacking > 0) { last.style.minWidth = last.offsetWidth + lacking + "px"; }
+    frame.scrollLeft = stop;
+  }
   /* Bring the cell that needs attention into the frame, without moving the page. */
   function revealOpenCell() {
     var cell = frame.querySelector(".asked") || frame.querySelector(".wrong-cell");
     if (!cell || /^#row-/.test(window.location.hash)) { return; }
-    var right = cell.offsetLeft + cell.offsetWidth + frame.querySelector(".status").offsetWidth;
-    var headHeight = frame.querySelector("thead").offsetHeight;
-    frame.scrollLeft = Math.min(cell.offsetLeft, right - frame.clientWidth);
-    if (cell.offsetTop + cell.offsetHeight > frame.clientHeight) { frame.scrollTop = cell.offsetTop - headHeight - cell.offsetHeight; }
+    revealColumn(cell);
+    var above = cell.parentNode.previousElementSibling || cell.parentNode;
+    if (cell.offsetTop + cell.offsetHeight > frame.clientHeight) { frame.scrollTop = above.offsetTop - frame.querySelector("thead").offsetHeight; }
   }
   var state = takeState();
   if (state) {

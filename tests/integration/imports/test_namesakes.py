@@ -61,6 +61,18 @@ def test_an_old_list_restores_a_withdrawn_qualification_only_on_request(
     assert counts(qualifications.run_import(table)) == ("done", 0, 1, 0)
 
 
+def test_a_name_that_nobody_shares_needs_no_question_beside_her_village(volunteers, clock):
+    names = {2: "李梅", 4: "王芳", 6: "王芳"}
+    rows = [f"{name},138000000{n:02},女,1980-01-01,和平村,是" for n, name in names.items()]
+    volunteers.run_import("\n".join(["姓名,手机号,性别,出生日期,所在村,同意", *rows]))
+    context = make_context(volunteers.store, clock, VOLUNTEER_SETTINGS)
+    hours = replace(volunteers, name="hours", work=lambda: import_hours(context=context))
+    table = "姓名,村,年份,时长\n李梅,和平村,2019,1\n李梅,东风村,2020,2\n王芳,和平村,2019,4"
+    job = hours.run_import(table, source="台账", dry_run=True)
+    assert job["accepted"] == 1
+    assert [question["rows"] for question in job["questions"]] == ["3", "4"]
+
+
 def test_a_coordinator_picks_a_namesake_for_each_row(qualifications):
     table, answers = f"{HEADINGS}王芳,急救员,长期\n王芳,社工,长期", {"person: 王芳": "by row"}
 

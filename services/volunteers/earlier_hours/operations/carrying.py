@@ -177,13 +177,15 @@ def leave_out_restated(
 def describe_figures(row: ParsedRow, account: Account) -> tuple[list[str], list[str]]:
     """Word what a row spent or received and, in an account's last row, its three figures."""
     parts: list[tuple[str, str, int]] = []
-    if (bank := plan_of(row).bank) and len(account.rows) > 1:
+    plan = plan_of(row)
+    if (bank := plan.bank) and len(account.rows) > 1:
         own = read_figures(row, bank)
         changes = (
             ("支出", "spent", max(own.spent, 0)),
             ("退回", "refunded", max(-own.spent, 0)),
             ("其他收入", "received", own.received),
-            ("冲正", "cancelled", own.cancelled),
+            ("冲减前面的存入", "taken from earlier deposits", own.cancelled),
+            ("已减去后面冲减的", "after a later correction of", plan.corrected.get(row.number, 0)),
         )
         parts += [change for change in changes if change[2]]
     if account.figures and _key_of(row) == account.last_row:

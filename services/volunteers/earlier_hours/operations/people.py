@@ -1,6 +1,7 @@
 """Find the volunteer that an imported row names.
 
-A name alone has to be confirmed, unless the person was created from the same file.
+A name alone has to be confirmed, unless the person was created from the same file, or the row gives
+her village and nobody else has the name.
 """
 
 import re
@@ -133,6 +134,8 @@ class PersonFinder:
         can_add = not (row.values["number"] or self._namesakes.is_answered(row))
         if can_add and self._row_keys and (created := self._find_created(row)):
             return created
+        if can_add and (neighbour := self._find_by_village(row)):
+            return neighbour
         is_unknown = isinstance(error, NobodyMatches) and not self._namesakes.named(row)
         if can_add and (added := self._add_if_asked(row, is_unknown=is_unknown)):
             return added
@@ -157,6 +160,10 @@ class PersonFinder:
         if len(fitting := own or (people if self._namesakes.is_certain(row) else [])) != 1:
             return None
         return next(iter(self._find_stored(cast(Volunteer, fitting[0]))), None)
+
+    def _find_by_village(self, row: ParsedRow) -> MatchedPerson | None:
+        person = self._namesakes.find_by_village(row)
+        return next(iter(self._find_stored(cast(Volunteer, person))), None) if person else None
 
     def _find_stored(self, record: Volunteer) -> list[MatchedPerson]:
         return self._find({NamedPerson(get_own_number(record), None, None, None)})

@@ -94,6 +94,10 @@ _WARNINGS = {
         "这些行的人将添加为资料不全的志愿者。即使时长被驳回，其资料也会保留。",
         "These people get incomplete profiles, which stay even if the hours are rejected.",
     ),
+    "corrected": (
+        "表中后面有冲减，这些存入按减去后的时长导入。",
+        "A later row corrects these deposits, so they are imported less that correction.",
+    ),
     "figures_differ": (
         "存入减去支出不等于表中的余额。服务时长照常导入，余额暂不结转；改正后再次上传即可结转。",
         (

@@ -3,20 +3,23 @@
 from services.volunteers.context import Context
 from services.volunteers.earlier_hours.domain import Decision, HoursImport, Status, can_reverse
 from services.volunteers.import_undo.domain import HOURS
+from shared.fields import Words
 from shared.imports.undo.reasons import GONE
 from shared.imports.undo.reverser import Changes, Label, Reverser, Undoing
 from shared.language.english import agree
 from shared.pages.words import minutes, t
 from shared.security.auth import Identity
+from shared.storage.mongo import Document
 
 _EFFECT_ZH = (
-    "待审核的删除；已计入的冲销（包括后来的表格中因重复而跳过的行），并通知本人。"
-    "列有这些时长的服务证明随之失效。本次发放或结转的时间币一并收回，已花掉的人余额将为负数。"
+    "已计入的时长全部冲销，并通知本人。尚未审核的不再计入。证明中列有这些时长的，证明失效。"
+    "随之发放的时间币收回，已花掉的，余额变为负数。后来的表格中有相同的行，须再导入一次才计入。"
 )
 _EFFECT_EN = (
-    "Pending rows are deleted. Credited ones are reversed, including rows that later files "
-    "repeated, and the volunteers are notified. Certificates that list them become invalid. "
-    "Its time credits are taken back, so anybody who has spent them gets a negative balance."
+    "Credited hours are reversed, and the volunteers are told. Pending ones are dropped. "
+    "Certificates that list them become invalid. Their time credits are taken back, so anybody "
+    "who has spent them gets a negative balance. If a later file repeats some of these rows, "
+    "import it again to count them."
 )
 
 
@@ -47,6 +50,12 @@ class ImportedHours(Reverser):
         status: Status = "reversing" if is_credited else "rejected"
         self._repository.decide(key, status, decision, undoing.session)
         self._repository.delete_pending(key, undoing.session)
+
+    def word_extent(self, job: Document) -> Words | None:
+        count = (job.get("summary") or {}).get("people")
+        if not count:
+            return None
+        return f"{count} 人的时长", agree(f"the hours of {count} volunteer[s]", count)
 
     def label(self, changes: Changes, by: Identity) -> list[Label | None]:
         records = (self._repository.find(change["record_id"]) for change in changes)

@@ -295,13 +295,67 @@ def test_a_script_adds_neither_a_score_nor_a_deduction_to_the_hours(heading):
     ("table", "cause"),
     [
         (f"日期,姓名,服务时长|{FIRST},王兰,4|{SECOND},王兰,-2", "0 or more"),
-        (f"日期,姓名,类型,时长|{FIRST},王兰,存入,4|{SECOND},王兰,存入,-3", "no earlier row has"),
+        (f"日期,姓名,类型,时长|{FIRST},王兰,存入,4|{SECOND},王兰,存入,-5", "cancels more than"),
         ("姓名,已兑换,余额|王兰,30,70|李梅,2,待查", "hours, such as"),
     ],
 )
 def test_a_row_whose_service_is_unknown_is_refused(table, cause):
     with pytest.raises(Invalid, match=cause):
         read(build(table))
+
+
+THREE_DEPOSITS = (
+    "日期,姓名,摘要,存入,支取,余额,备注"
+    f"|{FIRST},王兰,护河,4,,4,|{SECOND},王兰,敬老,3,,7,|{THIRD},王兰,值班,2,,9,"
+)
+
+
+@pytest.mark.parametrize(
+    ("text", "remark", "hours", "left"),
+    [
+        ("多记冲减", "", 1, (4, 3, 1)),
+        ("多记冲减", "", 2.5, (4, 0.5, 2)),
+        ("多记冲减", "", 4, (0, 3, 2)),
+        ("多记冲减", "", 4.5, (4, 0.5, 0)),
+        ("3月5日多记", "", 2, (2, 3, 2)),
+        ("敬老多记", "", 1, (4, 2, 2)),
+        ("冲正", "3月9日那笔", 1, (4, 2, 2)),
+    ],
+)
+def test_a_correction_lowers_the_deposit_that_it_corrects(text, remark, hours, left):
+    reading = review(f"{THREE_DEPOSITS}|2024-04-06,王兰,{text},-{hours},,{9 - hours},{remark}")
+    assert tuple(reading.periods[day] for day in DAYS) == left
+    assert reading.figures == {"王兰": (9 - hours, 0, 9 - hours)}
+
+
+@pytest.mark.parametrize(
+    ("lines", "figures"),
+    [
+        (f"{FIRST},王兰,上年结转,12,,12|{SECOND},王兰,多记冲减,-1,,11", (11, 0, 11)),
+        (f"{FIRST},王兰,护河,4,,54|{SECOND},王兰,多记冲减,-1,,53", (3, 0, 53)),
+        (f"{FIRST},王兰,护河,4,,4|{SECOND},王兰,多记冲减,-1,,", (3, 0, 3)),
+    ],
+)
+def test_the_balances_above_a_correction_still_add_up(lines, figures):
+    assert review(f"日期,姓名,摘要,存入,支取,余额|{lines}").figures == {"王兰": figures}
+
+
+@pytest.mark.parametrize(
+    ("sheet", "heading", "questions"),
+    [("存折流水", "户名", []), ("邻里互助", "户名", []), ("邻里互助", "哪位", ["meanings"])],
+)
+def test_a_column_of_names_beats_the_name_of_the_sheet(sheet, heading, questions):
+    lines = "王兰,2024.3.5,护河,4,,4|王兰,2024.3.9,兑换大米,,1,3|李梅,4月2日,敬老,3,,3"
+    reading = review({sheet: f"青禾村2024年度台账|{heading},日期,摘要,存入,支取,余额|{lines}"})
+    assert reading.figures == {"王兰": (4, 1, 3), "李梅": (3, 0, 3)}
+    assert reading.periods == {FIRST: 4, THIRD: 3}
+    assert reading.questions == questions
+
+
+def test_a_column_of_activities_is_proposed_apart_from_its_example():
+    file = "a", build(f"日期,姓名,说明,存入,支取|{FIRST},王兰,护河,4,")
+    [proposal] = extract_table(COLUMNS, None, file, interpret=interpret, on_page=True).proposals
+    assert [tick.zh for tick in proposal.ticks] == ["“说明”列（如 C2 的“护河”）→ 活动名称"]
 
 
 def month(number, opening, deposited, spent):

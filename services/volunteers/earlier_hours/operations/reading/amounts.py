@@ -68,8 +68,10 @@ class AdjustmentUnclear(Invalid):
 
 
 class NothingToCancel(Invalid):
-    zh = "这一行冲减服务时长，但此人前面没有相同时长的存入。请直接改正原来那一行，并跳过这一行。"
-    en = "This row cancels service, but no earlier row has these hours. Correct that row instead."
+    zh = "这一行冲减的时长，多于此人在本表中此前存入的时长。请核对数字，或补上被冲减的那一笔。"
+    en = (
+        "This row cancels more than her earlier rows deposit. Check it, or add the missing deposit."
+    )
 
 
 class BankNeedsHeadings(Invalid):

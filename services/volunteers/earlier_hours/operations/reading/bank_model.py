@@ -19,7 +19,7 @@ class EntryType(StrEnum):
     SPENT = "spent"
     REFUND = "refund"
     OPENING = "opening"
-    CORRECTION = "correction"  # cancels an earlier line of service
+    CORRECTION = "correction"  # lowers or cancels earlier service
     TOTAL = "total"
     UNKNOWN = "unknown"
 

@@ -1,6 +1,7 @@
 """Decide which columns and captions date a table's hours."""
 
 import re
+from collections import Counter
 from collections.abc import Sequence
 from functools import partial
 from itertools import pairwise
@@ -146,6 +147,8 @@ def settle_captions(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
     if has_own_years and "year" not in chosen:
         propose_own_years(layout, layout.headings_of("date"))
         layout.stated.pop("year", None)
+    elif len(stated_years) == 1 and years - {0} == stated_years:
+        _assume_year(layout, texts, min(stated_years))
     has_own_months = texts or any(slot.when.month for slot in plan.slots.values())
     is_daily = layout.headings_of("day") or any(slot.when.day for slot in plan.slots.values())
     if "month" not in chosen and has_own_months and not is_daily:
@@ -157,6 +160,16 @@ def settle_captions(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
         layout.stated.pop("month", None)
         if layout.stated.pop("year", None):  # a list of 2023 may give the hours of all years
             plan.notes.append(Note("year_not_applied", layout.header[-1].number))
+
+
+def _assume_year(layout: Layout, texts: Sequence[str], year: int) -> None:
+    """Take the caption's year for 7月15日 without asking, if most dates state that year too."""
+    dates = Counter(filter(has_text, texts))
+    lacking = sum(count for text, count in dates.items() if not split_when(text)[0].year)
+    if 2 * lacking < dates.total() and not layout.headings_of("year"):
+        layout.covered.add("year")
+        zh = f"没写年份的日期 → {year}年，与其他行相同"
+        layout.assumed[f"year {year}"] = zh, f"Dates without a year → {year}, as in the other rows"
 
 
 def _is_day_of_service(layout: Layout, statement: Statement, *, is_alone: bool) -> bool:

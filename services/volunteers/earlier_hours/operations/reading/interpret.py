@@ -63,8 +63,9 @@ _TIME_RANGE = re.compile(r"\d[:：]\d\d ?[-–—~～至] ?\d\d?[:：]\d")
 def interpret(layouts: Sequence[Layout]) -> None:
     layouts = settle_records_export(layouts)
     layouts = [layout for layout in layouts if not settle_rota(layout)]
-    naming.name_people(layouts)
+    naming.name_by_columns(layouts)
     name_holders(layouts)
+    naming.name_by_captions(layouts)
     propose_name(layouts, COLUMNS)
     tables = [layout for layout in layouts if naming.has_person(layout)]
     for layout in () if tables else layouts:

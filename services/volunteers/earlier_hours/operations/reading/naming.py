@@ -3,6 +3,7 @@
 import re
 from collections.abc import Sequence
 
+from services.volunteers.earlier_hours.operations.columns import COLUMNS
 from services.volunteers.earlier_hours.operations.reading.table import (
     holds,
     label,
@@ -16,11 +17,13 @@ from shared.imports.layout import Heading, Layout, Statement
 from shared.imports.questions import Tick
 from shared.imports.reading.name_lists import split_names
 from shared.imports.reading.other_people import ANOTHERS, ask_who, quote_column
+from shared.imports.reading.proposals import find_name_columns
 from shared.people.names import is_full_name
 
 _NAME = "[\u4e00-\u9fff·]{2,4}"
 _NOT_A_NAME = re.compile(
     r"表|汇总|明细|[合总统累]计|时[长数]|志愿|服务|活动|记录|名[单册]|台账|数据|说明|目录|封面|模板|个人"
+    r"|存[折取入]|流水|银行|兑换|支取|余额|积分|登记|签到|考勤|值班"
     r"|[年月村镇乡队组]$|社区|街道|季度"
 )
 _LABELLED = {
@@ -41,13 +44,16 @@ _WORKER = re.compile(
 _LIKELY_WORKER = re.compile("[^未缺假替代被受]*(?:志愿者|义工|[队组]员)(?:姓名|名单)?")
 _BYSTANDER = re.compile("对象|群众|老人|儿童|户|记录|填[表报]|审|未|缺|请假|地点")
 _CLERK = re.compile("(?:记录|登记|填[表报]|制表|录入|审[核批]|复核|证明|验收)[人员]")
+_SIGNER = re.compile("经[办手]|记账|签[字名]|[审复]核|见证")
+_OWN_NAME = re.compile("[姓户]名|名字|谁|本人|储户|[会队组成学]员|志愿者")
+_NAME_COLUMN = next(column for column in COLUMNS if column.name == "name")
 _PERSON = re.compile("(?:[人者员名长]|妈妈|对象|义工|干部|执委|儿童|户主)$")
 _SUBSTITUTE = re.compile("(?<!被)(?:[替代顶换][班岗值]|[代顶]替|替[补换])|实际.*[人员者]")
 _NAMES = re.compile(rf"{_NAME}(?:[、，,\s]+{_NAME})*")
 
 
-def name_people(layouts: Sequence[Layout]) -> None:
-    """Find the person of a table without 姓名: in a column, form lines, the title or the name."""
+def name_by_columns(layouts: Sequence[Layout]) -> None:
+    """Find the person of a table without 姓名 in a column such as 值班人员."""
     for layout in () if any(map(has_person, layouts)) else layouts:
         unused = unchosen(layout)
         workers = [item for item in unused if _WORKER.fullmatch("".join(item.parts))]
@@ -56,6 +62,10 @@ def name_people(layouts: Sequence[Layout]) -> None:
             workers = [item for item in likely if not ANOTHERS.search(item.label)]
         for heading in [*filter(_says_volunteer, unused)] or workers * (len(layouts) == 1):
             layout.assign(heading, "name" * holds(layout, heading, _NAMES.fullmatch))
+
+
+def name_by_captions(layouts: Sequence[Layout]) -> None:
+    """Find the person of a table without a column for her in form lines, the title or its name."""
     listed = {
         text
         for layout in layouts
@@ -72,12 +82,30 @@ def name_people(layouts: Sequence[Layout]) -> None:
                 layout.stated[field] = [Statement(TITLE, match[1])]
         name = layout.sheet_name.strip("0123456789.、 ")
         is_name = re.fullmatch(_NAME, name) and not _NOT_A_NAME.search(name)
+        is_name = is_name and not _lists_people(layout, name, is_alone=len(layouts) == 1)
         if name in listed or (is_name and not listed):
             layout.stated.setdefault("name", [Statement(SHEET_NAME, name)])
         elif (match := re.match(rf"({_NAME}?)(?:同志)?的?(?:个人)?志愿服务", text)) and (
             match[1] in listed or not (listed or _NOT_A_NAME.search(match[1]))
         ):
             layout.stated.setdefault("name", [Statement(TITLE, match[1])])
+
+
+def _lists_people(layout: Layout, sheet_name: str, *, is_alone: bool) -> bool:
+    """Check for a column of names that is likelier to be the rows' own than the sheet's name.
+
+    The sheets 王兰 and 李梅 are theirs, whoever else they name. 文明实践 is nobody.
+    """
+    if not layout.is_on_page or (is_full_name(sheet_name) and not is_alone):
+        return False
+    columns = [item for item in find_name_columns(layout, _NAME_COLUMN) if not _is_clerk(item)]
+    if is_full_name(sheet_name):  # 李家湾 only reads like a name
+        return any(_OWN_NAME.search(item.label) for item in columns)
+    return bool(columns)
+
+
+def _is_clerk(heading: Heading) -> bool:
+    return bool(_CLERK.fullmatch(heading.label) or _SIGNER.search(heading.label))
 
 
 def has_person(layout: Layout) -> bool:

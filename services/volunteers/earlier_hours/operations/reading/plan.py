@@ -91,6 +91,8 @@ class Plan:
     bank: Bank | None = None
     """Set if the table states spending or balances."""
     accounts: dict[RowKey, Account] = field(default_factory=dict)
+    corrected: dict[int, int] = field(default_factory=dict)
+    """The minutes that a passbook's corrections subtract from its deposits."""
     unmatched_corrections: set[int] = field(default_factory=set)
     """The rows of a passbook that cancel service which it does not list."""
 

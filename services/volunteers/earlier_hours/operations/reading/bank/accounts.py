@@ -1,5 +1,6 @@
 """Add up each person's rows of a time bank, and compare the result with the stated balance."""
 
+import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
@@ -11,6 +12,7 @@ from services.volunteers.earlier_hours.domain import Amount, BankAccount, BankLi
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
 from services.volunteers.earlier_hours.operations.reading import amounts
 from services.volunteers.earlier_hours.operations.reading.amounts import ROUNDING_MINUTES
+from services.volunteers.earlier_hours.operations.reading.bank.corrections import share_correction
 from services.volunteers.earlier_hours.operations.reading.bank_figures import (
     Figures,
     find_unreadable,
@@ -22,8 +24,11 @@ from services.volunteers.earlier_hours.operations.reading.summaries import Summa
 from services.volunteers.earlier_hours.operations.reading.workbook import DETAILS, person_key
 from shared.ids import id_from
 from shared.imports.extraction import parse_on_trial
+from shared.imports.importer import ParsedRow
 from shared.imports.layout import Layout
 from shared.refusal import Invalid
+
+_EXPLANATION = re.compile("备注|说明|原因|摘要|事由|note|remark", re.I)
 
 
 class _Row(NamedTuple):
@@ -32,6 +37,7 @@ class _Row(NamedTuple):
     name: str
     details: tuple[str, ...]
     period: str
+    text: str
     own: list[Amount]
     figures: Figures
     is_readable: bool
@@ -49,6 +55,16 @@ class _Row(NamedTuple):
     def amounts(self) -> list[Amount]:
         return self.plan.adjusted.get(self.key[1], self.own)
 
+    @property
+    def corrected(self) -> int:
+        """The minutes that later corrections have taken from its amounts."""
+        return self.plan.corrected.get(self.key[1], 0)
+
+    @property
+    def cancelled_service(self) -> int:
+        """The minutes of its correction, unless the table only fills wallets."""
+        return 0 if self.bank and not self.bank.counts_as_service else self.figures.cancelled
+
 
 @dataclass
 class _Tally:
@@ -61,6 +77,8 @@ class _Tally:
     stated: list[int] = field(default_factory=list)
     since_stated: int = 0
     gap: int = 0
+    early: int = 0
+    """The corrections that ``balance`` has and that the sheet lists only further down."""
 
 
 class _Result(NamedTuple):
@@ -106,10 +124,19 @@ def _read_rows(layout: Layout) -> Iterator[_Row]:
             name=person_key(row),
             details=tuple(row.values[name] or "" for name in DETAILS),
             period=period,
+            text=_describe(layout, row) if figures.cancelled else "",
             own=own,
             figures=figures,
             is_readable=is_readable,
         )
+
+
+def _describe(layout: Layout, row: ParsedRow) -> str:
+    """Join a line's description and remarks, in which a correction may name its deposit."""
+    headings = [h for h in layout.headings_of("") if _EXPLANATION.search(h.label)]
+    lines = (line for line in layout.data if line.number == row.number)
+    remarks = (heading.text_in(line) for line in lines for heading in headings)
+    return " ".join([row.values["title"] or "", *remarks])
 
 
 def _split_namesakes(rows: Sequence[_Row]) -> list[list[_Row]]:
@@ -135,7 +162,7 @@ def _open_account(rows: list[_Row], *, uses_all: bool) -> None:
     keys = {row.key for row in imported}
     account = Account(rows[0].name, keys, imported[-1].key, None)
     ordered = _in_order(rows)
-    is_whole = _cancel_corrections(ordered)
+    is_whole = _apply_corrections(ordered)
     if is_whole and all(row.is_readable for row in rows):
         results = map(_reconcile, _list_readings(ordered, uses_all=uses_all))
         if (result := next(results)).stated_balance is not None:
@@ -170,20 +197,28 @@ def _in_order(rows: Sequence[_Row]) -> list[_Row]:
     return [row for own in by_start for row in own]
 
 
-def _cancel_corrections(rows: Sequence[_Row]) -> bool:
-    """Strike out the service that each 冲正 cancels. Return whether all of them have one."""
+def _apply_corrections(rows: Sequence[_Row]) -> bool:
+    """Subtract each 冲正 from the service that it corrects. Return whether each has enough."""
     is_whole = True
     for index, correction in enumerate(rows):
-        if not (minutes := correction.figures.cancelled):
+        if not (minutes := correction.cancelled_service):
             continue
-        earlier = (row for row in reversed(rows[:index]) if not row.key[2])
-        cancelled = next((r for r in earlier if [a.minutes for a in r.amounts] == [minutes]), None)
-        if cancelled:
-            cancelled.plan.adjusted[cancelled.key[1]] = []
-        else:
+        earlier = [row for row in rows[:index] if not row.key[2] and len(row.amounts) == 1]
+        shares = share_correction(minutes, correction.text, [row.amounts[0] for row in earlier])
+        for at, share in shares.items():
+            _subtract(share, earlier[at])
+        if not shares:
             correction.plan.unmatched_corrections.add(correction.key[1])
             is_whole = False
     return is_whole
+
+
+def _subtract(minutes: int, deposit: _Row) -> None:
+    [amount] = deposit.amounts
+    number = deposit.key[1]
+    deposit.plan.adjusted[number] = [amount._replace(minutes=amount.minutes - minutes)]
+    deposit.plan.corrected[number] = deposit.corrected + minutes
+    deposit.plan.row_notes.setdefault(number, "corrected")
 
 
 def _list_readings(rows: Sequence[_Row], *, uses_all: bool) -> Iterator[Sequence[_Row]]:
@@ -209,13 +244,13 @@ def _add_up(rows: Sequence[_Row]) -> _Tally:
     tally = _Tally()
     for row in rows:
         figures = row.figures
-        before = tally.balance
+        before = tally.balance + tally.early
         is_deposited = not (row.bank and row.bank.has_own_deposits)
         served = [item for item in row.amounts if is_deposited and not item.is_honorary]
         brought = sum(item.minutes for item in served if item.is_balance)
         lines = [(item.period, item.minutes) for item in served if not item.is_balance]
         if row.bank and not row.bank.counts_as_service:
-            lines.append((row.period, figures.served))
+            lines.append((row.period, figures.served - figures.cancelled))
         spent = tally.spent + figures.spent if figures.spent_total is None else figures.spent_total
         outflow = spent - tally.spent
         if row is rows[0] and figures.opening is not None:
@@ -223,13 +258,17 @@ def _add_up(rows: Sequence[_Row]) -> _Tally:
             outflow = figures.spent if row.layout.headings_of("spent") else outflow
         if row is rows[0] and (brought or figures.opening is not None):
             tally.opening = brought
+        if row is rows[0] and figures.opening and any(item.is_balance for item in served):
+            brought -= row.corrected
         lines += [(row.period, figures.received), (row.period, -outflow)]
         tally.lines += [{"date": date, "minutes": minutes} for date, minutes in lines if minutes]
         tally.balance += brought + sum(minutes for _, minutes in lines)
         tally.spent = spent
-        tally.since_stated += tally.balance - before
+        tally.early += row.corrected - row.cancelled_service
+        tally.since_stated += tally.balance + tally.early - before
         if figures.balance is not None:
-            tally.gap = tally.gap if tally.stated else figures.balance - tally.balance
+            if not tally.stated:
+                tally.gap = figures.balance - tally.balance - tally.early
             tally.stated.append(figures.balance)
             tally.since_stated = 0
     return tally

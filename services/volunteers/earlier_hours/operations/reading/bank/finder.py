@@ -204,6 +204,8 @@ class BankFinder:
             for heading in [item for item in described if item != type_column][:1]:
                 layout.assign(heading, "title")
                 self._plan.has_new_titles = True
+                if heading.name != "说明":  # which may hold remarks about people
+                    layout.covered.add(heading.name)
 
     def _wallet_is_in_points(self, passbook: Passbook | None) -> bool:
         """Tell points from hours, and forget the columns of the one that does not count."""
