@@ -198,6 +198,8 @@ class Column:
     """Recognises a value in an unused column, which then rivals the default or a caption."""
     further: "Column | None" = None
     """The field of a second column that adds to this one's list, rather than replacing it."""
+    reads_addresses: bool = False
+    """Whether a person's home address gives this organisation, as her village."""
     is_remark: bool = False
     """Whether it takes the unused columns of remarks, and never refuses a row. It ``repeats``."""
 

@@ -36,7 +36,7 @@ _HOURS = ("/office/people/import-hours", Bilingual("导入历史时长", "Import
 _NEXT_STEPS = {
     "organisations": PEOPLE_IMPORT,
     "teams": PEOPLE_IMPORT,
-    "volunteers": _HOURS,
+    "volunteers": ("/office/people?sort=newest", Bilingual("查看志愿者", "View volunteers")),
     "activities": ("/organise", Bilingual("查看活动", "View activities")),
     "families": ("/desk/families", Bilingual("查看家庭", "View families")),
     "committee": ("/desk/committee", Bilingual("查看名册", "View roster")),
@@ -99,6 +99,16 @@ def describe_status(job: Document, is_undecided: bool, done_label: Bilingual) ->
 def count_imported(job: Document) -> int:
     """Return the number of rows that were stored; a check or a refused file stores none."""
     return 0 if job["dry_run"] or job["state"] in ("refused", "failed") else int(job["accepted"])
+
+
+def word_not_imported(job: Document) -> str:
+    """Say how many rows a completed import refused, or return "" if it refused none."""
+    if not (count := job["refused"]):
+        return ""
+    return t(
+        f"有 {count:,} 行没有导入，原因见下方。改正后可重新上传。",
+        f"Rows not imported: {count:,}. Correct the errors below and upload the file again.",
+    )
 
 
 def count_progress(job: Document) -> tuple[int, int]:

@@ -18,6 +18,7 @@ from shared.imports.organisations import KnownPlaces, drop_report_places
 from shared.imports.parsing import RowParser
 from shared.imports.questions import FileAmbiguous, Option, Question
 from shared.imports.reading import meanings
+from shared.imports.reading.addresses import read_addresses
 from shared.imports.reading.cells import edit_cells, remove_merged_copies
 from shared.imports.reading.defaults import propose_home, review_defaults
 from shared.imports.reading.facets import is_settled_name, keep_counted, list_facets
@@ -29,7 +30,14 @@ from shared.imports.reading.other_people import ask_about_other_people
 from shared.imports.reading.proposals import list_proposals, propose_name
 from shared.imports.reading.remarks import find_remarks
 from shared.imports.reading.tables import find_tables
-from shared.imports.rows import CellProblem, Row, format_ranges, mask_long_numbers
+from shared.imports.rows import (
+    CellProblem,
+    Row,
+    format_ranges,
+    mask_long_numbers,
+    split_label,
+    word_table,
+)
 from shared.imports.sheets import GUIDE
 from shared.imports.units import size_of
 from shared.memory import release_free_memory
@@ -72,17 +80,27 @@ class ExtractedTable:
     proposals: list[Question] = field(default_factory=list)
     defaults: dict[str, Reason] = field(default_factory=dict)
     unused: dict[str, str] = field(default_factory=dict)
+    _noted: dict[tuple[str, str, str, Reason], int] = field(default_factory=dict)
 
     def record_skipped(
         self, sheet: str, reason: Reason, numbers: Sequence[int] = (), text: str = ""
     ) -> None:
-        """Record skipped rows and their first text, or a whole sheet if ``numbers`` is empty."""
-        rows, text = format_ranges(numbers), mask_long_numbers(text)[:30]
-        zh = [f"工作表“{sheet}”"] * bool(sheet) + [f"第 {rows} 行"] * bool(rows)
-        en = [f"sheet “{sheet}”"] * bool(sheet) + [f"row {rows}"] * bool(rows)
+        """Record skipped rows and their first text, or a whole sheet if ``numbers`` is empty.
+
+        A title or a footer that tables side by side share is listed once.
+        """
+        rows, text = format_ranges(numbers), mask_numbers(mask_long_numbers(text))[:30]
+        whole = split_label(sheet)[0]
+        index = len(self.left_out)
+        if text and whole != sheet:
+            index = self._noted.setdefault((whole, rows, text, reason), index)
+        table_zh, table_en = word_table(whole if index < len(self.left_out) else sheet)
+        zh = [table_zh] * bool(table_zh) + [f"第 {rows} 行"] * bool(rows)
+        en = [table_en] * bool(table_en) + [f"row {rows}"] * bool(rows)
         excerpt = f" “{text}”" if text and self.quotes_cells else ""
         note = {"zh": f"{''.join(zh)}{excerpt}：" * bool(zh) + reason[0]}
-        self.left_out.append(note | {"en": f"{', '.join(en)}{excerpt}: " * bool(en) + reason[1]})
+        note["en"] = f"{', '.join(en)}{excerpt}: " * bool(en) + reason[1]
+        self.left_out[index : index + 1] = [note]
 
 
 def extract_table(
@@ -255,6 +273,7 @@ class _Reader:
                 and (not layout.problem or _awaits_columns(layout))
             ):
                 propose_home(layout, places)
+                read_addresses(layout, self._columns, places)
 
     def rows(self, layout: Layout) -> Iterator[Row]:
         columns = self._columns
@@ -375,7 +394,8 @@ def _ask_about_unread(layout: Layout, is_alone: bool) -> Iterator[Question]:
     if is_alone:  # a missing column may follow from the other answers, but a constant does not
         yield from (q for q in problem.questions if any(o.choices.constants for o in q.options))
     elif not _NOT_DATA.search(layout.sheet_name):
-        missing, name = problem.questions[0], layout.label or layout.title
+        missing = problem.questions[0]
+        name = layout.label if layout.label and layout.label == layout.sheet else layout.title
         skip = Option("跳过此表", "Skip this table", Choices(sheets={layout.key: SKIP}))
         yield missing._replace(
             key=f"unread {layout.key}",

@@ -1,5 +1,6 @@
 """Find and write organisation names in spreadsheets, where several villages may share a name."""
 
+import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from heapq import nlargest
@@ -14,6 +15,8 @@ from shared.imports.place_names import (
     place_in_title,
     place_of,
     possible_places,
+    split_address,
+    village_of,
     without_level,
 )
 from shared.imports.place_names import name_key as name_key
@@ -69,6 +72,10 @@ def drop_report_places(layouts: Sequence[Layout], columns: Sequence[Column]) -> 
 def _is_merged(node: Mapping[str, Any]) -> bool:
     """Check the volunteers service's own record, or another service's replica."""
     return bool(node.get("merger") or node.get("successor_id"))
+
+
+def _is_village(node: Mapping[str, Any]) -> bool:
+    return bool((node.get("level") or level_of(node["name"])) == "village")
 
 
 class OrganisationNames(Generic[Node]):
@@ -137,6 +144,22 @@ class OrganisationNames(Generic[Node]):
             )
         return matches[0]
 
+    def find_villages(self, address: str) -> list[Node]:
+        """List the villages, also closed ones, that an address such as 青山镇青禾村3组 may lie in.
+
+        Where the selected organisation has towns, an address that names a town must name the
+        village's own. A grid is a place of its own, and no address.
+        """
+        if level_of(address) == "grid":
+            return []
+        villages = {
+            node["_id"]: node
+            for above, name in split_address(address)
+            for node in self._by_place.get(name, ())
+            if _is_village(node) and self._may_lie_in(node, above)
+        }
+        return [*villages.values()]
+
     def named_in(self, text: str, outside: str = "") -> list[Node]:
         """List the lowest organisations whose places a text mentions.
 
@@ -175,12 +198,13 @@ class OrganisationNames(Generic[Node]):
     def _ask(self, field: str, text: str | None, candidates: Sequence[Node]) -> list[Question]:
         """Ask which organisation a text means: one of the candidates, or of the most similar.
 
-        Only a name that sounds the same comes before the selected organisation, so that the first
-        option never puts somebody into another village.
+        Only a village that the text names or sounds like comes before the selected organisation,
+        so that the first option never puts somebody into another village. Of candidates, 青禾村
+        comes before 青禾镇.
         """
         if text and (field, text) not in self._questions:
             letters = set(without_level(place_of(text)))
-            nodes = candidates or nlargest(
+            nodes = sorted(candidates, key=_is_village, reverse=True) or nlargest(
                 _MAX_OPTIONS, self._by_id.values(), lambda node: len(letters & set(node["name"]))
             )
             labels = ((self.label(node["path"]), node["name"]) for node in nodes)
@@ -188,7 +212,7 @@ class OrganisationNames(Generic[Node]):
             options = [(label, name, name) for label, name in shown.items()]
             if not candidates:
                 root = self._by_id[self._root_id]["name"]
-                likely = [*self._list_sounding_like(text), (SELECTED, root, root)]
+                likely = [*self._list_likely(text), (SELECTED, root, root)]
                 taken = {option[0] for option in likely}
                 options = likely + [option for option in options if option[0] not in taken]
             kind = "村（社区）" if level_of(text) == "village" else "组织"
@@ -200,15 +224,24 @@ class OrganisationNames(Generic[Node]):
 
     def find_sounding_like(self, text: str) -> list[Node]:
         """List the active organisations that a text may misspell, as 东风村 does 东丰村."""
-        written = without_level(place_of(text))
+        village = village_of(text)
+        written = without_level(village or place_of(text))
+        above = name_key(text).partition(village)[0] if village else ""
         return [
             node
             for node in self.descendants()
             if node["status"] == "active"
+            and self._may_lie_in(node, above)
             and measure_sound_distance(written, without_level(place_of(node["name"]))) == 0
         ]
 
-    def _list_sounding_like(self, text: str) -> list[tuple[str, str, str]]:
+    def _list_likely(self, text: str) -> list[tuple[str, str, str]]:
+        """List the villages in an address, or else those that sound like the text."""
+        if villages := [node for node in self.find_villages(text) if node["status"] == "active"]:
+            labels = (self.label(node["path"]) for node in villages)
+            return [
+                (label, f"{label} · 地址中提到", f"{label} · in the address") for label in labels
+            ]
         labels = (self.label(node["path"]) for node in self.find_sounding_like(text))
         return [(label, f"{label} · 读音相同", f"{label} · sounds the same") for label in labels]
 
@@ -228,6 +261,13 @@ class OrganisationNames(Generic[Node]):
             forms = (name_key(ancestor["name"]), place, without_level(place))
             rests |= {rest.removeprefix(form).lstrip("/-·>") for rest in rests for form in forms}
         return "" in rests
+
+    def _may_lie_in(self, node: Node, places: str) -> bool:
+        """Check the start of an address, which may name places that the subtree lacks."""
+        towns = self._nodes_on(node["path"].removesuffix(f"{node['_id']}/"))[1:]
+        if not (towns and re.search("镇|乡|街道", places)):
+            return True
+        return without_level(place_of(towns[-1]["name"])) in places
 
     def _nodes_on(self, path: str) -> list[Node]:
         return [self._by_id[key] for key in path.split("/") if key in self._by_id]

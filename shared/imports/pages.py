@@ -269,6 +269,7 @@ def _show_job(config: ImportPageConfig, job: Document, form: Form) -> Response:
         other_import=_suggest_import(review) if overview else None,
         badge=config.status(job),
         imported=display.count_imported(job),
+        not_imported=display.word_not_imported(job),
         next_step=_find_next_step(config, job),
         undo_offer=undo_pages.offer_undo(job, config.clock()),
         mistakes=[] if overview else sheets.group_problems(job["problems"]),

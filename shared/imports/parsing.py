@@ -9,13 +9,14 @@ from shared.imports.columns import Column, normalise_code
 from shared.imports.importer import ParsedRow, Part
 from shared.imports.layout import Heading
 from shared.imports.mapping import FieldMap
-from shared.imports.phone_notes import is_own_phone, own_phone
+from shared.imports.phone_notes import find_further_phones, is_own_phone, own_phone
 from shared.imports.questions import Question, answer
 from shared.imports.rows import HOME, CellProblem, Row
 from shared.refusal import Conflict, Invalid, Refusal
 
 _MASKED = re.compile(r"(?:\+?\d[\d -]*[*×x#•●]{2,}|\*{3,})[\dx* -]*", re.I)
 _MAX_KNOWN_TEXTS = 20_000  # for each column
+_NO_HEADING = Heading("", -1, ())
 MASKED_NUMBERS = "masked numbers"
 LEAVE_OUT = "leave out"
 
@@ -35,6 +36,7 @@ class RowParser:
     def __init__(self, columns: Sequence[Column], *, is_strict: bool = True) -> None:
         self._columns, self._is_strict = columns, is_strict
         self._blank_values: dict[str, Any] = {column.name: None for column in columns}
+        self._remark_field = next((column.name for column in columns if column.is_remark), "")
         self._field_map: FieldMap | None = None
         self._active: list[Column] = []
         self._known: defaultdict[str, dict[str, Any]] = defaultdict(dict)
@@ -58,6 +60,9 @@ class RowParser:
                 values[column.name] = self._parse_once(text, column, field_map)
             except Refusal as error:
                 problems.append(CellProblem(error, tuple(field_map.names(column.name))))
+        if self._remark_field:
+            asides = _list_asides(row, has_phone=bool(values.get("phone")))
+            parts += (Part(self._remark_field, _NO_HEADING, text) for text in asides)
         inherited = {
             name: row.origins[heading]
             for name in (field_map.fields if row.origins else ())
@@ -126,6 +131,15 @@ def _parse_cell(text: str, column: Column, field_map: FieldMap, is_strict: bool)
     zh, en = "有的号码被隐去了几位。是否不填这些号码？", "Some numbers are masked. Leave them out?"
     option = answer(MASKED_NUMBERS, LEAVE_OUT, "不填，其余照常导入", "Import the rows without them")
     raise NumberMasked(field=column.name).asking(Question(MASKED_NUMBERS, zh, en, [option]))
+
+
+def _list_asides(row: Row, *, has_phone: bool) -> list[str]:
+    """List what the cells of the name and the phone say beyond their fields."""
+    asides = [row.name_remark] if row.name_remark else []
+    text = row.field_map.text("phone", row.cells) if has_phone else ""
+    if not text.isdecimal() and (further := find_further_phones(text)):
+        asides.append(f"其他电话：{further}")
+    return asides
 
 
 def _parse_parts(

@@ -23,6 +23,8 @@ _ANOTHER = re.compile(
     r"丈夫|老[公伴]|爱人|配偶|儿[子媳]|女[儿婿]|媳妇|孙[子女]|邻居|非本人|\b(?:son|daughter|husband)\b",
     re.I,
 )
+_MOBILE = re.compile(r"(?<!\d)(?:\+?86[ -]?)?1[3-9]\d(?:[ -]?\d{4}){2}(?!\d)")
+_WITH_AREA_CODE = re.compile(r"(?<!\d)\(?0\d{2,3}\)?[ -]?\d{3,4}[ -]?\d{4}(?!\d)")
 _LABELS = {SKIP: ("不填这个电话", "Leave the phone out"), KEEP: ("是本人的", "It is their own")}
 
 
@@ -45,6 +47,15 @@ def own_phone(text: str, field: str, answers: Mapping[str, str], *, is_strict: b
     if is_strict:
         raise PhoneHasNote(field=field).asking(question)
     return "" if _is_anothers(text) else text
+
+
+def find_further_phones(text: str) -> str:
+    """Return what a cell gives beside the number that is stored: 儿子139… of 138…/儿子139…."""
+    code = normalise_code(text)
+    if not (stored := _MOBILE.search(code) or _WITH_AREA_CODE.search(code)):
+        return ""
+    rest = " ".join(f"{code[: stored.start()]} {code[stored.end() :]}".split()).strip(" /,;、'")
+    return rest if re.search(r"\d(?:[ -]?\d){5}", rest) else ""
 
 
 def propose_noted_phones(layout: Layout, columns: Sequence[Column]) -> Iterator[Question]:

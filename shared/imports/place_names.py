@@ -23,7 +23,11 @@ _SECTION_NUMBER = re.compile(
 _DOCUMENT_WORD = re.compile(
     r"[:]|名单|名册|台账|登记|统计|汇总|一览|情况|志愿者|[各全本某]个?[村镇乡区县]$"
 )
+_ABOVE_VILLAGE = re.compile(r"省|市|县|(?<![社小])区|镇|乡|街道|[/,、;·>-]")
+_VILLAGE_END = re.compile(r"村|社区|(?=第?[\d一二三四五六七八九十]+[组队号社])|[(]|$")
+_STREET = re.compile(r"[\d一二三四五六七八九十](?:[组队号幢栋室弄楼]|单元)|小区|(?:村|社区)[(\d]")
 _MAX_PLACE_LENGTH = 20
+_MAX_ADDRESS_LENGTH = 100
 
 
 def name_key(text: str) -> str:
@@ -55,6 +59,29 @@ def possible_places(text: str) -> Iterator[str]:
     for match in _LEVEL_WORD.finditer(key := name_key(text)):
         for start in range(max(match.end() - _MAX_PLACE_LENGTH, 0), match.start()):
             yield key[start : match.end()]
+
+
+def split_address(text: str) -> Iterator[tuple[str, str]]:
+    """Yield each part of an address that may be a village, after the places that precede it.
+
+    青山镇青禾村3组 has (青山镇, 青禾村), and 桥头3组 has ("", 桥头). 新青禾村 does not have 青禾村.
+    """
+    key = name_key(text[:_MAX_ADDRESS_LENGTH])
+    starts = [0, *(match.end() for match in _ABOVE_VILLAGE.finditer(key))]
+    for match in _VILLAGE_END.finditer(key):
+        end = match.start() if match[0] == "(" else match.end()
+        yield from ((key[:start], key[start:end]) for start in starts if start < end)
+
+
+def village_of(address: str) -> str:
+    """Return the village that an address spells out, known or not: 清禾村 of 青山镇清禾村3组."""
+    names = (name for _, name in split_address(address) if level_of(name) == "village")
+    return min(names, key=len, default="")
+
+
+def is_address(text: str) -> bool:
+    """Check for a text that says more than a place's name, such as 新民村2组."""
+    return bool(_STREET.search(name_key(text)))
 
 
 def place_in_title(title: str) -> str | None:

@@ -12,6 +12,7 @@ from shared.refusal import Refusal
 
 _NARROW_TABLE_COLUMNS = 3
 _LONG_NUMBER = re.compile(r"\d[\dxX \-]{10,}(?=[\dxX]{2})")
+_BLOCK = re.compile(r"(.*?) ?\(([A-Z]+):([A-Z]+)\)")
 _NO_ORIGINS: Mapping[str, int] = MappingProxyType({})
 
 HOME = "(home)"
@@ -47,9 +48,26 @@ class Place(NamedTuple):
         return f"{self.sheet}!{self.rows}" if self.sheet else str(self.rows)
 
     def __format__(self, language: str) -> str:
-        if language == "zh":
-            return f"工作表“{self.sheet}”" * bool(self.sheet) + f"第 {self.rows} 行"
-        return f"{self.rows}" + f" of sheet “{self.sheet}”" * bool(self.sheet)
+        zh, en = word_table(self.sheet)
+        return (
+            f"{zh}第 {self.rows} 行"
+            if language == "zh"
+            else f"{self.rows}" + f" of {en}" * bool(en)
+        )
+
+
+def split_label(label: str) -> tuple[str, str]:
+    """Split a table's label into its sheet and, for tables side by side, columns such as A–D."""
+    match = _BLOCK.fullmatch(label) if label.endswith(")") else None
+    return (match[1], f"{match[2]}–{match[3]}") if match else (label, "")
+
+
+def word_table(label: str) -> tuple[str, str]:
+    """Name a table in Chinese and English. The only table of a file needs no name."""
+    sheet, letters = split_label(label)
+    zh = [f"工作表“{sheet}”"] * bool(sheet) + [f"{letters} 列"] * bool(letters)
+    en = [f"columns {letters}"] * bool(letters) + [f"sheet “{sheet}”"] * bool(sheet)
+    return "".join(zh), " of ".join(en)
 
 
 @dataclass(slots=True)
@@ -70,6 +88,8 @@ class Row:
     """By heading, the number of the row above from which a cell has its text."""
     doubts: tuple[CellProblem, ...] = ()
     share: Share = ALONE
+    name_remark: str = ""
+    """The remark after the name, such as 队长."""
 
     @property
     def key(self) -> tuple[str, int, int]:

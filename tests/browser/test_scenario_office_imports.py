@@ -103,6 +103,8 @@ def test_a_list_is_shown_first_and_asks_one_question_at_a_time(
             for key in ("Escape", "ArrowDown", "Enter"):
                 page.keyboard.press(key)
             page.keyboard.type("李枚")
+            page.keyboard.press("Tab")
+            expect(page.locator("#row-3 [name=cell_3_1]")).to_be_focused()
             with page.expect_navigation():
                 page.keyboard.press("Enter")
             expect(page.locator("#row-3 .edited")).to_contain_text("李枚")

@@ -124,10 +124,11 @@ def settle_fields(layout: Layout, columns: Sequence[Column], index: HeadingIndex
     present |= layout.choices.constants.keys()
     missing = [c for c in columns if c.required and present.isdisjoint({c.name, *c.unless})]
     if missing and isinstance(layout.problem, ColumnsMissing | None):
-        zh, en = "、".join(c.zh for c in missing), ", ".join(c.en for c in missing)
         needed = [c for c in missing if not any(other.name in c.unless for other in missing)]
+        named = needed or missing
+        zh, en = "、".join(c.zh for c in named), ", ".join(c.en for c in named)
         own = layout.problem.questions if layout.problem else ()  # the importer's, about amounts
-        asked = (_ask_for_missing(layout, c) for c in needed or missing if not (own and c.unit))
+        asked = (_ask_for_missing(layout, c) for c in named if not (own and c.unit))
         layout.problem = ColumnsMissing(field="file", zh=zh, en=en).asking(*asked, *own)
     elif any(heading.name == WENJUANXING_MARK for heading in layout.headings):
         _refuse_option_numbers(layout, columns)

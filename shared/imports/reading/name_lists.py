@@ -46,6 +46,7 @@ _WITH_PHONE = re.compile(
     r"(1[3-9]\d(?:[ -]?\d{4}){2}|0\d{2,3}-?\d{7,8})[)）]?"
 )
 _RELATIVE = re.compile("..(?:丈夫|老[公伴]|爱人|家[属长人]|[父母]亲|儿子|女儿|[爸妈爷奶婆])")
+_SAYS_NOTHING = ("男", "女", "队员")
 _REMARKS = "remarks after names"
 _MAX_NAME_LENGTH = 200
 _DISTINCTION = re.compile(r"[大小老甲乙A-Z]|\d{1,4}|.+[村组区]")
@@ -94,6 +95,13 @@ def _find_remark(text: str) -> re.Match[str] | None:
     return _REMARK.fullmatch(text) if 3 < len(text) <= _MAX_NAME_LENGTH else None
 
 
+def bare_name(text: str) -> str:
+    """Return 韩雪 for 韩　雪, 韩雪（队长） or 韩雪 13800138000."""
+    name = split_phone(text)[0]
+    match = _find_remark(name)
+    return _PADDED.sub(r"\1\2", match[1] if match else name)
+
+
 def names_nobody(text: str) -> bool:
     """Check for a vacancy, a count, an office, a masked name or a sentence."""
     if any(is_full_name(split_phone(name)[0]) for name in split_names(text)):
@@ -108,16 +116,18 @@ def split_rows(rows: Iterable[Row], layout: Layout, columns: Sequence[Column]) -
         count = len(layout.headings_of(column.name))
         if column.names_person and (count == 1 or (count and layout.is_mapped)):
             has_phone = column.name == "name" and any(c.name == "phone" for c in columns)
-            rows = _NameColumn(layout, column, find_subject(columns), has_phone=has_phone).read(
-                rows
-            )
+            has_note = column.name == "name" and any(c.is_remark for c in columns)
+            subject = find_subject(columns)
+            reader = _NameColumn(layout, column, subject, has_phone=has_phone, has_note=has_note)
+            rows = reader.read(rows)
     return iter(rows)
 
 
 class _NameColumn:
     def __init__(
-        self, layout: Layout, column: Column, subject: Subject, *, has_phone: bool
+        self, layout: Layout, column: Column, subject: Subject, *, has_phone: bool, has_note: bool
     ) -> None:
+        self._has_note = has_note
         self._subject = subject
         self._layout, self._column = layout, column
         heading = layout.headings_of(column.name)[0]
@@ -135,6 +145,8 @@ class _NameColumn:
     def read(self, rows: Iterable[Row]) -> Iterator[Row]:
         can_split = self._column.lists_people and not self._layout.is_mapped
         for row in map(self._take_phone, rows):
+            if self._has_note and (match := _find_remark(self._text(row))):
+                row.name_remark = "" if match[2] in _SAYS_NOTHING else match[2]
             text = row.field_map.replace(self._column.name, self._text(row))
             if (_SHORT.fullmatch(text) and not _NOBODY.fullmatch(text)) or text.startswith(OPENING):
                 yield row
@@ -238,7 +250,9 @@ class _NameColumn:
     def _report_trimming(self) -> None:
         pairs = [f"{text} → {name}" for text, name in self._trimmed.items()]
         shown = "; ".join(pairs[:3]) + " …" * (len(pairs) > 3)
-        self._layout.assumed[_REMARKS] = f"只保留姓名：{shown}", f"Names only: {shown}"
+        zh = "（职务等记入备注）" * self._has_note
+        en = " (a role goes into the note)" * self._has_note
+        self._layout.assumed[_REMARKS] = f"只保留姓名：{shown}{zh}", f"Names only: {shown}{en}"
 
     def _replacing(self, texts: dict[str, str]) -> Choices:
         return Choices(values={self._column.name: texts})

@@ -16,7 +16,7 @@ from shared.imports.masking import mask_ids, mask_secret
 from shared.imports.phone_notes import propose_noted_phones
 from shared.imports.questions import Option, Question, Tick, ask_with_ticks
 from shared.imports.reading.meanings import read_caption, units_in_heading
-from shared.imports.reading.name_lists import split_phone
+from shared.imports.reading.name_lists import bare_name
 from shared.imports.reading.other_people import ANOTHERS, is_own_detail
 from shared.imports.units import size_of, unit_options, with_unit
 from shared.people.names import is_full_name
@@ -78,9 +78,9 @@ def propose_name(layouts: Sequence[Layout], columns: Sequence[Column]) -> None:
         match find_name_columns(layout, column):
             case [heading] if not layout.is_chosen(heading):
                 layout.assign(heading, column.name)
-                layout.offers.append(
-                    offer_column(layout, heading, column, _sample(layout, heading)[0])
-                )
+                if not is_declared(heading, column):
+                    first = _sample(layout, heading)[0]
+                    layout.offers.append(offer_column(layout, heading, column, first))
 
 
 def find_name_columns(layout: Layout, column: Column) -> list[Heading]:
@@ -88,7 +88,7 @@ def find_name_columns(layout: Layout, column: Column) -> list[Heading]:
     filled = {}
     for heading in layout.headings_of(""):
         texts = _sample(layout, heading)
-        if 2 * sum(is_full_name(split_phone(text)[0]) for text in set(texts)) > len(texts):
+        if 2 * sum(is_full_name(bare_name(text)) for text in set(texts)) > len(texts):
             filled[heading] = len(texts)
     own = "^姓名" + "|志愿者$|^爱心妈妈$" * ("志愿者姓名" in column.also)
     plain = [h for h in filled if not (ANOTHERS.search(h.label) or is_full_name(h.label))]

@@ -11,12 +11,22 @@ from shared.imports.columns import Column
 from shared.imports.headings import normalise_heading
 from shared.imports.importer import Part
 from shared.imports.layout import Heading, Layout
+from shared.imports.surveys import QUESTION_NUMBER
 
+_OTHER = "其[他它](?:情况|信息|事项)?"
 _PLAIN = re.compile(
-    r"(?:其他|情况|补充|特殊)?(?:备注|说明|附注|注)(?:说明|信息|栏|事项)?[\d一二三]?"
+    r"(?:其[他它]|情况|补充|特殊)?(?:备注|说明|附注|注)(?:说明|信息|栏|事项)?[\d一二三]?"
+    f"|{_OTHER}|补充|特殊情况"
     r"|(?:remarks?|notes?|comments?)\d?"
 )
-_QUALIFIED = re.compile(r"备注.+|.+备注|(?:空[闲余]|有空|方便|可(?:服务|值班|参加))的?时[间段]")
+_QUALIFIED = re.compile("备注|[需要]说明|[需要]补充|想说|留言|建议|特长|专长|擅长|技能|爱好")
+_AVAILABILITY = re.compile(
+    "[有没]空|空[闲余]|[闲业]余时|有时间|availab|freetime"
+    "|(?:方便|[可能]以?(?:提供)?(?:志愿)?(?:服务|值班|参[加与]|到|来)|意向|希望|期望).*(?:时[间段]|班次)"
+    "|(?:时候|时[间段]|哪.?天|[周期]几).*(?:方便|可以|能)|(?:服务|值班)时[间段](?:意向|偏好)"
+)
+_AMOUNT = re.compile(r"[\d.]+(?:小时|分钟)?")
+_ASKS_WHEN_FREE = re.compile("[^不没无]*(?:什么|哪|何时|[周期]几)[^不没无]*")
 
 
 def find_remarks(layout: Layout, columns: Sequence[Column]) -> dict[str, str]:
@@ -25,18 +35,32 @@ def find_remarks(layout: Layout, columns: Sequence[Column]) -> dict[str, str]:
     if not field or layout.is_mapped:
         return {}
     unused = (heading for heading in layout.headings_of("") if not layout.is_chosen(heading))
-    return {heading.name: field for heading in unused if _holds_remarks(heading)}
+    return {heading.name: field for heading in unused if _holds_remarks(layout, heading)}
 
 
 def join_remarks(parts: Sequence[Part], field: str) -> str:
     """Return a row's remarks, one to a line. A heading that says more stays: 空闲时间：周末."""
     lines = []
     for part in (part for part in parts if part.field == field):
-        is_plain = _PLAIN.fullmatch(normalise_heading(part.heading.label)) or not part.heading.parts
-        lines.append(part.value if is_plain else f"{part.heading.label}：{part.value}")
+        label = _word_heading(part.heading)
+        lines.append(f"{label}：{part.value}" if label else part.value)
     return "\n".join(lines)
 
 
-def _holds_remarks(heading: Heading) -> bool:
+def _word_heading(heading: Heading) -> str:
+    """Return what a note needs of a heading: nothing of 备注, and 空闲时间 for 4、什么时候有空."""
+    title = normalise_heading(heading.label)
+    if _PLAIN.fullmatch(title) or not heading.parts:
+        return ""
+    if len(heading.parts) == 1 and _AVAILABILITY.search(title) and _ASKS_WHEN_FREE.fullmatch(title):
+        return "空闲时间"
+    number = QUESTION_NUMBER.match(heading.label)
+    return heading.label[number.end() if number else 0 :].strip(" *：:？?")
+
+
+def _holds_remarks(layout: Layout, heading: Heading) -> bool:
     title = normalise_heading("".join(heading.parts[-1:]))
-    return bool(_PLAIN.fullmatch(title) or _QUALIFIED.fullmatch(title))
+    if re.fullmatch(_OTHER, title):  # with numbers, it is one kind of hours among others
+        return not any(map(_AMOUNT.fullmatch, layout.texts(heading)))
+    whole = normalise_heading("".join(heading.parts))
+    return bool(_PLAIN.fullmatch(title) or _QUALIFIED.search(title) or _AVAILABILITY.search(whole))

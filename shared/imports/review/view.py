@@ -95,7 +95,8 @@ class ReviewView:
         titles = (row["cells"] for row in self.table["head"] if row["result"] == "title")
         title = next((text for cells in titles for text in cells if text), "")
         total = job["total"] + job.get("skipped_by_choice", 0)
-        count = word_count(total, lists_people=self.lists_people) if total else ""
+        are_distinct = self.lists_people and not job["repeated"]
+        count = word_count(total, lists_people=are_distinct) if total else ""
         return " · ".join(filter(None, (job["file_name"], title[:60], count)))
 
     @property
@@ -112,7 +113,9 @@ class ReviewView:
 
     def tabs(self) -> Iterator[tuple[str, str, bool, int]]:
         for index, table in enumerate(self.overview["tables"]):
-            label = table["title"] + t("（不导入）", " (not imported)") * bool(table["problem"])
+            is_undecided = self.overview["problem"] and self.cards and not table["is_skipped"]
+            is_left_out = bool(table["problem"]) and not is_undecided
+            label = table["title"] + t("（不导入）", " (not imported)") * is_left_out
             count = sum(count_lines(self._review.statuses[index], s) for s in ("asked", "wrong"))
             query = self.query(table=index, page=1, show="")
             yield f"?{query}", label, table is self.table, count
@@ -126,6 +129,9 @@ class ReviewView:
             "repeated": word_repeated(lists_people=self.lists_people),
             "left_out": t("不导入", "Left out"),
         }
+        if sum(not table["problem"] for table in self.overview["tables"]) > 1:
+            labels[""] = t("本表全部", "All in this table")
+            labels["new"] = t("本表新增", "New in this table")
         statuses = self._review.statuses[self.position.table]
         return [
             Chip(self.query(page=1, show=show), label, count, show == self.position.show)

@@ -93,7 +93,7 @@
     menu.addEventListener("change", function () { if (!isBrowsing) { saveButton.click(); } });
   });
 
-  /* The cells are one tab stop. Arrow keys move, Enter or F2 edits, Enter saves and Escape cancels. */
+  /* The cells are one tab stop. Arrow keys move, Enter or F2 edits, Tab edits the next, Enter saves and Escape cancels. */
   var cells = all("td[data-name]", frame);
   var tabStop = cells[0];
   cells.forEach(function (cell) { cell.tabIndex = cell === tabStop ? 0 : -1; });
@@ -117,6 +117,7 @@
     }
     input.addEventListener("blur", closeIfUnchanged);
     input.addEventListener("keydown", function (event) {
+      if (event.key === "Tab" && !event.isComposing) { editNext(event); }
       var isLeaving = event.key === "Escape" || (event.key === "Enter" && !hasChanges() && input.tagName === "INPUT");
       if (!isLeaving || event.isComposing) { return; }
       event.preventDefault();
@@ -130,6 +131,15 @@
   }
   function focusCell(cell, options) {
     (cell.querySelector(".form-control") || cell).focus(options);
+  }
+  function editNext(event) {
+    var editable = all("tbody tr[id] > td", frame).filter(function (cell) {
+      return cell.hasAttribute("data-name") || cell.querySelector(".form-control");
+    });
+    var next = editable[editable.indexOf(event.target.closest("td")) + (event.shiftKey ? -1 : 1)];
+    if (!next) { return; }
+    event.preventDefault();
+    if (next.querySelector(".form-control")) { focusCell(next); } else { openCell(next); }
   }
   function neighbour(cell, step) {
     var rows = all("tbody tr[id]", frame);

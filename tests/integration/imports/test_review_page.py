@@ -13,7 +13,7 @@ from tests.import_reviews import (
     send,
     words,
 )
-from tests.integration.imports.lists import TOWN
+from tests.integration.imports.lists import TOWN, VILLAGE
 from tests.integration.volunteers.browsing import form_with
 from tests.pages import open_browser
 
@@ -87,6 +87,27 @@ def test_an_untidy_list_of_fifteen_takes_eight_steps(volunteers, browser):
     assert (len(people), "杨丽" in people) == (14, False)
     assert people["吴杏珍"]["phone"] == "+8613900001205"
     assert all(person["adult"] for person in people.values())
+
+
+def test_a_forms_export_needs_no_answer(volunteers, browser):
+    page = upload(
+        browser,
+        "1、您的姓名,2、手机号码,3、家庭住址,4、什么时候有空\n"
+        "王兰（队长）,13900001201/13900001202,幸福镇和平村3组,周末\n"
+        "李梅,13900001203,县城花园小区2幢,\n"
+        "周红,13900001204,和平,\n"
+        "周红,13900001204,和平村（租住）,\n",
+    )
+    assert (question(page), "花名册.csv · 4 行" in page.text) == ("", True)
+    page.forms["decide"]["consent"] = True
+    page.forms["decide"].submit()
+    people = stored(volunteers)
+    homes = {name: person["organisation_id"] for name, person in people.items()}
+    assert homes == {"王兰": VILLAGE, "李梅": TOWN, "周红": VILLAGE}
+    assert people["王兰"]["phone"] == "+8613900001201"
+    assert (
+        people["王兰"]["office_notes"][0]["text"] == "空闲时间：周末\n队长\n其他电话：13900001202"
+    )
 
 
 def test_an_answer_that_is_taken_back_is_asked_again(browser):

@@ -14,7 +14,7 @@ from services.volunteers.records.domain.types import Organisation, RoleGrant
 from shared.ids import id_from, new_id
 from shared.imports.importer import ParsedRow
 from shared.imports.organisations import OrganisationNotListed, OrganisationUnclear
-from shared.imports.place_names import level_of, place_of, without_level
+from shared.imports.place_names import is_address, level_of, place_of, without_level
 from shared.imports.questions import Question, answer
 from shared.storage.mongo import Document
 
@@ -58,6 +58,15 @@ class Places:
             questions = [*error.questions]
         return self._find_new(full_name, row, field, questions)
 
+    def find_home(self, row: ParsedRow) -> Organisation:
+        """Return a person's organisation, which may be given as her address. Raises as ``find``."""
+        text = row.values["organisation"]
+        if text and not self.names.matches(text):
+            villages = self.names.find_villages(f"{row.values.get('town') or ''}/{text}")
+            if len(villages) == 1 and villages[0]["status"] == "active":
+                return villages[0]
+        return self.find(row)
+
     def planned_in(self, *paths: str) -> list[Organisation]:
         """List the organisations on these paths that ``create_places`` has to store first."""
         ids = dict.fromkeys(key for path in paths for key in split_path(path))
@@ -89,6 +98,8 @@ class Places:
         """Build the new organisation below each parent that the text allows."""
         if self.names.matches(text) or len(text) > _MAX_NAME_LENGTH or text.isdigit():
             return []  # a closed or merged one is not founded again
+        if is_address(text) and not level_of(text):
+            return []
         parents, name = [self.names.find(None), *self.names.descendants()], text
         for end in range(len(text) - 2, 1, -1):  # as in 柯桥街道新民村
             if level_of(text[:end]) and (named := self.names.matches(text[:end])):

@@ -215,7 +215,7 @@ class VolunteerImporter(Importer):
         yield from failures(
             lambda: read_document(row.values),
             lambda: read_phones(row, region, doubts),
-            lambda: self._places.find(row),
+            lambda: self._places.find_home(row),
         )
         yield from doubts.errors
 
@@ -293,7 +293,7 @@ class VolunteerImporter(Importer):
         document = read_document(values)
         listed = ListedPerson(
             values["name"],
-            self._places.find(row),
+            self._places.find_home(row),
             read_phones(row, context.settings.phone_region, doubts),
             read_birth_date(row, document, context.today, doubts),
             values["sex"] or (document and document.sex()) or "",

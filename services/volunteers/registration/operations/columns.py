@@ -24,6 +24,8 @@ from shared.imports.columns import (
     parse_yes_no,
     text_up_to,
 )
+from shared.imports.headings import normalise_heading
+from shared.imports.layout import Heading
 from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
 from shared.imports.periods import parse_last_period
 
@@ -40,6 +42,7 @@ _KIN = re.compile(
     "|(?:grand)?(?:father|mother|parent)|sibling|sister|brother|aunt|uncle",
     re.I,
 )
+_MEMBERS = re.compile("(?:巾帼)?(?:队员|成员|组员|人员|志愿者|报名人)(?:姓名|名字|名单)?")
 _is_email = validate.Email()
 
 
@@ -49,6 +52,11 @@ def parse_email(text: str, _formats: Sequence[str] = ()) -> str:
         return _is_email(text_up_to(200)(text, ()))
     except ValidationError:
         raise CellUnreadable(zh="邮箱地址", en="an email address") from None
+
+
+def _names_members(heading: Heading) -> bool:
+    """Check for a heading such as 队员. As cells hold such words, ``also`` cannot list them."""
+    return bool(_MEMBERS.fullmatch(normalise_heading("".join(heading.parts))))
 
 
 def _parse_number(text: str, _formats: Sequence[str] = ()) -> str:
@@ -80,7 +88,7 @@ _MOVED = ("由“数据迁出”填写。", "Filled in by Move out.")
 COLUMNS = (
     Column("name", "姓名", "Name", "证件上的真实姓名。", "As on the ID document.", required=True,
            example="王小芳", also=("志愿者姓名", "真实姓名", "名字", "Full name"),
-           names_person=True),
+           names_person=True, known_as=_names_members),
     Column("sex", "性别", "Sex", "与证件一致；居民身份证可不填。",
            "As on the ID document. Optional with a resident identity card.",
            choices={"female": ("女", "Female", "女性", "F"), "male": ("男", "Male", "男性", "M")},
@@ -139,7 +147,7 @@ COLUMNS = (
            also=("是否同意", "本人是否同意", "知情同意", "同意", "是否同意个人信息处理说明",
                  "是否已阅读并同意个人信息处理说明", "我已阅读并同意个人信息处理说明",
                  "本人已阅读并同意个人信息处理说明")),
-    replace(ORGANISATION, also=(*ORGANISATION.also, *VILLAGE_HEADINGS)),
+    replace(ORGANISATION, also=(*ORGANISATION.also, *VILLAGE_HEADINGS), reads_addresses=True),
     Column("town", "乡镇街道", "Town", "用于区分同名的村。", "Tells apart villages of one name.",
            listed=False,
            also=("乡镇", "镇街", "所属镇街", "所在镇街", "所属乡镇", "所在乡镇", "乡镇（街道）")),

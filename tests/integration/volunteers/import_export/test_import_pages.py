@@ -73,7 +73,9 @@ def test_list_is_previewed_confirmed_and_imported(service: VolunteersService) ->
     assert service.store.people.collection.count_documents({"name": "李春花"}) == 0
     form_posting_to(page, f"{url}/decide").submit()
     run_worker(service)
-    assert "导入完成" in browser.get(url).text
+    result = browser.get(url)
+    result.mustcontain("有 1 行没有导入", no="导入完成")
+    assert result.html.select_one(".notice .btn-primary")["href"] == "/office/people?sort=newest"
     assert service.store.people.collection.count_documents({"name": "李春花"}) == 1
     assert service.store.people.collection.count_documents({"name": "李秋月"}) == 0
 

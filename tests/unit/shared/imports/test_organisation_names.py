@@ -62,6 +62,34 @@ def test_a_similar_name_or_a_closed_place_finds_nothing(text: str) -> None:
         county().find(text)
 
 
+@pytest.mark.parametrize(
+    ("address", "expected"),
+    [
+        ("浙江省绍兴市柯桥区柯桥街道青禾村3组18号", ["qinghe"]),
+        ("青禾村（租住）", ["qinghe"]),
+        ("青禾二组", ["qinghe"]),
+        ("东湖镇和平村5号", ["east-peace"]),
+        ("和平村5号", ["east-peace", "peace"]),
+        ("青禾村、东湖村", ["closed", "qinghe"]),
+        *((text, []) for text in ("东湖镇青禾村3组", "新青禾村1组", "青禾路8号", "青禾村第一网格")),
+    ],
+)
+def test_an_address_lies_in_the_villages_that_it_names(address: str, expected: list[str]) -> None:
+    assert sorted(node["_id"] for node in county().find_villages(address)) == expected
+
+
+@pytest.mark.parametrize("text", ["青禾", "清禾村3组", "青禾村3组"])
+def test_a_village_is_offered_before_its_town(text: str) -> None:
+    tree = {"/town/": "青禾镇妇联", "/town/village/": "青禾村妇联"}
+    nodes = [
+        {"_id": path.split("/")[-2], "name": name, "path": path, "code": None, "status": "active"}
+        for path, name in tree.items()
+    ]
+    with pytest.raises((OrganisationNotListed, OrganisationUnclear)) as refusal:
+        OrganisationNames(nodes, "town").find(text)
+    assert refusal.value.questions[0].options[0].zh.startswith("青禾村妇联")
+
+
 def test_only_a_title_that_is_a_place_names_one() -> None:
     places = ["一、青禾村", "（二）青禾村（12人）", "青禾村："]
     others = [

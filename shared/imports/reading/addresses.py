@@ -1,0 +1,56 @@
+"""Take people's villages from a column of home addresses, where nothing else says them."""
+
+import re
+from collections.abc import Sequence
+
+from shared.imports.choices import EMPTY, Choices
+from shared.imports.columns import Column, has_text
+from shared.imports.headings import normalise_heading
+from shared.imports.layout import Heading, Layout
+from shared.imports.organisations import KnownPlaces
+from shared.imports.place_names import village_of
+from shared.imports.reading.defaults import list_free
+from shared.imports.reading.other_people import is_own_detail
+
+_HOME = re.compile(
+    "(?:本人|家庭|现在?|目前)?(?:详细|联系|居住|常住|住)?(?:住址|地址|居住地|常住地)(?:[(].*)?"
+    "|(?:家?住在?|来自|所在|属于|是)?哪[个一]*(?:村|社区).*|家?住在?哪[里儿]?|(?:home)?address"
+)
+
+
+def read_addresses(layout: Layout, columns: Sequence[Column], places: KnownPlaces) -> None:
+    """Read a column such as 家庭住址 as the organisation, if at least half of it names villages.
+
+    An address without any village, such as 幸福路8号, gets the default. A program must map the
+    column itself, since nobody reads the defaults for it.
+    """
+    column = next((column for column in columns if column.reads_addresses), None)
+    if not (column and layout.is_on_page) or _is_placed(layout, column.name):
+        return
+    for heading in (item for item in list_free(layout) if _is_home(layout, item)):
+        texts = [*filter(has_text, layout.texts(heading))]
+        others = {text for text in set(texts) if not places.find_villages(text)}
+        if texts and 2 * sum(text in others for text in texts) <= len(texts):
+            blank = (text for text in others if not (places.matches(text) or village_of(text)))
+            values = {column.name: dict.fromkeys(blank, "")}
+            layout.choices = Choices(values=values) | layout.choices
+            layout.assign(heading, column.name)
+            layout.blanks[heading.name] = EMPTY
+            layout.covered.update((heading.name, column.name))
+            zh = f"“{heading.label}”中的村（社区）→ {column.zh}；没有写的 → 所选组织。门牌等不保存"
+            en = (
+                f"The village in “{heading.label}” → {column.en}; without one → the selected "
+                "organisation. The rest of an address is not stored"
+            )
+            layout.assumed[column.name] = zh, en
+            return
+
+
+def _is_placed(layout: Layout, field: str) -> bool:
+    given = {*layout.stated, *layout.section_fields, *layout.choices.constants, *layout.covered}
+    return bool(field in given or layout.headings_of(field) or layout.title_place)
+
+
+def _is_home(layout: Layout, heading: Heading) -> bool:
+    title = normalise_heading("".join(heading.parts[-1:]))
+    return bool(_HOME.fullmatch(title)) and is_own_detail(layout, heading)
