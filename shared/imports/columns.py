@@ -182,6 +182,8 @@ class Column:
     """Whether a text that is none of the ``choices`` is left for the importer to check."""
     names_person: bool = False
     """Whether each cell is checked to be one real person's name."""
+    names_row: bool = False
+    """Whether a question calls the rows that it is about by this field."""
     keeps_distinctions: bool = False
     """Whether such a name may end in a remark that tells namesakes apart, as in 王芳（大）."""
     is_usually_single: bool = False

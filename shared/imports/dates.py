@@ -30,6 +30,7 @@ _FORMS = {
     re.compile(rf"{form}(?!\d)"): orders
     for form, *orders in (
         (r"(\d{4}) ?[-/.年] ?(\d\d?) ?[-/.月] ?(\d\d?) ?[日号]?", "ymd"),
+        (r"(\d{4})[、。,\\](\d\d?)[、。,\\](\d\d?)", "ymd"),
         (r"(\d{4})(\d\d)(\d\d)", "ymd"),
         (r"(\d\d) ?年 ?(\d\d?) ?月 ?(\d\d?) ?[日号]?", "ymd"),
         (r"(\d\d?)[-/.](\d\d?)[-/.](\d{4})", "dmy", "mdy"),

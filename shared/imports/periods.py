@@ -76,10 +76,21 @@ def parse_span(text: str, formats: Sequence[str] = ()) -> Span:
 
 def parse_last_period(text: str, formats: Sequence[str] = ()) -> str:
     """Read a day, month or year, or the end of a range of them. A time of day may follow."""
+    span = parse_whole_span(text, formats)
+    return span.last or span.first
+
+
+def parse_first_period(text: str, formats: Sequence[str] = ()) -> str:
+    """Read a day, month or year, or the start of a range of them. A time of day may follow."""
+    return parse_whole_span(text, formats).first
+
+
+def parse_whole_span(text: str, formats: Sequence[str] = ()) -> Span:
+    """Read like ``parse_span``, but refuse any remaining text other than a time of day."""
     span = parse_span(text, formats)
     if not (MIDNIGHT.fullmatch(span.rest) or _TIME_OF_DAY.fullmatch(span.rest)):
         raise DayUnreadable
-    return span.last or span.first
+    return span
 
 
 def _parse_prefix(text: str, formats: Sequence[str]) -> tuple[str, str]:

@@ -22,7 +22,7 @@ _OTHER_DURATIONS = "半?天|日|学时|课时|工日|秒钟?|节|days?|seconds?|
 _UNIT = f"(?:{_CONVERTIBLE}|{_OTHER_DURATIONS}|美元|万美元)"
 _MEASURES = (
     "万?(?:亩|平方米|平米|m2|吨|公斤|千克|斤)|公顷|kg|公里|米|%|户次"
-    "|[家所期批套台册本棵株头只羽箱袋桶盒瓶项篇起例座处条张笔岁]"
+    "|[家所期批套台册本棵株头只羽箱袋桶盒瓶项篇起例座处条张笔岁床双顶盆辆支把包提卷升克]"
 )
 _ANY_UNIT = f"(?:(?:人民币)?{_UNIT}|{_MEASURES})"
 _LABEL = "(?:单位[:为是]?|units?:?|in|[以按])"
@@ -34,7 +34,7 @@ _SPANS = r"半个?小时|\d+分钟|天数"
 _UNKNOWN_UNITS = r"(?:[^\W\d]{1,2}、){0,3}"
 _STATEMENT = re.compile(
     r"(?:单位均?[:为是]?|units?:)\(?"
-    rf"((?:{_UNKNOWN_UNITS}(?:{_SPANS}|{_ANY_UNIT})(?:[、,/;]|(?!\w))){{1,12}})"
+    rf"((?:{_UNKNOWN_UNITS}(?:{_SPANS}|{_ANY_UNIT}|年|个?月)(?:[、,/;]|(?!\w))){{1,12}})"
     rf"|(?:[以按]|均为(?=(?:分钟|小时)数))(?P<rule>{_UNIT})(?:计|为单位|填|数)"
     rf"|\(({_DURATIONS}|(?:人民币)?[千万亿]?元|天|[学课]时|{_MEASURES})\)|in(minutes|hours)\b"
 )
@@ -50,7 +50,10 @@ _SCALES = {"亿": 10**8, "千万": 10**7, "百万": 10**6, "万": 10**4, "千": 
 # Units that convert into each other, as whole multiples of a common part.
 _CONVERSIONS = (
     {"公顷": 30_000, "亩": 2_000, "平方米": 3},
-    {"吨": 2_000, "公斤": 2, "千克": 2, "kg": 2, "斤": 1},
+    {"吨": 10**6, "公斤": 1_000, "千克": 1_000, "kg": 1_000, "斤": 500, "克": 1},
+    {"年": 12, "个月": 1, "月": 1},
+    {"周": 7, "天": 1},
+    {"课时": 1, "学时": 1},
 )
 _ATTENDANCES = {"人次": PEOPLE, "户次": "户"}
 _PLAIN_NUMBER = re.compile(r"[-+−]?[\d,]*\.?\d+|[零一二两三四五六七八九十百]+")
@@ -155,6 +158,7 @@ def amount_in(text: str, native: str) -> Decimal | None:
     Return None unless the whole text is one amount in a unit that converts.
     """
     text = re.sub(r"(?<=\d) ?[wW]$", "万", text.strip())
+    text = "6个月" if text == "半年" else re.sub(r"(?<=\d)年半$", ".5年", text)
     if scaled := _SCALED.fullmatch(native):
         if _PLAIN_NUMBER.fullmatch(text) or not re.search(r"[^\W\d]|[¥￥]", text):
             return number_in(text)

@@ -14,6 +14,7 @@ from shared.spreadsheets.columns import unique_name
 
 _SEARCHED_LINES, _MAX_LINES, _MAX_GROUP_LENGTH = 50, 5, 16
 _NUMBER = re.compile(r"[\d\s.,:/+-]+")
+_SUBTITLE = re.compile(r"[(（].*(?:\d{4}|季度|半年).*[)）]|\d{4}年度?第?[一二三四1-4]季度")
 _OTHER_PERSON = re.compile(r"(?:监护人|家长|紧急联系人|配偶|推荐人|父亲|母亲)(?:信息|情况)?")
 _PERSON_GROUP = re.compile(
     r"(?:.{0,4}儿童|学生|本人|户主|(?:家庭)?成员.?|.{0,2}监护人|家长|配偶|父亲|母亲"
@@ -189,6 +190,7 @@ class HeaderFinder:
         if line.number + 1 != top.number or any(line.cells[: self._key_position(header) + 1]):
             return False
         is_title = any(len(text) > _MAX_GROUP_LENGTH or {*text} & {*":："} for text in texts)
+        is_title |= len(texts) == 1 and bool(_SUBTITLE.fullmatch(texts[0]))
         return not is_title and (len(texts) > 1 or bool(merges))
 
 

@@ -16,7 +16,8 @@ _SUBJECTS = ("name", "member", "head", "title")
 def name_row(row: Row, columns: Sequence[Column]) -> Words:
     """Return whom or what a row is about, or else its number."""
     required = (c.name for c in columns if c.required and not (c.secret or c.unit or c.labels))
-    for field in (*_SUBJECTS, *islice(required, 1)):
+    naming = (column.name for column in columns if column.names_row)
+    for field in (*naming, *_SUBJECTS, *islice(required, 1)):
         for heading in row.field_map.names(field):
             if has_text(text := row.cells[heading]):
                 name = mask_numbers(text)[:_MAX_LENGTH]

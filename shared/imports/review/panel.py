@@ -167,6 +167,8 @@ class CardWriter:
             values = [*tick["off"].get("counted", {}).get(card.column, ())]
             label = t(*label_value(values[0])) if len(values) == 1 else _text(tick)
             names = self._word_names([tick_subject(question["key"], number)])
+            if not (names or values):
+                label, _, names = label.partition(" · ")
             field = f"tick_{card.number}_{number}"
             checklist.append(Answer(field, "on", label, names, tick["is_on"]))
         if card.column:

@@ -15,7 +15,7 @@ from services.registers.custom_registers.cases.reading.columns import (
     OWNER_COLUMN,
     list_imported,
 )
-from services.registers.custom_registers.cases.reading.findings import list_doubts
+from services.registers.custom_registers.cases.reading.findings import findings_of, list_doubts
 from services.registers.custom_registers.cases.reading.reader import RegisterReader
 from services.registers.custom_registers.cases.row_type import (
     check_can_enter,
@@ -310,12 +310,19 @@ class RowImporter(RegisterImporter):
             raise error.asking(unknown_value(key, text, [], typed=True)) from None
 
     def _find_owner(self, row: ParsedRow, job: Document) -> Document:
-        """Without an owner's column, a column of the register that is headed like one serves."""
+        """Without an owner's column, a column of the register that is headed like one serves.
+
+        A village in a column of text or options need not be an organisation.
+        """
         if OWNER_COLUMN.name not in row.present:
             for column in shown_columns(self.register, "organisation"):
                 if column["name"] in OWNER_COLUMN.also and (text := row.values[column["key"]]):
                     return self._names_within(job["organisation_id"]).find(text, column["key"])
-        return self._find_organisation(row, job)
+        owner = self._find_organisation(row, job)
+        village = row.values.get(findings_of(row).place_key)
+        named = self._names_within(job["organisation_id"]).matches(village) if village else []
+        named = [node for node in named if node["path"].startswith(owner["path"])]
+        return named[0] if len(named) == 1 and named[0]["status"] == "active" else owner
 
 
 def open_importer(register_id: str, by: Identity, context: Context) -> RowImporter:

@@ -47,7 +47,7 @@ from shared.storage.mongo import Document
 
 STATES = {"open": ("有效", "Valid"), "ended": ("已退出", "Ended"), "void": ("已作废", "Voided")}
 END_DAY = CaseField(name="day", zh=ENDED_ON[0], en=ENDED_ON[1], kind="date")
-_LISTED_COLUMNS = 7
+_LISTED_COLUMNS = 9
 _DATE_HINT = ("如 2025-03-08，也可只填年月或年份。", "Such as 2025-03-08, 2025-03 or 2025.")
 _FIELD_KINDS: dict[str, Kind] = {
     "counting_date": "date",
@@ -140,7 +140,6 @@ class _RowType(CaseType):
 
 def build_row_type(register: Register) -> CaseType:
     role, columns, title_key = role_for(register), shown_columns(register), register["title_key"]
-    listed = sorted(columns, key=lambda column: column["key"] != title_key)[:_LISTED_COLUMNS]
     return _RowType(
         "custom_row",
         (register["title"], register["title"]),
@@ -154,7 +153,11 @@ def build_row_type(register: Register) -> CaseType:
         transitions=_build_transitions(register),
         policy=_RowPolicy(create_role=role, read_role=role, register=register),
         layout=Layout(
-            columns=(*map(_build_list_column, listed), "organisation_id", "status"),
+            columns=(
+                *map(_build_list_column, choose_listed(register)),
+                "organisation_id",
+                "status",
+            ),
             heading=(title_key,) if title_key else (),
         ),
         editable=True,
@@ -162,6 +165,14 @@ def build_row_type(register: Register) -> CaseType:
         discriminator={"register_id": register["_id"]},
         on_save=partial(_save, register),
     )
+
+
+def choose_listed(register: Register) -> list[RegisterColumn]:
+    """Return the list's columns, the rows' names first. Those that count are the last to go."""
+    title_key = register["title_key"]
+    columns = sorted(shown_columns(register), key=lambda column: column["key"] != title_key)
+    ranked = sorted(columns, key=lambda c: c["key"] != title_key and c["kind"] not in COUNTED)
+    return [column for column in columns if column in ranked[:_LISTED_COLUMNS]]
 
 
 def _build_field(register: Register, column: RegisterColumn) -> CaseField:

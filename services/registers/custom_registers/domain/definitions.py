@@ -60,10 +60,20 @@ _LOSSLESS = {NUMBERS, NUMBERS[::-1], ("choice", "text"), ("date", "text"), ("tex
 _FULL_NAME = re.compile("姓名|full name", re.I)
 _ABOUT_PEOPLE = re.compile(
     "姓名|(?:负责|联系|带头|创办|经办|推荐|执笔|主讲|捐赠|法|代表)人(?![数次])|作者|户主|电话|手机"
-    "|联系方式|住址|出生"
+    "|联系方式|住址|出生|生日|名字|(?<!平均)年龄|性别|监护"
+    "|家庭(?:地址|情况|成员)|病[种情史]|[患疾]病|健康状况"
     r"|\b(?:full name|person|contact|author|leader|(?:tele)?phone|mobile|birth)\b",
     re.I,
 )
+_PEOPLE = re.compile(
+    "(?:人|人员|者|对象|[学成队会党社]员|儿童|孩子|学生|妇女|妈妈|母亲|父亲"
+    "|家[长属]|配偶|丈夫|[老讲教]师"
+    "|专家|主[席任]|[校队组站会事]长|书记|执委|干部|业主|签[名字])"
+    "(?:名[称单])?(?: ?[(（].*|[一二三\\d])?$"
+    r"|\b(?:recipient|borrower|visitor|teacher|donor|applicant|owner|child|member)s?$",
+    re.I,
+)
+"""The headings under which a column of text holds names, such as 被走访人 or 救助对象."""
 _ID_HEADING = re.compile(r"身份证|身份号码|\b(?:id|identity) (?:card|number)", re.I)
 _REGISTER_WORD = re.compile("(?<=..)(?:登记表|统计表|一览表|台账|花?名册|名录| register)$", re.I)
 
@@ -181,7 +191,8 @@ def is_id_heading(name: str) -> bool:
 
 def is_about_people(column: RegisterColumn) -> bool:
     is_personal = column["kind"] != "number" and _ABOUT_PEOPLE.search(column["name"])
-    return column["kind"] == "volunteer" or bool(is_personal)
+    holds_names = column["kind"] in ("text", "choice") and _PEOPLE.search(column["name"])
+    return column["kind"] == "volunteer" or bool(is_personal or holds_names)
 
 
 def _tidy(change: RegisterColumn, field: str) -> RegisterColumn:

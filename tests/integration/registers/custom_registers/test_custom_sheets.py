@@ -121,3 +121,12 @@ def test_a_rows_unknown_names_are_asked_together_and_may_stay_empty(county):
     register = Workshops(county, *columns)
     job = register.finish(register.upload("名称,结对方,带头人\n甲,某公司,孙无名\n"))
     assert [row["options"][-2]["en"] for row in job["questions"]] == ["Leave empty"] * 2
+
+
+def test_a_village_fills_the_registers_own_column_and_need_not_be_an_organisation(county):
+    register = Workshops(
+        county, {"name": "所在村", "kind": "choice", "choices": ["Hill", "东丰村"]}
+    )
+    register.finish(register.upload("名称,村别\n甲,Hill\n乙,东丰\n"))
+    assert (register.figure(), register.figure(office="Hill")) == (2, 1)
+    assert (register.names("word=Hill"), register.names("word=东丰村")) == (["甲"], ["乙"])

@@ -76,7 +76,7 @@ def test_the_api_asks_rather_than_store_a_wrong_value(sheet, key):
 
 def test_a_page_asks_before_a_sum_stays_empty():
     reading = accept_all(define("stock 名称 +产值:万元"), workbook("名称|产值\n甲|"))
-    assert reading == (["甲 -"], ["sum c2"])
+    assert reading == (["甲 -"], ["meanings"])
 
 
 def test_a_summary_sheet_is_not_added_to_its_details():

@@ -85,3 +85,8 @@ def test_codes_stay_text_and_repeated_headings_are_told_apart():
 def test_a_sheet_without_usable_headings_is_refused(sheet):
     with pytest.raises(NotATable):
         suggest(sheet)
+
+
+def test_numbered_empty_lines_are_no_rows_and_any_column_of_names_is_personal():
+    suggestion = suggest("序号|名称|结对\n1|竹编工坊|王秀英\n2|伞骨工坊|李桂兰\n3\n4\n合计")
+    assert (suggestion.row_count, suggestion.names_people) == (2, True)

@@ -16,7 +16,11 @@ from services.registers.custom_registers.cases.reading.findings import (
     sample_texts,
 )
 from services.registers.custom_registers.cases.reading.headings import leave_empty
-from services.registers.custom_registers.cases.reading.vocabulary import subject_of, unit_in
+from services.registers.custom_registers.cases.reading.vocabulary import (
+    converts,
+    subject_of,
+    unit_for,
+)
 from services.registers.custom_registers.domain.definitions import RegisterColumn
 from services.registers.custom_registers.domain.errors import RegisterAmountUnclear
 from shared.imports.choices import EACH, Choices
@@ -27,7 +31,6 @@ from shared.imports.questions import Option, Question, Tick
 from shared.imports.reading.meanings import units_in_heading
 from shared.imports.units import (
     PEOPLE,
-    amount_in,
     is_money,
     is_plain_number,
     is_unit,
@@ -41,7 +44,7 @@ from shared.spreadsheets.number_formats import Money
 TEN_THOUSAND_YUAN = "万元"
 _LABELS = {YUAN: "yuan", TEN_THOUSAND_YUAN: "× 10,000 yuan"}
 _BRACKET = re.compile(r"\((?:单位:?)?([^()/]+)(/[^()]+)?\)\W*$")
-_REMARK = re.compile(r"[含不税实预约合总截填选大小\d]|[年月]$")
+_REMARK = re.compile(r"[含不税实预约合总截填选大小\d]|[年月]$|[^\x00-\x7f]{4}")
 _UNIT_HEADING = re.compile("(?:计量|金额|货币|数量)?单位")
 _COUNT_HEADING = re.compile("[人户件份]数|数量|人次")
 _LARGE_SUM = re.compile("[贷借]款(?!贴息|利息)|授信|产值|投[资入]|营业额|销售额|注册资")
@@ -91,7 +94,9 @@ class AmountReader:
         layout = self._layout
         heading = self._heading
         bracket = _BRACKET.search(name_key(heading.parts[-1])) if heading.parts else None
-        unit = bracket[1] if bracket else unit_in(heading.name)
+        stated = unit_for(heading.parts, self._native)
+        is_remark = bracket and bracket[1] != stated and _REMARK.search(bracket[1])
+        unit = bracket[1] if bracket and not is_remark else stated
         per = bracket[2] if bracket and bracket[2] else ""
         is_own = unit + per in (
             name_key(self._native),
@@ -99,23 +104,21 @@ class AmountReader:
         )
         if not unit or is_own or layout.answers.get(self._key) == self._native:
             return False
-        is_attendance = self._native == PEOPLE and unit == "人次"
-        if not (is_attendance or amount_in(f"1{unit}", self._native) or unit in ("千", "万")):
-            if not is_unit(unit) and _REMARK.search(unit):
-                return False
+        if not converts(unit, self._native):
             if size_of(unit, self._native) and self._native != PEOPLE:
                 return False
-            self._ask_if_in(self._native, is_likely=not is_unit(unit))
+            self._ask_if_in(self._native)
             return True
         is_count = any(_COUNT_HEADING.search(item.name) for item in layout.headings)
         if per and per != "/年" and is_count and self._own["kind"] == "number":
-            self._ask_if_in(unit, is_likely=False)
+            self._ask_if_in(unit)
             return True
-        if per:
+        is_unseen = not units_in_heading(heading, self._column) and size_of(unit, self._native)
+        if per or is_unseen:
             assume(layout, Choices(units={heading.name: unit}))
         return False
 
-    def _ask_if_in(self, unit: str, *, is_likely: bool) -> None:
+    def _ask_if_in(self, unit: str) -> None:
         name = self._heading.name
         label = self._heading.label
         yes = Option("是的", "Yes", Choices(units={name: unit}))
@@ -123,7 +126,7 @@ class AmountReader:
         no = no._replace(choices=no.choices | leave_empty(self._own))
         zh = f"“{label}”列的数字就是“{self._own['name']}”，以“{unit}”为单位吗？"
         en = f"Are the numbers in “{label}” the “{self._own['name']}”, in {unit}?"
-        self._layout.ask(Question(self._key, zh, en, [yes, no] if is_likely else [no, yes]))
+        self._layout.ask(Question(self._key, zh, en, [no, yes]))
 
     def _apply_unit_column(self) -> None:
         """Give each number the unit in the cell beside it, where a column 单位 converts it."""
@@ -150,7 +153,7 @@ class AmountReader:
         is_open = self._heading.name not in layout.choices.units
         if None in sizes:  # dollars, or a chosen unit that only the shared reader knows
             if is_open:
-                self._ask_if_in(self._native, is_likely=False)
+                self._ask_if_in(self._native)
             return
         unit = min(units, default=self._native)
         if len(units) == 1 and sizes != {1}:

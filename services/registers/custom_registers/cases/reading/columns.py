@@ -1,12 +1,14 @@
 """The import columns of a register, and the parsers of their cells."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
+from decimal import Decimal
 from functools import partial
 from typing import Any, NamedTuple
 
+from services.registers.custom_registers.cases.reading.options import find_option
 from services.registers.custom_registers.domain.definitions import (
     DATES,
     ENDED_ON,
@@ -21,10 +23,12 @@ from services.registers.custom_registers.domain.definitions import (
     shown_columns,
 )
 from services.registers.custom_registers.domain.rows import clean_value, parse_row_id
+from services.registers.figures.domain.indicators import Indicator
 from shared.imports.captions import stated_month, stated_year
 from shared.imports.columns import CellUnreadable, Column, normalise_code, text_up_to
 from shared.imports.dates import DayUnclear, numeral_to_digits
 from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
+from shared.imports.periods import parse_first_period
 from shared.imports.questions import Option
 from shared.imports.surveys import option_text
 from shared.imports.units import amount_in
@@ -36,6 +40,8 @@ _DAY_OF_EVENT = re.compile(
     r"(?:发放|慰问|活动|培训|捐赠|救助)(?:日期|时间): *(\d{4})[年./-](\d\d?)[月./-](\d\d?)"
 )
 _SAME_ANSWERS = {"是": ("√", "✓", "✔", "有", "Y"), "否": ("×", "✗", "X", "N")}
+_SPANS = ("小时", "天", "周", "年")
+_MAX_FRACTION = 20
 
 
 class UnclearDate(NamedTuple):
@@ -51,6 +57,12 @@ def parse_date_cell(text: str, formats: Sequence[str] = ()) -> str | Yearless | 
         return UnclearDate(text)
 
 
+def _parse_start_cell(text: str, formats: Sequence[str] = ()) -> str | Yearless | UnclearDate:
+    """Read a date. Of a range, such as 2026.8.3-8.7, it is the start."""
+    cell = parse_date_cell(text, formats)
+    return parse_first_period(text, formats) if isinstance(cell, str) else cell
+
+
 OWNER_COLUMN = replace(
     ORGANISATION, en=OWNER[1], also=(ORGANISATION.en, *ORGANISATION.also, *VILLAGE_HEADINGS)
 )
@@ -64,10 +76,14 @@ ID_COLUMN = Column(
 class _OwnColumn(Column):
     """A column whose question about an unknown choice starts with the likeliest answer."""
 
+    find_option: Callable[[str], str] | None = None
+
     def value(self, text: str, dates: Sequence[str]) -> Any:
         try:
             return super().value(text, dates)
         except CellUnreadable as error:
+            if self.find_option and (option := self.find_option(text)):
+                return option
             likeness = partial(_likeness, text)
             questions = (
                 question._replace(options=sorted(question.options, key=likeness, reverse=True))
@@ -110,7 +126,7 @@ def _build_column(register: Register, column: RegisterColumn, today: date) -> Co
         column["key"],
         heading,
         heading,
-        parse=parse_date_cell
+        parse=_parse_start_cell
         if column["kind"] in DATES
         else partial(_parse, register, column, today),
         required=is_required(register, column),
@@ -121,6 +137,8 @@ def _build_column(register: Register, column: RegisterColumn, today: date) -> Co
         same_for_all=column["kind"] in ("choice", "counting_date"),
         unit=column["unit"],
         stated_in=_stated_period if is_period else None,
+        names_row=column["key"] == register["title_key"],
+        find_option=partial(find_option, column=column) if column["choices"] else None,
     )
 
 
@@ -162,11 +180,16 @@ def _parse(
     text = text_up_to(MAX_TEXT)(text, formats)
     if column["kind"] in NUMBERS and column["unit"]:
         amount = amount_in(text, column["unit"])
-        text = text if amount is None else _without_rounding(f"{amount:f}")
+        text = text if amount is None else _shorten(amount, column["unit"])
     return clean_value(register, column, text, today)
 
 
-def _without_rounding(number: str) -> str:
-    """Shorten an endless fraction just enough that it is refused as too precise."""
-    whole, point, fraction = number.partition(".")
-    return whole + point + fraction[:20]
+def _shorten(amount: Decimal, unit: str) -> str:
+    """Round a span that no decimal can hold, such as 20 minutes in hours.
+
+    Any other endless fraction is shortened just enough that it is refused as too precise.
+    """
+    whole, point, fraction = f"{amount:f}".partition(".")
+    if unit in _SPANS and len(fraction) > _MAX_FRACTION:
+        return f"{amount:.{Indicator('', '', '', unit).decimal_places}f}"
+    return whole + point + fraction[:_MAX_FRACTION]

@@ -7,7 +7,12 @@ from contextlib import suppress
 from datetime import date
 from itertools import pairwise
 
-from services.registers.custom_registers.cases.reading.columns import UnclearDate, parse_date_cell
+from services.registers.custom_registers.cases.reading.columns import (
+    ENDED_COLUMN,
+    UnclearDate,
+    parse_date_cell,
+)
+from services.registers.custom_registers.cases.reading.confirming import ASK
 from services.registers.custom_registers.cases.reading.findings import (
     assume,
     filled_cells,
@@ -20,8 +25,8 @@ from shared.imports.choices import KEEP, Choices
 from shared.imports.columns import normalise_code
 from shared.imports.dates import DayUnclear
 from shared.imports.layout import Heading, Layout, Statement
-from shared.imports.periods import lacks_year, parse_last_period
-from shared.imports.questions import Option, Question, answer
+from shared.imports.periods import lacks_year, parse_last_period, parse_whole_span
+from shared.imports.questions import Option, Question, Tick, answer
 from shared.imports.years import YEAR, propose_own_years
 from shared.refusal import Invalid
 from shared.time.periods import first_day
@@ -32,6 +37,7 @@ _FILING_DAY = re.compile(r"(?:日期|时间)[:：] *(\d{4}\D\d\d?\D\d\d?)")
 _SHORT_DAY = re.compile(r"(\d\d?)\.([123])")
 _SHORT_MONTH = re.compile(r"(\d{4})\.1")
 _SHORT_YEAR = re.compile(r"(\d\d)[-/.](\d\d?)[-/.](\d\d?)")
+_RANGE = re.compile(r"[~〜至到‐-―]|[./年月日号].*-|-.*-.*-")
 _LEAP_YEAR = 2000
 _YEARS_OFFERED = 3
 _MAX_EXAMPLES = 3
@@ -80,6 +86,8 @@ def settle_dates(layout: Layout, fields: Sequence[str], period_field: str, today
     if yearless:
         _settle_year(layout, columns, yearless, today)
     for heading, cells in columns.items():
+        if layout.fields[heading.name] != ENDED_COLUMN.name:
+            _explain_ranges(layout, heading, cells)
         if not _settle_shortened(layout, heading, cells, today):
             _ask_about_new_year(layout, heading, _read_cells(layout, heading), today)
     if not yearless:
@@ -88,6 +96,18 @@ def settle_dates(layout: Layout, fields: Sequence[str], period_field: str, today
         layout.section_fields.discard(YEAR.name)
         for heading in layout.headings_of(YEAR.name):
             layout.assign(heading, "")
+
+
+def _explain_ranges(layout: Layout, heading: Heading, cells: Cells) -> None:
+    """Say among the review's defaults that a range of dates is read as its start."""
+    for text in filter(_RANGE.search, dict.fromkeys(cells.values())):
+        with suppress(Invalid):
+            if parse_whole_span(f"{_LEAP_YEAR}年{text}" if lacks_year(text) else text).last:
+                layout.assumed[f"ranges in {heading.name}"] = (
+                    f"“{heading.label}”写了起止日期的（如 {text[:30]}）→ 取开始日期",
+                    f"A range in “{heading.label}” (as in {text[:30]}) → its start",
+                )
+                return
 
 
 def _read_cells(layout: Layout, heading: Heading) -> dict[int, str]:
@@ -121,6 +141,13 @@ def _settle_year(
     last = max(filter(None, map(_read_day, set(yearless))), default=date(_LEAP_YEAR, 1, 1))
     ranked = sorted(years, key=lambda year: f"{year}-{last:%m-%d}" > str(latest))
     options = [answer(key, year, f"{year}年", year) for year in ranked]
+    is_stated = YEAR.name in {*layout.stated, *layout.section_fields, *layout.fields.values()}
+    is_open = not (is_stated or key in layout.answers or YEAR.name in layout.choices.constants)
+    if layout.is_on_page and is_open and {*written, *named} == {ranked[0]}:
+        layout.stated[YEAR.name] = [Statement("", ranked[0])]
+        zh = f"没有年份的日期 → {ranked[0]}年 · 如 {yearless[0][:20]}"
+        en = f"Dates without a year → {ranked[0]} · such as {yearless[0][:20]}"
+        layout.offers.append(Tick(zh, en, options[0].choices, Choices(answers={key: ASK})))
     if len(written) > 1 and (above := _take_years_from_above(layout, columns)):
         options.insert(0, Option("与上方最近的日期同年", "That of the date above", above))
     zh = f"“{yearless[0][:20]}”等日期没有写年份。是哪一年？"

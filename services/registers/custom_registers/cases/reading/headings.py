@@ -10,11 +10,13 @@ from services.registers.custom_registers.cases.reading.columns import (
     list_imported,
     part_key,
 )
-from services.registers.custom_registers.cases.reading.findings import sample_texts
+from services.registers.custom_registers.cases.reading.confirming import ASK, word_match
+from services.registers.custom_registers.cases.reading.findings import findings_of, sample_texts
 from services.registers.custom_registers.cases.reading.likeness import (
     Certainty,
     Likeness,
     holds_dates,
+    holds_prose,
     is_amount,
     judge,
     mostly,
@@ -31,13 +33,14 @@ from shared.imports.headings import is_serial_heading, normalise_heading
 from shared.imports.layout import Heading, Layout
 from shared.imports.masking import mask_ids
 from shared.imports.place_names import level_of, name_key
-from shared.imports.questions import Option, Question
+from shared.imports.questions import Option, Question, Tick
 from shared.imports.reading.other_people import quote_column
 from shared.imports.years import YEAR
 from shared.people.names import is_full_name
 
 _PERIOD = re.compile(r"(?:\d\d?|[一二三四五六七八九十]{1,2})月份?|第?[1-4一二三四]季度|[上下]半年")
 _MAX_OPTIONS = 8
+_MAX_OFFERS = 2
 
 
 class _Candidate(NamedTuple):
@@ -50,6 +53,12 @@ def leave_empty(column: RegisterColumn) -> Choices:
     return Choices(confirmed={f"no column for {column['name']}": column["key"]})
 
 
+def list_places(register: Register) -> list[RegisterColumn]:
+    """List the register's own columns of villages, such as 所在村."""
+    columns = shown_columns(register, "text", "choice")
+    return [column for column in columns if words.VILLAGE.fullmatch(name_key(column["name"]))]
+
+
 class HeadingMatcher:
     """Gives the columns of one table the fields of a register."""
 
@@ -59,10 +68,12 @@ class HeadingMatcher:
         self._columns = list_imported(register)
         self._texts = {heading: sample_texts(layout, heading) for heading in layout.headings}
         self._known = dict(layout.fields)
+        self._judged: dict[tuple[str, Heading], Likeness | None] = {}
 
     def assign_columns(self) -> None:
         """Assign the best pairs first. Columns that fit equally well become a question."""
         self._release_doubtful()
+        self._assign_place()
         self._assign_owner()
         least = Certainty.LIKELY if self._layout.is_on_page else Certainty.SURE
         while ranked := [
@@ -71,9 +82,16 @@ class HeadingMatcher:
             if (candidates := self._rank(column)) and candidates[0].likeness.certainty >= least
         ]:
             column, candidates = max(ranked, key=lambda pair: _priority(pair[1]))
-            self._assign(column, candidates)
-            self._columns.remove(column)
+            best = candidates[0]
+            rivals = [other for other, own in ranked if own[0] == best]
+            is_tied = len(rivals) > 1 or not _priority(candidates)[1]
+            is_needed = is_required(self._register, column)
+            if is_needed or not is_tied or best.likeness.certainty == Certainty.SURE:
+                self._assign(column, candidates)
+                rivals = [column]
+            self._columns = [item for item in self._columns if item not in rivals]
         self._columns = list_imported(self._register)
+        self._derive_owner()
         for column in shown_columns(self._register, "organisation"):
             if column["name"] in OWNER_COLUMN.also and self._layout.headings_of(column["key"]):
                 self._layout.covered.add(OWNER_COLUMN.name)
@@ -90,12 +108,31 @@ class HeadingMatcher:
             subject = words.subject_of(heading.label)
             is_varied = 2 * len(set(texts)) > len(self._layout.data[: len(texts) * 2])
             is_other = mostly(texts, is_amount) or holds_dates(heading, texts)
-            is_other |= words.meaning_of_text(subject) not in ("", "topic", *words.PEOPLE)
+            meaning = words.meaning_of_text(subject)
+            is_other |= holds_prose(texts) and (is_person or meaning not in ("topic", "account"))
+            is_other |= meaning not in ("", "topic", "account", *words.PEOPLE - {"staff"})
             is_other |= bool(words.find_all(words.QUALIFIERS, subject) - words.MILD_QUALIFIERS)
             is_other |= mostly(texts, lambda text: level_of(text) or re.match(r"\d{7}", text))
             if is_varied and not is_other and mostly(texts, is_full_name) == is_person:
                 self._layout.assign(heading, key)
                 return
+
+    def offer_weak_matches(self) -> None:
+        """Offer unticked, for each column that would stay empty, an unused one that may be it."""
+        layout = self._layout
+        offered: set[Heading] = set()
+        ranked = [(column, self._rank(column)) for column in self._list_missing()]
+        ranked = [pair for pair in ranked if pair[1] and not is_required(self._register, pair[0])]
+        for column, candidates in sorted(ranked, key=lambda pair: _priority(pair[1]), reverse=True):
+            if leave_empty(column).confirmed.items() <= layout.choices.confirmed.items():
+                continue
+            for likeness, heading in candidates[:_MAX_OFFERS]:
+                is_best = likeness == candidates[0].likeness and heading not in offered
+                if is_best and likeness.certainty >= Certainty.UNKNOWN and self._texts[heading]:
+                    offered.add(heading)
+                    zh, en = word_match(heading, column["name"], self._texts[heading][0])
+                    on = Choices({heading.name: column["key"]})
+                    layout.offers.append(Tick(zh, en, on, leave_empty(column), is_on=False))
 
     def ask_about_sums(self) -> None:
         """Ask about each summed column that no filled column of the table supplies."""
@@ -119,8 +156,16 @@ class HeadingMatcher:
         empty = Option("表中没有，这一项不填", "None: leave it empty", leave_empty(column))
         options.insert(len(options) if certainty >= Certainty.LIKELY else 0, empty)
         name = column["name"]
+        key = f"sum {column['key']}"
+        is_doubted = key in layout.answers or (blank and certainty >= Certainty.LIKELY)
+        if layout.is_on_page and not is_doubted:
+            if all(tick.off != empty.choices for tick in layout.offers):
+                zh = f"{name} → 不填 · 表中没有找到它的数字"
+                en = f"{name} → left empty · its numbers were not found"
+                layout.offers.append(Tick(zh, en, empty.choices, Choices(answers={key: ASK})))
+            return
         question = Question(
-            f"sum {column['key']}",
+            key,
             f"台账要合计“{name}”，但表中没有找到它的数字。是哪一列？",
             f"The register adds up “{name}”, but its numbers were not found. Which column is it?",
             options,
@@ -141,6 +186,32 @@ class HeadingMatcher:
                     if whole == words.subject_of(column["name"]):
                         continue
                     self._layout.assign(heading, "")
+
+    def _assign_place(self) -> None:
+        """Give the sheet's column of villages to the register's own, whatever both are called."""
+        layout = self._layout
+        missing = self._list_missing()
+        columns = (column for column in list_places(self._register) if column in missing)
+        headings = layout.headings_of(OWNER_COLUMN.name, "")
+        villages = (item for item in headings if words.VILLAGE.fullmatch(name_key(item.name)))
+        for column, heading in zip(columns, villages, strict=False):
+            layout.assign(heading, column["key"])
+
+    def _derive_owner(self) -> None:
+        """Let the register's own village decide the organisation, unless a column states that."""
+        layout = self._layout
+        owners = layout.headings_of(OWNER_COLUMN.name)
+        is_stated = any(not words.TOWN.fullmatch(name_key(item.name)) for item in owners)
+        if is_stated or OWNER_COLUMN.name in layout.choices.constants:
+            return
+        places = (item for item in list_places(self._register) if layout.headings_of(item["key"]))
+        if column := next(places, None):
+            findings_of(layout).place_key = column["key"]
+            layout.covered.add(OWNER_COLUMN.name)
+            layout.assumed["place"] = (
+                f"所属组织 → 按“{column['name']}”；没有对应组织的，归上级或所选组织",
+                f"Belongs to → by “{column['name']}”, or else the town or the selected one",
+            )
 
     def _assign_owner(self) -> None:
         layout = self._layout
@@ -170,17 +241,27 @@ class HeadingMatcher:
         ]
 
     def _rank(self, column: RegisterColumn) -> list[_Candidate]:
-        is_needed = is_required(self._register, column)
         candidates = [
             _Candidate(likeness, heading)
             for heading in self._list_free(YEAR.name if column["kind"] in DATES else "")
-            if (likeness := judge(column, heading, self._texts[heading], is_needed=is_needed))
+            if (likeness := self._judge(column, heading))
         ]
         if parts := _find_parts(column, candidates):
             likeness = max(part.likeness for part in parts)._replace(certainty=Certainty.SURE)
             candidates = [item for item in candidates if item not in parts]
             candidates += [_Candidate(likeness, part.heading) for part in parts]
         return sorted(candidates, key=lambda candidate: candidate.likeness, reverse=True)
+
+    def _judge(self, column: RegisterColumn, heading: Heading) -> Likeness | None:
+        if (pair := (column["key"], heading)) not in self._judged:
+            self._judged[pair] = judge(
+                column,
+                heading,
+                self._texts[heading],
+                is_needed=is_required(self._register, column),
+                is_only_date=len(shown_columns(self._register, *DATES)) == 1,
+            )
+        return self._judged[pair]
 
     def _assign(self, column: RegisterColumn, candidates: Sequence[_Candidate]) -> None:
         best = [item for item in candidates if item.likeness == candidates[0].likeness]

@@ -9,9 +9,16 @@ from typing import NamedTuple
 
 from services.registers.custom_registers.cases.reading import vocabulary as words
 from services.registers.custom_registers.cases.reading.columns import parse_date_cell
+from services.registers.custom_registers.cases.reading.options import (
+    find_option,
+    guess_option,
+    is_yes_or_no,
+)
 from services.registers.custom_registers.domain.definitions import DATES, NUMBERS, RegisterColumn
 from shared.imports.layout import Heading
-from shared.imports.place_names import name_key
+from shared.imports.place_names import level_of, name_key
+from shared.imports.units import amount_in, is_plain_number
+from shared.people.names import is_full_name
 from shared.refusal import Invalid
 
 _AMOUNT = re.compile(
@@ -19,6 +26,11 @@ _AMOUNT = re.compile(
 )
 _MAX_DIGITS = 9
 _PLAIN_AMOUNTS = ("金额", "总金额", "人数", "总人数", "数量")
+_TELLING_UNIT = re.compile("[床岁亩年]|个?月|[学课小]时|分钟|天")
+"""Units of which a table seldom has two columns, unlike 元, 人, 公斤 and 箱."""
+_PROSE = re.compile("[，,。；;]|.{12}")
+_PLAIN_WORD = re.compile("[发放领取慰问物资品数量名称类型别情况人员]")
+_ACCOUNTS = {"topic", "account"}
 
 
 class Certainty(IntEnum):
@@ -54,27 +66,46 @@ def holds_dates(heading: Heading, texts: Sequence[str]) -> bool:
     return mostly(texts, is_date) and bool(is_said or not is_numeric)
 
 
+def holds_names(texts: Sequence[str]) -> bool:
+    """Check for people's names, of which a cell may have several."""
+    return mostly(texts, lambda text: is_full_name(re.split("[、，,/]| (?=..)", text)[0]))
+
+
+def holds_prose(texts: Sequence[str]) -> bool:
+    return 3 * sum(bool(_PROSE.search(text)) for text in texts) > len(texts)
+
+
 def mostly(texts: Sequence[str], fits: Callable[[str], object]) -> bool:
     return 2 * sum(map(bool, map(fits, texts))) > len(texts)
 
 
 def judge(
-    column: RegisterColumn, heading: Heading, texts: Sequence[str], *, is_needed: bool
+    column: RegisterColumn,
+    heading: Heading,
+    texts: Sequence[str],
+    *,
+    is_needed: bool,
+    is_only_date: bool,
 ) -> Likeness | None:
     """Compare a column with a heading and some of its cells. Return None if they are unrelated.
 
-    ``is_needed`` says that no row can be imported without the column.
+    ``is_needed`` says that no row can be imported without the column, and ``is_only_date`` that
+    the register has no second column of dates.
     """
     pair = _Pair(column, heading)
     if column["kind"] in NUMBERS:
         return _judge_amount(pair, texts)
+    if is_yes_or_no(column):
+        return _judge_yes_or_no(pair, texts)
     if not pair.differences <= words.MILD_QUALIFIERS:
         return None
     if column["kind"] in DATES:
-        score = _score_date(pair, texts, is_needed=is_needed)
+        likeness = _judge_date(pair, texts, is_needed=is_needed, is_only=is_only_date)
+    elif column["choices"]:
+        likeness = _judge_choice(pair, texts)
     else:
-        score = _score_text(pair, texts)
-    return Likeness(Certainty.SURE, score - len(pair.differences)) if score else None
+        likeness = _judge_text(pair, texts)
+    return likeness and likeness._replace(score=likeness.score - len(pair.differences))
 
 
 class _Pair:
@@ -83,8 +114,8 @@ class _Pair:
     def __init__(self, column: RegisterColumn, heading: Heading) -> None:
         self.column = column
         self.heading = heading
-        self.own = _unify(words.subject_of(column["name"]))
-        self.parts = [_unify(words.subject_of(part)) for part in heading.parts]
+        self.own = words.unify(words.subject_of(column["name"]))
+        self.parts = [words.unify(words.subject_of(part)) for part in heading.parts]
         self.other = "".join(self.parts)
         own_qualifiers = words.find_all(words.QUALIFIERS, name_key(column["name"]))
         qualifiers = words.find_all(words.QUALIFIERS, name_key("".join(heading.parts)))
@@ -108,9 +139,36 @@ class _Pair:
     def shared_words(self) -> int:
         return sum(first + second in self.other for first, second in pairwise(self.own))
 
+    @property
+    def shares_letter(self) -> bool:
+        """Whether the names have a telling character in common, as 大米 and 香米 do."""
+        return not set(_PLAIN_WORD.sub("", self.own)).isdisjoint("".join(self.parts[-1:]))
 
-def _unify(subject: str) -> str:
-    return re.sub("时间|年月日?|[年月]份|年度|^月$", "日期", subject)
+
+def _is_amount_in(text: str, unit: str) -> bool:
+    """Check for an amount, which may also be in words, such as 半年 or 两床."""
+    is_worded = not re.search(r"\d", text) and amount_in(text, unit) is not None
+    return is_worded or is_amount(text)
+
+
+def _has_other_unit(pair: _Pair, texts: Sequence[str]) -> bool:
+    """Check whether the heading, or else the cells, state a unit that does not convert."""
+    native = pair.column["unit"]
+    if not native:
+        return False
+    if unit := words.unit_for(pair.heading.parts, native):
+        return not words.converts(unit, native)
+    with_units = [text for text in texts if is_amount(text) and not is_plain_number(text)]
+    return bool(with_units) and all(amount_in(text, native) is None for text in with_units)
+
+
+def _is_other_article(pair: _Pair) -> bool:
+    """Check for two kinds of goods, such as 大米 and 面粉, that only their unit relates."""
+    native = pair.column["unit"]
+    is_goods = words.measure_of_unit(native) in ("weight", "things")
+    is_plain = any(words.find_first(words.MEASURES, name) for name in (pair.own, pair.parts[-1]))
+    is_plain |= bool(words.TOTAL.search(pair.parts[-1]) or _TELLING_UNIT.fullmatch(native))
+    return is_goods and not (is_plain or pair.is_contained or pair.shares_letter)
 
 
 def _judge_amount(pair: _Pair, texts: Sequence[str]) -> Likeness | None:
@@ -121,57 +179,121 @@ def _judge_amount(pair: _Pair, texts: Sequence[str]) -> Likeness | None:
     is_other = words.NOT_AMOUNT.search(words.subject_of("".join(pair.heading.parts[-1:])))
     is_alike = measure == own_measure or (measure == "things" and own_measure != "money")
     is_related = pair.is_contained or bool(pair.own_subjects & pair.other_subjects)
+    unit = words.unit_for(pair.heading.parts, column["unit"]) if column["unit"] else ""
+    has_unit = bool(unit) and words.converts(unit, column["unit"])
+    is_alike |= has_unit
+    is_told = has_unit and bool(_TELLING_UNIT.fullmatch(column["unit"]))
     if not pair.is_equal:
-        is_unfit = mostly(texts, lambda text: not is_amount(text))
+        is_unfit = mostly(texts, lambda text: not _is_amount_in(text, column["unit"]))
         is_blank = not texts and not pair.other.endswith("男")  # it leaves 女 as the whole
-        if is_unfit or is_blank or (is_other and is_summed):
+        if is_unfit or is_blank or (is_other and is_summed) or _has_other_unit(pair, texts):
             return None
         if measure and own_measure and not is_alike and pair.own not in pair.parts[-1]:
             return None
         if not is_summed and not (pair.is_contained or (pair.shared_qualifiers and is_alike)):
-            return None
+            certainty = Certainty.LIKELY if is_told and not pair.differences else Certainty.UNKNOWN
+            is_possible = has_unit or pair.shared_words
+            return Likeness(certainty, is_related + pair.shared_words) if is_possible else None
     is_total = bool(words.TOTAL.search(pair.other))
     score = 4 * pair.is_equal + 3 * pair.is_contained + 2 * is_related + 2 * is_alike + is_total
     score += 4 * len(pair.shared_qualifiers) + min(pair.shared_words, 2) - 2 * len(pair.differences)
+    score += has_unit and pair.shares_letter and own_measure in ("weight", "things")
     subgroup = words.find_all(words.QUALIFIERS, pair.parts[-1]) if pair.parts[1:] else set()
     is_subgroup = (subgroup & pair.differences) or re.fullmatch("[男女]性?", pair.other)
     if not pair.differences <= words.MILD_QUALIFIERS or (is_subgroup and pair.differences):
         return Likeness(Certainty.UNKNOWN if pair.is_contained else Certainty.UNLIKELY, score)
+    if _is_other_article(pair):
+        return Likeness(Certainty.UNKNOWN, score)
     if is_total and pair.own in _PLAIN_AMOUNTS:  # 合计 rather than 慰问金 beside 物资折价
         return Likeness(Certainty.SURE, score + 5)
     if is_related or pair.shared_qualifiers:
         return Likeness(Certainty.SURE, score)
-    if pair.own_subjects and pair.other_subjects:
+    if pair.own_subjects and pair.other_subjects and not is_told:
         return Likeness(Certainty.UNLIKELY, score)
     is_likely = is_alike or (is_total and not measure)
     return Likeness(Certainty.LIKELY if is_likely else Certainty.UNKNOWN, score)
 
 
-def _score_date(pair: _Pair, texts: Sequence[str], *, is_needed: bool) -> int:
+def _judge_date(
+    pair: _Pair, texts: Sequence[str], *, is_needed: bool, is_only: bool
+) -> Likeness | None:
     is_named = pair.is_equal or (pair.is_contained and not texts)
     if not (is_named or holds_dates(pair.heading, texts)):
-        return 0
+        return None
     is_related = pair.is_contained or bool(pair.own_subjects & pair.other_subjects)
-    if not (is_needed or is_related or pair.shared_qualifiers):
-        return 0
-    is_coarse = re.search("年份|年度", pair.heading.name)
     score = 5 + 2 * pair.is_contained + is_related + pair.shared_words + bool(pair.other_subjects)
-    return 3 if is_coarse else score
+    score = 3 if re.search("年份|年度", pair.heading.name) else score
+    if is_needed or is_related or pair.shared_qualifiers:
+        return Likeness(Certainty.SURE, score)
+    is_likely = is_only and not (pair.own_subjects and pair.other_subjects)
+    return Likeness(Certainty.LIKELY if is_likely else Certainty.UNKNOWN, score)
 
 
-def _score_text(pair: _Pair, texts: Sequence[str]) -> int:
-    choices = {name_key(choice) for choice in pair.column["choices"]} - {"是", "否", "有", "无"}
-    has_choices = mostly(texts, lambda text: name_key(text) in choices)
+def _judge_yes_or_no(pair: _Pair, texts: Sequence[str]) -> Likeness | None:
+    """Judge by the heading, since every such column has the same values."""
+    has_answers = mostly(texts, lambda text: find_option(text, pair.column))
+    is_negated = bool(re.search("[未不非]", pair.own)) != bool(re.search("[未不非]", pair.other))
+    if pair.is_equal or (pair.is_contained and has_answers and not is_negated):
+        return Likeness(Certainty.SURE, 5 + 3 * pair.is_equal)
+    if not has_answers or is_negated:
+        return None
+    is_worded = mostly(texts, lambda text: pair.own in words.unify(text))  # 状态: 已结清, 未结清
+    return Likeness(Certainty.LIKELY if is_worded else Certainty.UNKNOWN, pair.shared_words)
+
+
+def _judge_choice(pair: _Pair, texts: Sequence[str]) -> Likeness | None:
+    column = pair.column
+    options = {text: find_option(text, column) or guess_option(text, column) for text in {*texts}}
+    has_options = mostly(texts, lambda text: options[text] not in ("", "有", "无"))
+    score = 3 + 3 * pair.is_equal + 2 * pair.is_contained + min(pair.shared_words, 2)
+    if has_options:
+        return Likeness(Certainty.SURE, score + 4)
+    meanings = map(words.meaning_of_text, (pair.own, pair.other))
+    if pair.is_equal or (pair.is_contained and not _is_detail(pair, *meanings)):
+        return Likeness(Certainty.SURE, score)
+    is_possible = pair.is_contained or any(options.values())
+    return Likeness(Certainty.UNKNOWN, score) if is_possible else None
+
+
+def _judge_text(pair: _Pair, texts: Sequence[str]) -> Likeness | None:
     own = words.meaning_of_text(pair.own)
     other = words.meaning_of_text(pair.other)
-    short, long = sorted((pair.own, pair.other), key=len)
-    is_detail = own and other and own != other and not long.endswith(short)  # 负责人, 负责人电话
-    is_contained = pair.is_contained and not is_detail
+    if not pair.is_equal and _contradicts(own, other, texts):
+        return None
+    is_contained = pair.is_contained and not _is_detail(pair, own, other)
     is_amounts = own != "phone" and mostly(texts, is_amount)
-    is_synonym = bool(own) and own == other and bool(texts) and not is_amounts
-    if pair.column["kind"] != "text" or (pair.column["choices"] and not has_choices):
-        is_synonym = False  # an unknown name or choice would become a question
-    if not (is_contained or is_synonym or has_choices):
-        return 0
-    score = 3 + 3 * pair.is_equal + 2 * is_contained + 3 * is_synonym + 4 * has_choices
-    return score + min(pair.shared_words, 2)
+    is_text = pair.column["kind"] == "text" and bool(texts) and not is_amounts
+    is_synonym = bool(own) and own == other and is_text
+    score = 3 + 3 * pair.is_equal + 2 * is_contained + 3 * is_synonym + min(pair.shared_words, 2)
+    if is_synonym and own == "staff" and not (is_contained or pair.shared_words):
+        return Likeness(Certainty.UNKNOWN, score)  # 记录人 need not be the 走访人
+    if is_contained or is_synonym:
+        return Likeness(Certainty.SURE, score)
+    if not is_text or holds_dates(pair.heading, texts):
+        return None
+    if words.VILLAGE.fullmatch(pair.own):
+        has_villages = mostly(texts, lambda text: level_of(text) == "village")
+        return Likeness(Certainty.LIKELY, score) if has_villages else None
+    if {own, other} == _ACCOUNTS and pair.shared_words:  # 走访内容 for 走访情况
+        return Likeness(Certainty.LIKELY, score)
+    if own in words.PEOPLE or other in words.PEOPLE:
+        is_possible = own in words.PEOPLE and holds_names(texts)
+    else:
+        is_possible = bool(pair.shared_words) or (own == "account" and holds_prose(texts))
+    return Likeness(Certainty.UNKNOWN, score) if is_possible else None
+
+
+def _contradicts(own: str, other: str, texts: Sequence[str]) -> bool:
+    """Check for notes where names belong, or for the visitor where the visited belongs."""
+    if own not in words.PEOPLE:
+        return False
+    is_other_side = own != other and other in words.PEOPLE and "staff" in (own, other)
+    return is_other_side or (own == "person" and holds_prose(texts) and not holds_names(texts))
+
+
+def _is_detail(pair: _Pair, own: str, other: str) -> bool:
+    """Check whether one heading only begins like the other, as 负责人电话 and 基地负责人 do."""
+    short, long = sorted((pair.own, pair.other), key=len)
+    if own == other or long.endswith((short, f"{short}姓名", f"{short}名称")):
+        return False
+    return bool(own and other) or not {own, other}.isdisjoint(("phone", "place", *words.PEOPLE))

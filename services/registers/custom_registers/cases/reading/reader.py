@@ -16,6 +16,10 @@ from services.registers.custom_registers.cases.reading.columns import (
     list_imported,
     part_key,
 )
+from services.registers.custom_registers.cases.reading.confirming import (
+    propose_match,
+    propose_options,
+)
 from services.registers.custom_registers.cases.reading.dating import (
     YEAR_HEADINGS,
     join_date_parts,
@@ -26,15 +30,16 @@ from services.registers.custom_registers.cases.reading.findings import (
     findings_of,
     list_doubts,
 )
-from services.registers.custom_registers.cases.reading.headings import HeadingMatcher
+from services.registers.custom_registers.cases.reading.headings import HeadingMatcher, list_places
 from services.registers.custom_registers.cases.reading.lines import (
     doubt_bare_totals,
     skip_form_lines,
 )
-from services.registers.custom_registers.cases.reading.vocabulary import VILLAGE
+from services.registers.custom_registers.cases.reading.options import find_option
 from services.registers.custom_registers.domain.definitions import (
     DATES,
     Register,
+    RegisterColumn,
     date_key,
     get_column,
     shown_columns,
@@ -44,8 +49,8 @@ from shared.imports.choices import ABOVE, EMPTY, KEEP, SKIP, Choices
 from shared.imports.columns import CellMissing, blaming
 from shared.imports.importer import ParsedRow
 from shared.imports.layout import Layout
-from shared.imports.periods import YearMissing, parse_last_period
-from shared.imports.place_names import name_key
+from shared.imports.periods import YearMissing, parse_first_period, parse_last_period
+from shared.imports.place_names import level_of
 from shared.imports.questions import Option, Question, Tick
 from shared.imports.reading.lines import sort_again
 from shared.imports.units import is_money, unit_captions
@@ -64,12 +69,7 @@ class RegisterReader:
         self._own = list_imported(register)
         self._dates = shown_columns(register, *DATES)
         self._sums = shown_columns(register, "number")
-        self._places = [
-            column
-            for column in shown_columns(register, "text")
-            if column["key"] == register["title_key"]
-            and VILLAGE.fullmatch(name_key(column["name"]))
-        ]
+        self._places = list_places(register)
         self._period_key = date_key(register) if register["counting"] == "amount" else ""
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
@@ -86,8 +86,12 @@ class RegisterReader:
             if is_related and has_names and not layout.headings_of(title_key):
                 self._ask_about_summary(layout)
             elif is_related and not _is_export(layout):
+                if layout.is_on_page:
+                    matcher.offer_weak_matches()
                 matcher.ask_about_sums()
             self._settle(layout)
+            if layout.is_on_page and not layout.is_verbatim:
+                self._propose(layout)
 
     def complete(self, row: ParsedRow) -> ParsedRow:
         """Return the row with its dates read and its parts added up. Raises Invalid."""
@@ -101,9 +105,7 @@ class RegisterReader:
             if period := self._read_date(row, column["key"], column["name"]):
                 values[column["key"]] = clean_value(self._register, column, period, self._today)
         for column in (column for column in self._places if column["key"] not in row.present):
-            is_named = OWNER_COLUMN.name in row.present  # the sheet's 村 is the register's 村名
-            place = values[OWNER_COLUMN.name] if is_named else None
-            values[column["key"]] = values[column["key"]] or place
+            values[column["key"]] = values[column["key"]] or self._read_place(row, column)
         if ENDED_COLUMN.name in values:
             values[ENDED_COLUMN.name] = self._read_date(row, ENDED_COLUMN.name, "")
         for column in (column for column in self._sums if not values[column["key"]]):
@@ -114,15 +116,24 @@ class RegisterReader:
                 raise CellMissing(field=column["key"])
         return row._replace(values=values)
 
+    def _read_place(self, row: ParsedRow, column: RegisterColumn) -> str | None:
+        """Return the village that a row's organisation or section title names."""
+        place: str = row.values[OWNER_COLUMN.name] or ""
+        if column["choices"]:
+            return find_option(place, column) or None
+        is_name = column["key"] == self._register["title_key"] and OWNER_COLUMN.name in row.present
+        return place if place and (is_name or level_of(place) == "village") else None
+
     def _read_date(self, row: ParsedRow, key: str, name: str) -> str | None:
         cell = row.values[key]
+        parse = parse_last_period if key == ENDED_COLUMN.name else parse_first_period
         if isinstance(cell, UnclearDate):
             with blaming(key):
-                return parse_last_period(cell.text)
+                return parse(cell.text)
         if isinstance(cell, Yearless) and key != self._period_key and _OF_ANOTHER_YEAR.search(name):
             raise YearMissing(field=key)
         try:
-            period: str | None = read_with_year(row, key, parse_last_period, self._today.year)
+            period: str | None = read_with_year(row, key, parse, self._today.year)
         except YearMissing as error:
             question = findings_of(row).year_question
             raise (error.asking(question) if question else error) from None
@@ -152,6 +163,20 @@ class RegisterReader:
             for heading in layout.headings_of(own["key"], part_key(own)):
                 reader = AmountReader(layout, heading, own, columns[layout.fields[heading.name]])
                 reader.run(captions, has_money=has_money, is_export=is_export)
+
+    def _propose(self, layout: Layout) -> None:
+        """Put the matches, in the sheet's order, before the confirmation's other lines."""
+        others = layout.offers
+        layout.offers = []
+        captions = unit_captions([layout.sheet_name, *layout.titles, *layout.notes])
+        columns = {column.name: column for column in self.columns}
+        own = {column["key"]: column for column in self._own}
+        for heading in layout.headings_of(*own):
+            key = layout.fields[heading.name]
+            propose_match(layout, heading, own[key], columns[key], captions)
+            if own[key]["choices"]:
+                propose_options(layout, heading, own[key])
+        layout.offers += others
 
     def _offer_dates_above(self, layout: Layout) -> None:
         """Offer the date above for the blanks of a list that writes each day only once."""

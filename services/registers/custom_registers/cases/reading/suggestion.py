@@ -14,7 +14,7 @@ from services.registers.custom_registers.cases.reading.columns import (
 )
 from services.registers.custom_registers.cases.reading.dating import join_date_parts
 from services.registers.custom_registers.cases.reading.findings import filled_cells, sample_texts
-from services.registers.custom_registers.cases.reading.likeness import mostly
+from services.registers.custom_registers.cases.reading.likeness import holds_names, mostly
 from services.registers.custom_registers.cases.reading.lines import skip_form_lines
 from services.registers.custom_registers.cases.reading.suggested_columns import (
     MAX_NAME_LENGTH,
@@ -31,6 +31,7 @@ from services.registers.custom_registers.domain.rows import has_mobile
 from shared.fields import Words
 from shared.imports.captions import stated_year
 from shared.imports.choices import Choices
+from shared.imports.columns import has_text
 from shared.imports.headings import HeadingIndex, is_serial_heading, normalise_heading
 from shared.imports.layout import Heading, Layout
 from shared.imports.masking import mask_ids, mask_numbers
@@ -121,6 +122,7 @@ def suggest_register(file: tuple[str, bytes], places: KnownPlaces, today: date) 
     counting = _choose_counting(layout, title, columns, today)
     texts = (text for heading in kept for text in sample_texts(layout, heading))
     names_people = has_names or any(map(has_mobile, texts))
+    names_people |= any(holds_names(sample_texts(layout, heading)) for heading in kept)
     return Suggestion(
         title,
         _suggest_row_unit(title, counting, has_names=has_names),
@@ -128,10 +130,16 @@ def suggest_register(file: tuple[str, bytes], places: KnownPlaces, today: date) 
         names_people or any(is_about_people(item.column) for item in columns),
         columns,
         [LeftOut(heading.label, reason) for heading, reason in reasons.items() if reason],
-        sum(len(item.data) for item in layouts),
+        sum(map(_count_records, layouts)),
         layout.headings,
         owner.letter if owner else "",
     )
+
+
+def _count_records(layout: Layout) -> int:
+    """Count the lines that have more than a serial number."""
+    headings = [heading for heading in layout.headings if not is_serial_heading(heading.name)]
+    return sum(any(has_text(item.text_in(line)) for item in headings) for line in layout.data)
 
 
 def _find_tables(file: tuple[str, bytes]) -> list[Layout]:

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 
 from shared.imports.headings import normalise_heading
 from shared.imports.place_names import name_key
-from shared.imports.units import is_money, is_unit, split_unit
+from shared.imports.units import amount_in, is_money, is_unit, split_unit
 
 Patterns = Mapping[str, re.Pattern[str]]
 
@@ -16,7 +16,7 @@ def _compile(**patterns: str) -> Patterns:
 
 TOTAL = re.compile("[合总小共]计|总(?=[人户金额数量面])|全年|total")
 TOWN = re.compile(r"(?:所[在属])?[乡镇街][乡镇街道、/()]*(?:名称)?|town")
-VILLAGE = re.compile(r"(?:所[在属]|行政)?(?:[镇乡]?村|社区)(?:[村居、/()]|社区)*(?:名称?|妇联)?")
+VILLAGE = re.compile(r"(?:所[在属]|行政)?(?:[镇乡]?村|社区)(?:[村居、/()]|社区)*(?:名称?|别|妇联)?")
 PHONE = re.compile("电话|手机|联系方式|phone|mobile")
 DATE = re.compile("日期|时间|年月|[年月]份|年度|日子?$|生日|^月$|date")
 
@@ -33,7 +33,7 @@ MEASURES = _compile(
     area="面积|亩数",
     weight="重量|产量",
     sessions="场次|[场次期]数",
-    lessons="[学课]时|时长|天数",
+    lessons="[学课用耗]时|时长|天数",
     things="数量|[件份套册]数",
 )
 _MEASURES_OF_UNITS = _compile(
@@ -46,7 +46,7 @@ _MEASURES_OF_UNITS = _compile(
 )
 
 SUBJECTS = _compile(
-    loan="[贷借]款|放[贷款]|授信|本金",
+    loan="[贷借]款|放[贷款]|发放|授信|本金",
     aid="[救补资]助|补贴|慰问|帮扶|扶持|发放|奖[励补金]|实发|拨付|领取|价值|折[价款]",
     gift="捐",
     output="产值|营业|销售|收入|产出",
@@ -54,6 +54,8 @@ SUBJECTS = _compile(
     investment="投[资入]|注册资",
     jobs="就业|[用务员职]工|从业|带动|吸纳|安置",
     attendance="参[加训与会]|[培受]训|学员|听[课众]|到[场会]|受[益众]|惠及|覆盖|服务|活动|开[展班课]|举办",
+    visit="[走探家回]访|入户|探望|上门",
+    term="期限|[贷借]期",
     members="[会成队社]员",
     screening="筛查|检查|体检",
     teachers="[教讲老]师|师资",
@@ -80,7 +82,9 @@ QUALIFIERS = _compile(
     birth="出生|生日",
     filing="[填制][报表]|录入|更新",
     relative="配偶|丈夫|家属|担保|监护|紧急",
-    clerk="经办|审[核批]|验收人|包[村户]|签[名字收]",
+    clerk="经[办手](?![银机单])",
+    checker="审[核批]|验收人|包[村户]",
+    signature="签[名字]|签收(?![人日时])",
 )
 """Words that make a column something else than the plain heading: 其中妇女, 贴息金额, 担保人."""
 MILD_QUALIFIERS = frozenset(("women", "planned", "cumulative", "group", "diagnosis"))
@@ -91,7 +95,10 @@ TEXTS = _compile(
     leader="(?:负责|带头|创办|联系|领办|法|代表)人$|法人代表$|校长$|理事长$|业主$",
     teacher="(?:主讲|授课|宣讲)(?:人|专家)?$|[讲教老]师$",
     donor="捐[赠款助](?:方|人|者|单位|企业)$|爱心(?:企业|单位|人士)$",
-    person="(?:[借贷]款|申[请报]|受[助益赠]|领[取款]|被?[救资]助|被?慰问)人$|户主$|患者$|对象$|学员$|^$",
+    person="(?:[借贷]款|申[请报]|受[助益赠访]|领[取款用]|签收|当事|[救资]助|慰问|被..)(?:人员?|者|户|妇女)$"
+    "|户主$|患者$|对象$|学员$|儿童$|学生$|^$",
+    staff="(?:经[办手]|承办|办理|登记|记录|发放|[走探家回]访|入户|帮扶|结对|责任|调解|接待|工作)"
+    "(?:人员?|者|干部)$|[调解格]员$|爱心妈妈$",
     place="地点$|[地住校]址$|场[所地]$|位置$",
     goods="物[资品]$|慰问品$|品名$",
     illness="[病癌]种$|[疾患]病(?:类[型别]|情况|种类)?$|诊断(?:结果)?$|癌症(?:类[型别]|种类)$",
@@ -100,18 +107,44 @@ TEXTS = _compile(
     bank="银行$|机构$|[贷办]行$",
     purpose="用途$|(?:经营|创业)(?:项目|范围|内容)$|产业$",
     organiser="[主承举]办(?:单位|方)$",
-    remark="备注$|说明$",
+    source="来源$|渠道$",
+    remark="备注$|说明$|附注$",
+    hardship="(?:家庭|困难|致困|致贫|基本)(?:情况|状况|原因)$",
+    outcome="结果$|(?:处理|办理|解决|落实)情况$",
+    account="情况$|诉求$|记录$|[摘纪]要$|事由$|问题$",
     topic="项目$|[主课标专]题$|内容$|课程$|培训班$|活动$",
 )
 """The meanings of columns of text, by the end of the heading."""
-PEOPLE = frozenset(("leader", "teacher", "donor", "person"))
+PEOPLE = frozenset(("leader", "teacher", "donor", "person", "staff"))
+
+_SYNONYMS = _compile(
+    日期="时间|年月日?|[年月]份|年度|^月$",
+    还清="结清|还完|清偿",
+    经办="经手",
+    课时="学时",
+    资金="经费",
+    跟进="跟踪",
+    棉被="被子|被褥",
+    食用油="^(?:菜籽?|花生|色拉|大豆|食)?油$",
+)
+_YES_OR_NO = re.compile("^(?:是否|有无)?(?:需要?|已经?)?(?=..)|与否$")
+_PERIOD_UNIT = re.compile("年|个?月|周")
+_LAST_WORD = re.compile(r"(?:\((?:单位:?)?([^()/]+)(?:/[^()]+)?\)\W*|/([^()/]+))$")
+
+
+def unify(subject: str) -> str:
+    """Spell alike what means the same: 是否需要跟进 and 需跟踪 both become 跟进."""
+    for word, pattern in _SYNONYMS.items():
+        subject = pattern.sub(word, subject)
+    return _YES_OR_NO.sub("", subject)
 
 
 def subject_of(heading: str) -> str:
     """Return a heading without its unit and its remarks in brackets."""
     text = normalise_heading(heading)
     text = re.sub(r"\([^()]*\)", "", text) or text
-    return split_unit(text)[0] or text
+    before, _, unit = text.rpartition("/")
+    return before if before and is_unit(unit) else split_unit(text)[0] or text
 
 
 def find_all(patterns: Patterns, text: str) -> set[str]:
@@ -133,9 +166,30 @@ def meaning_of_text(subject: str) -> str:
 
 def unit_in(heading: str) -> str:
     """Return the unit that a heading ends in: 万元 for 产值（万元） and for 收入（万元/年）."""
-    if bracket := re.search(r"\((?:单位:?)?([^()/]+)(?:/[^()]+)?\)\W*$", name_key(heading)):
-        return bracket[1] if is_unit(bracket[1]) else ""
-    return split_unit(heading)[1]
+    match = _LAST_WORD.search(name_key(heading))
+    if match and is_unit(word := match[1] or match[2]):
+        return word
+    return "" if match and match[1] else split_unit(heading)[1]
+
+
+def unit_for(parts: tuple[str, ...], native: str) -> str:
+    """Return the unit in the lowest line of a heading that has one.
+
+    年 is the unit in 期限（年） for a column of months, but only a remark in 产值（年）.
+    """
+    is_span = _PERIOD_UNIT.fullmatch(native) or measure_of_unit(native) == "lessons"
+    for part in reversed(parts):
+        match = _LAST_WORD.search(name_key(part))
+        word = (match[1] or match[2]) if match else re.sub("^.*([年月])数$", r"\1", part)
+        if unit := word if is_span and _PERIOD_UNIT.fullmatch(word) else unit_in(part):
+            return unit
+    return ""
+
+
+def converts(unit: str, native: str) -> bool:
+    """Check whether numbers in one unit can be kept in another."""
+    is_attendance = (unit, native) == ("人次", "人")
+    return is_attendance or unit in ("千", "万", native) or bool(amount_in(f"1{unit}", native))
 
 
 def measure_of_unit(unit: str) -> str:
