@@ -85,8 +85,7 @@ class HeadingMatcher:
             best = candidates[0]
             rivals = [other for other, own in ranked if own[0] == best]
             is_tied = len(rivals) > 1 or not _priority(candidates)[1]
-            is_needed = is_required(self._register, column)
-            if is_needed or not is_tied or best.likeness.certainty == Certainty.SURE:
+            if not is_tied or self._is_asked_when_tied(column, candidates):
                 self._assign(column, candidates)
                 rivals = [column]
             self._columns = [item for item in self._columns if item not in rivals]
@@ -187,6 +186,12 @@ class HeadingMatcher:
                         continue
                     self._layout.assign(heading, "")
 
+    def _is_asked_when_tied(self, column: RegisterColumn, candidates: Sequence[_Candidate]) -> bool:
+        """Check for a tie that is settled further on. Any other is only offered, unticked."""
+        is_needed = is_required(self._register, column)
+        is_needed |= column["key"] in (self._register["title_key"], *self._known.values())
+        return is_needed or not self._layout.is_on_page or bool(_find_parts(column, candidates))
+
     def _assign_place(self) -> None:
         """Give the sheet's column of villages to the register's own, whatever both are called."""
         layout = self._layout
@@ -254,14 +259,26 @@ class HeadingMatcher:
 
     def _judge(self, column: RegisterColumn, heading: Heading) -> Likeness | None:
         if (pair := (column["key"], heading)) not in self._judged:
-            self._judged[pair] = judge(
+            likeness = judge(
                 column,
                 heading,
                 self._texts[heading],
                 is_needed=is_required(self._register, column),
                 is_only_date=len(shown_columns(self._register, *DATES)) == 1,
             )
+            if likeness and self._is_one_of_several_phones(column, heading):
+                likeness = likeness._replace(certainty=Certainty.UNKNOWN)
+            self._judged[pair] = likeness
         return self._judged[pair]
+
+    def _is_one_of_several_phones(self, column: RegisterColumn, heading: Heading) -> bool:
+        """Doubt 志愿者电话 for a plain 联系电话, where the sheet also has 监护人电话."""
+        phones = [item for item in self._layout.headings if words.PHONE.search(item.name)]
+        if heading not in phones or len(phones) < 2 or words.is_anothers_phone(column["name"]):
+            return False
+        subject = "".join(map(words.subject_of, heading.parts))
+        owner = re.sub(words.PHONE.pattern, "", subject)
+        return words.is_anothers_phone(subject) and words.meaning_of_text(owner) != "person"
 
     def _assign(self, column: RegisterColumn, candidates: Sequence[_Candidate]) -> None:
         best = [item for item in candidates if item.likeness == candidates[0].likeness]

@@ -29,7 +29,7 @@ _PLAIN_AMOUNTS = ("金额", "总金额", "人数", "总人数", "数量")
 _TELLING_UNIT = re.compile("[床岁亩年]|个?月|[学课小]时|分钟|天")
 """Units of which a table seldom has two columns, unlike 元, 人, 公斤 and 箱."""
 _PROSE = re.compile("[，,。；;]|.{12}")
-_PLAIN_WORD = re.compile("[发放领取慰问物资品数量名称类型别情况人员]")
+_PLAIN_WORD = re.compile("[发放领取慰问物资品数量名称类型别情况人员金额]")
 _ACCOUNTS = {"topic", "account"}
 
 
@@ -176,6 +176,7 @@ def _judge_amount(pair: _Pair, texts: Sequence[str]) -> Likeness | None:
     is_summed = column["kind"] == "number"
     own_measure = words.measure_of_unit(column["unit"])
     measure = words.measure_of_heading(pair.heading.parts)
+    measure = measure or ("lessons" if pair.other.endswith("日期") else "")  # 2.5 under 服务时间
     is_other = words.NOT_AMOUNT.search(words.subject_of("".join(pair.heading.parts[-1:])))
     is_alike = measure == own_measure or (measure == "things" and own_measure != "money")
     is_related = pair.is_contained or bool(pair.own_subjects & pair.other_subjects)
@@ -197,7 +198,7 @@ def _judge_amount(pair: _Pair, texts: Sequence[str]) -> Likeness | None:
     is_total = bool(words.TOTAL.search(pair.other))
     score = 4 * pair.is_equal + 3 * pair.is_contained + 2 * is_related + 2 * is_alike + is_total
     score += 4 * len(pair.shared_qualifiers) + min(pair.shared_words, 2) - 2 * len(pair.differences)
-    score += has_unit and pair.shares_letter and own_measure in ("weight", "things")
+    score += pair.shares_letter
     subgroup = words.find_all(words.QUALIFIERS, pair.parts[-1]) if pair.parts[1:] else set()
     is_subgroup = (subgroup & pair.differences) or re.fullmatch("[男女]性?", pair.other)
     if not pair.differences <= words.MILD_QUALIFIERS or (is_subgroup and pair.differences):

@@ -27,7 +27,7 @@ NOT_AMOUNT = re.compile(
 """Numbers that no office adds up."""
 
 MEASURES = _compile(
-    money="金额|额度?$|资金|经费|费用?$|价值|产值|收入|增收|折[价款]|[问助励学本奖现]金|款$|贴息|补[助贴]$|投[资入]|单价",
+    money="金额|额度?$|资金|经费|费用?$|价值|产值|收入|增收|折[价款]|[问助励学本奖现]金|款$|贴息|补[助贴]$|投[资入]|[单总合]价|支出$",
     people="人数|人次|人员数|(?:妇女|学员|家长|会员|员工|学生|儿童)数?$|就业|用工|阳性|确诊|^[男女]性?$",
     households="户数|户次|家庭数",
     area="面积|亩数",
@@ -92,7 +92,7 @@ MILD_QUALIFIERS = frozenset(("women", "planned", "cumulative", "group", "diagnos
 
 TEXTS = _compile(
     phone=f"(?:{PHONE.pattern})号?码?$",
-    leader="(?:负责|带头|创办|联系|领办|法|代表)人$|法人代表$|校长$|理事长$|业主$",
+    leader="(?:负责|带头|创办|联系|领办|法|代表)人$|法人代表$|校长$|理事长$|业主$|组织者$",
     teacher="(?:主讲|授课|宣讲)(?:人|专家)?$|[讲教老]师$",
     donor="捐[赠款助](?:方|人|者|单位|企业)$|爱心(?:企业|单位|人士)$",
     person="(?:[借贷]款|申[请报]|受[助益赠访]|领[取款用]|签收|当事|[救资]助|慰问|被..)(?:人员?|者|户|妇女)$"
@@ -107,6 +107,7 @@ TEXTS = _compile(
     bank="银行$|机构$|[贷办]行$",
     purpose="用途$|(?:经营|创业)(?:项目|范围|内容)$|产业$",
     organiser="[主承举]办(?:单位|方)$",
+    product="产品$",
     source="来源$|渠道$",
     remark="备注$|说明$|附注$",
     hardship="(?:家庭|困难|致困|致贫|基本)(?:情况|状况|原因)$",
@@ -122,6 +123,8 @@ _SYNONYMS = _compile(
     还清="结清|还完|清偿",
     经办="经手",
     课时="学时",
+    年龄="周岁|岁数",
+    补贴="补助",
     资金="经费",
     跟进="跟踪",
     棉被="被子|被褥",
@@ -130,6 +133,11 @@ _SYNONYMS = _compile(
 _YES_OR_NO = re.compile("^(?:是否|有无)?(?:需要?|已经?)?(?=..)|与否$")
 _PERIOD_UNIT = re.compile("年|个?月|周")
 _LAST_WORD = re.compile(r"(?:\((?:单位:?)?([^()/]+)(?:/[^()]+)?\)\W*|/([^()/]+))$")
+
+
+def is_anothers_phone(subject: str) -> bool:
+    """Check whether a heading says whose phone it is, as 志愿者电话 does."""
+    return bool(re.sub(f"{PHONE.pattern}|联系|本人|移动|号码?", "", subject))
 
 
 def unify(subject: str) -> str:
