@@ -9,7 +9,7 @@ export MYPY_CACHE_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/kindhours/mypy
 ARGS ?=
 # The number of test processes; auto follows the cores (tests/cores.py).
 JOBS ?= auto
-PARALLEL := -n $(JOBS) -p tests.cores --dist loadfile --no-loadscope-reorder -p tests.durations -p tests.skips
+PARALLEL := -n $(JOBS) -p tests.cores -p tests.time_slices --dist loadfile --no-loadscope-reorder -p tests.durations -p tests.skips
 # tests/suites.py divides the tests between the quick suite and the system suite.
 QUICK := $(if $(ARGS),,SUITE=quick)
 # One part of the system suite (tests/suites.py); all of them if empty.

@@ -1,0 +1,25 @@
+"""A pytest plugin that lets the tests' processes run longer before Linux switches to another.
+
+A parallel run has more busy processes than cores. By default each wake-up interrupts the running
+process, which then has to fill the processor's caches again. The setting is inherited by every
+process that a test starts. The benchmarks do not use it.
+"""
+
+import ctypes
+import os
+import platform
+import struct
+
+_SLICE_NANOSECONDS = 10_000_000
+_SCHED_SETATTR = {"x86_64": 314, "aarch64": 274}  # glibc has no function for this system call
+# struct sched_attr: size, policy, flags, nice, priority, runtime, deadline, period
+_ATTRIBUTES = struct.Struct("IIQiIQQQ")
+
+
+def pytest_configure() -> None:
+    """Kernels before 6.12 ignore the slice. A refusal only makes the run a little slower."""
+    if number := _SCHED_SETATTR.get(platform.machine()):
+        attributes = _ATTRIBUTES.pack(
+            _ATTRIBUTES.size, os.SCHED_BATCH, 0, os.nice(0), 0, _SLICE_NANOSECONDS, 0, 0
+        )
+        ctypes.CDLL(None).syscall(number, 0, attributes, 0)
