@@ -84,6 +84,8 @@ class Layout:
 
     columns: tuple[ListColumn | str, ...] = ()
     """The first links to the case. By default the ``list_fields``, a date and the status."""
+    has_optional_first_column: bool = False
+    """Whether the first column that has a value leads, for cases without a number or title."""
     summary: Words | None = None
     """The list's subtitle, if the type's description is an instruction for its form."""
     rank: Callable[[Record], Any] | None = None

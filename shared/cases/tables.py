@@ -93,6 +93,11 @@ def build_table(
     if case_type.confidential and not any(case.has_content for case in cases):
         first = replace(first, label=STANDARD_COLUMNS["number"])
     cells = {column: source.column(column) for column in (first, *others)}
+    if case_type.layout.has_optional_first_column:
+        filled = [column for column in cells if any(cell.text for cell in cells[column])]
+        first, *others = filled or [first]
+        blank = Cell(t("（空）", "(empty)"))
+        cells[first] = [cell if cell.text else blank for cell in cells[first]]
     cells[first] = [
         cell if cell.text else Cell(format_heading(case_type, case, source.names))
         for cell, case in zip(cells[first], cases, strict=True)

@@ -83,11 +83,18 @@ class ExtractedTable:
     _noted: dict[tuple[str, str, str, Reason], int] = field(default_factory=dict)
 
     def record_skipped(
-        self, sheet: str, reason: Reason, numbers: Sequence[int] = (), text: str = ""
+        self,
+        sheet: str,
+        reason: Reason,
+        numbers: Sequence[int] = (),
+        text: str = "",
+        *,
+        has_others: bool = False,
     ) -> None:
         """Record skipped rows and their first text, or a whole sheet if ``numbers`` is empty.
 
-        A title or a footer that tables side by side share is listed once.
+        A title or a footer that tables side by side share is listed once. ``has_others`` is whether
+        some of the rows have another text.
         """
         rows, text = format_ranges(numbers), mask_numbers(mask_long_numbers(text))[:30]
         whole = split_label(sheet)[0]
@@ -98,8 +105,9 @@ class ExtractedTable:
         zh = [table_zh] * bool(table_zh) + [f"第 {rows} 行"] * bool(rows)
         en = [table_en] * bool(table_en) + [f"row {rows}"] * bool(rows)
         excerpt = f" “{text}”" if text and self.quotes_cells else ""
-        note = {"zh": f"{''.join(zh)}{excerpt}：" * bool(zh) + reason[0]}
-        note["en"] = f"{', '.join(en)}{excerpt}: " * bool(en) + reason[1]
+        more_zh, more_en = ("等", " and others") if excerpt and has_others else ("", "")
+        note = {"zh": f"{''.join(zh)}{excerpt}{more_zh}：" * bool(zh) + reason[0]}
+        note["en"] = f"{', '.join(en)}{excerpt}{more_en}: " * bool(en) + reason[1]
         self.left_out[index : index + 1] = [note]
 
 
@@ -346,7 +354,9 @@ def _report_unused(table: ExtractedTable, layout: Layout, *, is_alone: bool) -> 
         cells = (*filter(is_full_name, names), *lines[0].cells)
         text = "" if lines[0].hidden else next(filter(has_text, cells), "")
         if text or lines[0].hidden:
-            table.record_skipped(layout.label, reason, [line.number for line in lines], text)
+            numbers = [line.number for line in lines]
+            has_others = any(text not in line.cells for line in lines)
+            table.record_skipped(layout.label, reason, numbers, text, has_others=has_others)
     filters = table.rows[0].field_map.where if table.rows else {}
     offered = {name for tick in layout.offers for name in tick.on.headings} | filters.keys()
     for heading in layout.headings_of(""):

@@ -25,6 +25,8 @@ _AVAILABILITY = re.compile(
     "|(?:方便|[可能]以?(?:提供)?(?:志愿)?(?:服务|值班|参[加与]|到|来)|意向|希望|期望).*(?:时[间段]|班次)"
     "|(?:时候|时[间段]|哪.?天|[周期]几).*(?:方便|可以|能)|(?:服务|值班)时[间段](?:意向|偏好)"
 )
+_LEADING = re.compile("(?:备注|说明)[^不没无]*")
+_GENERAL = re.compile("[^不没无]*(?:备注|说明|补充|想说|留言)[^不没无]*")
 _AMOUNT = re.compile(r"[\d.]+(?:小时|分钟)?")
 _ASKS_WHEN_FREE = re.compile("[^不没无]*(?:什么|哪|何时|[周期]几)[^不没无]*")
 
@@ -41,13 +43,14 @@ def find_remarks(layout: Layout, columns: Sequence[Column]) -> dict[str, str]:
 def join_remarks(parts: Sequence[Part], field: str) -> str:
     """Return a row's remarks, one to a line. A heading that says more stays: 空闲时间：周末."""
     lines = []
-    for part in (part for part in parts if part.field == field):
-        label = _word_heading(part.heading)
+    remarks = [part for part in parts if part.field == field]
+    for part in remarks:
+        label = _word_heading(part.heading, is_sole=len(remarks) == 1)
         lines.append(f"{label}：{part.value}" if label else part.value)
     return "\n".join(lines)
 
 
-def _word_heading(heading: Heading) -> str:
+def _word_heading(heading: Heading, *, is_sole: bool) -> str:
     """Return what a note needs of a heading: nothing of 备注, and 空闲时间 for 4、什么时候有空."""
     title = normalise_heading(heading.label)
     if _PLAIN.fullmatch(title) or not heading.parts:
@@ -55,7 +58,9 @@ def _word_heading(heading: Heading) -> str:
     if len(heading.parts) == 1 and _AVAILABILITY.search(title) and _ASKS_WHEN_FREE.fullmatch(title):
         return "空闲时间"
     number = QUESTION_NUMBER.match(heading.label)
-    return heading.label[number.end() if number else 0 :].strip(" *：:？?")
+    label = heading.label[number.end() if number else 0 :].strip(" *：:？?")
+    # 备注（没空的时间） stays, since 周三 alone would say the opposite.
+    return "" if (_GENERAL if is_sole else _LEADING).fullmatch(label) else label
 
 
 def _holds_remarks(layout: Layout, heading: Heading) -> bool:

@@ -57,8 +57,13 @@ def word_count(count: int, *, lists_people: bool) -> str:
     return t(f"{count:,} 行", agree(f"{count:,} row[s]", count))
 
 
+def count_listed_again(job: Document) -> int:
+    """Count the rows that add to a person of an earlier row, as a form that she sent twice does."""
+    return int((job.get("summary") or {}).get("listed_again", 0))
+
+
 def _word_button(job: Document, *, lists_people: bool) -> str:
-    count = word_count(job["accepted"], lists_people=lists_people)
+    count = word_count(job["accepted"] - count_listed_again(job), lists_people=lists_people)
     if job["refused"]:
         return t(f"先导入 {count}", f"Import {count} for now")
     return t(f"导入这 {count}", f"Import {count}")

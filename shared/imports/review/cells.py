@@ -41,6 +41,7 @@ class RowView(NamedTuple):
     is_open: bool
     question: str
     """The query of the page that asks about the row, if any does."""
+    advice: str = ""
 
 
 def list_cells(table: SheetTable, row: SheetRow, asked: Set[str] = frozenset()) -> list[CellView]:
@@ -151,4 +152,18 @@ def name_error(table: SheetTable, row: SheetRow, fields: Mapping[str, Column]) -
             if excess > 0:
                 return t(f"手机号多{excess}位", f"{count} too many")
             return t(f"手机号少{-excess}位", f"{count} short")
+    return ""
+
+
+def advise_on_phone(table: SheetTable, row: SheetRow) -> str:
+    """Say that a person can do without the phone number that is wrong, or return ""."""
+    problems = (item for item in row.get("problems", ()) if not item["has_question"])
+    wrong = {position for item in problems for position in item["positions"]}
+    wrong -= {*row.get("masked", ())}
+    for column, text in zip(table["columns"], row["cells"], strict=True):
+        if column["field"] == "phone" and text and column["position"] in wrong:
+            return t(
+                "也可以清空该单元格，不填手机号导入。",
+                "Or empty the cell to import this person without a phone.",
+            )
     return ""

@@ -38,6 +38,8 @@ class CardView(NamedTuple):
     note: str = ""
     quoted: Sequence[str] = ()
     """The readings that the answer accepts."""
+    unsure: Sequence[Answer] = ()
+    """The unticked proposals, which stand above the ``checklist``."""
     checklist: Sequence[Answer] = ()
     answers: Sequence[Answer] = ()
     others: Sequence[tuple[str, str]] = ()
@@ -171,6 +173,7 @@ class CardWriter:
                 label, _, names = label.partition(" · ")
             field = f"tick_{card.number}_{number}"
             checklist.append(Answer(field, "on", label, names, tick["is_on"]))
+        unsure = []
         if card.column:
             title = t(
                 f"按“{card.column}”列，导入哪些行？", f"By “{card.column}”, which rows count?"
@@ -179,8 +182,13 @@ class CardWriter:
         else:
             title = _text(question)
             note = t("对的请勾选，不对的请取消。", "Tick what is right, and untick what is not.")
+            if question.get("is_proposal"):
+                unsure = [item for item in checklist if not item.is_proposed]
+            if unsure:
+                checklist = [item for item in checklist if item.is_proposed]
+                note = t("不太确定，需要的请勾选：", "Not sure. Tick those that apply:")
         accept = Answer("confirm", card.key, t("确定", "Confirm"), is_proposed=True)
-        return CardView(title, note=note, checklist=checklist, answers=[accept])
+        return CardView(title, note=note, unsure=unsure, checklist=checklist, answers=[accept])
 
     def _write_group(self, card: Card) -> CardView:
         members = card.questions

@@ -6,9 +6,10 @@ from typing import Any, NamedTuple
 from shared.ids import id_from
 from shared.imports.captions import CAPTIONS
 from shared.imports.columns import Column
-from shared.imports.review.bar import Declaration, build_bar, word_count
+from shared.imports.review.bar import Declaration, build_bar, count_listed_again, word_count
 from shared.imports.review.cells import (
     RowView,
+    advise_on_phone,
     find_pinned,
     list_cells,
     name_error,
@@ -95,9 +96,14 @@ class ReviewView:
         titles = (row["cells"] for row in self.table["head"] if row["result"] == "title")
         title = next((text for cells in titles for text in cells if text), "")
         total = job["total"] + job.get("skipped_by_choice", 0)
-        are_distinct = self.lists_people and not job["repeated"]
+        are_distinct = self.lists_people and not (job["repeated"] or count_listed_again(job))
         count = word_count(total, lists_people=are_distinct) if total else ""
         return " · ".join(filter(None, (job["file_name"], title[:60], count)))
+
+    @property
+    def empty_columns(self) -> Sequence[str]:
+        """The names of a register's columns that the file does not fill."""
+        return [*(self._review.job.get("summary") or {}).get("empty_columns", ())]
 
     @property
     def header_number(self) -> int:
@@ -132,6 +138,8 @@ class ReviewView:
         if sum(not table["problem"] for table in self.overview["tables"]) > 1:
             labels[""] = t("本表全部", "All in this table")
             labels["new"] = t("本表新增", "New in this table")
+        if count_listed_again(self._review.job):
+            labels["new"] = t("新增或补充", "New or adding details")
         statuses = self._review.statuses[self.position.table]
         return [
             Chip(self.query(page=1, show=show), label, count, show == self.position.show)
@@ -200,4 +208,5 @@ class ReviewView:
             badge,
             is_open=row["number"] == self.position.edit,
             question="" if index is None or status == WRONG else self.query(ask=index),
+            advice=advise_on_phone(self.table, row) if self.lists_people else "",
         )

@@ -224,6 +224,13 @@
     var above = cell.parentNode.previousElementSibling || cell.parentNode;
     if (cell.offsetTop + cell.offsetHeight > frame.clientHeight) { frame.scrollTop = above.offsetTop - frame.querySelector("thead").offsetHeight; }
   }
+  /* Out of view, the readings would only make the rows tall. They wait until she asks for them. */
+  var readingsHeading = frame.querySelector("thead .result");
+  var visibleWidth = frame.clientWidth - frame.querySelector(".status").offsetWidth;
+  if (readingsHeading.offsetLeft + readingsHeading.offsetWidth / 2 > visibleWidth) { readings.checked = false; }
+  readings.addEventListener("change", function () {
+    if (readings.checked) { frame.scrollLeft = frame.scrollWidth; }
+  });
   var state = takeState();
   if (state) {
     ticks.forEach(function (tick) {

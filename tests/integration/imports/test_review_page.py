@@ -191,3 +191,12 @@ def test_a_colleagues_newer_or_confirmed_preview_is_not_discarded(volunteers, br
     assert discard(second).json["type"] == "/problems/preview-confirmed"
     assert stored(volunteers).keys() == {"王岚", "李梅"}
     assert discard(upload(browser, PLAIN)).json["discarded_at"]
+
+
+def test_a_form_sent_twice_counts_once_and_a_wrong_phone_can_be_emptied(volunteers, browser):
+    rows = "王兰,13900001201,周六\n李梅,1390000120,\n王兰,13900001201,周日也行\n"
+    page = upload(browser, f"姓名,手机号,备注\n{rows}")
+    assert chips(page) == ["新增或补充 2", "需修改 1"]
+    assert texts(page, "#decide button") == ["先导入 1 人"]
+    assert "清空该单元格" in texts(page, "#reason-3")[0]
+    assert texts(save(page, cell_3_1=""), "#decide button") == ["导入这 2 人"]

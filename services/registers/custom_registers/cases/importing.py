@@ -1,7 +1,8 @@
 """Import a register's rows. matching.py recognises those that it has already."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import cache, partial
+from typing import Any
 
 from pymongo.client_session import ClientSession
 
@@ -97,6 +98,7 @@ class RowImporter(RegisterImporter):
         self._places_by_values: dict[tuple[str, ...], Place] = {}
         self._home_id = organisation_id_of(self._copies.successor_path(register))
         self._room = MAX_ROWS - register["row_count"]
+        self._filled_keys: set[str] = set()
 
     def check_scope(self, organisation_id: str, by: Identity) -> str:
         """Return the path of an organisation for which the caller may import."""
@@ -123,6 +125,7 @@ class RowImporter(RegisterImporter):
             row = row._replace(values={**row.values, **dict.fromkeys(erased)})
         if not (values := self._resolve_all(row, job)):
             return None
+        self._filled_keys.update(key for key, value in values.items() if value)
         home = self._find_owner(row, job)
         line = self._read_line(values, home["_id"], row)
         staged = {"row": line.row, "revision": self.register["revision"], "line": row.reference}
@@ -131,6 +134,11 @@ class RowImporter(RegisterImporter):
         if stored and self._copies.successor_path(stored).startswith(job["organisation_path"]):
             return self._compare_identified(line, stored, staged, row, job)
         return self._compare(line, staged, row, job)
+
+    def summary(self) -> Mapping[str, Any]:
+        """Name the register's columns for which no row has a value."""
+        names = [item["name"] for item in self._own if item["key"] not in self._filled_keys]
+        return {"empty_columns": names} if names and self._filled_keys else {}
 
     def check(self, row: ParsedRow, job: Document) -> Iterator[Refusal]:
         yield from list_doubts(row)

@@ -159,6 +159,7 @@ def build_row_type(register: Register) -> CaseType:
                 "status",
             ),
             heading=(title_key,) if title_key else (),
+            has_optional_first_column=True,
         ),
         editable=True,
         timeline=True,

@@ -121,6 +121,12 @@ def _is_about_known_person(record: ListedRecord) -> bool:
     return "remark" in record or bool("listing" in record and record["listing"]["completes"])
 
 
+def _person_id_of(record: ListedRecord) -> str:
+    if "remark" in record:
+        return record["remark"]["volunteer_id"]
+    return ("listing" in record and record["listing"]["completes"]) or record["_id"]
+
+
 def _restore_exported_state(person: Volunteer, values: Mapping[str, Any]) -> None:
     """Apply the columns that only an export from another installation has."""
     for name in _EXPORTED_FIELDS:
@@ -153,6 +159,8 @@ class VolunteerImporter(Importer):
         self._is_started = False
         self._unknown_ages = 0
         self._awaiting_consent = 0
+        self._person_ids: set[str] = set()
+        self._listed_again = 0
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
         for layout in layouts:
@@ -201,12 +209,17 @@ class VolunteerImporter(Importer):
         self._awaiting_consent += bool(record and lacks_consent and is_declared_later)
         if record and not _is_about_known_person(record):
             self._unknown_ages += _lacks_age(record, row) and not record.get("adult")
+        if record:
+            person_id = _person_id_of(record)
+            self._listed_again += person_id in self._person_ids
+            self._person_ids.add(person_id)
         return entry
 
     def summary(self) -> Mapping[str, Any]:
-        """Count the people who are still to be declared adults, or to have consented."""
+        """Count who is yet to be declared adult or to consent, and the further rows of a person."""
         awaiting = {"awaiting_consent": self._awaiting_consent} if self._awaiting_consent else {}
-        return {"unknown_ages": self._unknown_ages, **awaiting}
+        again = {"listed_again": self._listed_again} if self._listed_again else {}
+        return {"unknown_ages": self._unknown_ages, **awaiting, **again}
 
     def check(self, row: ParsedRow, job: Document) -> Iterator[Refusal]:
         """Check the document, phone and organisation of a row that has other errors."""

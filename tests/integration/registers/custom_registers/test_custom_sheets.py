@@ -5,11 +5,15 @@ from decimal import Decimal
 
 import pytest
 from flask import g
+from webtest import Upload
 
 from services.registers.annual_archives.api import list_papers
 from services.registers.custom_registers.cases import importing
+from services.registers.import_export.cases.jobs import run_imports
 from shared.annual_archives.items import Scope
+from tests.import_reviews import accept_proposals, words
 from tests.integration.registers.custom_registers.conftest import Workshops, problem
+from tests.integration.registers.custom_registers.test_from_file import form_with
 
 UNTIDY = """共富工坊情况统计表,,,,,
 序号,工坊名称,所在村,成立时间,产值（元）,类别
@@ -130,3 +134,26 @@ def test_a_village_fills_the_registers_own_column_and_need_not_be_an_organisatio
     register.finish(register.upload("名称,村别\n甲,Hill\n乙,东丰\n"))
     assert (register.figure(), register.figure(office="Hill")) == (2, 1)
     assert (register.names("word=Hill"), register.names("word=东丰村")) == (["甲"], ["乙"])
+
+
+def test_unsure_columns_come_first_and_an_empty_one_is_named_and_leads_no_list(county):
+    columns = [{"name": name} for name in ("机构", "当事人", "调解员")]
+    columns.append({"name": "受理日期", "kind": "counting_date"})
+    body = {"organisation_id": county.ids["County"], "title": "调解台账", "unit": "件"}
+    body |= {"counting": "amount", "columns": columns}
+    register_id = county.ok("County", "custom-registers", body)["custom_register_id"]
+    url = f"/desk/registers/custom/{register_id}"
+    browser = county.browser("County", "zh")
+    form = form_with(browser.get(f"{url}/import"), "file")
+    form["organisation_id"] = county.ids["County"]
+    sheet = "受理时间,当事人,接待人\n2026-01-06,沈某,王秀英\n2026-01-08,姚某某,王秀英\n"
+    form["file"] = Upload("a.csv", sheet.encode())
+    page = form.submit().follow()
+    ticks = [tick.has_attr("checked") for tick in page.html.select(".checklist input")]
+    assert (ticks[0], ticks[-1]) == (False, True)
+    page = accept_proposals(page)
+    assert "机构、调解员。" in words(page.html.select_one("#empty-columns"))
+    assert "正在导入" in page.forms["decide"].submit().follow().text
+    run_imports(context=county.context)
+    links = browser.get(url).html.select(".case-row th a")
+    assert sorted(map(words, links)) == ["姚某某", "沈某"]

@@ -18,6 +18,9 @@ from tests.unit.shared.imports.test_likely_answers import PEOPLE, first_round
         ("可以参加服务的时间", "上午", "可以参加服务的时间：上午"),
         ("特长爱好", "剪纸", "特长爱好：剪纸"),
         ("其他", "4点前走", "4点前走"),
+        ("5、备注（空闲时间、特长等）", "周六上午可以", "周六上午可以"),
+        ("给妇联的留言", "想学剪纸", "想学剪纸"),
+        ("备注（没空的时间）", "周三", "备注（没空的时间）：周三"),
         ("其他", "12", ""),
         ("服务时间", "12小时", ""),
         ("提交时间", "2026/12/14 9:11", ""),
@@ -59,3 +62,11 @@ def test_tables_side_by_side_are_named_by_their_columns_and_share_one_title():
     ]
     assert f"{table.rows[1].place:zh}" == "C–D 列第 3 行"
     assert f"{Place('名单 (C:D)', 3)}" == "3 of columns C–D of sheet “名单”"
+
+
+def test_one_section_title_is_not_quoted_as_the_text_of_all():
+    rows = "青禾村（1人）,,|1,王兰,女|桥头村（1人）,,|2,李梅,女"
+    table, _ = first_round(PEOPLE, f"序号,姓名,性别|{rows}")
+    assert [note["zh"].partition(" “")[2] for note in table.left_out] == [
+        "青禾村（1人）”等：小标题"
+    ]
