@@ -62,6 +62,7 @@ _NUMERAL = re.compile(
     r"(?<![周期拜第一二三四五六])(?:[二三]?十[一二三四五六七八九]?|[一二三四五六七八九])(?=[月日号点])"
     r"|二[〇零○0o][〇零○一二三四五六七八九]{2}(?=年)"
 )
+_FIRST_MONTH = re.compile(rf"(?:(?<![{HAN}])|(?<=年))元月|元月(?=\d+[日号]|份|值班[表安]|排班)")
 _DOTTED_TIMES = re.compile(
     rf"(?<![\d.])(\d\d?)\.([03]0)({_TO})(?!\1\.)(\d\d?)\.([03]0)(?![\d日号])"
 )
@@ -70,7 +71,8 @@ _LONGEST_STEP = 20
 
 
 def write_in_digits(text: str) -> str:
-    """Rewrite 十一月二日, Nov 2 and 8.30-11.30 in the forms that the patterns read."""
+    """Rewrite 十一月二日, 元月, Nov 2 and 8.30-11.30 in the forms that the patterns read."""
+    text = _FIRST_MONTH.sub("1月", text)
     text = _NUMERAL.sub(lambda match: numeral_to_digits(re.sub("[○o]", "0", match[0])), text)
     if re.search("[a-z]{3}", text):
         for number, name in enumerate(_ENGLISH_MONTHS, 1):

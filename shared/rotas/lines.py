@@ -15,6 +15,7 @@ from shared.rotas.tokens import AXIS_KINDS, Token, promote_words, select, shape_
 
 _LONGEST_HEADING = 4  # characters of other words
 _DAYS = kinds.DATE + kinds.WEEKDAY
+_TELL_ME = re.compile("(?:[跟和](?=我[说讲请联])|[向找]|告[诉知]|通知|联系|私[信聊])我")
 
 
 class LineReader:
@@ -80,7 +81,8 @@ class LineReader:
         """Read 14号我请假 as the sender's leave, and doubt whatever else she says of a day."""
         slots = build_slots(line.tokens)
         is_dated = slots[0].has_days and not (slots[0].last or line.is_title)
-        if not (is_dated or line.has(kinds.OFF)):
+        is_request = "我" not in _TELL_ME.sub("", line.text)  # 来不了的跟我说
+        if not is_dated and (is_request or not line.has(kinds.OFF)):
             return
         words = [token for token in line.tokens if token.kind not in AXIS_KINDS]
         is_off = len(slots) == 1 and says_leave(words)

@@ -17,6 +17,7 @@ _EXPLAINED = re.compile(
     rf"(?:^|(?<=[\s,;:。、(]))([^\s,;:。、(=]{{1,2}}?) ?{_SAYS} ?(.+?)"
     rf"(?=$|[,;。]|[\s、][^\s\d,;:、]{{1,2}} ?{_SAYS}|[\s、]\d ?=)"
 )
+_NEXT_ENTRY = re.compile(rf"[,;。、]|(?<=\S)\s+(?=[^\s\d]{{1,2}} ?{_SAYS})")
 _LEAD = re.compile(r"^\W*(?:备? ?注|说 ?明|图例|符号(?:说明)?|标记|notes?|key) ?:")
 _YEAR = re.compile("二[〇○◯零][〇○◯零一二三四五六七八九]{2}")
 _OFF = re.compile(r"[假休缺旷停未不没无]|\b(?:off|leave|absent)\b")
@@ -63,7 +64,7 @@ class Key:
         if _PARTLY.search(words):
             return Meaning("unknown", words=words)
         if _OFF.search(words):
-            return Meaning("off", words=words)
+            return Meaning("unknown" if _runs_on(words) else "off", words=words)
         shifts = _read_shifts(words)
         return Meaning("on" if shifts or _ON.search(words) else "unknown", shifts, words)
 
@@ -102,11 +103,18 @@ def _read_shifts(words: str) -> tuple[str, ...]:
     return build_slots(select(tokenise(words, _NOBODY), kinds.SHIFT))[0].shifts
 
 
+def _runs_on(words: str) -> bool:
+    """Check for duty beside leave, as in 全天 假 请假, which may be two entries of the key."""
+    parts = re.split(r"[\s=]+", words)
+    is_on = any(_ON.search(part) or _read_shifts(part) for part in parts if not _OFF.search(part))
+    return is_on or ("=" in words and bool(_read_shifts(words)))
+
+
 def _explain_symbols(text: str) -> Iterator[tuple[str, str]]:
     """Read √出勤 ○请假, and 出勤打√，请假打○."""
     pieces = re.split(f"({_SYMBOL})", text)
     before = [re.split("[,;。、]", piece)[-1].strip() for piece in pieces[:-1:2]]
-    after = [re.split("[,;。、]", piece)[0].strip() for piece in pieces[2::2]]
+    after = [_NEXT_ENTRY.split(piece)[0].strip() for piece in pieces[2::2]]
     ends_with_symbol = bool(after) and not re.search(
         r"\w", re.sub("表示|标[记注]|号", "", after[-1])
     )

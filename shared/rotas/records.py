@@ -95,6 +95,6 @@ class Turn:
     hint: str = ""  # what tells namesakes apart: a village, or the end of a phone number
     remark: str = ""  # words beside the name that may change its meaning
     mark: str = ""  # a mark whose meaning is unknown
-    mark_words: str = ""  # what the sheet's key says about that mark
+    mark_words: str = ""  # what the sheet's key says about it, or else a known mark as written
     # Only while reading: she stands in for one of these people, or if empty for anyone in her slot.
     replaces: tuple[str, ...] | None = None

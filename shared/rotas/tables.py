@@ -310,12 +310,13 @@ class TableReader:
 
     def _apply_mark(self, turn: Turn, cell: Cell) -> Iterator[Turn]:
         meaning = self._key.read(cell.text)
+        mark = re.sub(r"\d{5,}", "…", " ".join(cell.text.split())).upper()[:_MAX_MARK]
         if meaning.kind == "unknown":
-            mark = re.sub(r"\d{5,}", "…", " ".join(cell.text.split())).upper()[:_MAX_MARK]
             yield replace(turn, mark=mark, mark_words=meaning.words)
         elif meaning.kind != "blank":
             slot = replace(turn.slot, shifts=meaning.shifts or turn.slot.shifts)
-            yield replace(turn, slot=slot, is_off=turn.is_off or meaning.kind == "off")
+            is_off = turn.is_off or meaning.kind == "off"
+            yield replace(turn, slot=slot, is_off=is_off, mark_words=mark)
 
 
 def _put_days_first(tokens: list[Token], cells: Cells) -> list[Token]:

@@ -538,6 +538,16 @@ def test_imported_hours_appear_in_statements_and_statistics(services, app):
         assert "2012,,志愿汇,幸福镇,7200" in archive.read(archive.namelist()[5]).decode()
 
 
+def test_a_record_with_only_imported_hours_leads_to_them(services, app):
+    shen_id = services.people[0]["_id"]
+    services.apply(services.upload(f"{HEADINGS}{SHEN},2012-05-06,值班,2"))
+
+    page = browse(app, services.coordinator()).get(f"/hours/parts/people/{shen_id}?tab=hours")
+
+    assert "导入的和更早的时长见“全部记录”" in page.html.select_one(".empty").text
+    assert "值班" in page.click("全部记录").text
+
+
 def test_pages_say_why_imported_hours_have_fewer_attendances(services, app):
     """Shen has a row with a day, and one with only this month."""
     today, shen_id = services.hours.context.today, services.people[0]["_id"]

@@ -37,6 +37,7 @@ from services.activities.duties.domain.rotas import (
     question_key,
 )
 from services.activities.sign_ups.domain import rules
+from services.activities.sign_ups.domain.terminations import MOVED_REASON, ending_cause
 from shared.refusal import Conflict, Refusal
 from shared.rotas.records import Turn
 
@@ -66,6 +67,7 @@ class Plan:
 
     additions: list[Placement] = field(default_factory=list)
     removals: list[Placement] = field(default_factory=list)
+    reinstated: list[Placement] = field(default_factory=list)  # whose removal was only drafted
     attendance: list[Placement] = field(default_factory=list)
     done: list[tuple[int, str]] = field(default_factory=list)  # a turn's index and a cell's id
     unplaced: list[Unplaced] = field(default_factory=list)
@@ -340,11 +342,30 @@ class Placing:
             return
         _refuse(None if cell.is_open else CellOver())
         _refuse(month.find_refusal(volunteer_id, cell))
-        _refuse(LeftThatShift() if month.has_left(volunteer_id, cell) else None)
+        _refuse(LeftThatShift() if self._stays_off(volunteer_id, cell) else None)
         if not cell.missing:
             self._make_room(cell)
-        month.draft(volunteer_id, cell)
-        self._plan.additions.append(Placement(volunteer_id, cell))
+        if seat:
+            seat.state = "confirmed"
+            self._plan.reinstated.append(Placement(volunteer_id, cell))
+        else:
+            month.draft(volunteer_id, cell)
+            self._plan.additions.append(Placement(volunteer_id, cell))
+
+    def _stays_off(self, volunteer_id: str, cell: Cell) -> bool:
+        """Return whether she withdrew, swapped or was barred. A plain removal is no obstacle."""
+        month = self._month
+        removal = month.find_removal(volunteer_id, cell)
+        if removal and not removal.get("is_settled"):
+            return "exchange_id" in removal or cell.find_seat(volunteer_id) is None
+        row = month.sign_ups.get((cell.shift_id, volunteer_id))
+        if row is None or row["status"] in rules.ACTIVE_STATUSES or ending_cause(row) == "leave":
+            return False
+        ended = row.get("ended")
+        if not ended or ended["by"] != "organiser" or not ended["again"] or ending_cause(row):
+            return True
+        # Staff give a reason when they enter her own withdrawal, and a month's draft gives none.
+        return row["status"] == "withdrawn" and row["reason"] not in (None, MOVED_REASON)
 
     def _make_room(self, cell: Cell) -> None:
         """Offer to take those off a full shift whom the rota does not name for it."""

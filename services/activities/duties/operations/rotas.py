@@ -110,6 +110,11 @@ def _place(
         entries.append(build_change("removal", month, row.volunteer_id, row.cell, context))
     for row in plan.additions:
         entries.append(build_change("addition", month, row.volunteer_id, row.cell, context))
+    for row in plan.reinstated:
+        removals = month.list_drafted("removal", row.volunteer_id, row.cell)
+        context.store.duty_entries.delete(removals, session)
+        trace = build_change("imported", month, row.volunteer_id, row.cell, context)
+        entries.append(trace | {"change": "addition", "is_settled": True})
     entries += _build_listings(rota, plan.attendance, month, context)
     context.store.duty_entries.put([entry | {"rota_id": rota["_id"]} for entry in entries], session)
     for position, cell_id in plan.done:

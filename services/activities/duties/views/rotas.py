@@ -22,6 +22,7 @@ from shared.web.problems import language
 
 _ORDER = [*get_args(rotas.QuestionKind), *get_args(rotas.NoteKind)]
 _LOSSES = ("no_day", "unread", "bad_day", "no_shift", "refused")
+_ASIDES = ("leader", "role", "signer", "note", "off", "moved")  # no shift can be lost in these
 _SAFER_WITHOUT = ("role", "remark", "mark")  # their first option places nobody
 _MAX_SEARCHED = 30  # names for which similar ones are offered at once
 _MAX_QUOTED_NAMES = 20
@@ -108,6 +109,10 @@ class Group(NamedTuple):
     items: list[Item]
     is_skipped: bool
     month: str  # of those that were passed on
+
+    @property
+    def is_aside(self) -> bool:
+        return self.kind in _ASIDES
 
 
 @dataclass(frozen=True, slots=True)
@@ -308,6 +313,8 @@ def _build_item(row: Unplaced) -> Item:
     turn = row.turn
     slot = turn.slot
     where = t(f"第{turn.where}行", f"Line {turn.where}") if turn.where.isdecimal() else turn.where
+    if turn.role in ("signer", "note"):
+        return Item(where, turn.name, "")
     if row.day:
         parts = [short_date(row.day, row.day)]
     else:
@@ -318,4 +325,5 @@ def _build_item(row: Unplaced) -> Item:
         )
         names = list(WEEKDAYS.values())
         parts = ["–".join(days), *(t(*names[weekday]) for weekday in slot.weekdays)]
-    return Item(where, turn.name, " ".join(filter(None, (*parts, *slot.shifts, turn.mark))))
+    parts += (*slot.shifts, turn.mark or turn.mark_words)
+    return Item(where, turn.name, " ".join(dict.fromkeys(filter(None, parts))))

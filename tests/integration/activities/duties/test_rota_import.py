@@ -164,6 +164,47 @@ def test_a_corrected_rota_replaces_people_and_its_undo_drafts_them_back(service)
     ]
 
 
+def test_a_notified_month_is_imported_again_after_its_undo(service):
+    duty = RotaOffice(service, places=1)
+    days = [int(row["start"][8:10]) for row in duty.rows()]
+    text = "\n".join(f"12月{day}日 {NAMES[day % 3]}" for day in days)
+    rota = duty.paste(text)
+    duty.act("confirm", {})
+    notified = duty.seats()
+    assert len(notified) == len(days)
+
+    duty.do("undo", rota)
+    rota = duty.paste(text)
+    assert (duty.seats(), rota["unplaced"]) == (notified, []), "the undo was only a draft"
+
+    duty.do("undo", rota)
+    duty.act("confirm", {})
+    assert duty.seats() == []
+    rota = duty.paste(text)
+    duty.act("confirm", {})
+    assert (duty.seats(), rota["unplaced"]) == (notified, [])
+
+    first, second, *_ = sorted(service.sign_ups(), key=lambda row: row["start"])
+    service.request("POST", f"/sign-ups/{first['_id']}/withdraw", by=first["volunteer_id"])
+    path = f"/sign-ups/{second['_id']}/withdraw"
+    service.request("POST", path, {"reason": "本人来电"}, by=service.organiser_headers())
+    assert reasons(duty.paste(text)) == [("refused", first["name"]), ("refused", second["name"])]
+
+
+def test_only_what_may_be_a_lost_shift_counts_as_not_placed(service):
+    duty = RotaOffice(service)
+    duty.paste("12月值班表\n姓名\t2\t4\t5\n沈桂芳\t√\t假\t√\n注：时间9:00-11:30，有事联系顾玉兰。")
+
+    lost, rest = organiser_browser(service).get(duty.url).html.select(".rota-more")
+
+    assert lost.summary.text == "1处未排入"
+    assert [item.text for item in lost.select("li")] == ["D3 沈桂芳 12月5日 √"]
+    assert [item.text.strip() for item in rest.select("li")] == [
+        "A4 顾玉兰",
+        "C3 沈桂芳 12月4日 假",
+    ]
+
+
 def test_past_days_wait_as_attendance_and_leave_is_unticked(service):
     duty = RotaOffice(service)
     for day in (2, 4):

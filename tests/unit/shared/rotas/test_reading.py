@@ -102,3 +102,32 @@ def test_a_pasted_line_is_named_by_its_number():
 def test_a_line_that_is_too_long_or_dense_is_refused(text):
     with pytest.raises(RotaTooLarge):
         read_pasted_rota(text, PEOPLE)
+
+
+@pytest.mark.parametrize(
+    ("key", "expected"),
+    [
+        ("△上午  ○下午  √全天  假=请假", "王芳 2 全天"),
+        ("△=上午  ○=下午  √=全天  假=请假", "王芳 2 全天"),
+        ("√全天 空白为休息", "王芳 2 全天"),
+        ("√全天 假 请假", "王芳 2 mark=√"),
+        ("√全天假=请假", "王芳 2 mark=√"),
+    ],
+)
+def test_the_next_entry_of_a_key_never_turns_a_mark_into_leave(key, expected):
+    sheet = build_sheet(f"11月值班表\n姓名|2|3|4\n王芳|√|假|\n说明：{key}")
+
+    assert describe(read_rota([sheet], PEOPLE)) == [expected, "王芳 3 off"]
+
+
+def test_the_first_month_may_be_written_as_yuan_yue():
+    sheet = build_sheet("值班表\n（2027年元月）\n日期|姓名\n4日|王芳\n元月5日|陈元月")
+
+    assert describe(read_rota([sheet], PEOPLE)) == ["王芳 2027-01-04", "陈元月 2027-01-05"]
+
+
+@pytest.mark.parametrize("words", ["来不了的提前跟我说一声", "请假的联系我"])
+def test_a_request_to_tell_the_sender_is_not_her_leave(words):
+    turns = read_pasted_rota(f"王芳 2026/10/30 19:42\n11月2日 沈桂芳\n\n{words}", PEOPLE)
+
+    assert describe(turns) == ["沈桂芳 2"]

@@ -146,3 +146,16 @@ KINDS = ("list", "months", "activities", "in and out", "two pairs", "range", "pr
 def test_true_answers_give_everybody_her_true_hours(kind):
     for seed in range(30):
         check(kind, seed)
+
+
+@pytest.mark.parametrize("heading", ["经办人", "经手人", "记账员", "经办人签名"])
+def test_a_clerk_is_no_rival_to_the_name(heading):
+    rows = [["日期", "姓名", "服务时长", heading]]
+    rows += [["2023-05-06", name, 2, "赵春花"] for name in NAMES]
+
+    def refuse(question):
+        pytest.fail(question.zh)
+
+    amounts = read(workbook(("Sheet1", rows)), refuse, strict=True).amounts
+
+    assert [name for name, _ in amounts] == list(NAMES)

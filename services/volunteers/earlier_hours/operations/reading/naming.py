@@ -43,7 +43,10 @@ _WORKER = re.compile(
 )
 _LIKELY_WORKER = re.compile("[^未缺假替代被受]*(?:志愿者|义工|[队组]员)(?:姓名|名单)?")
 _BYSTANDER = re.compile("对象|群众|老人|儿童|户|记录|填[表报]|审|未|缺|请假|地点")
-_CLERK = re.compile("(?:记录|登记|填[表报]|制表|录入|审[核批]|复核|证明|验收)[人员]")
+_CLERK = re.compile(
+    "(?:记[录账]|登记|填[表报]|制表|录入|审[核批]|复核|证明|见证|验收|经[办手])"
+    "(?:人员?|[员者])(?:签[字名]|姓名)?"
+)
 _SIGNER = re.compile("经[办手]|记账|签[字名]|[审复]核|见证")
 _OWN_NAME = re.compile("[姓户]名|名字|谁|本人|储户|[会队组成学]员|志愿者")
 _NAME_COLUMN = next(column for column in COLUMNS if column.name == "name")
