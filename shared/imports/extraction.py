@@ -96,7 +96,8 @@ class ExtractedTable:
         A title or a footer that tables side by side share is listed once. ``has_others`` is whether
         some of the rows have another text.
         """
-        rows, text = format_ranges(numbers), mask_numbers(mask_long_numbers(text))[:30]
+        rows = format_ranges(numbers)
+        text = mask_numbers(mask_long_numbers(text))[:30]
         whole = split_label(sheet)[0]
         index = len(self.left_out)
         if text and whole != sheet:

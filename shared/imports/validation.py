@@ -237,8 +237,9 @@ class ImportValidation:
             shown = _name_missing(column) if column and type(error) is CellMissing else text
             problem = RowProblem(**shown, cell=cell, positions=positions, has_question=is_asked)
             self.recorder.add_result(row, "refused", problem)
-            for question in error.questions if is_asked else ():
-                self.recorder.add_doubt(row, question.key, headings)
+            if is_asked:
+                for question in error.questions:
+                    self.recorder.add_doubt(row, question.key, headings)
         room = _MAX_JOB_BYTES - len(self.job.get("file", b"")) - len(self.job.get("mapping") or b"")
         if len(self.problems) >= MAX_PROBLEMS or self._problem_bytes > room:
             return

@@ -67,8 +67,9 @@ def build_cell(where: str, text: str, names: KnownNames, *, is_hidden: bool = Fa
     is_listing = re.search("[:DW]", cell.shape[: max(first_name, 0)])
     if not (is_listing or cell.is_note or "\n" in cell.text.strip()) or first_name < 0:
         cell.is_title = bool(_TITLE.search(re.sub(r"(?<![a-z])\s", "", cell.text)))
-    for token in select(cell.tokens, kinds.NAME) if cell.is_title else ():
-        token.kind = kinds.WORD
+    if cell.is_title:
+        for token in select(cell.tokens, kinds.NAME):
+            token.kind = kinds.WORD
     return cell
 
 

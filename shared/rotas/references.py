@@ -54,8 +54,10 @@ def repeat_dittos(turns: Sequence[Turn], limit: int) -> list[Turn]:
 
 def _repeat(turn: Turn, done: _Turns, *, is_chained: bool) -> list[Turn]:
     """Return no turns if the ditto has two readings with different people."""
+    if not turn.slot.has_days:
+        return []
     readings = []
-    for slot in _list_meant(turn, done.rows, is_chained=is_chained) if turn.slot.has_days else ():
+    for slot in _list_meant(turn, done.rows, is_chained=is_chained):
         found = [done.rows[at] for at in done.find(slot)]
         absent = {row.name for row in found if row.is_off}
         found = [row for row in found if row.role == turn.role and row.name not in absent]
@@ -144,8 +146,9 @@ def _stand_in(position: int, names: tuple[str, ...], listed: _Turns) -> None:
         people = absent
     days = {rows[at].slot.first for at in found}
     if len(people) != 1 or (len(days) > 1 and not turn.slot.first):
-        for at in found if turn.remark else ():
-            _amend(listed, at, turn, remark=turn.remark)
+        if turn.remark:
+            for at in found:
+                _amend(listed, at, turn, remark=turn.remark)
         return
     for at in found:
         if rows[at].remark == turn.remark:

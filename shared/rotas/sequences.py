@@ -26,8 +26,8 @@ def complete_days(rows: Sequence[Row]) -> None:
                 found = {}
             if not (cell.is_title or cell.is_note or (row.is_line and row.has(kinds.SIGNER))):
                 days = select(cell.tokens, kinds.DATE)
-                for token in days if len(days) == 1 else ():  # a list of days has its own order
-                    found.setdefault(id(token), (column, token))
+                if len(days) == 1:  # a list of days has its own order
+                    found.setdefault(id(days[0]), (column, days[0]))
     _complete(list(found.values()), months)
 
 

@@ -70,7 +70,7 @@ class StoredRow(NamedTuple):
 
 
 class EarlierGroup(NamedTuple):
-    """What an import gave one profile, or will give once it is approved."""
+    """The hours and balance that an import gave one profile, or will give once it is approved."""
 
     import_id: str
     volunteer_id: str

@@ -162,7 +162,9 @@ def _list_unknown(counts: Counter[str], judge: ColumnJudge, *, is_filtered: bool
 
 def value_of(text: str) -> str:
     """Treat all numbers and dates as one value, except single digits, which may be codes."""
-    return _NUMBER if _NUMERIC.fullmatch(text) else mask_ids(text) if has_text(text) else ""
+    if _NUMERIC.fullmatch(text):
+        return _NUMBER
+    return mask_ids(text) if has_text(text) else ""
 
 
 def choice_for(chosen: Mapping[str, str], value: str) -> str | None:

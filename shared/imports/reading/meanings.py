@@ -126,7 +126,8 @@ def settle_fields(layout: Layout, columns: Sequence[Column], index: HeadingIndex
     if missing and isinstance(layout.problem, ColumnsMissing | None):
         needed = [c for c in missing if not any(other.name in c.unless for other in missing)]
         named = needed or missing
-        zh, en = "、".join(c.zh for c in named), ", ".join(c.en for c in named)
+        zh = "、".join(c.zh for c in named)
+        en = ", ".join(c.en for c in named)
         own = layout.problem.questions if layout.problem else ()  # the importer's, about amounts
         asked = (_ask_for_missing(layout, c) for c in named if not (own and c.unit))
         layout.problem = ColumnsMissing(field="file", zh=zh, en=en).asking(*asked, *own)

@@ -30,8 +30,10 @@ def find_doubted_rows(proposals: Sequence[Question], rows: Sequence[Row]) -> Ite
                 by_value[heading] |= dict.fromkeys(values, subject)
             for reference in tick.off.rows:
                 by_reference[reference].append(subject)
+    if not (by_value or by_reference):
+        return
     read_value = cache(value_of)
-    for row in rows if by_value or by_reference else ():
+    for row in rows:
         for heading, subjects in by_value.items():
             if heading in row.cells and (own := subjects.get(read_value(row.cells[heading]))):
                 yield DoubtedRow(row, own, [heading])

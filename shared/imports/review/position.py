@@ -59,7 +59,8 @@ def read_position(query: Mapping[str, str], review: Review) -> Position:
 
 def _find_open_work(review: Review, card: Card | None) -> tuple[int, int]:
     """Return the table and page of a card's first row, or else those of the first error."""
-    for subject in card.subjects if card else ():
+    subjects = card.subjects if card else ()
+    for subject in subjects:
         if concern := review.concerns.get(subject):
             return concern["table"], concern["page"]
     for index, statuses in enumerate(review.statuses):

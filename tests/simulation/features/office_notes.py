@@ -51,6 +51,8 @@ def import_remark(county, turn):
 @feature.check
 def notes_stay_in_the_volunteers_service(county):
     noted = county.db.volunteers["people"].distinct("_id", {"office_notes.0": {"$exists": True}})
-    for database in (county.db.activities, county.db.hours) if noted else ():
+    if not noted:
+        return
+    for database in (county.db.activities, county.db.hours):
         if _MARK in str(list(database["people"].find({"_id": {"$in": noted}}))):
             yield Violation("Still true", "another service has a copy of a note")

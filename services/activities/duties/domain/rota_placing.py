@@ -387,8 +387,10 @@ class Placing:
             if entry["kind"] == "listed" and entry["at"] < self._rota["at"]:
                 listed[entry["cell_id"]].append(entry["volunteer_id"])
         for cell, named in self._named.items():
+            if cell.end > self._now:
+                continue
             expected = [*(seat.volunteer_id for seat in cell.seats), *listed[cell.id]]
-            for volunteer_id in dict.fromkeys(expected) if cell.end <= self._now else ():
+            for volunteer_id in dict.fromkeys(expected):
                 if volunteer_id not in named and (volunteer_id, cell) not in excused:
                     self._plan.attendance.append(Placement(volunteer_id, cell, "unlisted"))
 

@@ -86,8 +86,10 @@ def _list_readings(span: Span) -> list[Span]:
 def find_shorter_times(shift: str, cell: Cell) -> tuple[datetime, datetime] | None:
     """Return the written times inside the shift, if they leave out a part of it."""
     minutes = list_minutes(shift)
+    if len(minutes) != 2:
+        return None
     own = _span(cell)
-    for span in _list_readings(Span(*minutes)) if len(minutes) == 2 else ():
+    for span in _list_readings(Span(*minutes)):
         if 0 < _share(cell, span) < 1:
             start = cell.start + timedelta(minutes=max(0, span.start - own.start))
             return start, min(cell.end, cell.start + timedelta(minutes=span.end - own.start))

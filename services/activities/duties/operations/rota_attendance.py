@@ -34,8 +34,10 @@ def add_listed(sheet: Sheet, month: Month, context: Context) -> Sheet:
 
 
 def _tick(row: ShiftSheet, entries: list[Entry]) -> ShiftSheet:
+    if row.refusal is not None:
+        return row
     places = {place.volunteer_id: place for place in row.places}
-    for entry in entries if row.refusal is None else ():
+    for entry in entries:
         volunteer_id = entry["volunteer_id"]
         came = entry["listing"] == "listed"
         extra = Place(row.shift["shift_id"], volunteer_id, "open", is_planned=False)

@@ -151,7 +151,8 @@ def _list_holders(post: _Post, first: Heading, row: Row) -> Iterator[Row]:
         person.cells = row.cells | {first.name: name}
         person.origins = {key: at for key, at in row.origins.items() if key != first.name}
         person.stated = {**row.stated, "post": post.label}
-        for heading in post.details.values() if names[1:] else ():
+        shared_details = list(post.details.values()) if len(names) > 1 else []
+        for heading in shared_details:
             values = split_list(row.cells[heading.name])
             person.cells[heading.name] = values[index] if len(values) == len(names) else ""
             if len(values) != len(names) and has_text(row.cells[heading.name]):

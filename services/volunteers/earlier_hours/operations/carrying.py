@@ -45,7 +45,7 @@ class BalanceUnclear(Invalid):
 
 
 class Outcome(NamedTuple):
-    """What becomes of one account. Without ``carried``, a ``warning`` may say why."""
+    """The decision on one account. Without ``carried``, a ``warning`` may say why."""
 
     volunteer_id: str
     carried: CarriedAccount | None = None

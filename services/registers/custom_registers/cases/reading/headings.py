@@ -286,8 +286,9 @@ class HeadingMatcher:
         is_asked = self._layout.is_on_page or is_summed or is_required(self._register, column)
         is_asked |= all(self._known.get(item.heading.name) == column["key"] for item in best)
         field = part_key(column) if _find_parts(column, best) else column["key"]
-        for _, heading in best if is_asked or len(best) == 1 else ():
-            self._layout.assign(heading, field)
+        if is_asked or len(best) == 1:
+            for _, heading in best:
+                self._layout.assign(heading, field)
 
 
 def _priority(candidates: Sequence[_Candidate]) -> tuple[Likeness, bool]:

@@ -180,7 +180,9 @@ class RegisterReader:
 
     def _offer_dates_above(self, layout: Layout) -> None:
         """Offer the date above for the blanks of a list that writes each day only once."""
-        for heading in layout.headings_of(self._period_key) if self._period_key else ():
+        if not self._period_key:
+            return
+        for heading in layout.headings_of(self._period_key):
             texts = layout.texts(heading)
             merged = sum(merge.bottom - merge.top for merge in layout.merges_in(heading))
             is_repeated = any(text and text == other for text, other in pairwise(texts))

@@ -39,8 +39,10 @@ def filled(layout: Layout, heading: Heading) -> list[str]:
 def people_in_rows(layout: Layout) -> list[str]:
     """Return the name in each row, or in the row above where it is blank."""
     headings = layout.headings_of("name") or layout.headings_of("number")
+    if not headings:
+        return [""] * len(layout.data)
     people = [""]
-    for text in layout.texts(headings[0]) if headings else [""] * len(layout.data):
+    for text in layout.texts(headings[0]):
         people.append(people[-1] if text in ("", "同上", "〃") else text)
     return people[1:]
 

@@ -151,8 +151,9 @@ class Passbook:
                     unclear[text] = None
             if entry_type is not EntryType.SERVED:
                 types[line.number] = entry_type
-        for text in [*unclear][:_MAX_ASKED] if asks else ():
-            self._ask(text)
+        if asks:
+            for text in [*unclear][:_MAX_ASKED]:
+                self._ask(text)
         return types
 
     def _read_type(self, index: int, direction: int, has_spent_column: bool) -> EntryType:

@@ -304,9 +304,8 @@ class BankFinder:
             is_used = heading == balances[-1] and not layout.headings_of("balance")
             self._assign(heading, "balance" if is_used else "")
         totals = [h for h in self._with(Role.PLAIN) if not re.search("服务|志愿", h.label)]
-        for heading in totals[-1:] if not layout.headings_of("balance") else ():
-            if self._is_net(heading):
-                self._assign(heading, "balance")
+        if totals and not layout.headings_of("balance") and self._is_net(totals[-1]):
+            self._assign(totals[-1], "balance")
 
     def _is_net(self, total: Heading) -> bool:
         """Check for a 累计 that is a balance: 10 brought forward + 4 served - 2 spent = 12."""
