@@ -30,8 +30,13 @@ def find_doubted_rows(proposals: Sequence[Question], rows: Sequence[Row]) -> Ite
                 by_value[heading] |= dict.fromkeys(values, subject)
             for reference in tick.off.rows:
                 by_reference[reference].append(subject)
-    if not (by_value or by_reference):
-        return
+    if by_value or by_reference:
+        yield from _match_rows(rows, by_value, by_reference)
+
+
+def _match_rows(
+    rows: Sequence[Row], by_value: dict[str, dict[str, str]], by_reference: dict[str, list[str]]
+) -> Iterator[DoubtedRow]:
     read_value = cache(value_of)
     for row in rows:
         for heading, subjects in by_value.items():
