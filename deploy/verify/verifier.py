@@ -9,8 +9,8 @@ from functools import partial
 from deploy.verify import (
     attendance,
     bus,
-    chain,
     carried,
+    chain,
     currency,
     directory,
     erasures,

@@ -12,7 +12,6 @@ from functools import partial
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.time_credits.operations import follow_merged_balances
 from services.hours.earlier_hours.operations import move_imported_hours
 from services.hours.held_hours.operations import find_requiring_hosts
 from services.hours.ledger.domain import merges
@@ -27,7 +26,7 @@ from services.hours.time_credits.domain.journals import (
     build_time_credit_journal,
     volunteer_wallet,
 )
-from services.hours.time_credits.operations import post_time_credits
+from services.hours.time_credits.operations import follow_merged_balances, post_time_credits
 from shared.context import request_id
 from shared.ids import new_id
 from shared.language.stored_texts import MERGED, UNMERGED
