@@ -182,8 +182,6 @@ class Column:
     """Whether a text that is none of the ``choices`` is left for the importer to check."""
     names_person: bool = False
     """Whether each cell is checked to be one real person's name."""
-    names_row: bool = False
-    """Whether a question calls the rows that it is about by this field."""
     keeps_distinctions: bool = False
     """Whether such a name may end in a remark that tells namesakes apart, as in 王芳（大）."""
     is_usually_single: bool = False
@@ -200,6 +198,8 @@ class Column:
     """Recognises a value in an unused column, which then rivals the default or a caption."""
     further: "Column | None" = None
     """The field of a second column that adds to this one's list, rather than replacing it."""
+    names_row: bool = False
+    """Whether a question calls the rows that it is about by this field."""
     reads_addresses: bool = False
     """Whether a person's home address gives this organisation, as her village."""
     is_remark: bool = False
