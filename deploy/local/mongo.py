@@ -1,18 +1,21 @@
 """Run a local mongod as a single-node replica set on loopback."""
 
 import subprocess
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any
 
 from pymongo import MongoClient
-from pymongo.errors import OperationFailure, PyMongoError
+from pymongo.errors import ConnectionFailure, OperationFailure, PyMongoError
 
 from deploy.local import programs
 from deploy.local.processes import Process, inherited_environment, wait_until
 
 REPLICA_SET = "kindhours"
 _SMALL_DATA_BYTES = 250_000_000
+_IDLE_FILE_SECONDS = 45
+_FILE_SCAN_SECONDS = 10  # the default
 _SCRIPTS = Path(__file__).parents[1] / "mongo"
 
 
@@ -50,7 +53,7 @@ def process(
         # used. Close them before the cache fills, because the heap stays near its peak size, but
         # wait longer than the 40 seconds between an idle worker's counts of its outboxes.
         parameters["wiredTigerFileHandleCloseMinimum"] = "100"
-        parameters["wiredTigerFileHandleCloseIdleTime"] = "45"
+        parameters["wiredTigerFileHandleCloseIdleTime"] = str(_IDLE_FILE_SECONDS)
     if not expire:
         parameters["ttlMonitorEnabled"] = "false"
     program = programs.folder("mongodb", version) / "bin" / "mongod"
@@ -78,6 +81,27 @@ def process(
     if key_file is not None:
         command += ["--keyFile", key_file]
     return Process("mongod", command, log)
+
+
+@contextmanager
+def closing_files_at_once(mongo_uri: str) -> Iterator[None]:
+    """Close each unused file after a second, for a server that ``closes_idle_files``.
+
+    A first migration creates all 1,200 files within seconds. If they stayed open, the heap would
+    grow by 80 MB more, and keep that size.
+    """
+    with MongoClient[Any](mongo_uri, serverSelectionTimeoutMS=5_000) as client:
+        _set_file_closing(client, idle_seconds=1, scan_seconds=1)
+        try:
+            yield
+        finally:
+            _set_file_closing(client, _IDLE_FILE_SECONDS, _FILE_SCAN_SECONDS)
+
+
+def _set_file_closing(client: MongoClient[Any], idle_seconds: int, scan_seconds: int) -> None:
+    setting = f"file_manager=(close_idle_time={idle_seconds},close_scan_interval={scan_seconds})"
+    with suppress(ConnectionFailure):  # a server that has died restarts with the usual values
+        client.admin.command("setParameter", wiredTigerEngineRuntimeConfig=setting)
 
 
 def redact_earlier_logs(log: Path) -> None:

@@ -5,12 +5,12 @@ import shutil
 import subprocess
 import sys
 from collections.abc import Callable, Mapping
-from contextlib import AbstractContextManager
+from contextlib import AbstractContextManager, ExitStack
 from functools import partial
 from pathlib import Path
 from typing import IO
 
-from deploy.local import caddy, keys, nginx, ports, readiness, run_file, servers
+from deploy.local import caddy, keys, mongo, nginx, ports, readiness, run_file, servers
 from deploy.local.forks import Fork, Template
 from deploy.local.migration import migrate
 from deploy.local.network import LOOPBACK, Https, Network
@@ -220,13 +220,20 @@ class Stack:
         )
         for service in SERVICES:  # web processes need only MongoDB, so do not wait for RabbitMQ
             self._running.supervise(self._web(service, webs, environments.for_service(service)))
-        migrate(uris, self._log("migrate"), backing_up=self.folder if self._backs_up else None)
+        self._migrate(uris)
         for service in SERVICES:
             self._running.supervise(
                 self._worker(service, workers, environments.for_service(service))
             )
         self._start_proxies()
         self._wait_for_services()
+
+    def _migrate(self, uris: servers.Servers) -> None:
+        external_mongo_uri, _ = self._external_uris
+        with ExitStack() as stack:
+            if not (external_mongo_uri or self._is_disposable):
+                stack.enter_context(mongo.closing_files_at_once(uris.mongo_uri))
+            migrate(uris, self._log("migrate"), backing_up=self.folder if self._backs_up else None)
 
     def _choose_ports(self) -> None:
         self.run = run_file.read(self.folder)
