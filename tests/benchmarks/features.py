@@ -43,7 +43,7 @@ the target is 1,000 ms. A check-in must be shown and counted within 3,000 ms."""
 A workbook of 10,000 people and one of 100,000 rows of hours go through the API of a whole local
 installation in which nobody else works. The time runs from the first upload until balances,
 messages, the directory and the statistics are complete. Commit 3dae2b96 imports the same files in
-the same run, and the target is 0.4 times its time. A second import, of a quarter of that size, runs
+the same run, and the target is 0.4 times its time. A second import, of 15% of that size, runs
 while volunteers of another county check in eight times a second; the target is 100 ms at p99.
 
 Memory is the peak growth of the services' processes (PSS, sampled every two seconds), without

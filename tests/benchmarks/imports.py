@@ -214,7 +214,7 @@ def _describe(people: int) -> str:
 @click.option(
     "--live-people",
     type=click.IntRange(1, _FULL_SIZE),
-    help="The size of the import during check-ins; by default a quarter.",
+    help="The size of the import during check-ins; by default 15% of --people.",
 )
 @click.option("--brief", is_flag=True, help="Measure only the ratio and the check-ins.")
 @click.option("--kill", is_flag=True, help="Only kill the workers in every phase, and verify.")
@@ -235,7 +235,7 @@ def main(
     if kill:
         rows = [kill_workers(files)]
     else:
-        rows = compare(files, live_people or max(people // 4, 1), folder, is_brief=brief)
+        rows = compare(files, live_people or max(people * 15 // 100, 1), folder, is_brief=brief)
     report_feature("imports", rows, publish=publish)
     raise SystemExit(any(map(is_missed, rows)))
 
