@@ -128,7 +128,7 @@ def seat_stand_ins(turns: Sequence[Turn]) -> list[Turn]:
 
 
 def _stand_in(position: int, names: tuple[str, ...], listed: _Turns) -> None:
-    """Of several people in the shift she replaces the one on leave, or else all are in doubt."""
+    """Place a stand-in. In a shift of several, replace the one on leave, or ask about all."""
     rows = listed.rows
     turn = rows[position]
     found = [

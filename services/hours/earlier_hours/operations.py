@@ -47,7 +47,7 @@ from shared.storage.pacing import Pace
 _ROWS_PER_TRANSACTION = 500  # check-outs are credited in between
 _IDLE_FACTOR = 4  # for transactions while nobody else is working
 POSTING_SHARE = 0.2
-"""Of the worker's time, during live work. The directory and the statistics must keep up too."""
+"""The share of the worker's time that posting may take while other people are working."""
 
 
 class ImportPosting(NamedTuple):

@@ -10,7 +10,7 @@ EntryKind = Literal[
     "member", "leave", "standing", "addition", "removal", "unnamed", "listed", "imported"
 ]
 Listing = Literal["listed", "unlisted", "excused"]
-"""What a rota says of a person on a past shift: it names her, only others, or her leave."""
+"""Whether a rota names a volunteer for a past shift, names only others, or records her leave."""
 
 
 class NoSuchDuty(NotFound):

@@ -1,4 +1,4 @@
-"""What an imported rota has put into its month, and how much of that an undo still reaches."""
+"""Find the entries that an imported rota added to its month, and those that can be undone."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field

@@ -24,7 +24,7 @@ from shared.security.keyring import KeyMissing
 def reseal(
     sealed: EncryptedIdentity, volunteer_id: str, undoing: Undoing, context: Context
 ) -> EncryptedIdentity:
-    """Encrypt a kept document anew. It becomes a placeholder if it is unreadable or taken."""
+    """Encrypt a saved ID document again. Use a placeholder if it is unreadable or in use."""
     store = context.store
     document: IdentityDocument | None
     try:

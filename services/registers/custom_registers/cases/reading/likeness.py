@@ -35,7 +35,7 @@ _ACCOUNTS = {"topic", "account"}
 
 class Certainty(IntEnum):
     UNLIKELY = 0
-    """It measures the same, but evidently of something else: 贴息金额 for 贷款金额."""
+    """The heading has the same measure but another subject: 贴息金额 for 贷款金额."""
     UNKNOWN = 1
     LIKELY = 2
     SURE = 3

@@ -98,7 +98,7 @@ class Suggestion(NamedTuple):
     left_out: list[LeftOut]
     row_count: int
     headings: Sequence[Heading]
-    """Those of the table that was read."""
+    """The headings of the table that was read."""
     owner: str
     """The letter of the column that names each row's organisation, if there is one."""
 

@@ -88,7 +88,7 @@ QUALIFIERS = _compile(
 )
 """Words that make a column something else than the plain heading: 其中妇女, 贴息金额, 担保人."""
 MILD_QUALIFIERS = frozenset(("women", "planned", "cumulative", "group", "diagnosis"))
-"""Those that may also describe the whole, as 妇女人数 does where nobody else is counted."""
+"""Qualifiers that may describe the whole, as 妇女人数 does if only women are counted."""
 
 TEXTS = _compile(
     phone=f"(?:{PHONE.pattern})号?码?$",
