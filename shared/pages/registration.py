@@ -29,7 +29,6 @@ _TEMPLATE_HELPERS = {
     "as_columns": tables.as_columns,
     "attributes": attributes,
     "split_search_fields": split_search_fields,
-    "stacked_classes": tables.stacked_classes,
     "unbroken_numbers": unbroken_numbers,
     "readable_phone": readable_phone,
     "cell_attributes": tables.cell_attributes,

@@ -1,5 +1,6 @@
 """The columns of the table component (templates/components/tables.html)."""
 
+import re
 from collections.abc import Callable, Iterable, Sequence
 from itertools import cycle
 from typing import NamedTuple
@@ -9,7 +10,13 @@ from markupsafe import Markup
 from shared.pages.markup import attributes
 
 _STATUS_LABELS = ("状态", "Status")
-_SHORT_LABEL_EMS, _MEDIUM_LABEL_EMS = 4, 6
+_SELF_EVIDENT_LABEL = re.compile(
+    r"(所属|所在|申报)?组织|单位|村（社区）|(联系)?电话|时间|(走访)?日期|场次|地点|活动|角色|操作|方式|状态"
+    r"|(累计|期间)?时长|.*(类型|类别|职务|结果)|管理范围|资格和特长|推荐理由|其他信息"
+    r"|Organisation|Village|Phone|Time|When|Date|Shift|Place|Activity|Role|Action|Status"
+    r"|(Total )?[Hh]ours|Type|Kind|Category|Outcome|Qualifications and skills|Why|Details"
+)
+"""The headings that a phone omits: 青禾村妇联 is plainly an organisation, but 3 needs its label."""
 
 
 class Column(NamedTuple):
@@ -40,21 +47,13 @@ def as_columns(columns: Iterable[object]) -> list[Column]:
     return [item if isinstance(item, Column) else Column(item) for item in columns if item]
 
 
-def stacked_classes(columns: Sequence[Column]) -> str:
-    """Return the classes of a table that a phone stacks, with room for its longest label."""
-    labels = (str(column.label) for column in columns[1:] if not column.is_hidden)
-    ems = max((len(label) / (2 if label.isascii() else 1) for label in labels), default=0)
-    if ems <= _SHORT_LABEL_EMS:
-        return "stacked labels-short"
-    return "stacked labels-medium" if ems <= _MEDIUM_LABEL_EMS else "stacked"
-
-
 def cell_attributes(columns: Sequence[Column], is_stacked: bool = True) -> Callable[[], Markup]:
     """Return a function that gives the attributes of the next cell, row after row."""
     return cycle(
         attributes(
             data_label=is_stacked and not column.is_hidden and column.label,
             data_status=is_stacked and column.label in _STATUS_LABELS,
+            data_plain=is_stacked and bool(_SELF_EVIDENT_LABEL.fullmatch(str(column.label))),
             **{"class": column.is_number and "number"},
         )
         for column in columns

@@ -56,14 +56,99 @@
     }
     function showCurrent() {
       row.classList.remove("scrolls-left", "scrolls-right");
-      if (current && current.offsetLeft + current.offsetWidth > row.clientWidth - ARROW_WIDTH) {
-        row.scrollLeft = current.offsetLeft - (row.clientWidth - current.offsetWidth) / 2;
+      if (current) {
+        var isInSightAtStart = current.offsetLeft + current.offsetWidth <= row.clientWidth - ARROW_WIDTH;
+        row.scrollLeft = isInSightAtStart ? 0 : current.offsetLeft - (row.clientWidth - current.offsetWidth) / 2;
       }
       markSides();
     }
     row.addEventListener("scroll", markSides);
     if (window.ResizeObserver) { new ResizeObserver(showCurrent).observe(row); }
     showCurrent();
+  });
+
+  /* On a phone, a row that links to its record keeps to two lines, and unfolds for the other values.
+     Warnings and controls always stay in sight; then come the first value, figures and dates, and the rest. */
+  all("table.brief").forEach(function (table) {
+    var GAP_REMS = 0.75, TOGGLE_PX = 24, MIN_SHORTENED_PX = 80, MIN_VALUES = 3;
+    var ALWAYS_SHOWN = "a, button, input, select, summary, .badge-warning, .badge-danger";
+    var rows = all("tbody > tr", table), foldedAt = 0;
+
+    function widthOf(element) { return Math.ceil(element.getBoundingClientRect().width); }
+    function isBlank(cell) { return /^[–—]$/.test(cell.textContent.trim()); }
+    function rankOf(cell, index) {
+      if (cell.querySelector(ALWAYS_SHOWN)) { return 0; }
+      if (index === 0) { return 1; }
+      return /\d/.test(cell.textContent) ? 2 : 3;
+    }
+
+    /* Return the elements of a row to fold away, and the cell to cut short. It only measures. */
+    function planRow(row, gap) {
+      var style = window.getComputedStyle(row), plan = { away: [], shortened: null };
+      var room = row.clientWidth - parseFloat(style.paddingLeft) - parseFloat(style.paddingRight) - TOGGLE_PX + gap;
+      var cells = all("td[data-label]", row).filter(function (cell) {
+        var look = window.getComputedStyle(cell), isOnSecondLine = look.order === "0" && look.flexBasis === "auto";
+        return isOnSecondLine && widthOf(cell) && !isBlank(cell);
+      });
+      var needed = cells.reduce(function (sum, cell) { return sum + widthOf(cell) + gap; }, 0);
+      if (needed <= room) { return plan; }
+      cells.map(function (cell, index) { return { cell: cell, rank: rankOf(cell, index), index: index }; })
+        .sort(function (a, b) { return a.rank - b.rank || a.index - b.index; })
+        .forEach(function (value) {
+          var note = value.rank && value.cell.querySelector(".d-md-block");
+          var width = widthOf(value.cell) - (note ? widthOf(note) : 0) + gap;
+          if (value.rank && width > room) {
+            if (value.rank > 1 || room < MIN_SHORTENED_PX) { plan.away.push(value.cell); return; }
+            plan.shortened = value.cell;
+          }
+          if (note) { plan.away.push(note); }
+          room -= width;
+        });
+      return plan;
+    }
+
+    function addToggle(row) {
+      var toggle = document.createElement("button");
+      toggle.type = "button";
+      toggle.className = "unfold";
+      toggle.setAttribute("aria-label", table.getAttribute("data-unfold"));
+      toggle.setAttribute("aria-expanded", "false");
+      toggle.addEventListener("click", function () {
+        toggle.setAttribute("aria-expanded", row.classList.toggle("unfolded"));
+      });
+      row.querySelector("th").appendChild(toggle);
+    }
+
+    function fold() {
+      if (table.clientWidth === foldedAt) { return; }
+      foldedAt = table.clientWidth;
+      table.classList.remove("foldable");
+      all(".unfold", table).forEach(function (toggle) { toggle.remove(); });
+      all(".folded-away, .shortened, .unfolded", table).forEach(function (element) {
+        element.classList.remove("folded-away", "shortened", "unfolded");
+      });
+      if (window.getComputedStyle(table).display !== "block") { return; }
+      var gap = GAP_REMS * parseFloat(window.getComputedStyle(document.documentElement).fontSize);
+      var records = rows.filter(function (row) {
+        return row.querySelector("th a") && all("td[data-label]", row).length >= MIN_VALUES;
+      });
+      var plans = records.map(function (row) { return planRow(row, gap); });
+      all("td[data-plain]", table).filter(isBlank).forEach(function (cell) { cell.classList.add("folded-away"); });
+      if (!plans.some(function (plan) { return plan.away.length || plan.shortened; })) { return; }
+      table.classList.add("foldable");
+      records.forEach(function (row, index) {
+        plans[index].away.concat(all("td", row).filter(isBlank)).forEach(function (element) {
+          element.classList.add("folded-away");
+        });
+        if (plans[index].shortened) { plans[index].shortened.classList.add("shortened"); }
+        addToggle(row);
+      });
+    }
+    /* The width also changes when a tab or a folded section reveals the table. */
+    if (window.ResizeObserver) {
+      new ResizeObserver(function () { window.requestAnimationFrame(fold); }).observe(table);
+    }
+    fold();
   });
 
   /* A confirmation may open below the screen's edge, or behind the bottom menu. */

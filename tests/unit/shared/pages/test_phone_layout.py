@@ -3,13 +3,12 @@
 from markupsafe import Markup
 
 from shared.pages.markup import split_search_fields
-from shared.pages.tables import as_columns, cell_attributes, stacked_classes
+from shared.pages.tables import as_columns, cell_attributes
 
 
-def test_labels_get_room_for_the_longest_except_the_title():
-    assert stacked_classes(as_columns(["A long title column", "困难类型"])).endswith("short")
-    assert stacked_classes(as_columns(["Name", "Organisation"])).endswith("medium")
-    assert stacked_classes(as_columns(["姓名", "工作单位及职务"])) == "stacked"
+def test_a_value_loses_its_label_only_if_it_speaks_for_itself():
+    cell = cell_attributes(as_columns(["组织", "困难类型", "上级组织", "到场次数", "新时长"]))
+    assert ["data-plain" in cell() for _ in range(5)] == [True, True, False, False, False]
 
 
 def test_only_the_status_cell_is_marked():
