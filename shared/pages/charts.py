@@ -6,6 +6,8 @@ from typing import NamedTuple
 
 _ROUND_STEPS = (1, 2, 3, 4, 5, 6, 8, 10)
 _GROUP_SHARE = 0.7  # of a label's width; the rest is the gap between groups
+_NARROW_LABEL = 4  # characters
+_WHOLE_FROM = 100  # a column this high is labelled without its fraction
 
 
 class Series(NamedTuple):
@@ -31,12 +33,19 @@ class Bar(NamedTuple):
     height: float
     series: int
     position: int
+    label: str
+    """The value as it is written above the column."""
 
 
 class ColumnChart(NamedTuple):
     axis: tuple[str, str, str]
     """The labels of the top, middle and bottom grid lines."""
     bars: list[Bar]
+
+    @property
+    def has_long_labels(self) -> bool:
+        """Check whether the values above twelve columns would touch on a phone."""
+        return any(len(bar.label) > _NARROW_LABEL for bar in self.bars)
 
 
 def column_chart(series: Sequence[Series]) -> ColumnChart:
@@ -51,7 +60,8 @@ def column_chart(series: Sequence[Series]) -> ColumnChart:
                 width = group * _GROUP_SHARE / len(series)
                 x = group * (position + (1 - _GROUP_SHARE) / 2) + width * number
                 size = (round(x, 2), round(width * 0.9, 2), round(100 * value / top, 2))
-                bars.append(Bar(*size, number, position))
+                label = _number(round(value) if value >= _WHOLE_FROM else value)
+                bars.append(Bar(*size, number, position, label))
     return ColumnChart((_number(top), _number(top / 2), "0"), bars)
 
 

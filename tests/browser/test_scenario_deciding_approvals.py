@@ -246,13 +246,14 @@ def test_coordinator_filters_the_annual_totals_by_organisation_and_year(
 ) -> None:
     """The totals show hours and attendances by person, month and kind."""
     today = office.clock.now() + timedelta(hours=8)
-    month = profile.translate(f"{today.month}月", f"{today:%b}")
+    month = profile.translate(f"{today.year}年{today.month}月", f"{today:%b}")
     with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, "/office/reports")
         with page.expect_navigation():
             page.locator("#show-year a").click()
         for table, about in (("#months", month), ("#kinds", "助老")):
-            cells = page.locator(f"{table} tr", has_text=about).locator("td").all()
+            page.locator(f"{table} summary").click()
+            cells = page.locator(f"{table} .data-table tr", has_text=about).locator("td").all()
             hours = cells[0]
             attended = cells[-2 if table == "#kinds" else -1]
             expect(hours).to_contain_text(re.compile("[1-9]"))

@@ -51,12 +51,9 @@ def check_hours_page(page: Page, office: SampleOffice, profile: BrowserProfile) 
     big = page.locator("main .duration").first
     pattern = profile.translate(rf"{hours}\s*小时", rf"{hours}\s*h") + rf".*{minutes or ''}"
     expect(big).to_have_text(re.compile(pattern))
-    bars = page.locator("#months table.bars")
-    expect(bars.locator("tr")).to_have_count(1)  # no empty months before the first
-    widest = bars.locator("rect").evaluate_all(
-        "(all) => Math.max(...all.map((one) => one.getBoundingClientRect().width))"
-    )
-    assert widest > 20
+    column = page.locator("#months .chart rect")
+    expect(column).to_have_count(1)
+    assert column.evaluate("(column) => column.getBoundingClientRect().height") > 20
     goal = page.locator("#balance .meter").first
     expect(goal).to_be_visible()
     expect(

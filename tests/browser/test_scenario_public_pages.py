@@ -44,12 +44,10 @@ def test_a_visitor_browses_the_public_pages(
         expect(page.get_by_role("link", name=title)).to_be_visible()
         assert_no_personal_data(page, office)
         page.locator("nav a[href='/public']").first.click()
-        served = page.locator(".stat-value").first
-        expect(served).to_have_text(
-            page.locator("table.bars .figure").last.inner_text().split(" · ")[0]
-        )
-        page.get_by_text(profile.translate("查看服务队", "View teams")).click()
-        expect(page.locator("main details[open]")).to_contain_text("青禾巾帼志愿服务队")
+        page.locator("#months summary").click()
+        this_month = page.locator("#months tbody tr").last.locator("td").first
+        expect(page.locator(".stat-value").first).to_have_text(this_month.inner_text())
+        expect(page.locator("#teams")).to_contain_text("青禾巾帼志愿服务队")
         honour = page.locator("#honours .item", has_text="优秀志愿者")
         expect(honour.locator(".buttons")).to_have_text(profile.translate("1 人", "1 recipient"))
         assert_no_personal_data(page, office)

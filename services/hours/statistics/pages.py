@@ -1,17 +1,14 @@
 """The public statistics page, /public, and its fragment for the home page."""
 
-from collections.abc import Mapping
 from datetime import timedelta
 from typing import Any
 
 from flask import Response
 
 from services.hours.context import Context
-from services.hours.page_components.pages.display import format_month, trim_leading_zeros
+from services.hours.page_components.pages.month_chart import build_month_chart
 from services.hours.statistics.views import public_figures
-from shared.language.english import agree
 from shared.pages import Pages, fragment, show, t
-from shared.pages.words import minutes
 from shared.time.cache import TtlCache
 from shared.web import allow
 
@@ -37,12 +34,7 @@ def pages(context: Context) -> Pages:
         return show(
             "statistics/public.html",
             title=t("数据公开", "Public statistics"),
-            bars=trim_leading_zeros(
-                [
-                    (format_month(month["month"]), month["minutes"], _bar_label(month))
-                    for month in statistics["months"]
-                ]
-            ),
+            chart=build_month_chart(statistics["months"]),
             **statistics,
         )
 
@@ -54,11 +46,3 @@ def pages(context: Context) -> Pages:
         return fragment("statistics/public_part.html", **statistics)
 
     return routes
-
-
-def _bar_label(month: Mapping[str, Any]) -> str:
-    attendances = t(
-        f"{month['attendances']:,} 人次",
-        agree(f"{month['attendances']:,} attendance[s]", month["attendances"]),
-    )
-    return f"{minutes(month['minutes'])} · {attendances}"

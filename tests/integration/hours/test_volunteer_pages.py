@@ -143,10 +143,11 @@ def test_public_page_shows_totals_without_personal_data(honoured: VolunteerSite)
             assert secret not in text
     page = honoured.open(None).get("/public")
     figures = [element.text.strip() for element in page.html.select(".stat-value")]
-    # Hours and attendances this month, then volunteers, teams and organisations.
-    assert figures == ["2小时28分", "1", "3", "1", "2"]
+    # Hours and attendances this month, then volunteers and teams.
+    assert figures == ["2小时28分", "1", "3", "1"]
+    assert [column.text for column in page.html.select("#months svg text")] == ["2.5"]
     team = honoured.service.database["teams"].find_one() or {}
-    [listed] = page.html.select("details li")
+    [listed] = page.html.select("#teams li")
     assert listed.text.strip().startswith(team["name"])
 
 

@@ -557,7 +557,7 @@ def test_pages_say_why_imported_hours_have_fewer_attendances(services, app):
         (browse(app, services.bearer(shen_id)).get("/hours"), "其中导入的历史时长"),
         (office.get(f"/hours/people/{shen_id}"), "服务1次"),
         (office.get(f"/hours/parts/people/{shen_id}"), "服务次数1"),
-        (office.get(f"/office/reports?year={today.year}"), "5.0小时1"),
+        (office.get(f"/office/reports?year={today.year}"), "5小时5小时1"),
         (office.get("/public"), "本月人次1"),
         (office.get("/hours/parts/public"), "本月人次1"),
     ]

@@ -1,12 +1,8 @@
-"""Helpers shared by the hours pages: pagination, chart labels and check-in method names."""
-
-from datetime import date
-from itertools import dropwhile
+"""Helpers shared by the hours pages: pagination and check-in method names."""
 
 from flask import request
 
-from shared.pages import Bilingual, t
-from shared.pages.words import now, zone
+from shared.pages import Bilingual
 
 PAGE_SIZE = 20
 
@@ -22,25 +18,6 @@ METHOD_LABELS = {
     "visit": Bilingual("走访，经妇联干部确认", "visit, confirmed by a coordinator"),
     "system": Bilingual("系统自动签退", "automatic"),
 }
-
-
-Bar = tuple[str, int, str]
-"""A chart bar: (label, value, formatted value)."""
-
-
-def trim_leading_zeros(bars: list[Bar]) -> list[Bar]:
-    """Drop the leading months that have no hours."""
-    return list(dropwhile(lambda bar: not bar[1], bars))
-
-
-def format_month(year_month: str, *, with_year: bool = False) -> str:
-    """Format "2026-10" as 10月 or Oct, adding the year unless it is the current one."""
-    if "-" not in year_month:  # hours imported with only a year
-        return t(f"{year_month}年（未分月）", f"{year_month} (no month)")
-    first = date.fromisoformat(f"{year_month}-01")
-    is_other_year = first.year != now().astimezone(zone()).year
-    year = t(f"{first.year}年", f" {first.year}") if with_year or is_other_year else ""
-    return t(f"{year}{first.month}月", f"{first:%b}{year}")
 
 
 def cursor() -> str | None:

@@ -1,11 +1,12 @@
 """Hours › Totals (/office/reports): hours by person, then a year's statistics."""
 
 from collections.abc import Mapping
+from datetime import date
 from typing import Any, NamedTuple
 
 from flask import Response
 
-from services.hours.page_components.pages.display import format_month
+from services.hours.page_components.pages.month_chart import MonthChart, build_month_chart
 from services.hours.page_components.pages.office import OfficeContext
 from services.hours.person_totals.pages.filters import load_filters
 from services.hours.person_totals.pages.section import build_section
@@ -25,36 +26,33 @@ from shared.web import allow, current
 Statistics = Mapping[str, Any]
 
 
-class Row(NamedTuple):
+class KindRow(NamedTuple):
+    """An activity type's sums for the year."""
+
     label: str
     minutes: int
     back_minutes: int
-    numbers: list[str]
-
-
-class Breakdown(NamedTuple):
-    """A table of hours. ``number_headings`` name each row's further ``numbers``."""
-
-    id: str
-    title: str
-    heading: str
-    number_headings: list[str]
-    rows: list[Row]
-    note: str = ""
-
-    @property
-    def bars(self) -> list[tuple[str, int, str]]:
-        return [(row.label, row.minutes, _format_hours(row.minutes)) for row in self.rows]
+    attendances: int
+    activities: int
 
 
 class Totals(NamedTuple):
-    """The page's content. ``details`` are headings with their labelled values."""
+    """The page's content. ``details`` are headings with their labelled values.
+
+    ``undated_minutes`` were imported with only their year, so the chart leaves them out.
+    """
 
     scope: str
     stats: list[Stat]
-    breakdowns: list[Breakdown]
+    chart: MonthChart
+    undated_minutes: int
+    kinds: list[KindRow]
     details: list[tuple[str, list[tuple[str, str]]]]
     has_imports: bool
+
+    @property
+    def kind_bars(self) -> list[tuple[str, int, str]]:
+        return [(row.label, row.minutes, _format_hours(row.minutes)) for row in self.kinds]
 
 
 def pages(context: OfficeContext) -> Pages:
@@ -97,14 +95,6 @@ def pages(context: OfficeContext) -> Pages:
 def _load_totals(key: str, year: int, context: OfficeContext) -> Totals:
     by, store = current(), context.store
     statistics, last_year = year_totals(key, year, by, store=store)
-    breakdowns = []
-    if statistics["by_month"] or statistics["by_kind"]:
-        numbers = [t("人次", "Attendances")]
-        months = [_row(format_month(row["month"]), row) for row in statistics["by_month"]]
-        breakdowns = [
-            Breakdown("months", t("按月", "By month"), t("月份", "Month"), numbers, months),
-            _by_kind(statistics, numbers),
-        ]
     wallets = organisation_wallets(key, by, store=store)
     time_credits = [
         (t("公益池（受捐）", "Donated to the pool"), minutes(wallets["pool"])),
@@ -117,7 +107,9 @@ def _load_totals(key: str, year: int, context: OfficeContext) -> Totals:
     return Totals(
         f"{statistics['name']} · {year}",
         _stats(statistics, last_year, f"/office/overview?organisation_id={key}&year={year}"),
-        [breakdown for breakdown in breakdowns if breakdown.rows],
+        _chart_year(statistics, context.today),
+        sum(row["minutes"] for row in statistics["by_month"] if row["month"] == str(year)),
+        _kind_rows(statistics),
         details,
         has_imports="imported_minutes" in statistics,
     )
@@ -127,31 +119,28 @@ def _format_hours(total_minutes: int) -> str:
     return t("{}小时", "{} h").format(format_hours(total_minutes))
 
 
-def _row(label: str, sums: Statistics) -> Row:
-    return Row(label, sums["minutes"], sums["back_minutes"], [f"{sums['attendances']:,}"])
+def _chart_year(statistics: Statistics, today: date) -> MonthChart:
+    """Chart all twelve months. One that has not begun has no figure."""
+    counted = {row["month"]: row for row in statistics["by_month"]}
+    months = []
+    for number in range(1, 13):
+        key = f"{statistics['year']}-{number:02d}"
+        nothing = {"minutes": 0, "attendances": 0} if key <= f"{today:%Y-%m}" else {}
+        months.append(counted.get(key) or {"month": key, **nothing})
+    return build_month_chart(months)
 
 
-def _by_kind(statistics: Statistics, headings: list[str]) -> Breakdown:
-    rows = [
-        Row(
+def _kind_rows(statistics: Statistics) -> list[KindRow]:
+    return [
+        KindRow(
             row["kind"],
             row["minutes"],
             row["back_minutes"],
-            [
-                f"{row['attendances']:,}",
-                f"{row['activities']:,}",
-            ],
+            row["attendances"],
+            row["activities"],
         )
         for row in sorted(statistics["by_kind"], key=lambda row: -row["minutes"])
     ]
-    note = ""
-    if "imported_minutes" in statistics:
-        note = t(
-            "不含导入的时长及其人次。",
-            "Imported hours and attendances have no type and are left out.",
-        )
-    title, numbers = t("按活动类别", "By activity type"), [*headings, t("活动", "Activities")]
-    return Breakdown("kinds", title, t("类别", "Type"), numbers, rows, note)
 
 
 def _stats(statistics: Statistics, last_year: Statistics, overview_url: str) -> list[Stat]:

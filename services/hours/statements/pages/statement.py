@@ -17,11 +17,10 @@ from services.hours.ledger.views.balance import Month, get_balance, monthly_hour
 from services.hours.page_components.pages.display import (
     PAGE_SIZE,
     cursor,
-    format_month,
     method_label,
     next_page_url,
-    trim_leading_zeros,
 )
+from services.hours.page_components.pages.month_chart import MonthChart, build_month_chart
 from services.hours.statements.pages.record import compare_years, entry_rows
 from services.hours.statements.views import get_attendance_history, imported_page, read_statement
 from services.hours.time_credits.views import read_wallet
@@ -51,8 +50,7 @@ class Summary:
     has_long_days: bool
     frozen_reason: str | None
     honours: int
-    bars: list[tuple[str, int, str]]
-    span: tuple[str, ...]
+    chart: MonthChart
     earlier: str
     later: str
 
@@ -136,8 +134,7 @@ def _summarise(volunteer_id: str, context: Context) -> Summary:
         has_long_days=bool(long_days),
         frozen_reason=wallet.get("frozen"),
         honours=len(context.store.honours.valid(volunteer_id)),
-        bars=trim_leading_zeros([_month_bar(month) for month in months]),
-        span=tuple(format_month(str(months[index]["month"]), with_year=True) for index in (0, -1)),
+        chart=build_month_chart(months),
         earlier=f"/hours?until={last.plus(-_CHART_MONTHS)}#months",
         later=f"/hours?until={last.plus(_CHART_MONTHS)}#months" if last < this_month else "",
     )
@@ -156,17 +153,6 @@ def _describe_totals(balance: dict[str, Any]) -> list[str]:
             )
         )
     return totals
-
-
-def _month_bar(month: dict[str, Any]) -> tuple[str, int, str]:
-    text = minutes(month["minutes"])
-    if month["back_minutes"]:
-        back_entered = minutes(month["back_minutes"])
-        text += t(f"（其中补录 {back_entered}）", f" (back-entries: {back_entered})")
-    if month["imported_minutes"]:
-        imported = minutes(month["imported_minutes"])
-        text += t(f"（其中导入 {imported}）", f" (imported: {imported})")
-    return format_month(str(month["month"])), month["minutes"], text
 
 
 def coordinator_pages(context: Context) -> Pages:

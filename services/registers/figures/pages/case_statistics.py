@@ -1,5 +1,6 @@
 """The statistics of confidential cases (/desk/statistics), to view, print or download."""
 
+from datetime import date
 from typing import NamedTuple
 
 from flask import Response
@@ -10,6 +11,7 @@ from services.registers.figures.api import CaseStatisticsArgs, parse_statistics_
 from services.registers.figures.domain.privacy import StatisticsWithheld
 from services.registers.figures.views.case_statistics import (
     SCOPES,
+    CaseStatistics,
     CaseTable,
     StatisticsRow,
     build_table,
@@ -17,6 +19,7 @@ from services.registers.figures.views.case_statistics import (
 from services.registers.figures.views.confidential_types import counted_types
 from shared.documents.tables import Table
 from shared.pages import Form, Pages, t
+from shared.pages.charts import Series
 from shared.pages.form_data import load_query
 from shared.time.dates import year_in_review, years_to_review
 from shared.web import allow, current
@@ -41,6 +44,11 @@ class RowGroup(NamedTuple):
     total: StatisticsRow | None = None
 
 
+class MonthChart(NamedTuple):
+    labels: list[str]
+    series: list[Series]
+
+
 def pages(context: Context) -> Pages:
     routes = Pages("case_statistics", __name__, url_prefix="/desk/statistics")
 
@@ -59,10 +67,13 @@ def pages(context: Context) -> Pages:
         )
         groups: list[RowGroup] = []
         totals: dict[str, StatisticsRow] = {}
+        chart = None
         try:
             counts = build_table(statistics, args["scope"])
             totals = {row["name"]: row for row in counts["totals"]}
             table, groups = _as_sheet(title, counts, context), _group_rows(counts)
+            if counts["scope"] == "desk":  # others get half-years only, never a month
+                chart = _chart_months(statistics, context.today)
         except StatisticsWithheld as refusal:
             if is_download():
                 raise
@@ -75,6 +86,7 @@ def pages(context: Context) -> Pages:
             "figures/case_statistics.html",
             title=t("维权统计", "Statistics"),
             groups=groups,
+            chart=chart,
             totals=totals,
             years=[(choice, str(choice)) for choice in years_to_review(context.today, int(year))],
             form=Form(args | chosen),
@@ -84,6 +96,20 @@ def pages(context: Context) -> Pages:
         )
 
     return routes
+
+
+def _chart_months(statistics: CaseStatistics, today: date) -> MonthChart:
+    """Chart the desk's own cases by month, beside the year before if that had any."""
+    first = date.fromisoformat(statistics.period.first)
+    last = date.fromisoformat(statistics.period.last)
+    months = [first.replace(month=number) for number in range(first.month, last.month + 1)]
+    received = statistics.received_by_month()
+    counts = [received[f"{month:%Y-%m}"] if month <= today else None for month in months]
+    series = [Series(str(first.year), counts)]
+    if earlier := statistics.year_before.received_by_month():
+        year = first.year - 1
+        series.insert(0, Series(str(year), [earlier[f"{year}-{month:%m}"] for month in months]))
+    return MonthChart([t(f"{month.month}月", f"{month:%b}") for month in months], series)
 
 
 def _group_rows(table: CaseTable) -> list[RowGroup]:

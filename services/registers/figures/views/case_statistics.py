@@ -137,6 +137,18 @@ class CaseStatistics:
             and row.area_id in self._member_ids
         ]
 
+    @cached_property
+    def year_before(self) -> "CaseStatistics":
+        return replace(self, period=self.period.year_before)
+
+    def received_by_month(self) -> Counter[str]:
+        """Count by month ("2026-05") the cases that the caller handles here, and no others."""
+        counts: Counter[str] = Counter()
+        for fact in self.live:
+            if fact.indicator in _RECEIVED:
+                counts[fact.month] += fact.value
+        return counts
+
     def released_categories(self) -> Counter[str] | None:
         """Add up the counties' tables, each merged by itself. None unless the period is a year."""
         year = self.period.first[:4]
@@ -191,7 +203,7 @@ def build_table(statistics: CaseStatistics, scope: str | None) -> CaseTable:
     if not (statistics.is_handler if scope == "desk" else statistics.is_released):
         raise StatisticsWithheld
     now = _count(statistics, scope)
-    before = _count(replace(statistics, period=statistics.period.year_before), scope)
+    before = _count(statistics.year_before, scope)
     total, categories = now.totals["total"], None
     if now.categories is not None and before.categories is not None:
         fields = statistics.entry.case_type.fields

@@ -41,12 +41,18 @@ def test_annual_report_shows_totals_and_tables(office_site: OfficeSite) -> None:
     rows = {
         name: [
             [cell.text.strip() for cell in row.select("th, td")]
-            for row in page.html.select(f"#{name} tbody tr")
+            for row in page.html.select(f"#{name} .data-table tbody tr")
         ]
         for name in ("months", "kinds")
     }
     # Hours and attendances. Back-entries get a column once there are any.
-    assert rows["months"] == [[month, "2.5 h", "1"] for month in ("May", "Jun")]
+    assert rows["months"][3:7] == [
+        ["Apr 2026", "0 min", "0"],
+        ["May 2026", "2 h 28 min", "1"],
+        ["Jun 2026", "2 h 28 min", "1"],
+        ["Jul 2026", "–", "–"],
+    ]
+    assert len(page.html.select("#months .chart rect")) == 2
     assert [row[1:3] for row in rows["kinds"]] == [["4.9 h", "2"]]
     assert (
         "No hours or activities for this year yet"

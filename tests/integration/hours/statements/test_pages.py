@@ -14,6 +14,10 @@ from tests.integration.hours.access_matrix.callers import OTHER
 from tests.integration.hours.volunteer_site import COORDINATOR, VolunteerSite
 
 
+def last_month(page: Any) -> list[str]:
+    return list(page.html.select("#months tbody tr")[-1].stripped_strings)
+
+
 def test_empty_statement_explains_how_to_earn_hours(site: VolunteerSite) -> None:
     page = site.open().get("/hours")
     assert "参加活动并签到" in page.text
@@ -27,8 +31,8 @@ def test_statement_shows_balance_months_star_and_entries(site: VolunteerSite) ->
     assert "再服务 97小时32分 即可达到一星级" in page.text
     assert page.html.select_one(".meter rect")["width"] == "2.5%"
     assert "公示至" in page.text
-    rows = {row.th.text: row.select_one(".figure").text for row in page.html.select(".bars tr")}
-    assert rows == {"5月": "2小时28分"}, "no empty months before the first"
+    assert [column.text for column in page.html.select("#months svg text")] == ["2.5"]
+    assert last_month(page) == ["2026年5月", "2小时28分"]
     assert "09:02 签到、11:47 签退，计 148 分钟" in page.click(href=f"/hours/{line}").text
 
 
@@ -55,8 +59,8 @@ def test_back_entries_are_labelled(site: VolunteerSite) -> None:
     site.service.database["journals"].update_one({"_id": line}, {"$set": by})
     page = site.open().get("/hours")
     assert "补录" in page.html.select_one("#lines .item").text
-    rows = {row.th.text: row.select_one(".figure").text for row in page.html.select(".bars tr")}
-    assert rows["5月"] == "2小时28分（其中补录 2小时28分）"
+    assert "其中补录" in page.html.select_one("#months thead").text
+    assert last_month(page) == ["2026年5月", "2小时28分", "2小时28分"]
 
 
 def test_entry_page_shows_its_credits_and_reversals(site: VolunteerSite) -> None:
@@ -92,8 +96,8 @@ def test_statement_is_paginated(site: VolunteerSite) -> None:
     assert len(page.html.select("#lines details:not([open]) .item")) == 17
     more = page.click("下一页")
     assert len(more.html.select("#lines .item")) == 5
-    assert not more.html.select(".bars")
-    assert more.click("回到第一页").html.select(".bars")
+    assert not more.html.select("#months")
+    assert more.click("回到第一页").html.select("#months")
     assert site.open().get("/hours?cursor=x", status=422)
 
 

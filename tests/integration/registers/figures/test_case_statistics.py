@@ -135,7 +135,7 @@ def test_a_desk_counts_live_without_the_cases_that_exclude_the_caller(office, st
 def page_tables(page):
     return [
         [" ".join(row.stripped_strings) for row in table.select("tr")]
-        for table in page.html.select("main table")
+        for table in page.html.select("main .statistics table")
     ]
 
 
@@ -143,7 +143,10 @@ def test_the_page_groups_subjects_channels_and_outcomes_with_one_precision(offic
     assert "Nothing was recorded" in office.browser(office.town).get("/desk/statistics")
     office.receive(office.town, 2)
     office.receive(office.town, category="property", answered=False)
-    subjects, channels, outcomes = page_tables(office.browser(office.town).get("/desk/statistics"))
+    page = office.browser(office.town).get("/desk/statistics")
+    assert [column.text for column in page.html.select("#months svg text")] == ["3"]
+    assert len(page.html.select("#months tbody tr")) == 12
+    subjects, channels, outcomes = page_tables(page)
     assert sorted(row.split()[-1] for row in subjects[1:]) == ["100.0%", "33.3%", "66.7%"]
     assert channels == ["Channel Cases Share", "By phone 3 100.0%", "Total 3 100.0%"]
     assert outcomes == ["Outcome Cases Share", "Handled 2 66.7%"]
@@ -152,7 +155,9 @@ def test_the_page_groups_subjects_channels_and_outcomes_with_one_precision(offic
 def test_the_page_hides_a_small_category_from_outsiders(office, clock):
     office.receive(office.town, 2)
     clock.now = NEXT_YEAR
-    subjects, *_ = page_tables(office.browser(office.outsider).get("/desk/statistics?year=2026"))
+    page = office.browser(office.outsider).get("/desk/statistics?year=2026")
+    assert not page.html.select("#months"), "a month could single out one case"
+    subjects, *_ = page_tables(page)
     assert subjects[1:] == ["Other 2 100.0%", "Total 2 100.0%"]
 
 
