@@ -123,7 +123,7 @@ HOW_TOS = (
         "set-up-sms",
         "administrator",
         "/office/settings/sending",
-        "form:has(input[name*=alert]) button",
+        "#texts summary",
     ),
     Shot("set-up-a-rights-desk", "administrator", "/desk/members", _MAIN_ACTION),
     Shot("change-hour-rules", "administrator", "/office/rules", _MAIN_ACTION),

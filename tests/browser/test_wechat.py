@@ -22,6 +22,7 @@ def test_volunteer_links_once_then_signs_up_in_two_taps_and_checks_in_with_one(
     with browsers.open_as("administrator") as settings:
         settings.goto(PAGE)
         card = settings.locator("#wechat")
+        card.get_by_text("填写设置").click()
         card.locator("[name=appid]").fill(mock.APP_ID)
         card.locator("[name=secret]").fill(mock.SECRET)
         card.get_by_role("button", name="保存微信设置").click()

@@ -9,7 +9,7 @@ from services.notifications.context import Context
 from services.notifications.inbox import views as inbox_views
 from services.notifications.inbox.api import MessagesArgs
 from services.notifications.inbox.operations import mark_all_read, mark_read
-from services.notifications.inbox.pages.kinds import related_link
+from services.notifications.inbox.pages.kinds import SYMBOLS, related_link
 from shared.language.english import agree
 from shared.pages import Pages, done, fragment, show, t
 from shared.web import allow, current
@@ -35,6 +35,7 @@ def pages(context: Context) -> Pages:
             "inbox/inbox.html",
             title=t("消息", "Messages"),
             inbox=page,
+            symbols=SYMBOLS,
             unread_only=args["unread"],
             first=not args["cursor"],
             unread=inbox_views.count_unread(reader, store=context.store)["unread"],

@@ -199,6 +199,27 @@ CATEGORIES: Mapping[str, tuple[Bilingual, Mapping[str, Kind]]] = {
 KINDS: Mapping[str, Kind] = {
     name: kind for _, kinds in CATEGORIES.values() for name, kind in kinds.items()
 }
+WORK_CATEGORIES = ("organising", "returns", "care", "desk", "alerts")
+"""The categories for staff. Everyone's settings list them, so that they reveal nobody's role."""
+_CATEGORY_SYMBOLS = {
+    "sign_ups": "calendar-check",
+    "courses": "mortarboard",
+    "hours": "clock",
+    "corrections": "pencil-square",
+    "rewards": "award",
+    "account": "person",
+    "care": "heart",
+    "desk": "shield-lock",
+    "alerts": "exclamation-triangle",
+    "returns": "send",
+    "organising": "flag",
+}
+SYMBOLS: Mapping[str, str] = {
+    name: _CATEGORY_SYMBOLS[category]
+    for category, (_, kinds) in CATEGORIES.items()
+    for name in kinds
+}
+"""The icon of each kind in the inbox."""
 
 
 def related_link(kind: str, about: Mapping[str, Any]) -> tuple[str, Bilingual] | None:

@@ -7,7 +7,7 @@ from services.notifications.channels.domain.channels import ALERT_KINDS, SMS, WE
 from services.notifications.channels.domain.deliveries import has_failed_sms
 from services.notifications.inbox import views as inbox_views
 from services.notifications.inbox.operations import save_preferences
-from services.notifications.inbox.pages.kinds import CATEGORIES, KINDS
+from services.notifications.inbox.pages.kinds import CATEGORIES, KINDS, WORK_CATEGORIES
 from services.notifications.messages.domain.formatting import LANGUAGES
 from services.notifications.store import Store
 from shared.pages import EditForm, Pages, done, fragment, show, t
@@ -73,6 +73,7 @@ def pages(store: Store) -> Pages:
             status=form.status,
             form=form,
             subjects=CATEGORIES,
+            work_subjects=WORK_CATEGORIES,
             always_sent=ALERT_KINDS,
             kinds=[(kind, definition.name) for kind, definition in KINDS.items()],
             languages=[(code, LANGUAGE_NAMES[code]) for code in LANGUAGES],

@@ -11,6 +11,7 @@ from typing import Any
 
 from services.notifications.messages.domain.catalogue import TEMPLATES
 from services.notifications.messages.domain.courses import course_placeholders
+from services.notifications.messages.domain.credits import credit_placeholders, credit_variant
 from services.notifications.messages.domain.duties import (
     duty_placeholders,
     list_superseded,
@@ -20,6 +21,7 @@ from services.notifications.messages.domain.formatting import (
     CREDENTIAL_LABELS,
     LANGUAGES,
     field_names,
+    format_date,
     format_date_range,
     format_duration,
     format_time_range,
@@ -56,9 +58,7 @@ _VERBATIM_FIELDS = (
     "title",
     "place",
     "code",
-    "last_day",
     "unit",
-    "date",
     "message",
     "sender",
     "source",
@@ -72,6 +72,7 @@ _VERBATIM_FIELDS = (
     "added_by_name",
     "child_number",
 )
+_DATE_FIELDS = ("last_day", "date", "due", "issued_on")
 
 
 @dataclass(frozen=True)
@@ -125,7 +126,8 @@ def build_message(event: Event, zone: tzinfo) -> Message:
     """
     kind, data = event["type"].split(".", 1)[-1], event["data"]
     at, texts = datetime.fromisoformat(event["time"]), {}
-    templates = TEMPLATES.get(f"{kind}.{template_variant(kind, data)}", TEMPLATES[kind])
+    variant = credit_variant(kind, data) or template_variant(kind, data)
+    templates = TEMPLATES.get(f"{kind}.{variant}", TEMPLATES[kind])
     for language in LANGUAGES:
         template, values = templates[language], _placeholders(data, language, zone)
         if "sign_up_id" in data:
@@ -161,6 +163,7 @@ def _placeholders(data: Mapping[str, Any], language: str, zone: tzinfo) -> dict[
         "titles": ("、" if language == "zh" else ", ").join(data.get("titles", ())),
         "because": _reason_sentence(data.get("reason"), language),
         **{name: data[name] for name in _VERBATIM_FIELDS if name in data},
+        **{name: format_date(data[name], language) for name in _DATE_FIELDS if name in data},
     }
     start = data.get("start", data.get("check_in_at"))
     if start is not None:
@@ -175,15 +178,15 @@ def _placeholders(data: Mapping[str, Any], language: str, zone: tzinfo) -> dict[
     if "finding" in data:
         values["finding"] = _with_full_stop(localise(data["finding"], language), language)
     if "due" in data:
-        values |= {"due": data["due"], "overdue": overdue_clause(data["late"], language)}
+        values["overdue"] = overdue_clause(data["late"], language)
     if "verdict" in data:
         values["verdict"] = verdict_label(data["verdict"], language)
     if "certificate_number" in data:
-        values |= {"certificate": data["certificate_number"], "issued": data["issued_on"]}
+        values["certificate"] = data["certificate_number"]
         values |= {"period": format_date_range(data["first_day"], data["last_day"], language)}
         values |= {"issuer": data["issuer"]}
     if "explanation" in data:
-        values["explanation"] = data["explanation"][language]
+        values |= credit_placeholders(data, language)
     return values
 
 

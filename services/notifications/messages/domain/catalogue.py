@@ -6,6 +6,7 @@ placeholders.
 """
 
 from services.notifications.messages.domain.courses import COURSE_TEMPLATES
+from services.notifications.messages.domain.credits import CREDIT_TEMPLATES
 from services.notifications.messages.domain.duties import DUTY_TEMPLATES
 from services.notifications.messages.domain.formatting import MessageTemplate
 from services.notifications.messages.domain.hours import DECISION_TEMPLATES, REWARD_TEMPLATES
@@ -16,6 +17,7 @@ from services.notifications.messages.domain.sign_ups import SIGN_UP_TEMPLATES
 TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     **ACCOUNT_TEMPLATES,
     **COURSE_TEMPLATES,
+    **CREDIT_TEMPLATES,
     **DECISION_TEMPLATES,
     **OFFICE_TEMPLATES,
     **RETURN_TEMPLATES,
@@ -72,59 +74,6 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "shifts.\n{message}",
         ),
     },
-    "hours_credited": {
-        "zh": MessageTemplate(
-            "爱心计时 {hours}：{activity}",
-            "「{activity}」（{when}）已记入您的爱心计时：{hours}。{explanation}",
-        ),
-        "en": MessageTemplate(
-            "{hours} credited: {activity}",
-            "You have been credited with {hours} for “{activity}” ({when}). {explanation}",
-        ),
-    },
-    "hours_corrected": {
-        "zh": MessageTemplate(
-            "爱心计时更正：{activity}",
-            "「{activity}」（{when}）的爱心计时由{before}更正为{hours}。{because}{explanation}",
-        ),
-        "en": MessageTemplate(
-            "Hours corrected: {activity}",
-            "Your hours for “{activity}” ({when}) were corrected from {before} to {hours}."
-            "{because} {explanation}",
-        ),
-    },
-    "earlier_hours_credited": {
-        "zh": MessageTemplate(
-            "历史时长已计入：{hours}",
-            "您在「{source}」的历史时长{hours}已计入服务时长。如有出入，请联系妇联干部。",
-        ),
-        "en": MessageTemplate(
-            "Earlier hours added: {hours}",
-            "Your record now includes {hours} from “{source}”. "
-            "Contact a coordinator if this is wrong.",
-        ),
-    },
-    "earlier_hours_credited.star": {
-        "zh": MessageTemplate(
-            "历史时长已计入：{hours}",
-            "您在「{source}」的历史时长{hours}已计入服务时长，您已达到{star}志愿者标准。"
-            "如有出入，请联系妇联干部。",
-        ),
-        "en": MessageTemplate(
-            "Earlier hours added: {hours}",
-            "Your record now includes {hours} from “{source}”, which makes you a {star} "
-            "volunteer. Contact a coordinator if this is wrong.",
-        ),
-    },
-    "earlier_hours_reversed": {
-        "zh": MessageTemplate(
-            "历史时长已冲销：{hours}", "从「{source}」导入的历史时长{hours}已冲销。{because}"
-        ),
-        "en": MessageTemplate(
-            "Earlier hours reversed: {hours}",
-            "The import of {hours} from “{source}” was reversed.{because}",
-        ),
-    },
     "star_reached": {
         "zh": MessageTemplate(
             "恭喜您成为{star}志愿者",
@@ -138,12 +87,12 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "certificate_superseded": {
         "zh": MessageTemplate(
             "证明已失效：{certificate}",
-            "您于{issued}开具的志愿服务记录证明（编号 {certificate}，{period}）所依据的时长已更正，"
+            "您于{issued_on}开具的志愿服务记录证明（编号 {certificate}，{period}）所依据的时长已更正，"
             "该证明不再有效，您可以随时免费重新开具。{because}",
         ),
         "en": MessageTemplate(
             "Certificate no longer valid: {certificate}",
-            "Your certificate {certificate}, issued on {issued} ({period}), is no "
+            "Your certificate {certificate}, issued on {issued_on} ({period}), is no "
             "longer valid because the hours on it were corrected. You can get a new one "
             "at any time, free of charge.{because}",
         ),
@@ -151,12 +100,12 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "certificate_revoked": {
         "zh": MessageTemplate(
             "证明已被撤销：{certificate}",
-            "您于{issued}开具的志愿服务记录证明（编号 {certificate}，{period}）"
+            "您于{issued_on}开具的志愿服务记录证明（编号 {certificate}，{period}）"
             "已被{issuer}撤销。{because}",
         ),
         "en": MessageTemplate(
             "Certificate revoked: {certificate}",
-            "{issuer} revoked your certificate {certificate}, issued on {issued} "
+            "{issuer} revoked your certificate {certificate}, issued on {issued_on} "
             "({period}).{because}",
         ),
     },

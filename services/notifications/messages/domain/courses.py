@@ -7,7 +7,7 @@ giving the reason.
 from collections.abc import Mapping
 from typing import Any
 
-from services.notifications.messages.domain.formatting import MessageTemplate
+from services.notifications.messages.domain.formatting import MessageTemplate, format_date
 
 COURSE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "course_passed": {
@@ -88,16 +88,19 @@ def course_placeholders(data: Mapping[str, Any], language: str) -> dict[str, str
     ``until`` is the expiry date. ``gained`` is a sentence on the qualification earned and
     ``following`` one on the next course; either may be empty.
     """
-    name, until, course = data["qualification"], data["until"], data.get("next_course")
+    name = data["qualification"]
+    until = format_date(data["until"] or "", language)
+    course = data.get("next_course")
+    begins = format_date(data.get("next_date") or "", language)
     gained = following = ""
     if language == "zh":
         validity = f"，有效期至{until}" if until else ""
         gained = f"您因此具备资格「{name}」{validity}。" if name else ""
-        following = f"下一期「{course}」{data['next_date']}开课，现在就可以报名。" if course else ""
+        following = f"下一期「{course}」{begins}开课，现在就可以报名。" if course else ""
     else:
         validity = f" until {until}" if until else ""
         gained = f" You now have the qualification “{name}”{validity}." if name else ""
         if course:
-            following = f" The next course, “{course}”, begins on {data['next_date']}."
-    values = {"qualification": name or "", "until": until or ""}
+            following = f" The next course, “{course}”, begins on {begins}."
+    values = {"qualification": name or "", "until": until}
     return {**values, "gained": gained, "following": following}

@@ -1,5 +1,6 @@
 """The type of a message template, and the wording of its times, durations, fields and verdicts."""
 
+import re
 from dataclasses import dataclass
 from datetime import datetime, tzinfo
 
@@ -20,6 +21,7 @@ _WEEKDAYS = {
     "en": ("Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"),
 }
 _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
+_ISO_DATE = re.compile(r"(\d{4})-(0[1-9]|1[0-2])(?:-(\d\d))?")
 
 
 @dataclass(frozen=True)
@@ -43,13 +45,28 @@ def format_datetime(at: datetime, language: str) -> str:
     """Format a local time with its date and weekday."""
     weekday = _WEEKDAYS[language][at.weekday()]
     if language == "zh":
-        return f"{at.year}年{at.month}月{at.day}日（{weekday}）{at:%H:%M}"
+        return f"{at.year}年{at.month}月{at.day}日 {weekday} {at:%H:%M}"
     return f"{weekday} {at.day} {_MONTHS[at.month - 1]} {at.year}, {at:%H:%M}"
+
+
+def format_date(text: str, language: str) -> str:
+    """Write an ISO date in words: 2026-11-21 is 2026年11月21日, and 2026-11 is 2026年11月.
+
+    Any other text, such as the year alone of an old honour, is returned as it is.
+    """
+    if not (match := _ISO_DATE.fullmatch(text)):
+        return text
+    year, month, day = (int(part or 0) for part in match.groups())
+    if language == "zh":
+        return f"{year}年{month}月{day}日" if day else f"{year}年{month}月"
+    month_and_year = f"{_MONTHS[month - 1]} {year}"
+    return f"{day} {month_and_year}" if day else month_and_year
 
 
 def format_date_range(first: str, last: str, language: str) -> str:
     """Format a range of ISO dates."""
-    return f"{first} 至 {last}" if language == "zh" else f"{first} to {last}"
+    between = "至" if language == "zh" else " to "
+    return format_date(first, language) + between + format_date(last, language)
 
 
 def format_duration(minutes: int, language: str) -> str:

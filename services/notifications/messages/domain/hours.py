@@ -1,10 +1,8 @@
 """Templates for decisions about hours, time credits, rewards, honours and stars.
 
-Keys are event names, in which "purse" means the time-credit wallet. A back-entry records hours
-after the fact. ``{because}`` is an optional sentence giving the reason.
-
-Keys are event names, in which "offer" means a reward bought with time credits. ``{because}`` is an
-optional sentence giving the reason.
+Keys are event names, in which "purse" means the time-credit wallet, and "offer" a reward bought
+with time credits. A back-entry records hours after the fact. ``{because}`` is an optional sentence
+giving the reason.
 """
 
 from services.notifications.messages.domain.formatting import MessageTemplate

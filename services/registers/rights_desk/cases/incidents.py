@@ -175,6 +175,10 @@ INCIDENTS = CaseType(
             kind="choices",
             required=False,
             choices=DANGERS,
+            hint=(
+                "无（限制）民事行为能力人，指因病、因残不能照顾自己的人。",
+                "An adult lacking capacity is too ill or disabled to look after themselves.",
+            ),
         ),
         CaseField(
             name="what",

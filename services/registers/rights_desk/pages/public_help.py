@@ -33,6 +33,20 @@ from shared.web import allow
 from shared.web.caller import client_network
 
 _FIELDS = {field.name: field for field in HELP_REQUESTS.fields}
+_PLAIN_DANGERS = {  # the desk's own labels are the law's
+    "violence": (
+        "有人被打或被威胁，或者可能被打",
+        "Someone is being hurt or threatened, or may be",
+    ),
+    "minor": ("未满18岁的孩子可能受到了伤害", "A child under 18 may have been harmed"),
+    "incapacity": (
+        "因病、因残不能照顾自己的人可能受到了伤害",
+        "Someone too ill or disabled to look after themselves may have been harmed",
+    ),
+    "trafficking": ("有人可能被拐卖", "Someone may have been abducted or sold"),
+    "missing": ("有人失踪或联系不上", "Someone is missing"),
+    "suicide": ("有人想轻生", "Someone may try to end their life"),
+}
 _OPTIONAL = (
     "dangers",
     "organisation_id",
@@ -162,8 +176,10 @@ def _show_failure(error: Exception) -> Response:
 
 def _render(page: str, status: int = 200, token: str = "", **variables: Any) -> Response:
     options = {
-        name: [(value, t(*label)) for value, label in _FIELDS[name].choices.items()]
-        for name in ("dangers", "safe_contact")
+        "dangers": [(value, t(*_PLAIN_DANGERS[value])) for value in _FIELDS["dangers"].choices],
+        "safe_contact": [
+            (value, t(*label)) for value, label in _FIELDS["safe_contact"].choices.items()
+        ],
     }
     options["desks"] = [(desk.id, desk.name) for desk in variables.get("desks", ())]
     body = render_template(

@@ -17,7 +17,7 @@ from services.notifications.inbox.pages.kinds import KINDS, related_link
 from services.notifications.messages.domain.catalogue import KINDS as TOLD
 from services.notifications.settings import NotificationSettings, Sms
 from services.notifications.store import Store
-from shared.contracts import activities_sign_ups, hours
+from shared.contracts import activities_sign_ups, hours, hours_imports
 from shared.settings import Settings
 from tests.conftest import SettableClock
 from tests.unit.notifications.events import event
@@ -56,7 +56,9 @@ def test_every_message_kind_has_a_label_and_a_link() -> None:
     assert all(related_link(kind, everything) for kind in KINDS)
 
 
-def test_empty_inbox_shows_an_empty_state(browser: Any) -> None:
+def test_inbox_stays_empty_after_a_reversal_of_no_time(browser: Any, notify: Any) -> None:
+    notify(event(hours.HoursCorrected, volunteer_id=ME, minutes=0, minutes_before=0))
+    notify(event(hours_imports.EarlierHoursReversed, volunteer_id=ME, minutes=0))
     page = browser.get("/messages")
     assert "暂无消息" in page.text
     assert "没有未读消息" in browser.get("/messages?unread=true").text
@@ -152,6 +154,7 @@ def test_email_preferences_are_saved_per_kind(
     form["language"] = "en"
     page = form.submit().follow()
     assert "设置已保存。" in page.text
+    assert "时长和时间币 已选12/13项" in [row.text for row in page.html.select("summary")]
     preferences = store.people.look_up([ME])[ME][1]
     assert (preferences.language, dict(preferences.email)) == ("en", {"hours_credited": False})
     assert not next(

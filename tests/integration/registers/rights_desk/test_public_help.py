@@ -62,6 +62,7 @@ def newest(city):
 
 def test_a_request_with_only_a_story_reaches_the_county_once_and_anonymously(app, city, visitor):
     browser = visitor(app, *credentials(city.director))
+    browser.get("/help").mustcontain("因病、因残不能照顾自己的人", no="民事行为能力")
     page = browser.get("/help?lang=en")
     form = page.forms["request"]
     form["story"] = MARKER

@@ -6,6 +6,7 @@
 lists the events that notify a volunteer, and ``KINDS_WITH_WORDS`` those that have a template.
 """
 
+import re
 from datetime import UTC, datetime
 from typing import Any
 from zoneinfo import ZoneInfo
@@ -14,6 +15,7 @@ import pytest
 
 from services.notifications.messages.domain.builders import build_message
 from services.notifications.messages.domain.catalogue import KINDS as KINDS_WITH_WORDS
+from services.notifications.messages.domain.formatting import format_date
 from shared.contracts import activities_sign_ups, hours
 from shared.contracts.catalogue import SUBSCRIPTIONS
 from shared.contracts.envelope import Contract
@@ -43,19 +45,20 @@ def test_every_event_renders_completely_in_both_languages(contract: type[Contrac
         assert "None" not in text.title + text.body
         assert "{" not in text.title + text.body
         assert "  " not in text.body
+        assert not re.search(r"\d{4}-\d\d-\d\d", text.title + text.body), "dates are in words"
         assert "\n" not in text.title
 
 
 def test_acceptance_names_the_activity_time_place_and_role() -> None:
     zh = render(activities_sign_ups.SignUpAccepted, "zh")
-    for part in ("重阳敬老", "陪护", "2026年11月21日（周六）08:30–11:30", "东门街道"):
+    for part in ("重阳敬老", "陪护", "2026年11月21日 周六 08:30–11:30", "东门街道"):
         assert part in zh
     assert "Sat 21 Nov 2026, 08:30–11:30" in render(activities_sign_ups.SignUpAccepted, "en")
 
 
 def test_over_midnight_both_days_are_named() -> None:
     end = "2026-11-21T18:00:00.000+00:00"
-    assert "08:30–2026年11月22日（周日）02:00" in render(
+    assert "08:30–2026年11月22日 周日 02:00" in render(
         activities_sign_ups.SignUpAccepted, "zh", end=end
     )
 
@@ -85,7 +88,7 @@ def test_a_duty_message_gives_each_shift_its_own_location_if_they_differ() -> No
 
     text = render(activities_sign_ups.DutyRosterChanged, "zh", added=added)
 
-    assert "（周一）09:00–11:00（图书室）、2026年11月24日（周二）09:00–11:00（活动室）" in text
+    assert "周一 09:00–11:00（图书室）、2026年11月24日 周二 09:00–11:00（活动室）" in text
     assert "地点：" not in text
 
 
@@ -123,9 +126,7 @@ UNTIL = "2026-11-20T02:30:00.000+00:00"
     ],
 )
 def test_accepted_volunteer_is_given_the_cancellation_deadline(contract: type[Contract]) -> None:
-    assert "请在2026年11月20日（周五）10:30前取消报名" in render(
-        contract, "zh", withdraw_until=UNTIL
-    )
+    assert "请在2026年11月20日 周五 10:30前取消报名" in render(contract, "zh", withdraw_until=UNTIL)
     assert "by Fri 20 Nov 2026, 10:30." in render(contract, "en", withdraw_until=UNTIL)
     assert "请尽早取消报名" in render(contract, "zh"), "an event of the first release"
 
@@ -216,7 +217,7 @@ def test_hours_come_with_their_explanation() -> None:
     assert "with 1 min for “重阳敬老” (Sat 21 Nov 2026, 08:30–10:35). Present" in render(
         hours.HoursCredited, "en", minutes=1
     )
-    assert "0分钟" in render(hours.HoursCredited, "zh", minutes=0)
+    assert render(hours.HoursCredited, "zh", minutes=0).startswith("本次服务未计入时长：")
     assert "1小时" in render(hours.HoursCredited, "zh", minutes=60)
 
 
@@ -225,9 +226,39 @@ def test_a_correction_says_before_after_and_why() -> None:
     assert "from 3 h to 2 h 5 min. Reason: 签退时间有误." in render(hours.HoursCorrected, "en")
 
 
+def test_a_credit_gives_its_total_in_one_unit_and_its_reason_once() -> None:
+    explanation = {
+        "zh": "08:30–10:35 走访，计 125 分钟；更正原因：签退时间有误",
+        "en": "Visited 08:30–10:35, 125 minutes credited; corrected: 签退时间有误",
+    }
+    zh = render(hours.HoursCorrected, "zh", explanation=explanation)
+    en = render(hours.HoursCorrected, "en", explanation=explanation)
+    assert zh.endswith("更正为2小时5分钟。08:30–10:35 走访；更正原因：签退时间有误。")
+    assert en.endswith("to 2 h 5 min. Visited 08:30–10:35; corrected: 签退时间有误.")
+
+
+def test_a_correction_says_when_the_hours_are_gone_or_unchanged() -> None:
+    gone = render(hours.HoursCorrected, "zh", minutes=0, journal_id="t1-001")
+    assert gone.startswith("服务时长减少3小时：")
+    assert gone.endswith("的3小时服务时长已取消。原因：签退时间有误。")
+    assert "服务时长仍为3小时" in render(hours.HoursCorrected, "zh", minutes=180)
+
+
+@pytest.mark.parametrize(
+    ("text", "zh", "en"),
+    [
+        ("2026-03-08", "2026年3月8日", "8 Mar 2026"),
+        ("2019-12", "2019年12月", "Dec 2019"),
+        ("2019", "2019", "2019"),
+    ],
+)
+def test_a_date_keeps_its_precision(text: str, zh: str, en: str) -> None:
+    assert (format_date(text, "zh"), format_date(text, "en")) == (zh, en)
+
+
 def test_star_message_gives_the_total_hours() -> None:
     assert render(hours.StarReached, "zh").startswith(
-        "恭喜您成为一星级志愿者\n您的爱心计时累计100小时"
+        "恭喜您成为一星级志愿者\n您的服务时长已累计100小时"
     )
 
 
