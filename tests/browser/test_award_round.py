@@ -101,7 +101,7 @@ def test_an_award_round(browsers, office, profile):
         end_notice(office, key)
         take(office_page, "award")
         expect(office_page.locator("#trouble")).to_contain_text(
-            profile.translate("尚有异议", "still open")
+            profile.translate("还有异议", "still open")
         )
         follow(office_page, key)
         follow(office_page, "objections?state=open")

@@ -112,7 +112,7 @@ def test_existing_coordinators_can_open_the_rights_desk_set_up_without_a_key_war
     assert replicas.distinct("_id", {"roles.role": "coordinator"}) == holders
     page = old.get("/desk/members", "coordinator")
     assert page.ok
-    assert "保密记录加密" not in page.text
+    assert "开启加密" not in page.text
     assert "needs encryption" not in page.text
 
 

@@ -155,14 +155,21 @@ def _add_commands(routes: Pages, context: Context) -> None:
         href = f"{PAGE}/{endpoint_id}"
         if manage.pause_endpoint(endpoint_id, by=current(), context=context).was_paused:
             return done(href, "该接收地址此前已暂停。", "This endpoint was already paused.")
-        zh, en = "已暂停。新的事件将在恢复后发送。", "Paused. New events wait until you resume."
+        zh, en = (
+            "已暂停推送。暂停期间的变动将在恢复后补发。",
+            "Paused. New events wait until you resume.",
+        )
         return done(href, zh, en, undo=Undo(f"{href}/resume"))
 
     @routes.post("/<string:endpoint_id>/resume")
     @allow("administrator")
     def resume(endpoint_id: str) -> Response:
         manage.resume_endpoint(endpoint_id, by=current(), context=context)
-        return done(f"{PAGE}/{endpoint_id}", "即将发送积压的事件。", "Sending the pending events.")
+        return done(
+            f"{PAGE}/{endpoint_id}",
+            "已恢复推送，此前未发出的内容即将补发。",
+            "Sending the pending events.",
+        )
 
     @routes.post("/<string:endpoint_id>/rotate")
     @allow("administrator", secret=True)
@@ -192,13 +199,17 @@ def _add_resend_commands(routes: Pages, context: Context) -> None:
     @allow("administrator")
     def resend_failed(endpoint_id: str) -> Response:
         manage.resend_failed(endpoint_id, by=current(), context=context)
-        return done(f"{PAGE}/{endpoint_id}", "已加入待发送队列。", "Queued to be sent again.")
+        return done(
+            f"{PAGE}/{endpoint_id}", "已安排重发，请稍后刷新查看结果。", "Queued to be sent again."
+        )
 
     @routes.post("/<string:endpoint_id>/deliveries/<string:delivery_id>/resend")
     @allow("administrator")
     def resend(endpoint_id: str, delivery_id: str) -> Response:
         manage.resend(endpoint_id, delivery_id, by=current(), context=context)
-        return done(f"{PAGE}/{endpoint_id}", "已加入待发送队列。", "Queued to be sent again.")
+        return done(
+            f"{PAGE}/{endpoint_id}", "已安排重发，请稍后刷新查看结果。", "Queued to be sent again."
+        )
 
 
 def _show_secret(issued: manage.IssuedSecret, *, is_rotation: bool) -> Response:

@@ -15,7 +15,8 @@ PAGE = "/office/settings/webhooks"
 _TASK = TaskKind("webhook_stopped", Bilingual("事件推送", "Webhooks"), PAGE, "broadcast")
 _PAUSE_REASONS = {
     "gone": Bilingual(
-        "对方表示不再接收，已自动暂停。", "Paused because the receiver asked us to stop."
+        "对方系统回复不再接收，推送已自动暂停。请向对方的技术人员核实。",
+        "Paused because the receiver asked us to stop.",
     ),
     "failing": Bilingual(
         "连续三天推送失败，已自动暂停。", "Paused after three days of failed deliveries."
@@ -28,7 +29,7 @@ _PAUSE_REASONS = {
     ),
 }
 _DROPPED = Bilingual(
-    "积压已达上限，部分事件未能保留，请通知对方核对数据。",
+    "待发送的推送太多，有一部分已被丢弃。请通知对方系统的技术人员核对数据。",
     "The backlog was full and some events were dropped. Ask the receiver to check its data.",
 )
 

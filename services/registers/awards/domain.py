@@ -58,8 +58,11 @@ class HeldHonour(NamedTuple):
 class AwardRangeReversed(Invalid):
     """Raised when a round's dates or ages end before they start."""
 
-    zh = "结束日期或年龄上限不能小于起始值。"
-    en = "This cannot be before the start date or below the minimum age."
+    zh = "请核对先后：截止日期不能早于开始日期，复核日期不能早于截止日期，年龄上限不能小于下限。"
+    en = (
+        "Nominations must open before they close, the review must come after that, and the "
+        "maximum age cannot be below the minimum."
+    )
 
 
 class ApprovalMissing(Invalid):
@@ -79,14 +82,14 @@ class WorkplaceTypeNeeded(Invalid):
 class WrongNomineeType(Invalid):
     """Raised when a field for people is used for a family or group, or the reverse."""
 
-    zh = "此项不适用于本次评选的对象类型，请留空。"
+    zh = "本次评选的对象（个人、家庭或集体）不需要填写此项，请留空。"
     en = "This does not apply to this round's type of nominee. Leave it blank."
 
 
 class RoundInUse(Conflict):
     """Raised when an edit would contradict a round's nominations or results."""
 
-    zh = "此项修改与已有的推荐或评选结果不符，不能保存。"
+    zh = "本次评选已有推荐或已授予荣誉，这样修改会与之矛盾。请改回原来的内容。"
     en = "This change conflicts with nominations or awards already made in this round."
 
 
@@ -107,7 +110,7 @@ class OutsideRound(Invalid):
 class TooManyNominations(Conflict):
     """Raised when a round, or a nominator without an office role, has reached the limit."""
 
-    zh = "推荐数量已达上限（{limit}份）。"
+    zh = "推荐数量已达上限（{limit}份），不能再推荐。"
     en = "The limit of {limit} nominations has been reached."
 
 
@@ -152,7 +155,10 @@ class ConfirmationMissing(Invalid):
 class PublicationNotConsented(Conflict):
     """Raised when publishing without the nominee's separate consent."""
 
-    zh = "被推荐对象尚未单独同意公开，不能公示。请其本人点“同意公开”，或在“更多”中登记书面同意。"
+    zh = (
+        "被推荐对象还没有同意公开姓名和事迹，不能公示。请其本人点“同意公开”，"
+        "或在“更多”中登记书面同意。"
+    )
     en = (
         "The nominee has not consented to publication. "
         "Ask them to consent online, or record written consent under More."
@@ -169,7 +175,7 @@ class TitleAlreadyHeld(Conflict):
 class PrerequisiteMissing(Conflict):
     """Raised when the nominee lacks the honour that the round requires."""
 
-    zh = "须曾获规定级别的“{title}”。"
+    zh = "被推荐对象须曾获“{title}”，且级别达到本次评选的要求。"
     en = "The nominee must already hold “{title}” at the required level."
 
 
@@ -183,7 +189,7 @@ class NomineeAgeUnknown(Conflict):
 class NomineeAgeOutside(Conflict):
     """Raised when the nominee's age is outside the round's limits."""
 
-    zh = "推荐截止日的年龄为{age}周岁，不符合本次评选的要求。"
+    zh = "被推荐人在推荐截止日为{age}周岁，不符合本次评选的要求。"
     en = "The nominee is {age} on the closing date, which is outside this round's age limits."
 
 
@@ -197,21 +203,21 @@ class NomineeBirthDateImpossible(Invalid):
 class NomineeHoursTooLow(Conflict):
     """Raised when the nominee has fewer recorded hours than the round requires."""
 
-    zh = "已记录的服务时长不足{hours}小时。"
+    zh = "本次评选要求服务时长满{hours}小时，被推荐对象尚未达到。"
     en = "Too few hours are on record. This round requires {hours}."
 
 
 class ServiceSummaryPending(Conflict):
     """Raised while the hours service has not yet supplied the nominee's record."""
 
-    zh = "正在调取服务记录，请稍后刷新。"
+    zh = "正在读取被推荐对象的服务时长，请稍后刷新。"
     en = "The service record is being fetched. Refresh the page in a moment."
 
 
 class AwardNoticeRunning(Conflict):
     """Raised when awarding before the notice has ended."""
 
-    zh = "公示至{last}（含当天），期满后才能授予。"
+    zh = "公示至{last}（含当天），期满后才能授予荣誉。"
     en = "The public notice runs until the end of {last}. You can make the award after that."
 
 
@@ -230,7 +236,7 @@ class ErasureAwaitsObjection(Conflict):
 class AwardObjectionOpen(Conflict):
     """Raised when awarding while an objection is undecided."""
 
-    zh = "尚有异议未处理，不能授予。"
+    zh = "还有异议未处理。请先处理异议，再授予荣誉。"
     en = "An objection is still open. It must be decided before the award."
 
 
@@ -251,14 +257,14 @@ class NamesakeSuspended(Conflict):
 class NoAwardPlaceLeft(Conflict):
     """Raised when all of a round's places have been awarded."""
 
-    zh = "名额（{places}个）已满，未授予。"
+    zh = "{places}个名额已满，不能再授予荣誉。"
     en = "No award was made: all places ({places}) have been taken."
 
 
 class OfficialsShareExceeded(Conflict):
     """Raised when another official would exceed the round's share of officials."""
 
-    zh = "领导干部最多占名额的{share}%，未授予。"
+    zh = "获奖的领导干部最多占名额的{share}%，不能再授予领导干部。"
     en = "No award was made: officials can take at most {share}% of the places."
 
 

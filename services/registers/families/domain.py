@@ -60,12 +60,12 @@ class Person(TypedDict, total=False):
 
 
 class IdentityNumberInvalid(Invalid):
-    zh = "身份证号应为18位且校验正确，请对照证件重新输入；没有身份证号可不填。"
+    zh = "身份证号有误，请对照证件重新输入18位号码；没有身份证号可不填。"
     en = "Enter a valid ID number of 18 characters, or leave this empty."
 
 
 class DiffersFromIdentityNumber(Invalid):
-    zh = "与身份证号不一致，请检查两者。"
+    zh = "所填内容与身份证号中的信息不一致，请对照证件核对。"
     en = "This does not match the ID number. Check both."
 
 
@@ -80,13 +80,13 @@ class DateNotInPast(Invalid):
 
 
 class GuardianMustConsent(Invalid):
-    zh = "不满14周岁的儿童须由监护人同意。"
+    zh = "为不满14周岁的儿童建档，须征得监护人同意，不能选“本人同意”。"
     en = "A guardian must consent for a child under 14."
 
 
 class NotYetAdult(Invalid):
-    zh = "按出生日期，此人未满18周岁，请检查两者。"
-    en = "By the date of birth, this person is under 18. Check both."
+    zh = "按出生日期，此人未满18周岁。请核对出生日期和“是否成年”。"
+    en = "By the date of birth, this person is under 18. Check the date and “Adult or child”."
 
 
 def check_past(day: str | None, today: date, field: str, first_year: int = 2000) -> None:

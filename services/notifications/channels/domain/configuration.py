@@ -29,7 +29,7 @@ class SecretWanted(Invalid):
 class PushModeWanted(Invalid):
     """Raised when a token or key is entered for a mode of WeChat's pushes that does not use it."""
 
-    zh = "填写了 Token 的，请选择加解密方式；填写了 EncodingAESKey 的，请选择安全模式。"
+    zh = "请选择“送达结果的加解密方式”。如果填写了 EncodingAESKey，须选“安全模式”。"
     en = "Choose a mode to use the token, and safe mode to use the EncodingAESKey."
 
 

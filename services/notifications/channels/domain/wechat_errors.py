@@ -55,7 +55,7 @@ _EXPLANATIONS = {
         "This account may not send template messages. It must be a verified service account.",
     ),
     89503: (
-        "请公众号管理员在微信里确认这次调用，再试一次。",
+        "请公众号管理员在微信里允许本站发送消息，再试一次。",
         "The account's administrator must confirm this call in WeChat. Then try again.",
     ),
 }

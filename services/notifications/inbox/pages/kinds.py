@@ -91,7 +91,7 @@ CATEGORIES: Mapping[str, tuple[Bilingual, Mapping[str, Kind]]] = {
             "hours_credited": _kind("时长已计入", "Hours credited", _HOURS),
             "hours_corrected": _kind("时长已更正", "Hours corrected", _HOURS),
             "earlier_hours_credited": _kind("历史时长已计入", "Earlier hours added", _HOURS),
-            "earlier_hours_reversed": _kind("历史时长已冲销", "Earlier hours reversed", _HOURS),
+            "earlier_hours_reversed": _kind("历史时长已取消", "Earlier hours removed", _HOURS),
             "credit_held": _kind("公示期内有异议", "Objection during public notice", _HOURS),
             "held_credit_decided": _kind("异议已处理", "Objection to your hours decided", _HOURS),
             "objection_decided": _kind("我的异议已处理", "Your objection decided", _HOURS),
@@ -178,7 +178,7 @@ CATEGORIES: Mapping[str, tuple[Bilingual, Mapping[str, Kind]]] = {
         {
             "office_notice_sent": _kind("上级通知", "Notice from above", _OFFICE_NOTICE),
             "office_notice_repeated": _kind("催办", "Reminder of a notice", _OFFICE_NOTICE),
-            "office_notice_extended": _kind("通知延期", "Due day extended", _OFFICE_NOTICE),
+            "office_notice_extended": _kind("通知延期", "Deadline extended", _OFFICE_NOTICE),
             "office_notice_withdrawn": _kind("通知撤回", "Notice withdrawn", _OFFICE_NOTICE),
             "return_rejected": _kind("报送被退回", "Answer sent back", _OFFICE_NOTICE),
             "return_changed": _kind("下级报送有变动", "Changed answer from below", _OFFICE_NOTICE),

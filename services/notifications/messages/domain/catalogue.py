@@ -41,8 +41,8 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "team_member_added": {
         "zh": MessageTemplate(
             "您已被加入服务队：{team_name}",
-            "{added_by_name}将您加入了「{team_name}」。队长可以查看您以往的服务场次。"
-            "如不愿加入，可在“我的资料”中退出。",
+            "{added_by_name}将您加入了「{team_name}」。队长可以查看您参加过哪些活动。如不愿加入，"
+            "可在“我的资料”中退出。",
         ),
         "en": MessageTemplate(
             "You were added to a team: {team_name}",
@@ -53,8 +53,8 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "guardian_linked": {
         "zh": MessageTemplate(
             "新关联了一位监护人",
-            "{added_by_name}为志愿者{child_number}关联了一个监护人账号，"
-            "该账号可以代为报名并查看场次。如有疑问，请向本级或上级妇联的其他干部核实。",
+            "{added_by_name}为志愿者{child_number}关联了一个监护人账号，该账号可以替孩子报名，"
+            "并看到孩子报名的时间和地点。如有疑问，请向本级或上级妇联的其他干部核实。",
         ),
         "en": MessageTemplate(
             "A guardian was linked",
@@ -77,7 +77,7 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "star_reached": {
         "zh": MessageTemplate(
             "恭喜您成为{star}志愿者",
-            "您的爱心计时累计{hours}，达到{star}志愿者标准。感谢您的付出！",
+            "您的服务时长已累计{hours}，达到{star}志愿者标准。感谢您的付出！",
         ),
         "en": MessageTemplate(
             "You are now a {star} volunteer",
@@ -87,8 +87,8 @@ TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "certificate_superseded": {
         "zh": MessageTemplate(
             "证明已失效：{certificate}",
-            "您于{issued_on}开具的志愿服务记录证明（编号 {certificate}，{period}）所依据的时长已更正，"
-            "该证明不再有效，您可以随时免费重新开具。{because}",
+            "您于{issued_on}开具的志愿服务记录证明（编号 {certificate}，"
+            "{period}）所依据的时长已更正，这份证明不再有效，您可以随时免费重新开具。{because}",
         ),
         "en": MessageTemplate(
             "Certificate no longer valid: {certificate}",

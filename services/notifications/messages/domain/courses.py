@@ -23,7 +23,7 @@ COURSE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "course_passed.again": {
         "zh": MessageTemplate(
             "培训记录已更正：{activity}",
-            "「{activity}」的考勤更正后，您的培训记录为{hours}，仍为结业。{gained}",
+            "「{activity}」的考勤更正后，您的培训记录为{hours}，结业资格不变。{gained}",
         ),
         "en": MessageTemplate(
             "Training corrected: {activity}",
@@ -44,7 +44,8 @@ COURSE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     },
     "course_passed.revoked": {
         "zh": MessageTemplate(
-            "考勤已更正：{activity}", "「{activity}」的考勤已更正，培训记录仍为已撤销。"
+            "考勤已更正：{activity}",
+            "「{activity}」的考勤已更正。这项培训记录此前已被撤销，不会因此恢复。",
         ),
         "en": MessageTemplate(
             "Attendance corrected: {activity}",
@@ -63,7 +64,7 @@ COURSE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     },
     "training_reinstated": {
         "zh": MessageTemplate(
-            "培训记录已恢复：{title}", "对您的培训记录「{title}」的撤销决定已取消。{because}"
+            "培训记录已恢复：{title}", "您此前被撤销的培训记录「{title}」已恢复有效。{because}"
         ),
         "en": MessageTemplate(
             "Training reinstated: {title}",
@@ -72,7 +73,8 @@ COURSE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     },
     "qualification_due": {
         "zh": MessageTemplate(
-            "资格即将到期：{qualification}", "您的「{qualification}」{until}到期。{following}"
+            "资格即将到期：{qualification}",
+            "您的「{qualification}」资格将于{until}到期。{following}",
         ),
         "en": MessageTemplate(
             "Expires soon: {qualification}",

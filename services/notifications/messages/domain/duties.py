@@ -24,8 +24,11 @@ _SENTENCES = {
     "added": ("为您安排了：{}。", " You are on duty: {}."),
     "removed": ("已取消，不必到场：{}。", " Cancelled, so you need not come: {}."),
     "changed": (
-        "有变更，现为：{}。此前发起的找人替班随之结束。",
-        " These have changed, and are now: {}. Any request for a stand-in on them has ended.",
+        "有变更，现为：{}。如您曾为这些班次找人替班，需要重新发起。",
+        (
+            " These have changed, and are now: {}. If you had asked for a stand-in for them, ask "
+            "again."
+        ),
     ),
     "clashing": ("与您的其他报名时间重叠：{}。", " These clash with another of your shifts: {}."),
     "ineligible": ("您目前不符合条件：{}。", " You no longer meet the requirements for: {}."),

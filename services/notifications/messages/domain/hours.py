@@ -10,9 +10,9 @@ from services.notifications.messages.domain.formatting import MessageTemplate
 DECISION_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "credit_held": {
         "zh": MessageTemplate(
-            "公示期内有异议：{activity}",
-            "公示期内有人对您在「{activity}」的{hours}提出了异议，处理结果出来之前暂不确认。{because}"
-            "您无需操作，结果会通知您。",
+            "有人对您的时长提出异议：{activity}",
+            "公示期内有人对您在「{activity}」的{hours}服务时长提出了异议，妇联处理完之前，"
+            "这段时长暂不确认。{because}您无需操作，结果会通知您。",
         ),
         "en": MessageTemplate(
             "Objection during public notice: {activity}",
@@ -36,7 +36,7 @@ DECISION_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "family_duplicated": {
         "zh": MessageTemplate(
             "家庭档案可能重复",
-            "上级新建的{number}可能与已有档案重复。请核对，将多余的一份结案。"
+            "上级妇联新建的家庭档案{number}可能与您已有的档案是同一户。请核对，将多余的一份结案。"
             "“家庭档案”页列出全部可能重复的档案。",
         ),
         "en": MessageTemplate(
@@ -48,7 +48,8 @@ DECISION_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "grant_repeated": {
         "zh": MessageTemplate(
             "一次性救助重复登记",
-            "其他组织为同一人再次登记了{number}的救助。请尽快打开记录，决定是否停发。",
+            "您单位登记的一次性救助（{number}），另一个妇联也为同一人登记了。请尽快打开记录，"
+            "决定是否通知对方停发。",
         ),
         "en": MessageTemplate(
             "A once-only grant was recorded again",
@@ -57,10 +58,14 @@ DECISION_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
         ),
     },
     "grant_stopped": {
-        "zh": MessageTemplate("救助已停发", "{number}已作废：该项救助每人只能享受一次，请勿发放。"),
+        "zh": MessageTemplate(
+            "救助已停发",
+            "救助记录{number}已作废：领取人已在别处登记过，该项救助每人只能享受一次，请勿发放。",
+        ),
         "en": MessageTemplate(
             "Grant stopped",
-            "{number} is void: this grant can only be given once. Do not hand it over.",
+            "Grant {number} is void: it was already recorded for this person, and is only given "
+            "once. Do not hand it over.",
         ),
     },
     "held_credit_decided": {
@@ -132,20 +137,21 @@ DECISION_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "back_entry_declined.line_count": {
         "zh": MessageTemplate(
             "补录有{line_count}人次未通过：{activity}",
-            "您整批补录的「{activity}」中有{line_count}人次未通过审批，未计入时长。{because}"
-            "可以在登记页修改后重新提交。",
+            "您批量补录的「{activity}」中有{line_count}人次未通过审批，未计入时长。"
+            "{because}可以在登记页修改后重新提交。",
         ),
         "en": MessageTemplate(
             "Rejected in your batch for {activity}: {line_count}",
-            "Lines rejected in your batch for “{activity}”: {line_count}. Their hours were not "
-            "credited.{because} You can change them on the attendance page and submit again.",
+            "People whose attendance you entered for “{activity}” and a coordinator rejected: "
+            "{line_count}. Their hours were not credited.{because} You can change them on the "
+            "attendance page and submit again.",
         ),
     },
     "back_entry_declined": {
         "zh": MessageTemplate(
             "补录未通过：{activity}",
-            "您为志愿者{number}补录的「{activity}」（{when}）未通过审批，未计入时长。{because}"
-            "如有新的证明，可以重新补录。",
+            "您为志愿者{number}补录的「{activity}」（{when}）未通过审批，未计入时长。"
+            "{because}如有新的证明材料，可以重新补录。",
         ),
         "en": MessageTemplate(
             "Back-entry rejected: {activity}",
@@ -170,7 +176,7 @@ DECISION_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "您的时间币暂时不能使用，服务时长照常记录。{because}如有疑问，请联系您所在的组织。",
         ),
         "en": MessageTemplate(
-            "Your wallet is frozen",
+            "Your time credits are frozen",
             "You cannot use your time credits for now. Your hours will still be "
             "recorded.{because} If you have questions, contact your organisation.",
         ),
@@ -178,7 +184,7 @@ DECISION_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "purse_unfrozen": {
         "zh": MessageTemplate("您的时间币账户已解冻", "您的时间币可以正常使用了。{because}"),
         "en": MessageTemplate(
-            "Your wallet is no longer frozen", "You can use your time credits again.{because}"
+            "You can use your time credits again", "You can use your time credits again.{because}"
         ),
     },
     "transfer_decided": {
@@ -195,12 +201,12 @@ DECISION_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "record_due": {
         "zh": MessageTemplate(
             "请办理结项：{activity}",
-            "「{activity}」已结束，尚未结项。按规定应在{due}前完成记录{overdue}。"
-            "请核对签退情况并结项。",
+            "「{activity}」已结束，尚未结项。按规定应在{due}前结项{overdue}。请核对志愿者的签到、"
+            "签退记录，然后办理结项。",
         ),
         "en": MessageTemplate(
             "Please close the activity: {activity}",
-            "“{activity}” has ended but has not been closed. Its record is due by "
+            "“{activity}” has ended but has not been closed. It must be closed by "
             "{due}{overdue}. Review any missing check-outs, then close it.",
         ),
     },
@@ -211,7 +217,7 @@ REWARD_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
         "zh": MessageTemplate(
             "兑换成功：{title}",
             "您用{hours}时间币兑换了「{title}」。请在{last_day}前（含当日）到{place}领取，"
-            "出示兑换码 {code}；逾期未领将自动退回。",
+            "出示兑换码 {code}；逾期未领的，兑换自动取消，时间币退还给您。",
         ),
         "en": MessageTemplate(
             "Reserved for you: {title}",
@@ -227,18 +233,18 @@ REWARD_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "offer_returned": {
         "zh": MessageTemplate(
             "兑换已退回：{title}",
-            "您兑换的「{title}」已退回，{hours}已退还至您的账户。{because}",
+            "您对「{title}」的兑换已取消，{hours}时间币已退还给您。{because}",
         ),
         "en": MessageTemplate(
             "Refunded: {title}",
-            "Your reservation for “{title}” was cancelled. We have refunded {hours} to "
-            "your wallet.{because}",
+            "Your reservation for “{title}” was cancelled. We have refunded {hours} of time "
+            "credits.{because}",
         ),
     },
     "volunteer_nominated": {
         "zh": MessageTemplate(
             "您被推荐参评：{title}",
-            "您被推荐参评「{title}」。经您同意后才会公示，您也可以撤回推荐。",
+            "您被推荐参评「{title}」。经您同意后，才会公示您的姓名和事迹，您也可以撤回推荐。",
         ),
         "en": MessageTemplate(
             "You have been nominated: {title}",

@@ -16,7 +16,10 @@ OFFICE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
         ),
     },
     "alert_unanswered": {
-        "zh": MessageTemplate("您的报告尚有单位未确认", "{number}：请登录查看进展，并电话联系。"),
+        "zh": MessageTemplate(
+            "您上报的事项还有妇联未确认收到",
+            "{number}：请登录查看哪一级还未确认，并打电话告知对方。",
+        ),
         "en": MessageTemplate(
             "Your report is still waiting",
             "{number}: sign in to see its progress, and telephone the desk.",
@@ -26,7 +29,8 @@ OFFICE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
         "zh": MessageTemplate(
             "权益岗今日待办",
             "待受理{counts[new]}件，7天内到期{counts[due_soon]}件，已逾期{counts[overdue]}件，"
-            "移交待接收{counts[offered]}件，其他单位逾期{counts[overdue_elsewhere]}件。",
+            "其他权益岗移交待接收{counts[offered]}件，"
+            "其他权益岗逾期{counts[overdue_elsewhere]}件。",
         ),
         "en": MessageTemplate(
             "Your desk today",
@@ -37,7 +41,8 @@ OFFICE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     },
     "desk_changed": {
         "zh": MessageTemplate(
-            "权益岗有新的提名", "{number}被提名为{organisation}权益岗成员，确认后才能查看求助。"
+            "权益岗有新的提名",
+            "编号为{number}的妇联干部被提名为{organisation}权益岗成员，确认后才能查看求助。",
         ),
         "en": MessageTemplate(
             "Desk member proposed",
@@ -45,27 +50,36 @@ OFFICE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
         ),
     },
     "desk_changed.confirm": {
-        "zh": MessageTemplate("权益岗有新成员", "{number}已成为{organisation}权益岗成员。"),
+        "zh": MessageTemplate(
+            "权益岗有新成员", "编号为{number}的妇联干部已成为{organisation}权益岗成员。"
+        ),
         "en": MessageTemplate("New desk member", "{number} has joined the desk of {organisation}."),
     },
     "desk_changed.reject": {
-        "zh": MessageTemplate("权益岗提名未通过", "{number}加入{organisation}权益岗的提名未通过。"),
+        "zh": MessageTemplate(
+            "权益岗提名未通过", "编号为{number}的妇联干部加入{organisation}权益岗的提名未通过。"
+        ),
         "en": MessageTemplate(
             "Desk proposal rejected", "{number} will not join the desk of {organisation}."
         ),
     },
     "desk_changed.make_head": {
-        "zh": MessageTemplate("权益岗负责人变更", "{number}现为{organisation}权益岗负责人。"),
+        "zh": MessageTemplate(
+            "权益岗负责人变更", "编号为{number}的妇联干部现为{organisation}权益岗负责人。"
+        ),
         "en": MessageTemplate("New head of desk", "{number} now heads the desk of {organisation}."),
     },
     "desk_changed.end": {
-        "zh": MessageTemplate("权益岗成员离岗", "{number}已不再是{organisation}权益岗成员。"),
+        "zh": MessageTemplate(
+            "权益岗成员离岗", "编号为{number}的人员已不再是{organisation}权益岗成员。"
+        ),
         "en": MessageTemplate("Desk member left", "{number} has left the desk of {organisation}."),
     },
     "desk_account_changed": {
         "zh": MessageTemplate(
             "权益岗成员或协办人的账号有变动",
-            "{number}的登录信息有变动或档案被合并。请向本人核实；如非本人要求，请办理离岗或结束协办。",
+            "编号为{number}的人员，登录信息有变动或档案被合并。请向本人核实；如非本人要求，"
+            "账号可能被他人使用，请为其办理离岗或结束协办。",
         ),
         "en": MessageTemplate(
             "A desk member's or adviser's account changed",
@@ -76,18 +90,21 @@ OFFICE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "paused_volunteer_returned": {
         "zh": MessageTemplate(
             "被暂停走访的人员账号有变动",
-            "{number}：此人已重新注册、恢复账号或档案被合并。暂停继续有效，请登录核实。",
+            "{number}：此人已重新注册、恢复账号或档案被合并。此人仍不能走访，请登录核实。",
         ),
         "en": MessageTemplate(
             "A paused volunteer has returned",
             "{number}: the person registered again, was reinstated or was merged with another "
-            "profile. The pause still applies. Sign in to review it.",
+            "profile. They still cannot visit families. Sign in to review it.",
         ),
     },
     "pause_moved_up": {
-        "zh": MessageTemplate("有暂停走访记录转至本岗", "{number}：下级无人可办，请登录查看。"),
+        "zh": MessageTemplate(
+            "有暂停走访记录转至本岗",
+            "{number}：下级权益岗没有能办理的成员，已转给您所在的权益岗，请登录查看。",
+        ),
         "en": MessageTemplate(
-            "A pause has passed to your desk",
+            "A paused volunteer's record has passed to your desk",
             "{number}: nobody on the desk below may handle it. Sign in to review it.",
         ),
     },
@@ -98,7 +115,9 @@ OFFICE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
         ),
     },
     "case_opened": {
-        "zh": MessageTemplate("上级查看了您办理的记录", "{number}：查看人和理由见办理记录。"),
+        "zh": MessageTemplate(
+            "上级查看了您办理的记录", "上级权益岗查看了{number}。打开该记录，可看到查看人和理由。"
+        ),
         "en": MessageTemplate(
             "The desk above opened a case", "{number}: its history shows who opened it and why."
         ),
@@ -108,11 +127,16 @@ OFFICE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
         "en": MessageTemplate("New work for your desk", "{number}: sign in to read it."),
     },
     "hand_over_offered": {
-        "zh": MessageTemplate("有移交待接收", "{number}：请登录后接收或退回。"),
-        "en": MessageTemplate("A hand-over is waiting", "{number}: sign in to accept or decline."),
+        "zh": MessageTemplate("有移交待接收", "其他权益岗请您接手{number}，请登录后接收或退回。"),
+        "en": MessageTemplate(
+            "A hand-over is waiting",
+            "Another desk asks you to take over {number}. Sign in to accept or decline.",
+        ),
     },
     "hand_over_declined": {
-        "zh": MessageTemplate("移交被退回", "{number}：请继续办理，退回理由见办理记录。"),
+        "zh": MessageTemplate(
+            "移交被退回", "对方没有接收{number}，请您继续办理。打开该记录可看到退回理由。"
+        ),
         "en": MessageTemplate(
             "Hand-over declined", "{number} stays with your desk. Its history shows the reason."
         ),
@@ -142,12 +166,12 @@ OFFICE_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "calls_due": {
         "zh": MessageTemplate(
             "项目征集的截止日期临近：{titles}",
-            "{titles}：{last_day}是下一个截止日期（申报、评审或签约）。每个日期只提醒一次。",
+            "{titles}：{last_day}有一项工作到期（申报、评审或签约），请打开“项目征集”查看。",
         ),
         "en": MessageTemplate(
             "Call for projects deadline approaching: {titles}",
-            "{titles}: the next deadline (proposals, review or signing) is "
-            "{last_day}. You get one reminder for each deadline.",
+            "{titles}: proposals, the review or the signing are due by {last_day}. Open the call "
+            "to see which.",
         ),
     },
     "places_unused": {
@@ -180,21 +204,21 @@ ACCOUNT_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "renewal_reused": {
         "zh": MessageTemplate(
             "您的账号已在一台设备下线",
-            "检测到您的旧登录凭证被重复使用，账号可能被盗用，相关设备已下线。"
+            "发现有异常登录，您的账号可能被他人使用，系统已让该设备退出登录。"
             "请重新登录并修改密码；如有疑问，请联系所在村（社区）妇联。",
         ),
         "en": MessageTemplate(
             "You were signed out on one device",
-            "We signed you out on one device because an old sign-in token was reused "
-            "and may have been stolen. Sign in again and change your password. If you "
-            "need help, contact your local women's federation.",
+            "We signed you out on one device because someone else may be using your account. "
+            "Sign in again and change your password. If you need help, contact your local "
+            "women's federation.",
         ),
     },
     "profiles_merged": {
         "zh": MessageTemplate(
             "您的两份档案已合并",
-            "编号{number}的档案已并入您的账号，其时长、报名和服务队一并转入，重叠的时间只计一次。"
-            "如该档案不属于您，请联系所在村（社区）妇联。",
+            "编号{number}的档案已并入您的账号，其时长、报名和服务队一并转入，"
+            "同一时段的服务不重复计算时长。如该档案不属于您，请联系所在村（社区）妇联。",
         ),
         "en": MessageTemplate(
             "Your two profiles were merged",
@@ -206,7 +230,7 @@ ACCOUNT_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "number_changed": {
         "zh": MessageTemplate(
             "您沿用原志愿者编号{number}",
-            "您的志愿者编号沿用妇联登记时的{number}。编号{number_before}仍可登录，"
+            "您的志愿者编号改为{number}，即妇联名册上原有的编号。用编号{number_before}仍可登录，"
             "已开具的服务证明仍然有效。",
         ),
         "en": MessageTemplate(

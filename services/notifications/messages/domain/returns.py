@@ -14,13 +14,14 @@ RETURN_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "催办：{title}", "{organisation}提醒您办理该通知，截止日期为{last_day}。"
         ),
         "en": MessageTemplate(
-            "Reminder: {title}", "{organisation} is waiting for you. The due day is {last_day}."
+            "Reminder: {title}",
+            "{organisation} is waiting for you. Answer its notice by {last_day}.",
         ),
     },
     "office_notice_extended": {
         "zh": MessageTemplate("通知已延期：{title}", "{organisation}将截止日期延至{last_day}。"),
         "en": MessageTemplate(
-            "Due day extended: {title}", "{organisation} moved the due day to {last_day}."
+            "Deadline extended: {title}", "{organisation} moved the deadline to {last_day}."
         ),
     },
     "office_notice_withdrawn": {
@@ -41,7 +42,8 @@ RETURN_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "return_changed": {
         "zh": MessageTemplate(
             "下级报送有变动：{title}",
-            "{organisation}的报送有变动。如已汇总上报，请核对后重新报送；已上报的数字不会自动改变。",
+            "{organisation}的报送有变动。如已汇总上报，您报给上级的数字不会随之改变，"
+            "请核对后重新报送。",
         ),
         "en": MessageTemplate(
             "An answer has changed: {title}",

@@ -81,8 +81,8 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "sign_up_accepted.profiles_changed": {
         "zh": MessageTemplate(
             "报名有效：{activity}",
-            "志愿者档案合并或撤销合并后，您在「{activity}」有{role}名额。"
-            "时间：{when}；地点：{address}。{unless}",
+            "您的志愿者档案有调整（合并或撤销合并），您在「{activity}」的{role}报名有效。时间："
+            "{when}；地点：{address}。{unless}",
         ),
         "en": MessageTemplate(
             "You have a place: {activity}",
@@ -93,8 +93,8 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "sign_up_waitlisted": {
         "zh": MessageTemplate(
             "已进入候补：{activity}",
-            "「{activity}」的{role}（{when}）名额已满，您是候补第{position}位。"
-            "有空位时会自动递补并通知您。{dates}",
+            "「{activity}」的{role}（{when}）名额已满，您是候补第{position}位。有人退出时，"
+            "将按候补顺序为您补上名额并通知您。{dates}",
         ),
         "en": MessageTemplate(
             "On the waitlist: {activity}",
@@ -128,8 +128,8 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "sign_up_eligibility_changed.waitlisted": {
         "zh": MessageTemplate(
             "不再符合报名条件：{activity}",
-            "您目前不符合「{activity}」（{when}）的报名条件：{unmet}。"
-            "候补顺序保留，符合条件前暂不递补。",
+            "您目前不符合「{activity}」（{when}）的报名条件：{unmet}。您的候补位次保留，"
+            "但要重新符合条件后才能补上名额。",
         ),
         "en": MessageTemplate(
             "Requirements no longer met: {activity}",
@@ -190,8 +190,9 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     },
     "sign_up_withdrawn.profiles_changed": {
         "zh": MessageTemplate(
-            "暂无有效报名：{activity}",
-            "志愿者档案合并或撤销合并后，您在「{activity}」（{when}）没有有效报名。如想参加，请重新报名。",
+            "您不在报名名单中：{activity}",
+            "您的志愿者档案有调整（合并或撤销合并），"
+            "目前您不在「{activity}」（{when}）的报名名单中。如想参加，请重新报名。",
         ),
         "en": MessageTemplate(
             "You are not signed up: {activity}",
@@ -201,8 +202,9 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     },
     "sign_up_withdrawn.reopened_revision": {
         "zh": MessageTemplate(
-            "暂无有效报名：{activity}",
-            "您的账号曾被误停用，现已恢复。您在「{activity}」（{when}）没有有效报名。如想参加，请重新报名。",
+            "您不在报名名单中：{activity}",
+            "您的账号曾被误停用，现已恢复，但您不在「{activity}」（{when}）的报名名单中。"
+            "如想参加，请重新报名。",
         ),
         "en": MessageTemplate(
             "You are not signed up: {activity}",
@@ -306,8 +308,9 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "place_offered": {
         "zh": MessageTemplate(
             "有名额可接替：{activity}",
-            "「{activity}」的{role}（{when}）有人在找替班。您可从{claim_at}起在“我的报名”中接替，"
-            "{open_at}起对所有人开放。如该处不再显示，说明已不需要替班。",
+            "「{activity}」的{role}（{when}）有人在找替班。从{claim_at}起，"
+            "您可以在“我的报名”中优先接替；{open_at}起，其他人也可以接替。如果找不到这个名额，"
+            "说明已不需要替班。",
         ),
         "en": MessageTemplate(
             "A place is on offer: {activity}",
@@ -319,7 +322,7 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "stand_in_changed": {
         "zh": MessageTemplate(
             "有人在找替班：{activity}",
-            "「{activity}」的一位{role}（{when}）在找人替班，有人接替前仍保留名额。",
+            "「{activity}」的一位{role}（{when}）在找人替班。找到之前，仍由其本人参加。",
         ),
         "en": MessageTemplate(
             "Stand-in wanted: {activity}",
@@ -330,7 +333,7 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "stand_in_changed.applied": {
         "zh": MessageTemplate(
             "替班申请待审核：{activity}",
-            "有人申请接替「{activity}」的{role}（{when}）。审核通过后即完成替班。",
+            "有人申请接替「{activity}」的{role}（{when}）。请您审核；通过后，名额即转给申请人。",
         ),
         "en": MessageTemplate(
             "A stand-in has applied: {activity}",
@@ -352,7 +355,7 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "stand_in_changed.withdrawn": {
         "zh": MessageTemplate(
             "不再找人替班：{activity}",
-            "「{activity}」的{role}（{when}）已撤回替班，仍由本人参加。",
+            "「{activity}」的{role}（{when}）不再找人替班，仍由本人参加。",
         ),
         "en": MessageTemplate(
             "Stand-in no longer wanted: {activity}",
@@ -363,7 +366,7 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "cover_changed": {
         "zh": MessageTemplate(
             "临时缺人：{activity}",
-            "「{activity}」的{role}（{when}）有名额空出，还有{vacant}个无人接替，请安排人员。",
+            "「{activity}」的{role}（{when}）有人退出，还缺{vacant}人，请安排人员。",
         ),
         "en": MessageTemplate(
             "A place is no longer covered: {activity}",
@@ -382,7 +385,7 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     "cover_changed.offer_ended": {
         "zh": MessageTemplate(
             "不再找人替班：{activity}",
-            "「{activity}」的一位{role}（{when}）的替班请求已失效，到场人员以报名名单为准。",
+            "「{activity}」的一位{role}（{when}）的替班请求已结束。谁来参加，请查看报名名单。",
         ),
         "en": MessageTemplate(
             "A stand-in offer has ended: {activity}",
@@ -524,7 +527,7 @@ def _lessons_sentence(number: int | None, ended: bool, language: str) -> str:
     if not number:
         return ""
     if language == "zh":
-        return f"这是第一节，共{number}节课{'的报名都已结束' if ended else '都已报名'}。"
+        return f"以上是第一节课的时间，共{number}节课{'的报名都已结束' if ended else '都已报名'}。"
     all_of_them = "your sign-up has ended for all" if ended else "you are signed up for all"
     return f"This is the first lesson: {all_of_them} {number}."
 
@@ -533,7 +536,7 @@ def _dates_sentence(number: int | None, language: str) -> str:
     if not number:
         return ""
     if language == "zh":
-        return f"本通知涉及该系列活动的{number}个日期，详见“我的报名”。"
+        return f"本通知适用于该系列活动中的{number}天，详见“我的报名”。"
     return f"This covers {number} dates of the series; see My shifts."
 
 

@@ -18,9 +18,12 @@ _computed = partial(CaseField, computed=True, blank=None)
 _for_form = partial(
     CaseField,
     required=False,
-    hint=("仅用于推荐表，不公开。", "Only for the nomination form; never published."),
+    hint=("只印在推荐表上，不会公示。", "Only for the nomination form; never published."),
 )
-_FROM_PROFILE = ("已注册的志愿者不必填写，以其资料为准。", "For a volunteer, the profile is used.")
+_FROM_PROFILE = (
+    "被推荐人是已注册志愿者的，不必填写，将自动取自其档案。",
+    "Leave this empty for a registered volunteer: it comes from their profile.",
+)
 
 
 def _open_rounds(_by: Identity, context: Context) -> Options:
@@ -47,7 +50,10 @@ FIELDS = (
         zh="志愿者",
         en="volunteer",
         kind="person",
-        hint=("服务时长、培训和荣誉将自动填入。", "Hours, training and honours are added."),
+        hint=(
+            "填写后，该志愿者的服务时长、培训和荣誉会自动写入推荐表。",
+            "The volunteer's hours, training and honours go on the form automatically.",
+        ),
     ),
     CaseField(
         name="name",
@@ -113,7 +119,7 @@ FIELDS = (
         kind="yes",
         blank=False,
         hint=(
-            "推荐对象是领导干部的请勾选，用于核算比例。",
+            "推荐对象是领导干部的请勾选。有的评选限制领导干部的获奖比例。",
             "Tick this if the nominee is one. A round may limit their share.",
         ),
     ),
@@ -126,8 +132,8 @@ FIELDS = (
         maximum=30,
         members=(CaseField(name="member_id", zh="志愿者", en="volunteer", kind="person"),),
         hint=(
-            "其服务时长合并计算，本人须回避。",
-            "Their hours are added up, and they cannot decide.",
+            "所填志愿者的服务时长合计为该家庭或集体的时长；这些人不能审核本推荐。",
+            ("These volunteers' hours count for the nominee. They cannot review this nomination."),
         ),
     ),
     CaseField(

@@ -67,7 +67,10 @@ _EVIDENCE = (
         zh="书面材料",
         en="supporting document",
         minimum=2,
-        hint=("材料的名称、日期或文号。", "Its title, date or reference."),
+        hint=(
+            "请填写书面材料的名称、日期或文号。",
+            "Enter the document's title, date or reference.",
+        ),
     ),
     CaseField(name="file", zh="扫描件", en="scan", kind="file", required=False),
 )
@@ -78,7 +81,7 @@ _PHOTO = CaseField(
     kind="file",
     photo_side=600,
     hint=(
-        "仅用于推荐表，不公开。再次上传即可更换。",
+        "只印在推荐表上，不会公示。再次上传即可更换。",
         "Only for the nomination form; never published. Upload another to replace it.",
     ),
 )
@@ -557,7 +560,11 @@ NOMINATIONS: CaseType = CaseType(
             "Revoke award",
             target="revoked",
             sources=("awarded",),
-            inputs=(replace(REASON, hint=("本人会看到。", "The volunteer will see this.")),),
+            inputs=(
+                replace(
+                    REASON, hint=("获奖人会看到您填写的理由。", "The winner will see your reason.")
+                ),
+            ),
             on_apply=_record_result,
         ),
         Transition(

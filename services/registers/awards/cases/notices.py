@@ -135,7 +135,10 @@ OBJECTIONS = CaseType(
     "award_objections",
     noun=("评选异议", "award objection"),
     description=(
-        "仅主办单位及其上级的妇联干部可查看，被推荐人和推荐人除外。系统管理员须另有妇联干部权限。",
+        (
+            "公示期间收到的异议，只有主办单位及其上级的妇联干部能查看。被推荐人、"
+            "推荐人和不兼任妇联干部的系统管理员都看不到。"
+        ),
         (
             "Only coordinators of the round's organisation or above can see objections, and never "
             "the nominee or nominator. Administrators need the coordinator role as well."

@@ -95,8 +95,11 @@ ROUNDS: CaseType = CaseType(
     "awards",
     noun=("评选项目", "award round"),
     description=(
-        "评选项目的名称和条件对外公开。",
-        "A round's title and rules are public.",
+        "发起评选、接受推荐，公示后授予荣誉。评选的名称和条件所有人都能看到。",
+        (
+            "Take nominations, put them on public notice and make awards. A round's title and "
+            "rules are public."
+        ),
     ),
     policy=RoundPolicy(create_role="coordinator", read_role="organiser"),
     editable=True,
@@ -108,7 +111,10 @@ ROUNDS: CaseType = CaseType(
             en="title",
             minimum=1,
             maximum=100,
-            hint=("不含年份和级别，如“三八红旗手”。", "Leave out the year and the level."),
+            hint=(
+                "只写荣誉名称，如“三八红旗手”，不必写年份和级别。",
+                "Leave out the year and the level.",
+            ),
         ),
         CaseField(name="organisation_id", zh="主办单位", en="organisation", kind="organisation"),
         CaseField(name="level", zh="级别", en="level", kind="choice", choices=LEVELS),
@@ -130,7 +136,7 @@ ROUNDS: CaseType = CaseType(
             zh="授予单位",
             en="awarded by",
             hint=(
-                "本级荣誉不填即主办单位；其他级别的须填写。",
+                "由主办单位自己授予的，不必填写；荣誉级别与主办单位不同的，请填写授予单位。",
                 "Required if the award is not at the organisation's own level.",
             ),
         ),
@@ -139,7 +145,10 @@ ROUNDS: CaseType = CaseType(
             zh="批准文号",
             en="approval number",
             hint=(
-                "没有批准文号的为寻找、揭晓活动，不称表彰。",
+                (
+                    "经批准的表彰项目请填写。不填则按“寻找”活动办理（如寻找最美家庭），"
+                    "名单和证书上不称“表彰”。"
+                ),
                 "Without one, the round is a recognition, not an official commendation.",
             ),
         ),
@@ -191,7 +200,7 @@ ROUNDS: CaseType = CaseType(
             required=False,
             blank=None,
             hint=(
-                "仅用于家庭和集体：自该日起可重新参评。",
+                "评选家庭或集体时可填。获奖的家庭或集体从这一天起可以再次参评。",
                 "For families and groups, which can win again from this date.",
             ),
         ),

@@ -180,7 +180,7 @@ class NominationPages(_AwardPages):
                 ]
         if not key and current().has("coordinator"):
             variables["description"] = t(
-                "推荐人须回避：有其他妇联干部时，您提交的推荐须由对方审核和授予。",
+                "您提交的推荐须由其他妇联干部审核和授予；没有其他妇联干部时，才可由您办理。",
                 "You cannot decide a nomination that you make, unless nobody else can.",
             )
         return super().show_form(form, title, fields, key, **variables)
@@ -235,7 +235,9 @@ class ObjectionPages(_AwardPages):
     def new_page(self) -> Response:
         """Send staff to the notices, where an objection by phone or letter is entered too."""
         return done(
-            "/awards", "请打开相应的公示，代为提交异议。", "Open the notice to enter the objection."
+            "/awards",
+            "收到来电或来信反映的异议，请在下面打开被反映人的公示，代为填写。",
+            "To enter an objection made by phone or letter, open the nominee's notice below.",
         )
 
 

@@ -97,7 +97,7 @@ def _notice_page(nomination_id: str, context: Context) -> Response:
         number = form.result["number"]
         return done(
             "/awards",
-            f"异议已提交，编号{number}。核查结束前不会授予。",
+            f"异议已提交，编号{number}。核查结束前，不会向其授予荣誉。",
             f"Objection {number} received. No award will be made until it has been decided.",
         )
     return show(

@@ -40,7 +40,7 @@ CONCERN = CaseField(
         "danger": ("有危险：立即上报", "In danger: report an incident"),
     },
     hint=(
-        "有危险请先打110。转办后，走访情况只有权益岗可见。",
+        "有危险请先打110。选择其中一项后，您写的走访情况只有权益岗成员能看到。",
         "In danger, call 110 first. Notes that you pass on are seen only by the desk.",
     ),
 )

@@ -84,7 +84,7 @@ FAMILY = CaseField(name="family_id", zh="家庭", en="family", kind="case")
 
 
 class AlreadyPaired(Conflict):
-    zh = "双方已经结对（{number}）。"
+    zh = "双方已经结对（{number}），无需再次添加。"
     en = "They are already paired ({number})."
 
 
@@ -104,7 +104,7 @@ class TeamNotListed(Invalid):
 
 
 class NothingToConfirm(Conflict):
-    zh = "该结对没有因档案合并而待确认的走访人员。"
+    zh = "这个结对的走访人员无需重新确认。"
     en = "No visitor of this pairing is waiting to be confirmed after a merge."
 
 
@@ -350,7 +350,10 @@ PAIRINGS = CaseType(
     ("结对", "Pairings"),
     "pairings",
     description=(
-        "一名志愿者或一支服务队，与一户家庭或一个村（社区）结对。与村结对不能查看家庭档案。",
+        (
+            "一名志愿者或一支服务队，与一户家庭或一个村（社区）结对。"
+            "与村（社区）结对的志愿者不能查看村里的家庭档案。"
+        ),
         (
             "Pair a volunteer or a team with a family or a village. A pairing with a village does "
             "not open any family's record."
@@ -390,7 +393,10 @@ PAIRINGS = CaseType(
             maximum=10,
             members=(VOLUNTEER,),
             hint=(
-                "不填为现有全体队员，以后加入的须经确认；家中有儿童的必须列明。",
+                (
+                    "不填则现有队员都可走访，以后入队的须经您确认。家中有儿童的，"
+                    "必须逐一填写走访队员。"
+                ),
                 (
                     "Leave empty for all present members; later ones need your confirmation. "
                     "Required if the family has children."
@@ -404,12 +410,18 @@ PAIRINGS = CaseType(
             kind="yes",
             required=False,
             blank=False,
-            hint=("家中有儿童的必须征得同意。", "Required if the family has children."),
+            hint=(
+                "家中有儿童的，必须先征得监护人同意，再勾选此项。",
+                "Required if the family has children.",
+            ),
         ),
         replace(
             INTERVAL,
             blank=None,
-            hint=("不填同家庭档案；与村结对为30天。", "By default the family's, or else 30."),
+            hint=(
+                "不填则按家庭档案中的走访间隔；与村（社区）结对的，每30天走访一次。",
+                "Leave empty to use the family's interval, or 30 days for a village.",
+            ),
         ),
         LAST_SEEN,
         CLOSED_ON,

@@ -20,7 +20,7 @@ INTERVAL = CaseField(
     minimum=1,
     maximum=366,
     blank=30,
-    hint=("不填为30天。", "30 if left empty."),
+    hint=("不填则每30天走访一次。", "Leave empty for a visit every 30 days."),
 )
 LAST_SEEN = CaseField(
     name="last_seen", zh="最近见面", en="last seen", kind="date", blank=None, computed=True
@@ -74,8 +74,11 @@ AGE_GROUP = _optional(
     blank=None,
     sensitivity=ENCRYPTED,
     hint=(
-        "没有身份证号和出生日期时填写。年龄不详的按儿童对待。",
-        "For someone without an ID number or date of birth. An unknown age counts as a child.",
+        "没有填身份证号和出生日期的，请选择此项。不选则视为儿童，走访须先征得监护人同意。",
+        (
+            "For someone without an ID number or date of birth. If you leave it empty, the rules "
+            "for visiting children apply."
+        ),
     ),
 )
 PERSON_DETAILS = (
@@ -122,11 +125,17 @@ FIELDS = (
     replace(
         ORGANISATION_FIELD,
         hint=(
-            "仅本组织妇联干部和结对志愿者可查看。",
-            "Only its coordinators and helpers see this.",
+            "只有所选组织的妇联干部和结对志愿者能查看这份档案。",
+            (
+                "Only this organisation's coordinators and the paired volunteers can read the "
+                "record."
+            ),
         ),
     ),
-    replace(NAME, hint=("主要关爱对象或户主。", "The person you support, or the family's head.")),
+    replace(
+        NAME,
+        hint=("请填写主要关爱对象或户主的姓名。", "The person you support, or the family's head."),
+    ),
     CaseField(
         name="types",
         zh="困难类型",
@@ -147,7 +156,7 @@ FIELDS = (
             "duty": ("履行法定职责", "Legal duty"),
         },
         hint=(
-            "选“本人同意”且未在下方填写年龄的，按成年人登记。",
+            "如果选“本人同意”，又没有在下方填写年龄，此人将登记为成年人。",
             "Someone who consented counts as an adult, unless you add an age below.",
         ),
     ),

@@ -90,7 +90,7 @@ class RecipientNotInFamily(Invalid):
 
 
 class RecipientNoLongerListed(Conflict):
-    zh = "家庭档案中已没有这位领取人，请先核实。"
+    zh = "这位领取人已不在家庭档案中，请核实后再发放。"
     en = "The family's record no longer lists this recipient. Check why before you hand it over."
 
 
@@ -250,7 +250,7 @@ GIFTS = CaseType(
             required=False,
             maximum=100,
             hint=(
-                "如“春节慰问”。其他一次性救助按此名称查重。",
+                "如“春节慰问”。同一项一次性救助请始终填同一个名称，以便发现重复领取。",
                 (
                     "For example, New Year. Always use the same name for a once-only grant, so "
                     "that nobody receives it twice."
@@ -264,7 +264,10 @@ GIFTS = CaseType(
             en="recipient",
             required=False,
             minimum=0,
-            hint=("不填为档案的主要关爱对象。", "By default the main person in the record."),
+            hint=(
+                "不填则由档案中的主要关爱对象领取。",
+                "By default the main person in the record.",
+            ),
         ),
         replace(DAY, hint=("", "")),
         CaseField(
@@ -272,7 +275,10 @@ GIFTS = CaseType(
             zh="尚未发放，先列入发放表",
             en="not yet handed over",
             hint=(
-                "一次性救助请先勾选“尚未发放”，过几天再发放：其他组织发放过的，会通知您停发。",
+                (
+                    "每人限领一次的救助，请先勾选此项，过几天再发放。如果此人已在其他妇联领过，"
+                    "您会收到停发通知。"
+                ),
                 (
                     "Record a once-only grant as not yet handed over, and wait a few days. If "
                     "another organisation has given it, you will be told to stop."

@@ -84,7 +84,10 @@ class HouseholdSizeDiffers(Invalid):
 
 
 class AdultAmongChildren(Invalid):
-    zh, en = "标题说的是儿童，该行却是成年人。", "The title lists children, but this is an adult."
+    zh, en = (
+        "表格标题写的是儿童名单，这一行却是成年人，请核对。",
+        "The title lists children, but this is an adult.",
+    )
 
 
 class FamilyListedTwice(Conflict):
@@ -300,7 +303,10 @@ def _check_has_child(family: Document, row: ParsedRow, today: date) -> None:
     is_adult = born and today.year - int(born[:4]) > _OLDEST_STUDENT and not family["members"]
     is_stated = "types" in row.captioned and CHILD_TYPES.issuperset(family["types"])
     if is_adult and is_stated and "户主" not in str(row.findings):
-        zh = "儿童名单中有成年人。如是帮扶人，请改选“姓名”列或跳过。是否照此导入？"
+        zh = (
+            "儿童名单中有成年人，是否照样导入？如果这些是帮扶人的姓名，"
+            "请把“姓名”改选为儿童所在的列，或跳过这些行。"
+        )
         en = "Import the adults in this list? For helpers, change the Name column or skip them."
         labels = {"yes": ("是儿童的家长，导入", "They are the children's carers: import them")}
         row.choose(AdultAmongChildren(field="birth_date"), key, (zh, en), labels)
@@ -312,7 +318,7 @@ def _is_head_taken_for_child(family: Document, row: ParsedRow) -> bool:
 
 
 def _ask_age_of_heads(row: ParsedRow) -> str:
-    zh = "这些家庭属于儿童类，但只写了一个人，也没有年龄。写的是谁？"
+    zh = "这些家庭的困难类型与儿童有关，但表中每户只有一个姓名，也没有年龄。这个姓名是谁的？"
     en = "These families have a child's situation, but one name and no age. Whose name is it?"
     labels = {
         "adult": ("成年户主（导入后请补登儿童）", "An adult's: add the child after the import"),

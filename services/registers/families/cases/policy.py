@@ -43,12 +43,12 @@ DAY = CaseField(
     required=False,
     blank=None,
     sensitivity=Sensitivity.METADATA,
-    hint=("不填为今天。", "Today if left empty."),
+    hint=("不填则记为今天。", "Today if left empty."),
 )
 
 
 class CareEnded(Conflict):
-    zh = "该家庭已结案，或该结对已结束。"
+    zh = "该家庭已结案或结对已结束，不能继续办理。"
     en = "This family's record is closed, or the pairing has ended."
 
 

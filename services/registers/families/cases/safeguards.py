@@ -78,7 +78,7 @@ _LINKS = {
 
 
 class CheckTooOld(Invalid):
-    zh = "该查询已满一年，请重新查询后登记。"
+    zh = "这次违法犯罪记录查询距今已满一年，请重新查询后再登记。"
     en = "This check is a year old or more. Record a new one."
 
 
@@ -127,13 +127,13 @@ SCREENINGS = CaseType(
     noun=("查询记录", "record check"),
     description=(
         (
-            "走访儿童的志愿者每年须查询一次。登记即表示您已核实：该志愿者没有性侵害、虐待、拐卖、"
-            "暴力伤害等违法犯罪记录。不能为本人登记。"
+            "走访儿童的志愿者，每年须查询一次有无违法犯罪记录。登记即表示您已核实："
+            "该志愿者没有性侵害、虐待、拐卖、暴力伤害等违法犯罪记录。不能为自己登记。"
         ),
         (
-            "Volunteers who visit children need a check every year. By recording one, you confirm "
-            "that it showed no sexual offence, abuse, trafficking or violence. You cannot record "
-            "your own."
+            "Volunteers who visit children need a criminal record check every year. By recording "
+            "one, you confirm that it showed no sexual offence, abuse, trafficking or violence. "
+            "You cannot record your own."
         ),
     ),
     confidential=True,
@@ -157,8 +157,8 @@ SCREENINGS = CaseType(
             "status",
         ),
         summary=(
-            "走访儿童的志愿者每年须查询一次。",
-            "Volunteers who visit children need a check every year.",
+            "走访儿童的志愿者，每年须查询一次有无违法犯罪记录。",
+            "Volunteers who visit children need a criminal record check every year.",
         ),
         heading=("volunteer_id",),
     ),
@@ -316,8 +316,8 @@ PAUSES = CaseType(
     collections.PAUSES,
     description=(
         (
-            "收到对志愿者的举报后，权益岗可暂停其全部结对：该志愿者立即不能查看家庭档案或记录走访。"
-            "理由仅本岗可见，回避人员除外。"
+            "收到对志愿者的举报后，权益岗可暂停其全部结对："
+            "该志愿者立即不能查看家庭档案或记录走访。暂停理由只有本权益岗中不必回避的成员能看到。"
         ),
         (
             "After an allegation, a desk can pause all of a volunteer's pairings. The volunteer "
@@ -427,7 +427,7 @@ class NotInTeam(Conflict):
 
 
 class VisitorsNotNamed(Conflict):
-    zh = "走访儿童的队员须在结对中逐一列明。"
+    zh = "这户家庭有儿童，请在结对的“走访队员”中逐一填写上门的队员。"
     en = "The pairing must name each team member who visits children."
 
 

@@ -18,7 +18,7 @@ class AddedFamilies(AddedCases):
     kind = "family"
     title = ("家庭档案", "Families")
     effect = (
-        "销毁档案，编号不再使用。",
+        "这次导入的家庭档案将被永久删除，其编号不再使用。",
         "The records are destroyed, and their numbers stay unused.",
     )
     url = "/desk/families"

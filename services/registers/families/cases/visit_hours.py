@@ -58,7 +58,7 @@ _PUBLIC_LEVELS = ("city", "county", "town")
 
 
 class OwnVisit(Forbidden):
-    zh = "本人的走访须由其他妇联干部或上级妇联干部确认。"
+    zh = "您自己的走访须由其他妇联干部或上级妇联干部确认。"
     en = "Your own visits must be confirmed by another coordinator, here or at a higher level."
 
 
@@ -234,7 +234,11 @@ REJECT = Transition(
     sources=("ended", "confirmed"),
     access=Access.METADATA,
     guard=_check_not_own,
-    inputs=(replace(REASON, hint=("本人会看到。", "The volunteer will see this.")),),
+    inputs=(
+        replace(
+            REASON, hint=("志愿者本人会看到您填写的理由。", "The volunteer will see your reason.")
+        ),
+    ),
     on_apply=_withdraw,
 )
 CORRECT = Transition(

@@ -78,7 +78,7 @@ class VisitInProgress(Conflict):
 
 
 class NotYourPairing(Forbidden):
-    zh = "只有可以走访的结对志愿者本人才能开始计时。"
+    zh = "只有与该户结对、且符合走访条件的志愿者本人，才能点“开始走访”。"
     en = "Only a paired volunteer who is cleared to visit can start a timed visit."
 
 

@@ -125,8 +125,9 @@ def _pending_row(
     if not ended_at:
         notes.append(
             t(
-                "未结束，更正时间前不计时长。",
-                "Never ended. It earns no hours until its times are corrected.",
+                "志愿者没有点“结束走访”。更正起止时间后，才能计入时长。",
+                "The volunteer did not end this visit. It earns no hours until its times are "
+                "corrected.",
             )
         )
     elif visit["is_own"] and not is_alone(
@@ -136,7 +137,7 @@ def _pending_row(
     ):
         notes.append(
             t(
-                "本人的走访，须由其他妇联干部确认。",
+                "这是您自己的走访，须由其他妇联干部确认。",
                 "Your own visit. Another coordinator must confirm it.",
             )
         )
@@ -272,11 +273,13 @@ class VisitPages(CarePages):
         if concern == "danger":
             return done(
                 f"{incidents.URL}/reported",
-                "已记录并上报。有危险请立即拨打110。",
+                "走访已记录，并已上报权益岗。有危险请立即拨打110。",
                 "Recorded and reported. If anyone is in danger, call 110 now.",
             )
         if concern:
-            return done(url, "已记录并转权益岗。", "Recorded and passed on to the desk.")
+            return done(
+                url, "走访已记录，求助已转给权益岗办理。", "Recorded and passed on to the desk."
+            )
         if has_ended and case.get("minutes"):
             return done(
                 url,

@@ -32,7 +32,10 @@ REPORT_INPUTS = (
         en="next steps",
         required=False,
         maximum=2000,
-        hint=("写入本次报告，系统不保存。", "This goes into the report and is not stored."),
+        hint=(
+            "所填内容只写进这次下载的报告，下次下载需重新填写。",
+            "This goes into this download only. Next time, enter it again.",
+        ),
     ),
 )
 _SUBJECTS = {  # the first that applies is in the title

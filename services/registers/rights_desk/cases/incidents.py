@@ -157,7 +157,7 @@ INCIDENTS = CaseType(
     collections.INCIDENTS,
     noun=("事件", "incident"),
     description=(
-        "侵害妇女儿童权益的事件：及时了解并上报，及时表明态度，及时行动。",
+        "发现侵害妇女儿童权益的事件，请立即上报，再登记妇联的表态和采取的行动。",
         (
             "When a woman or child is harmed: report it at once, then record the federation's "
             "official position and the action taken."
@@ -176,7 +176,7 @@ INCIDENTS = CaseType(
             required=False,
             choices=DANGERS,
             hint=(
-                "无（限制）民事行为能力人，指因病、因残不能照顾自己的人。",
+                "无（限制）民事行为能力人，如因病、因残不能照顾自己的人。",
                 "An adult lacking capacity is too ill or disabled to look after themselves.",
             ),
         ),
@@ -186,7 +186,7 @@ INCIDENTS = CaseType(
             en="what happened",
             minimum=1,
             maximum=5000,
-            hint=("一句话即可。", "One sentence is enough."),
+            hint=("用一句话写清发生了什么即可。", "One sentence is enough."),
         ),
         _optional(
             name="place_id",
@@ -195,7 +195,7 @@ INCIDENTS = CaseType(
             kind="organisation",
             options=organisation_options,
             hint=(
-                "不选则报给您所在地的权益岗。",
+                "不选发生地，则报给您所在地妇联的权益岗。",
                 "If you leave this empty, it goes to the desks for your own area.",
             ),
         ),

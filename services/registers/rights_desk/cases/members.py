@@ -249,7 +249,10 @@ DESK_MEMBERS = CaseType(
                     en="reason",
                     required=False,
                     hint=(
-                        "其他妇联干部可见，请勿写求助内容。最后一位成员离岗后，全部记录转上级权益岗。",
+                        (
+                            "其他妇联干部也能看到离岗原因，请勿写求助内容。最后一位成员离岗后，"
+                            "全部记录转上级权益岗。"
+                        ),
                         (
                             "Other coordinators can read this, so mention no case. When the "
                             "last member leaves, all cases pass to the desk above."

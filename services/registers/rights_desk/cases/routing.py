@@ -99,7 +99,10 @@ DESK = CaseField(
     blank=None,
     options=desk_options,
     sensitivity=Sensitivity.METADATA,
-    hint=("不选则交给离您最近的权益岗。", "Leave empty for your nearest desk."),
+    hint=(
+        "不选则交给本级妇联的权益岗；本级没有的，交给上级。",
+        "Leave empty for your own organisation's desk, or else the next one up.",
+    ),
 )
 _EXCLUDED_ORGANISATION = CaseField(
     name="organisation_id",
@@ -115,8 +118,11 @@ EXCLUSION_FIELDS = (
         en="who must not know",
         required=False,
         hint=(
-            "请写全名。写到的权益岗成员将看不到这条记录。",
-            "Give full names. A desk member named here will not see this record.",
+            "此事不能让哪些人知道，请写出全名。其中如有权益岗成员，将看不到这条记录。",
+            (
+                "Give the full names of people who must not know. A desk member named here will "
+                "not see this record."
+            ),
         ),
     ),
     CaseField(
@@ -128,8 +134,11 @@ EXCLUSION_FIELDS = (
         maximum=MAX_MEMBERS,
         members=(_EXCLUDED_PERSON,),
         hint=(
-            "不会通知本人。保存后不能撤销。",
-            "They are not notified. Once saved, this is permanent.",
+            "所填人员将看不到这条记录，也不会收到通知。保存后不能撤销。",
+            (
+                "These people cannot see this record, and are not told. Once saved, this is "
+                "permanent."
+            ),
         ),
     ),
     CaseField(
@@ -141,8 +150,11 @@ EXCLUSION_FIELDS = (
         maximum=3,
         members=(_EXCLUDED_ORGANISATION,),
         hint=(
-            "包括该组织及其下级的所有人员。保存后不能撤销。",
-            "This covers everyone in or below the organisation. Once saved, it is permanent.",
+            "所选组织及其下级的所有人员都将看不到这条记录。保存后不能撤销。",
+            (
+                "Nobody in or below the organisation can see this record. Once saved, it is "
+                "permanent."
+            ),
         ),
     ),
 )
@@ -333,7 +345,7 @@ HAND_OVER = (
                 kind="organisation",
                 options=_receiver_options,
                 hint=(
-                    "对方接收前仍由您办理，期限不重新计算。",
+                    "对方接收之前，此事仍由您办理。移交后，原定的办理期限不变。",
                     "The case stays yours until they accept. Deadlines keep running.",
                 ),
             ),
@@ -386,7 +398,10 @@ def desk_transitions(states: Iterable[str]) -> tuple[Transition, ...]:
                     zh="可查看至",
                     en="last day of access",
                     kind="date",
-                    hint=("最长一年。", "Up to a year from today."),
+                    hint=(
+                        "过了这一天，协办人就不能再查看这条记录。最长可选一年。",
+                        "The adviser can read this record until then, for up to a year.",
+                    ),
                 ),
                 BASIS,
             ),
@@ -412,8 +427,11 @@ def desk_transitions(states: Iterable[str]) -> tuple[Transition, ...]:
                 replace(
                     REASON,
                     hint=(
-                        "不会通知回避人员。保存后不能撤销。",
-                        "Those excluded are not notified. Once saved, this is permanent.",
+                        "回避人员将看不到这条记录，也不会收到通知。保存后不能撤销。",
+                        (
+                            "Those excluded cannot see this record, and are not told. Once "
+                            "saved, this is permanent."
+                        ),
                     ),
                 ),
             ),
@@ -428,7 +446,11 @@ def desk_transitions(states: Iterable[str]) -> tuple[Transition, ...]:
             access=Access.METADATA,
             inputs=(
                 replace(
-                    REASON, hint=("此后您不能再查看这条记录。", "You will lose access for good.")
+                    REASON,
+                    hint=(
+                        "回避后，您不能再查看这条记录，且不能撤销。",
+                        "You will never be able to open this record again.",
+                    ),
                 ),
             ),
             on_apply=_recuse,

@@ -33,7 +33,7 @@ SmsReport = Literal["delivered", "failed", "overdue"]
 class NoDesk(Conflict):
     """Raised when nobody could read a case, because no desk is staffed or all are excluded."""
 
-    zh = "未保存：本级和上级没有可以办理的权益岗成员。请拨打12338，有危险请拨打110。"
+    zh = "未保存：本级和上级妇联目前都没有能办理此事的权益岗成员。请拨打12338，有危险请拨打110。"
     en = (
         "Not saved: no desk member at this level or above could handle this. "
         "Call 12338, or 110 if anyone is in danger."

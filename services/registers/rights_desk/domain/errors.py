@@ -6,7 +6,7 @@ from shared.refusal import Conflict, Forbidden, Invalid
 class ExclusionPermanent(Invalid):
     """Raised when an edit would remove an exclusion."""
 
-    zh = "已保存的回避人员和回避组织不能删除，请保留。"
+    zh = "已保存的回避人员和回避组织不能删除。请把删去的填回，再保存。"
     en = "Saved exclusions cannot be removed. Keep them in the list."
 
 
@@ -30,7 +30,7 @@ class InvitationPeriod(Invalid):
 class AdviserNotEligible(Invalid):
     """Raised when the person cannot be invited to the case."""
 
-    zh = "不能邀请本人、须回避的人员、未成年人或已停用的账号。"
+    zh = "不能邀请您自己、须回避的人员、未成年人或已停用的账号。"
     en = "You cannot invite yourself, an excluded person, a child or an inactive account."
 
 
@@ -44,14 +44,14 @@ class NotAnAdviser(Invalid):
 class DeskCannotReceive(Invalid):
     """Raised when a hand-over names the same desk, or one without an eligible member."""
 
-    zh = "请选择其他权益岗，且其中须有无需回避的成员。"
+    zh = "不能移交给这个权益岗。请另选一个，对方须至少有一名成员不必回避此事。"
     en = "Choose another desk, with at least one member who is not excluded."
 
 
 class ConsentNeeded(Invalid):
     """Raised when a case would be shared without the consent that this needs."""
 
-    zh = "此操作须经当事人同意。"
+    zh = "此事须经当事人同意。请先征得同意，再在“依据”中选择“当事人已同意”。"
     en = "You need the person's consent to do this."
 
 
@@ -72,7 +72,7 @@ class PoliceReportNeeded(Conflict):
 class SafetyPlanNeeded(Conflict):
     """Raised when a request with danger is closed without a safety plan."""
 
-    zh = "请先登记安全告知：已告知的途径、当事人的决定和安全的回访方式。"
+    zh = "请先点“登记安全告知”，记下已告知当事人哪些求助途径、当事人的决定，以及怎样回访才安全。"
     en = "Record the safety plan first: the options, the decision and safe follow-up."
 
 
@@ -114,8 +114,8 @@ class DateOutOfOrder(Invalid):
         if (day := self.facts["first"]) != self.facts["last"]:
             return super().text(language)
         if language == "zh":
-            return f"日期只能是{day}：不能早于上一步，也不能晚于今天或下一步。"
-        return f"The date can only be {day}: not before the last step, nor after today or the next."
+            return f"日期只能是{day}：办理日期须按先后顺序，且不能晚于今天。"
+        return f"The date can only be {day}: steps must be in order, and not after today."
 
 
 class OnlyTheHead(Forbidden):
@@ -135,7 +135,7 @@ class ReviewTooLate(Invalid):
 class SelfAppointment(Forbidden):
     """Raised when coordinators appoint or confirm themselves."""
 
-    zh = "不能提名或确认本人，请由另一位妇联干部办理。"
+    zh = "不能提名自己或确认自己上岗，请由另一位妇联干部办理。"
     en = "You cannot appoint or confirm yourself. Ask another coordinator."
 
 
@@ -149,7 +149,7 @@ class NotACoordinator(Invalid):
 class AlreadyAppointed(Conflict):
     """Raised when the person already sits on the desk or awaits confirmation."""
 
-    zh = "该人员已在岗或正待确认。"
+    zh = "此人已是权益岗成员，或已被提名、正在等待确认，无需再次提名。"
     en = "This person is already on the desk or awaiting confirmation."
 
 
@@ -170,7 +170,7 @@ class TooManyRequestsToExport(Invalid):
 class NoSuchReferral(Invalid):
     """Raised for a reply from an agency that has no open referral."""
 
-    zh = "该部门没有待回复的转办事项。请按“待回复部门”中的名称填写。"
+    zh = "没有转给该部门、正在等待回复的事项。请照这条求助“待回复部门”一栏的名称填写。"
     en = "This agency has no open referral. Use a name listed under “Awaiting a reply from”."
 
 

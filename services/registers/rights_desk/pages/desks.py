@@ -46,7 +46,7 @@ class DeskMemberPages(CasePages):
             return super().after_write(case)
         return done(
             self.case_url(case),
-            "已提名，还须确认上岗才能生效。",
+            "已提名。还须由其他人确认上岗，此人才能查看求助。",
             "Proposed. The appointment takes effect once it is confirmed.",
         )
 

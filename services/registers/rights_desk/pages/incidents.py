@@ -123,7 +123,7 @@ def pages(context: Context) -> Pages:
             REPORT_INPUTS,
             key,
             description=t(
-                "报告含涉及人员的姓名。您的姓名和理由会记入访问记录。",
+                "报告含涉及人员的姓名。系统会记下您的姓名和下载理由，以备核查。",
                 "The report names the people involved. Your name and reason go in the access log.",
             ),
             submit_label=t("下载 Word", "Download as Word"),

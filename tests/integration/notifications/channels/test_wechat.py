@@ -360,7 +360,7 @@ def test_page_saves_the_token_with_which_wechat_checks_the_server_address(office
     form["push_token"] = "short"
     assert "16–32位" in form.submit(status=422).text
     form["push_token"] = mock.PUSH_TOKEN
-    assert "请选择加解密方式" in form.submit(status=422).text
+    assert "请选择“送达结果的加解密方式”" in form.submit(status=422).text
     form["push_mode"] = "safe"
     form.submit(status=422)
     form["push_key"] = mock.PUSH_KEY

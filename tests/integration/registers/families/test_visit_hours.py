@@ -236,7 +236,7 @@ def test_a_visit_never_ended_earns_nothing_until_corrected(pairing, village, clo
     assert village.refusal(f"{path}/end", volunteer, outcome="seen") == "visit-never-ended"
     for url in ("/pairings", f"/desk/{path}"):
         assert "暂不计时长" in village.browser(volunteer).get(url).text
-    assert "更正时间前不计时长" in village.browser().get("/desk/visits/pending").text
+    assert "更正起止时间后，才能计入时长" in village.browser().get("/desk/visits/pending").text
     # A concern is still passed to the desk, although the visit cannot be ended.
     late = village.post(f"{path}/end", volunteer, outcome="seen", concern="help", note="被欠薪")
     assert late["status"] == "running"

@@ -147,7 +147,7 @@ FAMILY_COLUMNS = (
     _column_for_field("seen_before", "最近走访日期", "最近走访", "上次走访"),
     Column(
         *("household", "户编号", "Household number"),
-        "同一户的各行填相同编号，第一行为主要关爱对象；空白为单独一户。",
+        "同一户的人请填相同的编号，并把主要关爱对象写在第一行。不填则这一行单独算一户。",
         "Rows with the same number form one family, named after the first. Empty: a family alone.",
         parse=parse_code,
         also=("户号", "家庭编号", "户序号", "家庭序号"),

@@ -34,7 +34,10 @@ _ROLES_WITHOUT_RELATION = ("成员", "对象", "")
 class HouseholdRowsDiffer(Invalid):
     """Raised when two rows of a household disagree on a shared value, such as the address."""
 
-    zh = "同一户的第{row}行此列内容不同。请改为一致，或只填第一行；不同的户请用不同的户编号。"
+    zh = (
+        "第{row}行与本行是同一户，但这一列的内容不同。请改为一致，或只填第一行；"
+        "不同的户请用不同的户编号。"
+    )
     en = (
         "Row {row} is in the same household but has another value here. Make them agree, or give "
         "each household its own number."
@@ -50,7 +53,7 @@ class HouseholdTooLarge(Invalid):
 class BirthDateUnclear(Invalid):
     """Raised for an ambiguous date that the person's ID number does not settle."""
 
-    zh = "第{row}行的出生日期有几种读法，请写成 2018-05-02 或 2018年5月 的形式。"
+    zh = "无法确定第{row}行的出生日期是哪一天，请写成 2018-05-02 或 2018年5月 的形式。"
     en = "The date of birth in row {row} is ambiguous. Write it as 2018-05-02 or 2018-05."
 
 

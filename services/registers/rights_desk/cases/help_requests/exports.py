@@ -36,7 +36,10 @@ RECORD_INPUTS = (
         zh="导出理由",
         en="reason for exporting",
         minimum=1,
-        hint=("理由和您的姓名将记入访问记录。", "Your name and reason go into the access log."),
+        hint=(
+            "系统会记下您的姓名和导出理由，以备核查。",
+            "Your name and reason go into the access log.",
+        ),
     ),
 )
 REGISTER_INPUTS = (

@@ -14,7 +14,7 @@ from shared.cases.layout import by_urgency
 
 _text = partial(CaseField, required=False)
 _optional = partial(CaseField, required=False, blank=None)
-optional_day = partial(_optional, kind="date", hint=("不填为今天。", "Leave empty for today."))
+optional_day = partial(_optional, kind="date", hint=("不填则记为今天。", "Leave empty for today."))
 
 CATEGORY = _optional(
     name="category", zh="类别", en="category", kind="choice", choices=CATEGORIES, radios=True
@@ -42,7 +42,13 @@ FIELDS = (
             "sms": ("可以发短信", "Text messages are safe"),
             "any": ("电话、短信、信件均可", "Calls, texts and letters are safe"),
         },
-        hint=("不选则不主动联系。", "If you leave this empty, nobody will make contact."),
+        hint=(
+            "请问明求助人怎样联系才安全。不选则视为“不要联系”。",
+            (
+                "Ask the person which way is safe. If you leave this empty, nobody will make "
+                "contact."
+            ),
+        ),
     ),
     _text(name="contact_note", zh="联系时的注意事项", en="precautions when making contact"),
     _text(name="address", zh="住址", en="address", sensitivity=Sensitivity.MASKED),

@@ -82,8 +82,14 @@ REVOKE_RECEIPT = Transition(
         replace(
             REASON,
             hint=(
-                "用于查询码落入他人之手时，不能撤销。",
-                "Use this if someone else has the receipt. It is permanent.",
+                (
+                    "求助人的查询码被别人知道时，请停用。停用后任何人都不能再用它查看回复，"
+                    "且不能恢复。"
+                ),
+                (
+                    "Do this if someone else has the person's receipt number. Nobody can read "
+                    "replies with it again."
+                ),
             ),
         ),
     ),

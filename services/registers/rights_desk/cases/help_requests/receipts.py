@@ -46,14 +46,14 @@ class ReceiptUnreadable(Invalid):
 class ReceiptUnknown(NotFound):
     """Raised for a wrong receipt and, alike, for one that was disabled."""
 
-    zh = "查不到这个查询码。请核对，或写新的留言。"
+    zh = "查不到这个查询码。请看看数字有没有输错，也可以重新写一条留言。"
     en = "We could not find that receipt. Check it, or write a new message."
 
 
 class RequestFinished(Conflict):
     """Raised for an addition that nobody would read, because the request is closed."""
 
-    zh = "这条留言已结束，补充内容没有发出。请复制下面的内容，写新的留言。"
+    zh = "这条留言已办理结束，您刚补充的内容没有发出。请复制下面的文字，点“写新的留言”重新提交。"
     en = "This message is closed, so your addition was not sent. Copy it into a new message."
 
 
@@ -67,7 +67,7 @@ class ContactMissing(Invalid):
 class DestinationMissing(Invalid):
     """Raised when several desks could take a request, or the chosen one does not."""
 
-    zh = "请核对留言发给哪里的妇联，然后再次提交。"
+    zh = "请选好要把留言发给哪里的妇联，再点一次“提交”。"
     en = "Check which federation should get your message, then send it again."
 
 

@@ -231,10 +231,14 @@ _SAFETY = (
                 zh="当事人的决定",
                 en="the person's decision",
                 hint=(
-                    "保存即表示当事人已满18周岁。年龄不详的请先问明；未成年人须立即报案。",
                     (
-                        "Saving states that the person is 18 or older. Ask if you do not know: "
-                        "harm to a child must be reported to the police at once."
+                        "只有年满18周岁的当事人可以自己决定是否报警，保存即表示您已核实年龄。"
+                        "当事人是未成年人的，须立即报案。"
+                    ),
+                    (
+                        "Only an adult can decide this, so saving states that the person is 18 "
+                        "or older. Ask if you do not know: harm to a child must be reported to "
+                        "the police at once."
                     ),
                 ),
                 kind="choice",
@@ -280,7 +284,10 @@ _HANDLING = (
             replace(
                 _text_input("回复内容", "reply"),
                 hint=(
-                    "任何持有查询码的人都能看到。请勿写姓名、求助内容或庇护地点。",
+                    (
+                        "查询码可能落到别人手里，拿到的人都能看到这条回复。请勿写姓名、"
+                        "求助内容或庇护地点。"
+                    ),
                     "Anyone with the receipt can read this. Omit names, the story and shelters.",
                 ),
             ),
@@ -396,7 +403,7 @@ _PETITIONS = (
                 en="outside reviewing body",
                 required=False,
                 hint=(
-                    "不填则转上级权益岗；没有上级权益岗时必填。",
+                    "由上级权益岗复查（复核）的，请留空；没有上级权益岗的，请填写负责的单位。",
                     "Leave empty to pass the case to the desk above. Required if there is none.",
                 ),
             ),
@@ -449,7 +456,13 @@ _CORRECTIONS = (
         target="void",
         sources=("open", "accepted"),
         inputs=(
-            replace(REASON, hint=("仅用于重复或错误登记。", "Only for duplicates and mistakes.")),
+            replace(
+                REASON,
+                hint=(
+                    "只有重复登记或登记错误的记录才能作废。",
+                    "Void a record only if it is a duplicate or a mistake.",
+                ),
+            ),
         ),
         on_apply=_check_no_report_due,
     ),
