@@ -46,8 +46,8 @@ def validate_rules(values: Mapping[str, Any]) -> dict[str, Any]:
     if low and high and low > high:
         raise RuleInvalid(
             field="values.day_limit_parent",
-            wanted_zh="不小于每日上限",
-            wanted="day_limit or more",
+            wanted_zh="不小于每日上限的分钟数",
+            wanted="no less than the daily limit",
         )
     return validated
 
@@ -61,7 +61,7 @@ def _validate_value(key: str, value: Any) -> Any:
         if not _is_int_between(value, low, high):
             bounds = f"{low:,}–{high:,}"
             raise RuleInvalid(
-                field=field, wanted_zh=f"整数 {bounds}", wanted=f"a whole number, {bounds}"
+                field=field, wanted_zh=f"{bounds}之间的整数", wanted=f"a whole number, {bounds}"
             )
     elif key in CHOICES:
         # Compare types too, because 1 == True in Python.

@@ -1,12 +1,13 @@
 """The rules, their changes and their form inputs as the pages show them."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, Generic, NamedTuple, TypeVar
 
 from services.hours.page_components.pages.statuses import BADGES, Badge
 from services.hours.rules.pages import labels
-from services.hours.rules.pages.labels import RULES, RuleLabel, format_rule_value
+from services.hours.rules.pages.labels import RULES, describe_effect, format_rule_value
 from shared.pages import Bilingual, t
 from shared.pages.words import on_day
 
@@ -21,10 +22,12 @@ _UNIT_NOTES = {
         "（小时，从低到高，用逗号隔开）", " (hours, lowest first, separated by commas)"
     ),
     labels.WEIGHTS: Bilingual(
-        "（每行一类，如 助老 = 150）", " (one per line, such as elderly = 150)"
+        "（%，每行一类，如“助老 = 150”）", " (one per line, such as elderly = 150)"
     ),
 }
 _OFF = {
+    "grace_before": Bilingual("不计入", "None"),
+    "grace_after": Bilingual("不计入", "None"),
     "minimum_share": Bilingual("不要求", "None"),
     "break_minutes": Bilingual("不扣除", "None"),
     "travel_minutes": Bilingual("不计入", "None"),
@@ -43,7 +46,8 @@ class RuleRow(NamedTuple):
     """A rule in force. ``source`` and ``period`` are empty for a default."""
 
     key: str
-    label: RuleLabel
+    name: Bilingual
+    effect: str
     value: str
     source: str
     period: str
@@ -53,11 +57,23 @@ class RuleInput(NamedTuple):
     key: str
     name: Bilingual
     label: str
-    meaning: Bilingual
-    current: str
+    hint: str
+    placeholder: str
     options: Sequence[tuple[str, Bilingual]]
     is_multiline: bool
     inputmode: str
+
+
+@dataclass(frozen=True)
+class RuleSections(Generic[_Row]):
+    """The rules that a page shows at once, and the folded ones under their headings."""
+
+    shown: list[_Row]
+    folded: dict[Bilingual, list[_Row]]
+
+    @property
+    def folded_count(self) -> int:
+        return sum(map(len, self.folded.values()))
 
 
 class ChangeStatus(NamedTuple):
@@ -69,19 +85,22 @@ class ChangeStatus(NamedTuple):
 
 _WITHDRAWN = ChangeStatus(
     BADGES["withdrawn"],
-    Bilingual("已撤回，不会生效。", "This change was withdrawn and will not take effect."),
+    Bilingual(
+        "这项规则变更已撤回，不会生效。", "This change was withdrawn and will not take effect."
+    ),
 )
 _APPLIED = ChangeStatus(
     Badge(Bilingual("试算后应用", "Applied after a simulation"), "success"),
     Bilingual(
-        "该变更经试算并由第二人应用，已经生效。",
-        "This change is in force. A second approver applied it after a simulation.",
+        "这项变更已经试算，并应用于所列时段的时长。",
+        "This change was simulated and then applied to the hours of the period shown.",
     ),
 )
 _CONFIRMED = ChangeStatus(
     Badge(Bilingual("已确认", "Confirmed"), "success"),
     Bilingual(
-        "已确认，自生效日期起执行。", "This change is confirmed and applies from its start date."
+        "新规则已确认，自生效日期起执行。",
+        "This change is confirmed and applies from its start date.",
     ),
 )
 _PENDING = ChangeStatus(Badge(Bilingual("待他人确认", "Awaiting second approver"), "warning"))
@@ -111,50 +130,61 @@ def describe_values(values: Mapping[str, Any]) -> str:
     )
 
 
-def _grouped(rows: Mapping[str, _Row]) -> dict[Bilingual, list[_Row]]:
+def _split(rows: Mapping[str, _Row], shown_keys: Sequence[str]) -> RuleSections[_Row]:
     groups = {
-        heading: [rows[key] for key in keys if key in rows]
+        heading: [rows[key] for key in keys if key in rows and key not in shown_keys]
         for heading, keys in labels.GROUPS.items()
     }
-    return {heading: members for heading, members in groups.items() if members}
+    return RuleSections(
+        [rows[key] for key in shown_keys if key in rows],
+        {heading: members for heading, members in groups.items() if members},
+    )
 
 
-def rule_rows(rules: Iterable[Mapping[str, Any]]) -> dict[Bilingual, list[RuleRow]]:
-    return _grouped({rule["key"]: _rule_row(rule) for rule in rules})
+def rule_rows(rules: Sequence[Mapping[str, Any]]) -> RuleSections[RuleRow]:
+    """Show the common rules and those that an organisation has set, and fold the rest."""
+    values = {rule["key"]: rule["value"] for rule in rules}
+    rows = {rule["key"]: _rule_row(rule, values) for rule in rules}
+    adjusted = [key for key, row in rows.items() if row.source and key not in labels.COMMON]
+    return _split(rows, [*labels.COMMON, *adjusted])
 
 
-def _rule_row(rule: Mapping[str, Any]) -> RuleRow:
+def _rule_row(rule: Mapping[str, Any], values: Mapping[str, Any]) -> RuleRow:
     key, source = rule["key"], rule["source"]
     origin, period = "", ""
     if source:
         parent = source["name"] or "?"
-        inherited = t(f"沿用 {parent}", f"Inherited from {parent}")
+        inherited = t(f"沿用{parent}的规定", f"Inherited from {parent}")
         origin = inherited if source["inherited"] else t("本组织设定", "Set by this organisation")
         period = _format_period(source["since"], source["until"])
     is_off = rule["value"] == 0 and key in _OFF
     value = str(_OFF[key]) if is_off else format_rule_value(key, rule["value"])
-    return RuleRow(key, RULES[key], value, origin, period)
+    return RuleRow(key, RULES[key].name, describe_effect(key, values), value, origin, period)
 
 
-def rule_inputs(
-    keys: Iterable[str], current_values: Mapping[str, Any]
-) -> dict[Bilingual, list[RuleInput]]:
-    return _grouped({key: _rule_input(key, current_values) for key in keys})
+def rule_inputs(keys: Sequence[str], current_values: Mapping[str, Any]) -> RuleSections[RuleInput]:
+    """Show the common rules and fold the rest, unless only a few ``keys`` were asked for."""
+    inputs = {key: _rule_input(key, current_values) for key in keys}
+    return _split(inputs, keys if len(keys) <= len(labels.COMMON) else labels.COMMON)
 
 
 def _rule_input(key: str, current_values: Mapping[str, Any]) -> RuleInput:
-    unit, name, meaning, hint = RULES[key]
-    value = format_rule_value(key, current_values[key]) if key in current_values else "—"
-    if (number := current_values.get(key)) is not None and unit == labels.MINUTES:
-        value = t(f"{number}分钟", f"{number} min")  # in the unit that the field asks for
-    elif number == 0 and unit == labels.HOURS:
-        value = t("0小时", "0 h")
+    rule = RULES[key]
+    unit = rule.unit
+    hints = [str(rule.input_hint)] if rule.input_hint else []
+    placeholder = t("不变", "No change")
+    if key in current_values:
+        hints.insert(0, t("现行：", "At present: ") + describe_effect(key, current_values))
+        if unit == labels.MINUTES:  # the hint may give it in hours
+            placeholder += t("（{}）", " ({})").format(current_values[key])
+        elif unit == labels.WEIGHTS and current_values[key]:
+            hints.append(format_rule_value(key, current_values[key]))
     return RuleInput(
         key,
-        name,
-        label=f"{name}{_UNIT_NOTES.get(unit, '')}",
-        meaning=Bilingual(meaning.zh + hint.zh, f"{meaning.en} {hint.en}") if hint else meaning,
-        current=value,
+        rule.name,
+        label=f"{rule.name}{_UNIT_NOTES.get(unit, '')}",
+        hint=t("", " ").join(hints),
+        placeholder=placeholder,
         options=list(_OPTIONS.get(unit, {}).items()),
         is_multiline=unit == labels.WEIGHTS,
         inputmode="" if unit == labels.STARS else "numeric",
@@ -164,4 +194,4 @@ def _rule_input(key: str, current_values: Mapping[str, Any]) -> RuleInput:
 def _format_period(first: date | str, last: date | str | None) -> str:
     if last:
         return f"{on_day(first)} – {on_day(last)}"
-    return t(f"自 {on_day(first)} 起", f"from {on_day(first)}")
+    return t(f"{on_day(first)}起", f"from {on_day(first)}")

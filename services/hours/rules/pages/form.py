@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from services.hours.rules.domain.validation import INTEGER_RANGES
 from services.hours.rules.pages.labels import (
     DAYS,
     HOURS,
@@ -16,6 +17,7 @@ from services.hours.rules.pages.labels import (
     WEIGHTS,
     YES,
 )
+from shared.pages import Form, t
 from shared.parsing import numbers
 from shared.parsing.cells import read_pasted
 
@@ -43,6 +45,31 @@ def parse_rule_form(form_data: Mapping[str, str], keys: Iterable[str]) -> dict[s
         elif text:
             values[key] = _parse_value(RULES[key].unit, text)
     return values
+
+
+def reword_errors(form: Form) -> None:
+    """Word the errors of rules that are typed in hours or as lines, unlike in the API."""
+    for key, rule in RULES.items():
+        field = f"values.{key}"
+        if field in form.errors and (advice := _advise(key, rule.unit)):
+            form.errors[field] = [advice]
+
+
+def _advise(key: str, unit: str) -> str:
+    if unit == STARS:
+        return t(
+            "请从低到高填写小时数，如“100，300，600”。",
+            "Enter hours from lowest to highest, such as 100, 300, 600.",
+        )
+    if unit == WEIGHTS:
+        return t(
+            "请每行填写一个活动类别和0至1000的整数，如“助老 = 150”。",
+            "On each line, enter an activity type and a whole number up to 1000: elderly = 150.",
+        )
+    if unit == HOURS:
+        most = INTEGER_RANGES[key][1] // 60
+        return t(f"请填写0至{most:,}的小时数。", f"Enter a number of hours from 0 to {most:,}.")
+    return ""
 
 
 def _parse_value(unit: str, text: str) -> Any:

@@ -1,6 +1,6 @@
 """Office pages to view hour rules, and to propose, confirm or withdraw a change."""
 
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
 from flask import Response, request
@@ -13,6 +13,7 @@ from services.hours.page_components.pages.office import (
 )
 from services.hours.replicas.views import with_people
 from services.hours.rules.domain.refusals import RuleInForce, SamePersonTwice
+from services.hours.rules.domain.validation import validate_rules
 from services.hours.rules.operations import (
     confirm_rules,
     keep_requiring_identity,
@@ -26,8 +27,9 @@ from services.hours.rules.pages.display import (
     rule_inputs,
     rule_rows,
 )
-from services.hours.rules.pages.form import parse_rule_form
-from services.hours.rules.pages.labels import RULES, format_rule_value
+from services.hours.rules.pages.example import Example, load_example
+from services.hours.rules.pages.form import parse_rule_form, reword_errors
+from services.hours.rules.pages.labels import RULES, describe_effect, format_rule_value
 from services.hours.rules.views import (
     read_rule_change,
     rules_history,
@@ -81,6 +83,7 @@ def pages(context: OfficeContext) -> Pages:
             where=organisation_id,
             change_href=f"{HREF}/change?organisation_id={organisation_id}" if can_change else "",
             rules=rule_rows(in_force["items"]),
+            example=organisation_id and load_example(organisation_id, day, {}, context),
             history=_history(organisation_id, args, by, context),
             describe_period=describe_period,
             describe_values=describe_values,
@@ -106,19 +109,22 @@ def pages(context: OfficeContext) -> Pages:
     def propose_change() -> Response:
         organisation_id = request.args.get("organisation_id", "")
         form = Form({"organisation_id": organisation_id})
-        if form.sent and form.attempt(lambda: _submit_change(form, context)):
+        is_preview = form.value("step") == "preview"
+        if form.sent and not is_preview and form.attempt(lambda: _submit_change(form, context)):
             message = (
-                "已提交。须由另一位妇联干部在生效日前确认。",
+                "新规则已提交。请另一位妇联干部在生效日期之前确认，否则不会生效。",
                 "Change submitted. Another coordinator must confirm it before its start date.",
             )
             if is_alone(current(), form.result["path"], context):
                 message = (
-                    "已提交。请在生效日前确认。",
+                    "新规则已提交。请在生效日期之前点“确认”，否则不会生效。",
                     "Change submitted. Confirm it before its start date.",
                 )
             return done(f"{HREF}/rows/{form.result['_id']}", *message)
         units, selected_id, current_values = load_rule_form_options(form, context)
         keys = chosen_keys(tuple(RULES))
+        example = _preview_change(form, selected_id, context) if selected_id else None
+        reword_errors(form)
         return show(
             "rules/new_change.html",
             title=t("修改规则", "Change rules"),
@@ -126,7 +132,9 @@ def pages(context: OfficeContext) -> Pages:
             status=form.status,
             units=units,
             inputs=rule_inputs(keys, current_values),
-            tomorrow=_tomorrow(context.today),
+            example=example,
+            rule_labels=RULES,
+            tomorrow=context.today + timedelta(days=1),
             is_partial=len(keys) < len(RULES),
             back=(f"{HREF}?organisation_id={selected_id}", t("计时规则", "Hour rules")),
         )
@@ -136,7 +144,11 @@ def pages(context: OfficeContext) -> Pages:
     def keep_identity_rule() -> Response:
         organisation_id = request.form.get("organisation_id", "")
         keep_requiring_identity(organisation_id, by=current(), context=context)
-        return done("/office", "仍须先登记证件再计时。", "Hours still require an ID first.")
+        return done(
+            "/office",
+            "规则不变：志愿者登记证件号码后，时长才会计入。",
+            "Hours still require an ID first.",
+        )
 
     _add_review_routes(routes, context)
     return routes
@@ -168,6 +180,16 @@ def _submit_change(form: Form, context: OfficeContext) -> Any:
     return set_rules(body["organisation_id"], body["first"], values, by=current(), context=context)
 
 
+def _preview_change(form: Form, organisation_id: str, context: OfficeContext) -> Example | None:
+    """Work the example with the form's values, or mark an invalid one and return None."""
+    values = parse_rule_form(request.form, RULES)
+    if values:
+        form.attempt(lambda: validate_rules(values))
+    if any(field.startswith("values.") for field in form.errors):
+        return None
+    return load_example(organisation_id, context.today + timedelta(days=1), values, context)
+
+
 def _history(
     organisation_id: str, args: dict[str, Any], by: Identity, context: OfficeContext
 ) -> dict[str, Any] | None:
@@ -179,10 +201,6 @@ def _history(
     rows = with_people(page["items"], "by", store=context.store)
     items = [row | {"badge": change_status(row, context.today).badge} for row in rows]
     return {**page, "items": items}
-
-
-def _tomorrow(today: date) -> str:
-    return date.fromordinal(today.toordinal() + 1).isoformat()
 
 
 def _add_review_routes(routes: Pages, context: OfficeContext) -> None:
@@ -198,13 +216,22 @@ def _add_review_routes(routes: Pages, context: OfficeContext) -> None:
         if confirm.sent and confirm.attempt(lambda: confirm_rules(key, **kwargs)):
             remaining = rules_to_confirm(by, 2, context=context)
             return redirect_to_next(
-                remaining, href, f"{HREF}/waiting", Bilingual("已确认。", "Rule change confirmed.")
+                remaining,
+                href,
+                f"{HREF}/waiting",
+                Bilingual("新规则已确认。", "Rule change confirmed."),
             )
         if withdraw.sent and withdraw.attempt(lambda: withdraw_rules(key, **kwargs)):
-            return done(f"{HREF}/rows/{key}", "已撤回。", "Rule change withdrawn.")
+            return done(f"{HREF}/rows/{key}", "规则变更已撤回。", "Rule change withdrawn.")
         in_force = rules_in_force(row["organisation_id"], context.today, store=context.store)[
             "items"
         ]
+        now = {rule["key"]: rule["value"] for rule in in_force}
+        proposed = {name: value for name, value in row["values"].items() if value is not None}
+        example = None
+        if _is_open(row, context):
+            first = date.fromisoformat(row["from"])
+            example = load_example(row["organisation_id"], first, row["values"], context)
         return show(
             "rules/change.html",
             title=t("规则变更详情", "Rule change"),
@@ -215,7 +242,9 @@ def _add_review_routes(routes: Pages, context: OfficeContext) -> None:
             status=max(form.status for form in forms.values()),
             words=RULES,
             format_value=format_rule_value,
-            now={rule["key"]: rule["value"] for rule in in_force},
+            now=now,
+            effects={name: describe_effect(name, now | proposed) for name in proposed},
+            example=example,
             denial_reason=_denial_reason(row, context),
             open=_is_open(row, context),
             back=(f"{HREF}?organisation_id={row['organisation_id']}", t("计时规则", "Hour rules")),

@@ -35,6 +35,10 @@ def change(office_site: OfficeSite, **values: str) -> Any:
     return submit(form)
 
 
+def example(page: Any) -> list[str]:
+    return [amount.text.strip() for amount in page.html.select("#example dd")]
+
+
 def test_page_explains_each_rule_and_its_source(office_site: OfficeSite) -> None:
     page = office_site.open(FILER, ORGANISERS).get("/office/rules")
     assert "Time allowed before a shift" in page.text
@@ -43,7 +47,24 @@ def test_page_explains_each_rule_and_its_source(office_site: OfficeSite) -> None
     assert not page.html.select(".rules .badge"), "defaults name no source"
     assert "Change rules" not in page.text
     chinese = office_site.open(language="zh").get("/office/rules")
-    assert "提前到场准备的" in chinese.text
+    assert "提前签到的，最多计入15分钟。" in chinese.text
+    assert "连续服务超过6小时，扣除一次休息时间（目前不扣除）。" in chinese.text
+    assert len(page.html.select("#common .item")) == 5
+    assert example(page) == ["2 h 30 min", "+15 min", "Not counted", "2 h 45 min"]
+
+
+def test_example_follows_the_typed_values_and_stores_nothing(office_site: OfficeSite) -> None:
+    form = find_form(office_site.open().get(CHANGE), "from")
+    form["values.grace_after"] = "10"
+    form["values.step"] = "30"
+    page = form.submit("step", value="preview")
+    assert example(page) == ["2 h 30 min", "+15 min", "+10 min", "−25 min", "2 h 30 min"]
+    assert "The current rules credit 2 h 45 min." in page.text
+    form["values.stars"] = "300, 100"
+    page = form.submit("step", value="preview", status=422)
+    assert "Enter hours from lowest to highest" in page.html.select_one("#example").text
+    assert page.html.select_one(".other-rules[open]")
+    assert office_site.service.database["rules"].count_documents({}) == 0
 
 
 def test_confirmed_change_takes_effect_and_is_inherited(
@@ -69,7 +90,8 @@ def test_confirmed_change_takes_effect_and_is_inherited(
     town = {"organisation_id": TOWN, "date": "2026-05-10"}
     after = office_site.open().get("/office/rules", town)
     assert "Inherited from 县" in after.text
-    assert "50, 150 h" in after.text
+    assert "50, 150 h" in after.html.select_one("#common").text, "a rule that was set is shown"
+    assert example(after)[-1] == "2 h 52 min"
     assert "50, 150 h" not in office_site.open().get(
         "/office/rules", {**town, "date": "2026-05-09"}
     )
