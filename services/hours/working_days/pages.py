@@ -7,6 +7,7 @@ from marshmallow import fields
 
 from services.hours.page_components.pages.office import OfficeContext
 from services.hours.working_days.api import DayArgs, DayBody, require_root_administrator
+from services.hours.working_days.domain import lay_out_year
 from services.hours.working_days.views import calendar_for_year
 from shared.json_types import JsonDict
 from shared.pages import Form, Pages, done, show, t
@@ -49,7 +50,9 @@ def pages(context: OfficeContext) -> Pages:
             exception = {"working": working, "reason": form.result["reason"]}
             return _ask(t("添加调整", "Add an exception"), form.result["day"], exception)
         if form.sent and form.attempt(lambda: _save_exception(form, context)):
-            return done(f"{HREF}?year={form.result.year}", "已保存。", "Saved.")
+            return done(
+                f"{HREF}?year={form.result.year}", "工作日历已更新。", "The calendar is updated."
+            )
         calendar = calendar_for_year(selected_year, store=context.store, language=language())
         return show(
             "working_days/calendar.html",
@@ -57,6 +60,8 @@ def pages(context: OfficeContext) -> Pages:
             form=form,
             status=form.status,
             may=current().has("administrator"),
+            months=lay_out_year(selected_year, context.store.calendar.days()),
+            today=context.today,
             **calendar,
         )
 
@@ -69,8 +74,10 @@ def pages(context: OfficeContext) -> Pages:
             return _ask(t("恢复默认", "Restore default"), form.result["day"], {})
         if form.attempt(lambda: _delete_exception(form, context)):
             day, undo = form.result
-            return done(f"{HREF}?year={day.year}", "已恢复。", "Default restored.", undo=undo)
-        return done(HREF, "没有改动。", "Nothing was changed.")
+            return done(
+                f"{HREF}?year={day.year}", "这一天已恢复默认安排。", "Default restored.", undo=undo
+            )
+        return done(HREF, "工作日历没有改动。", "The calendar was not changed.")
 
     return routes
 

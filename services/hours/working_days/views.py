@@ -8,15 +8,13 @@ from services.hours.store import Store
 
 _NO_SCHEDULE = {
     "zh": (
-        "本系统没有{years}年的节假日安排，期限暂按周一至周五及已录入的调整计算。"
-        "国务院公布后，请升级系统，或由系统管理员在“工作日历”中录入放假和调休日期；"
-        "未办结事项的期限会自动重算。"
+        "本系统没有{years}年的节假日安排，暂按周一至周五及已录入的调整计算工作日。"
+        "国务院公布放假安排后，请系统管理员升级系统，或在“工作日历”中录入放假和调休日期。"
     ),
     "en": (
         "This installation has no schedule for {years}, so deadlines count Monday to Friday, apart "
         "from exceptions entered. Once the State Council publishes it, upgrade Kindhours or have "
-        "an administrator enter the holidays and make-up days under Working days. "
-        "Open deadlines are then recomputed."
+        "an administrator enter the holidays and make-up days under Working days."
     ),
 }
 

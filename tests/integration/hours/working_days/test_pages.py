@@ -23,7 +23,13 @@ def test_only_the_top_administrator_adds_and_removes_a_calendar_override(
     office_site: OfficeSite,
 ) -> None:
     path = "/office/hours/calendar"
-    assert "Thu 1 Oct" in office_site.open(FILER, ORGANISERS).get(path).text
+    year = office_site.open(FILER, ORGANISERS, language="zh").get(f"{path}?year=2025")
+    october = year.html.select("#year section")[9]
+    assert [row.text.strip() for row in october.select("li")] == [
+        "1–8日 国庆节、中秋节",
+        "11日 调休上班",
+    ]
+    assert "18个工作日" in october.h3.text
     assert not office_site.open().get(path).html.select("main input[name=working]")
     form = find_form(office_site.open(SECOND, ADMINISTRATOR).get(path), "working")
     page = submit(form, day="2026-06-10", working="no", reason="")
@@ -31,7 +37,8 @@ def test_only_the_top_administrator_adds_and_removes_a_calendar_override(
     page = submit(find_form(page, "working"), reason="县政府停工通知")
     assert "/activities/parts/calendar-change?day=2026-06-10&working=no" in page.text
     page = submit(page.forms["confirm"])
-    assert flash_message(page) == "Saved."
+    assert flash_message(page) == "The calendar is updated."
+    assert "10 Jun Day off" in page.html.select_one("#year").text
     assert "县政府停工通知" in page.text
     page = submit(next(f for f in page.forms.values() if f.action.endswith("/forget")))
     assert '/activities/parts/calendar-change?day=2026-06-10"' in page.text
