@@ -158,7 +158,7 @@ def _confirm_or_send(
     if not form.attempt(process):
         return None
     if confirmed:
-        return done(back, "已送出，谢谢您。", "Time credits sent. Thank you.")
+        return done(back, "时间币已送出，谢谢您。", "Time credits sent. Thank you.")
     hidden_fields = {name: request.form.get(name, "") for name in schema.fields}
     return show(
         "time_credits/confirm_gift.html",

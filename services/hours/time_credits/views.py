@@ -12,6 +12,7 @@ from services.hours.store import Store
 from services.hours.time_credits.domain.explanations import (
     counterparty_wallets,
     explain,
+    headline,
     wallet_change,
 )
 from services.hours.time_credits.domain.journals import (
@@ -150,23 +151,23 @@ def serialise_wallet_entries(
         {name for journal in journals for name in counterparty_wallets(journal, wallet)},
         context.store,
     )
-    return [
-        {
-            "journal_id": journal["_id"],
-            "kind": journal["kind"],
-            "minutes": wallet_change(journal, wallet),
-            "explanation": explain(
-                journal,
-                wallet,
-                _explanation_details(journal, wallet, services, names, context.zone),
-                language,
-            ),
-            "reason": journal["reason"],
-            "refers": journal["refers"],
-            "at": journal["at"],
-        }
-        for journal in journals
-    ]
+    entries = []
+    for journal in journals:
+        details = _explanation_details(journal, wallet, services, names, context.zone)
+        entries.append(
+            {
+                "journal_id": journal["_id"],
+                "kind": journal["kind"],
+                "minutes": wallet_change(journal, wallet),
+                "explanation": explain(journal, wallet, details, language),
+                "headline": headline(journal, wallet, details, language),
+                "served_on": details.get("day"),
+                "reason": journal["reason"],
+                "refers": journal["refers"],
+                "at": journal["at"],
+            }
+        )
+    return entries
 
 
 def _explanation_details(

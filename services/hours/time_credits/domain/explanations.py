@@ -69,6 +69,36 @@ _FALLBACK_TEXTS = {
     True: {"zh": "收入 {minutes}", "en": "{minutes} received"},
     False: {"zh": "支出 {minutes}", "en": "{minutes} spent"},
 }
+_HEADLINES = {
+    ("earn", True): {"zh": "参加“{title}”", "en": "Volunteered: {title}"},
+    ("earn_reversal", False): {"zh": "“{title}”的时长被冲销", "en": "Hours reversed: {title}"},
+    ("cap", False): {
+        "zh": "余额超过上限，捐给{other}",
+        "en": "Over the balance limit, donated to {other}",
+    },
+    ("donate", False): {"zh": "捐给{other}", "en": "Donated to {other}"},
+    ("donate", True): {"zh": "收到{other}的捐赠", "en": "Donation from {other}"},
+    ("transfer", False): {"zh": "转给志愿者{other}", "en": "Sent to volunteer {other}"},
+    ("transfer", True): {"zh": "志愿者{other}转入", "en": "Received from volunteer {other}"},
+    ("redeem", False): {"zh": "兑换物品", "en": "Spent on a reward"},
+    ("give_back", True): {"zh": "取消兑换，退回时间币", "en": "Refund for a cancelled reward"},
+    ("merge", True): {"zh": "档案合并或拆分，转入", "en": "Added: profiles merged or separated"},
+    ("merge", False): {"zh": "档案合并或拆分，转出", "en": "Moved: profiles merged or separated"},
+    ("expire", False): {"zh": "到期未使用，已作废", "en": "Expired unused"},
+}
+_IMPORT_HEADLINES = {
+    ("earn", True): {"zh": "导入“{source}”的历史时长", "en": "Hours imported from “{source}”"},
+    ("earn_reversal", False): {
+        "zh": "“{source}”的历史时长被冲销",
+        "en": "Hours from “{source}” reversed",
+    },
+    ("cap", False): _HEADLINES["cap", False],
+}
+_CARRY_HEADLINE = {"zh": "从“{source}”结转余额", "en": "Balance carried over from “{source}”"}
+_FALLBACK_HEADLINES = {
+    True: {"zh": "收入", "en": "Received"},
+    False: {"zh": "支出", "en": "Spent"},
+}
 
 
 def wallet_change(journal: TimeCreditJournal, wallet: str) -> int:
@@ -96,6 +126,20 @@ def explain(
     if journal["reason"]:
         sentence += ("：" if language == "zh" else ": ") + localise(journal["reason"], language)
     return sentence
+
+
+def headline(
+    journal: TimeCreditJournal, wallet: str, details: Mapping[str, str], language: str
+) -> str:
+    """Say what happened, for a list that shows the amount, dates and reason beside it."""
+    if "carried" in journal:
+        texts = _CARRY_HEADLINE if journal["kind"] == CARRY else _CARRY_REVERSAL_TEXT
+        return texts[language].format(source=journal["carried"]["source"])
+    is_income = wallet_change(journal, wallet) > 0
+    known = _IMPORT_HEADLINES if "source" in details else _HEADLINES
+    texts = known.get((journal["kind"], is_income)) or _FALLBACK_HEADLINES[is_income]
+    title = localise(details.get("title", "—"), language)
+    return texts[language].format_map({"other": "—", **details, "title": title})
 
 
 def _describe_change(
