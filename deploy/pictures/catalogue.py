@@ -51,7 +51,7 @@ HOW_TOS = (
         _link("/corrections/new"),
         (_record("/hours"),),
     ),
-    Shot("get-a-certificate", "volunteer", "/my/certificates/new", "button"),
+    Shot("get-a-certificate", "volunteer", "/my/certificates/new", ".action-bar .btn-primary"),
     Shot("time-a-visit", "volunteer", "/pairings", _SUBMIT),
     Shot("report-an-incident", "volunteer", "/desk/incidents/new", "textarea"),
     Shot("publish-an-activity", "organiser", "/organise?all=1", _MAIN_ACTION),

@@ -22,7 +22,7 @@ from services.hours.certificates.domain.labels import (
     format_period,
     format_spans,
 )
-from services.hours.certificates.domain.period import DateRange
+from services.hours.certificates.domain.period import MAX_YEARS, DateRange
 from services.hours.certificates.domain.previews import fingerprint_drafts
 from services.hours.certificates.domain.refusals import CertificatePeriodInvalid, TooManyChecks
 from services.hours.certificates.operations.issuers import set_signatories
@@ -41,9 +41,8 @@ from services.hours.context import Context
 from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
 from services.hours.page_components.pages.office import OfficeContext
 from shared.language.english import agree
-from shared.language.stored_texts import localise
 from shared.pages import EditForm, Form, Pages, done, show, t
-from shared.pages.words import full_date, minutes
+from shared.pages.navigation import Link
 from shared.replicas.branches import branch_id_of
 from shared.replicas.site import load_site
 from shared.security.identity_tickets import RELEASE_URL, TICKET_FIELD
@@ -141,11 +140,8 @@ def volunteer_pages(context: Context) -> Pages:
             back=(VOLUNTEER_HREF, t("我的证明", "My certificates")),
             form=form,
             activities=activities,
-            imports_from=start_of_imports(current().volunteer_id, context=context),
-            to_choose=[
-                (activity["activity_id"], _activity_label(activity))
-                for activity in activities[:_MAX_CHOICES]
-            ],
+            days=activities and [date.fromisoformat(first), date.fromisoformat(last)],
+            periods=_period_choices((first, last), context),
             all_of_them=len(activities) > _MAX_CHOICES,
         )
 
@@ -213,13 +209,25 @@ def _build_request(form: Form, activity_count: int) -> CertificateRequest:
     return CertificateRequest(**{**body, "activity_ids": frozenset(chosen) if is_subset else None})
 
 
-def _activity_label(line: dict[str, Any]) -> str:
-    if line["day"] is None:
-        label = t("导入的历史时长", "Imported hours")
-        return f"{label} · {line['title']} · {minutes(line['minutes'])}"
-    day = full_date(line["day"])
-    text = f"{localise(line['title'], language())} · {day} · {minutes(line['minutes'])}"
-    return text + (t("（补录）", " (back-entry)") if line["back_entry"] else "")
+def _period_choices(chosen: tuple[str, str], context: Context) -> list[Link]:
+    """Offer this year, last year, and all that one certificate can cover."""
+    today = context.today
+    earliest = date(today.year - MAX_YEARS + 1, 1, 1)
+    longest = t("近十年", "Last ten years")
+    if imports_from := start_of_imports(current().volunteer_id, context=context):
+        earliest = min(earliest, imports_from)
+        longest = t("全部，含导入的历史时长", "All, with imported hours")
+    periods = {
+        t("今年", "This year"): (date(today.year, 1, 1), today),
+        t("去年", "Last year"): (date(today.year - 1, 1, 1), date(today.year - 1, 12, 31)),
+        longest: (earliest, today),
+    }
+    return [
+        Link(
+            f"{VOLUNTEER_HREF}/new?from={first}&to={last}", label, (str(first), str(last)) == chosen
+        )
+        for label, (first, last) in periods.items()
+    ]
 
 
 def verification_pages(context: Context) -> Pages:
@@ -318,7 +326,9 @@ def office_pages(context: OfficeContext) -> Pages:
             if forms["revoke"].sent:
                 revoked = f"{OFFICE_HREF}?number={forms['revoke'].result['_id']}"
                 return done(revoked, "证明已撤销。", "Certificate revoked.")
-            return done(f"{OFFICE_HREF}?organisation_id={organisation_id}", "已保存。", "Saved.")
+            return done(
+                f"{OFFICE_HREF}?organisation_id={organisation_id}", "签发人已保存。", "Saved."
+            )
         return show(
             "certificates/office.html",
             title=t("服务证明", "Certificates"),

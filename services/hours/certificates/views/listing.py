@@ -73,7 +73,7 @@ def verification_url(certificate: Certificate, url: str) -> str:
 def activities_to_certify(
     volunteer_id: str, days: DateRange, today: date, *, context: Context
 ) -> list[dict[str, Any]]:
-    """Return [{activity_id, title, day, minutes, back_entry}], newest first.
+    """Return [{activity_id, title, first_day, day, minutes, back_entry}], newest first.
 
     ``day`` is the last date attended; ``back_entry`` is whether any time was back-entered. Raises
     CertificatePeriodInvalid. Each import follows as one choice, with its id and no ``day``.
@@ -88,7 +88,9 @@ def activities_to_certify(
             key, {"activity_id": key, "day": date.min, "minutes": 0, "back_entry": False}
         )
         line["title"] = credit["activity_title"]
-        line["day"] = max(line["day"], to_local_time(credit["day"], context.zone)[0])
+        attended = to_local_time(credit["day"], context.zone)[0]
+        line["first_day"] = min(line.get("first_day", attended), attended)
+        line["day"] = max(line["day"], attended)
         line["minutes"] += minutes_of(credit)
         line["back_entry"] |= credit["checked_in_by"] == BACK_ENTRY
     for journal in certifiable_imports(imported, days, context.zone):

@@ -69,6 +69,7 @@ def test_volunteer_issues_and_downloads_a_certificate_that_anyone_can_verify(
 ) -> None:
     page = signed.open().get(MAY)
     assert "敬老院陪伴" in page.text
+    assert "2026年5月1日 – 2026年5月4日" in page.html.select_one("#period").text
     result_page = page.forms[1].submit().follow()
     assert "已开具 1 份证明" in result_page.text
     assert "2026年5月3日" in result_page.text

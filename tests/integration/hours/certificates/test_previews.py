@@ -126,6 +126,9 @@ def test_form_offers_last_years_hours_until_she_has_some_this_year(
         client.service.clock.advance(days=days)
         form = form_with(browser.get("/my/certificates/new"), "show_sex")
         assert form["from"].value == "2026-01-01"
+    client.credit_attendance(name="2", day=5)
+    label = browser.get("/my/certificates/new").html.select_one("#f-activity_ids label")
+    assert label.text.count("2026") == 2, "hours of several days stand beside their period"
 
 
 def test_counters_page_names_who_is_left_out_and_issues_what_it_showed(
