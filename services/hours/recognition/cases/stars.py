@@ -22,10 +22,12 @@ from shared.cases import (
     RolePolicy,
     Transition,
 )
+from shared.cases.layout import Cell
 from shared.conditions import Unmet, as_warnings, status_conditions
 from shared.context import request_id
 from shared.contracts.hours_rewards import StarDeclined
 from shared.language.numerals import star_name
+from shared.pages.words import stars
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound, NotYet
 from shared.replicas.conditions import kept_profile, membership_conditions
 from shared.storage.outbox import pack_events
@@ -173,6 +175,10 @@ def _publish_star_declined(change: CaseChange) -> None:
     )
 
 
+def _star_cell(application: Record) -> Cell:
+    return Cell(stars(application["star"]), order=application["star"])
+
+
 REASON = CaseField(
     name="reason",
     zh="理由",
@@ -212,7 +218,7 @@ STARS: CaseType = CaseType(
         columns=(
             "volunteer_id",
             "organisation",
-            "star",
+            ListColumn("star", ("申请的星级", "Star rating"), value=_star_cell),
             "minutes",
             ListColumn("at", ("申请日期", "Requested on")),
             "status",

@@ -274,7 +274,8 @@ def form_to(page, ending):
 def test_from_upload_to_correction_and_undo_on_the_pages(office_site, service):
     journal_id = serve(service, "first")
     page = set_up_on_pages(office_site.open(), form_templates.wide_cells())
-    assert "People: 1. Services: 1. In all: 2.47 h" in page.text
+    figures = [figure.text.strip() for figure in page.html.select("#pending .stat-value")]
+    assert figures == ["2.47 h", "1", "1"]
     handover = submit(form_to(page, "/handovers"))
     rows = read_file(form_to(handover, "/file").submit().body)
     assert rows[0] == ["1", "王秀英", "敬老院陪伴", "", "2.47"]

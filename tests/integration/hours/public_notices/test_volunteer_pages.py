@@ -75,8 +75,8 @@ def test_member_of_another_organisation_cannot_see_the_notice(site: VolunteerSit
 def test_notice_is_paginated(site: VolunteerSite) -> None:
     site.credit_days(22)
     page = site.open(VOLUNTEER).get("/notice")
-    assert len(page.html.select("tbody tr")) == 20
-    assert len(page.click("下一页").html.select("tbody tr")) == 2
+    assert len(page.html.select("#lines .item")) == 20
+    assert len(page.click("下一页").html.select("#lines .item")) == 2
 
 
 @pytest.mark.parametrize("reason", ["left off", "minor"])
