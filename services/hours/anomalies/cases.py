@@ -99,7 +99,7 @@ FINDINGS = CaseType(
     not_found_error=NoSuchFinding,
     wrong_state_error=FindingSettled,
     description=(
-        "系统发现的可疑时长记录，供妇联干部核实。",
+        "系统发现了这些可疑的时长记录，请逐条核实。",
         "Unusual records of hours that a coordinator should check.",
     ),
 )

@@ -35,7 +35,7 @@ ANOMALY_LABELS = {
     "shared_device": Bilingual("一部手机多人签到", "One phone for many people"),
     "too_far_apart": Bilingual("两地相距过远", "Locations too far apart"),
     "outside_place": Bilingual("签到在活动范围之外", "Off-site check-ins"),
-    "often_outside": Bilingual("同一人多次在范围之外", "Repeated off-site check-ins"),
+    "often_outside": Bilingual("同一人多次在活动范围外签到", "Repeated off-site check-ins"),
 }
 
 HREF = "/office/findings"
@@ -70,7 +70,10 @@ def pages(context: OfficeContext) -> Pages:
     def start_scan() -> Response:
         """Ask the worker to scan for anomalies."""
         request_scan(context=context)
-        message = ("已请求检查，一分钟内开始。", "The scan will start within a minute.")
+        message = (
+            "系统将在一分钟内开始检查，请稍后刷新本页。",
+            "The scan will start within a minute. Reload this page then.",
+        )
         return done(HREF, *message)
 
     @routes.route("/<string:key>", methods=["GET", "POST"])
@@ -88,7 +91,9 @@ def pages(context: OfficeContext) -> Pages:
         if _submit_decision(forms, key, context):
             query = FindingFilter((), None, "open")
             remaining = findings_in_scope(None, query, None, 2, by=by, store=context.store)["items"]
-            return redirect_to_next(remaining, href, HREF, Bilingual("已处理。", "Decision saved."))
+            return redirect_to_next(
+                remaining, href, HREF, Bilingual("处理结果已保存。", "Decision saved.")
+            )
         return show(
             "anomalies/finding.html",
             title=str(ANOMALY_LABELS[finding["kind"]]),

@@ -42,7 +42,7 @@ from shared.web import allow, current
 _REASONS = {
     "no_hours": Bilingual("没有可证明的时长", "No hours to certify"),
     "not_active": Bilingual("已停用或退出", "Suspended or left"),
-    "no_signatories": Bilingual("记录单位未设置签发人", "The issuer has no signatories"),
+    "no_signatories": Bilingual("记录时长的单位未设置签发人", "The issuer has no signatories"),
     "too_many_entries": Bilingual("记录过多，请缩短期间", "Too many entries for one period"),
 }
 
@@ -206,7 +206,10 @@ def _list_warnings(preview: PrintDrafts, rows: list[Row]) -> list[str]:
         elif row.left_out:
             time = minutes(row.left_out)
             warnings.append(
-                t(f"{row.name}：本期间不含{time}。", f"{row.name}: this period leaves out {time}.")
+                t(
+                    f"{row.name}另有{time}不在所选期间内，未列入证明。",
+                    f"{row.name}: this period leaves out {time}.",
+                )
             )
     return warnings
 

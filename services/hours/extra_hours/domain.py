@@ -13,14 +13,14 @@ class NoSuchLongDay(NotFound):
 class NothingWaits(Conflict):
     """Raised when the day has no minutes held for approval."""
 
-    zh = "该日没有待批准的时长。"
+    zh = "这一天没有待批准的超限时长，无需处理。"
     en = "There are no hours to approve for this day."
 
 
 class ApprovalOutOfRange(Invalid):
     """Raised when an approval changes nothing, or is more than this level may approve."""
 
-    zh = "批准的当日总时长应在 {low} 到 {high} 分钟之间；更多的须由再上一级批准。"
+    zh = "当日总时长请填写 {low} 到 {high} 分钟。超出部分须由再上一级组织批准。"
     en = "Enter a daily total between {low} and {high} minutes. More needs higher-level approval."
 
 

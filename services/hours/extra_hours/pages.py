@@ -101,7 +101,7 @@ def office_pages(context: OfficeContext) -> Pages:
         if form.sent and form.attempt(lambda: _decide(form, volunteer_id, service_day, context)):
             remaining = list_pending_approvals(by, None, 2, store=context.store)["items"]
             return redirect_to_next(
-                remaining, href, OFFICE_HREF, Bilingual("已处理。", "Decision saved.")
+                remaining, href, OFFICE_HREF, Bilingual("处理结果已保存。", "Decision saved.")
             )
         return show(
             "extra_hours/approval.html",

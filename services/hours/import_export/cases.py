@@ -53,7 +53,7 @@ _LESSON = "minutes in a class hour"
 
 
 class LessonLengthUnknown(Invalid):
-    zh, en = "一学时有多长不明确。", "The length of a class hour is not known."
+    zh, en = "请先确定一学时是多少分钟。", "Say how many minutes a class hour has."
 
 
 class _RecordImporter(BaseImporter):

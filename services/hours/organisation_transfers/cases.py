@@ -118,7 +118,7 @@ _REASON = CaseField(
     en="reason",
     minimum=2,
     maximum=500,
-    hint=("本人会看到。", "The volunteer will see this."),
+    hint=("志愿者会看到您填写的内容。", "The volunteer will see this."),
 )
 _DECISION_OPTIONS: dict[str, Any] = {
     "route": "decide",
@@ -198,7 +198,7 @@ TRANSFERS: CaseType = CaseType(
     discriminator={"kind": "transfer"},
     organisation=OrganisationFields("to_id", "to_path"),
     description=(
-        "志愿者本人同意后申请把记录转入您的组织，由您的组织出具证明。",
+        "这些志愿者申请把以往的服务记录转入您的组织。同意后，由您的组织为其出具证明。",
         "These volunteers have asked your organisation to certify hours recorded by another.",
     ),
     not_found_error=NoSuchTransfer,

@@ -26,7 +26,7 @@ class ReceiverClosed(Conflict):
 class TransferAsked(Conflict):
     """Raised when a transfer of the same record is already pending."""
 
-    zh = "这个组织的记录已有一个转移申请在处理中。"
+    zh = "您已申请转移在该组织的服务记录，请等待答复，或先撤回原申请。"
     en = "A transfer of this organisation's records is already pending."
 
 
@@ -54,7 +54,7 @@ class OwnTransfer(Forbidden):
 class CannotHandOver(Conflict):
     """Raised when a successor cannot take its predecessor's place in the tree."""
 
-    zh = "承接组织层级较低或是原组织的下级，只能承接出具证明，不能移交。"
+    zh = "承接组织的层级低于原组织，或是它的下级，只能代为出具证明。请勿勾选“停用原组织并移交”。"
     en = (
         "A successor of a lower level, or under the old organisation, can only certify its records."
     )
@@ -70,8 +70,8 @@ class HasSuccessor(Conflict):
 class InACircle(Invalid):
     """Raised when a merger would create a cycle of successors."""
 
-    zh = "组织之间不能循环承接。"
-    en = "Organisations cannot take over each other's records."
+    zh = "两个组织不能互为承接组织，请选择其他组织。"
+    en = "Organisations cannot take over each other's records. Choose another successor."
 
 
 def final_successor(organisation_id: str, successors: Mapping[str, str]) -> str:

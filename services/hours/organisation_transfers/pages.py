@@ -34,7 +34,7 @@ def pages(context: Context) -> Pages:
         if form.sent and form.attempt(act):
             return done(
                 HREF,
-                "已提交，对方组织答复后会通知您。",
+                "转移申请已提交，转入组织答复后会通知您。",
                 "Request sent. We will notify you when the organisation replies.",
             )
         return _render_page(form, context)
@@ -45,7 +45,7 @@ def pages(context: Context) -> Pages:
         """Withdraw the caller's request."""
         by, form, transfers = current(), Form(), CaseRepository(TRANSFERS, context)
         if form.attempt(lambda: transfers.apply(transfer_id, "withdraw", by=by)):
-            return done(HREF, "已撤回。", "Request withdrawn.")
+            return done(HREF, "转移申请已撤回。", "Request withdrawn.")
         return _render_page(form, context)
 
     return routes

@@ -120,7 +120,7 @@ def _entry_details(record: Record, context: Any) -> list[DetailRow]:
     span = f"{words.when(line['shift_start'])} – {words.clock(line['shift_end'])}"
     entry = line["back_entry"]["back_entry_id"] if line["back_entry"] else None
     href = f"/office/back-entries/{entry}"
-    proof = DetailRow(t("补录", "Back-entry"), t("查看补录与证明", "View evidence"), href)
+    proof = DetailRow(t("补录", "Back-entry"), t("查看补录和证明材料", "View evidence"), href)
     return [
         DetailRow(t("场次", "Shift"), span),
         DetailRow(t("现记时长", "Hours credited"), words.minutes(line["minutes"])),
@@ -135,7 +135,10 @@ _REASON = CaseField(
     en="reason",
     minimum=2,
     maximum=500,
-    hint=("双方都会看到。", "The volunteer and the objector will see this."),
+    hint=(
+        "被异议的志愿者和提出异议的人都会看到。",
+        "The volunteer and the objector will see this.",
+    ),
 )
 _DECISION_OPTIONS: dict[str, Any] = {
     "route": "decide",
@@ -195,7 +198,7 @@ OBJECTIONS: CaseType = CaseType(
     on_create=_open_objection,
     detail_rows=_entry_details,
     description=(
-        "公示期内被提出异议的时长暂缓生效，待您处理。提出人的姓名不会公开。",
+        "这些时长在公示期内被人提出异议，请核实后处理。提出人的姓名不会公开。",
         "Disputed hours are on hold until you decide. The objector's name is not shown.",
     ),
     not_found_error=NoSuchObjection,

@@ -39,7 +39,7 @@ class NotOfTheOrganisation(Forbidden):
 class OwnLine(Forbidden):
     """Raised when volunteers object to their own entry instead of requesting a correction."""
 
-    zh = "对自己的时长请使用“申请更正”。"
+    zh = "您自己的时长有误的，请在“时长明细”中打开该记录，点“申请更正”。"
     en = "To change your own hours, request a correction."
 
 

@@ -178,7 +178,7 @@ def _shared_pages(context: OfficeContext) -> Pages:
             and form.attempt(lambda: _submit_training(form, preview, context))
             and form.result
         ):
-            return done(f"{OFFICE_HREF}/trainings", "已登记。", "Training recorded.")
+            return done(f"{OFFICE_HREF}/trainings", "培训已登记。", "Training recorded.")
         return show(
             "recognition/new_trainings.html",
             title=t("登记培训", "Record training"),

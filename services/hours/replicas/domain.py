@@ -8,7 +8,7 @@ class NotActive(Forbidden):
     certified, all of which are irreversible.
     """
 
-    zh = "账号已停用或已退出：时间币不能转出、捐赠、兑换，也不能开具证明。"
+    zh = "该账号已停用或已退出，不能使用时间币，也不能开具证明。请联系妇联干部。"
     en = "This account is not active, so it cannot use time credits or create certificates."
 
 

@@ -115,7 +115,7 @@ COLUMNS: Mapping[str, Columns] = {
 class ExportPeriodInvalid(Invalid):
     """Raised when the export period is reversed or longer than a year."""
 
-    zh = "导出期间无效：结束日期不能早于开始日期，最长 {days} 天。"
+    zh = "请重新选择日期：结束日期不能早于开始日期，一次最多导出{days}天。"
     en = "The period cannot end before it starts or be longer than {days} days."
 
 

@@ -35,14 +35,14 @@ class ClosesBeforeItOpens(Invalid):
 class NotOnOffer(Conflict):
     """Raised when the offer has not opened yet or has closed."""
 
-    zh = "现在不能兑换：不在开放时间内。"
+    zh = "该物品尚未上架或已下架，现在不能兑换。"
     en = "This reward is not available at the moment."
 
 
 class SoldOut(Conflict):
     """Raised when a reservation or adjustment would take the stock below zero."""
 
-    zh = "库存不足。"
+    zh = "该物品库存不足。"
     en = "There is not enough stock."
 
 
@@ -57,21 +57,21 @@ class OfferNotForVolunteer(Forbidden):
 class NotEnoughService(Conflict):
     """Raised when the volunteer has fewer minutes of service than redeeming requires."""
 
-    zh = "服务满 {asked} 分钟后才能兑换，您现有 {minutes} 分钟。"
-    en = "You need {asked} minutes of volunteering to redeem rewards. You have {minutes}."
+    zh = "累计服务满{asked:g}小时才能兑换，您现有{served:g}小时。"
+    en = "You need {asked:g} h of volunteering to redeem rewards. You have {served:g} h."
 
 
 class ServiceNowTooLow(Conflict):
     """Raised at collection when the volunteer no longer has the minutes that redeeming requires."""
 
-    zh = "服务满 {asked} 分钟才能兑换，该志愿者现有 {minutes} 分钟。"
-    en = "Redeeming needs {asked} minutes of volunteering. The volunteer now has {minutes}."
+    zh = "累计服务满{asked:g}小时才能兑换，该志愿者现有{served:g}小时。"
+    en = "Redeeming needs {asked:g} h of volunteering. The volunteer now has {served:g} h."
 
 
 class PaymentReclaimed(Conflict):
     """Raised at collection when the time credits that paid for a reward were reclaimed."""
 
-    zh = "该志愿者的时长已被冲销，时间币尚欠 {minutes} 分钟。"
+    zh = "该志愿者有时长被冲销，时间币随之扣回，目前还欠{minutes}分钟。"
     en = "Hours were reversed, and the volunteer's time credits are {minutes} minutes overdrawn."
 
 
@@ -84,15 +84,15 @@ class PayerFrozen(Conflict):
 class PriceChanged(Conflict):
     """Raised when the price differs from the one the volunteer saw."""
 
-    zh = "价格已变为 {minutes} 分钟，请确认后重试。"
+    zh = "该物品所需时间币已改为{minutes}分钟。仍要兑换的，请再点一次“兑换”。"
     en = "The price has changed to {minutes} minutes. Check it and try again."
 
 
 class WrongCode(Conflict):
     """Raised when the collection code does not match the reservation."""
 
-    zh = "兑换码不正确。"
-    en = "The collection code is incorrect."
+    zh = "兑换码不正确，请与志愿者手机上的兑换码核对。"
+    en = "The collection code is incorrect. Check it on the volunteer's phone."
 
 
 class OwnReservation(Forbidden):

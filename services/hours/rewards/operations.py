@@ -157,7 +157,7 @@ def _must_have_enough_hours(
     """Require the minimum service for redeeming (100 hours under the 2012 practice)."""
     required = _required_minutes(person["organisation_path"], at, context)
     if (served := _served_minutes(person["_id"], context.store, session)) < required:
-        raise NotEnoughService(asked=required, minutes=served)
+        raise NotEnoughService(asked=required / 60, served=_whole_tenths(served))
 
 
 def _required_minutes(path: str, at: datetime, context: Context) -> int:
@@ -231,7 +231,8 @@ def collection_conditions(
     served = _served_minutes(person["_id"], store, session)
     if served < (required := _required_minutes(path, context.clock(), context)):
         was_required = served < _required_minutes(path, row["at"], context)
-        yield Unmet(ServiceNowTooLow(asked=required, minutes=served), blocks=was_required)
+        too_low = ServiceNowTooLow(asked=required / 60, served=_whole_tenths(served))
+        yield Unmet(too_low, blocks=was_required)
     yield from as_warnings(membership_conditions(store.copies, person, row["organisation_id"]))
 
 
@@ -350,3 +351,8 @@ def expire_reservations(*, context: Context) -> int:
     while keys := context.store.reservations.overdue(now, _BATCH_SIZE):
         refunded += sum(context.store.transaction(partial(write, key)) for key in keys)
     return refunded
+
+
+def _whole_tenths(minutes: int) -> float:
+    """Convert to hours, rounding down so that 5,999 minutes never read as the required 100."""
+    return minutes // 6 / 10

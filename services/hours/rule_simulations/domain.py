@@ -20,14 +20,14 @@ EARLIEST_DATE = date(2000, 1, 3)
 class RuleNotForThePast(Invalid):
     """Raised when simulating a rule that does not affect credited minutes."""
 
-    zh = "规则“{key}”不影响已计时长，只能为以后的日期设置。"
+    zh = "规则“{key}”不影响以往的时长，无需试算。请在“修改规则”中设置。"
     en = "{key} does not affect credited hours. You can only set it for future dates."
 
 
 class TrialPeriodInvalid(Invalid):
     """Raised when a period lies in the future, ends before it begins, or is too long."""
 
-    zh = "试算期间无效：应在 {first} 至 {today} 之间，结束不早于开始，最长 10 年。"
+    zh = "请在 {first} 至 {today} 之间选择期间：结束日期不能早于开始日期，最长10年。"
     en = (
         "The period must be between {first} and {today}, must not end before it starts and "
         "must be no longer than 10 years."

@@ -96,7 +96,10 @@ def pages(context: OfficeContext) -> Pages:
     def add_simulation() -> Response:
         form = Form({"organisation_id": request.args.get("organisation_id", "")})
         if form.sent and form.attempt(lambda: _start_simulation(form, context)):
-            message = ("正在试算，不会改动任何时长。", "Simulation started. No hours will change.")
+            message = (
+                "正在试算。试算不会改动已计入的时长。",
+                "Simulation started. No hours will change.",
+            )
             return done(f"{HREF}/{form.result['_id']}", *message)
         units, _, current_values = load_rule_form_options(form, context)
         return show(
@@ -131,7 +134,7 @@ def _add_result_routes(routes: Pages, context: OfficeContext) -> None:
         trial = read_simulation(key, by=by, store=context.store)
         if form.sent and form.attempt(lambda: _apply(form, key, context)):
             message = (
-                "正在应用：每一笔时长重新计算。",
+                "正在按新规则重新计算这段时间的时长。",
                 "Applying the rules. Hours are being recalculated.",
             )
             return done(f"{HREF}/{key}", *message)

@@ -97,7 +97,7 @@ REASON = CaseField(
     en="reason",
     minimum=2,
     maximum=500,
-    hint=("本人会看到。", "The volunteer will see this."),
+    hint=("志愿者会看到您填写的内容。", "The volunteer will see this."),
 )
 FREEZES: CaseType = CaseType(
     "freeze",
@@ -135,7 +135,7 @@ FREEZES: CaseType = CaseType(
     policy=RolePolicy(owner_field="volunteer_id"),
     on_create=_freeze,
     description=(
-        "冻结期间时间币不能使用，服务时长照常计入。解冻须由另一位妇联干部操作。",
+        "冻结期间，志愿者不能使用时间币，服务时长照常计入。解冻须由另一位妇联干部操作。",
         "Frozen credits cannot be spent; hours still count. A second coordinator must unfreeze.",
     ),
     url_field="volunteer_id",

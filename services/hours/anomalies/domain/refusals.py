@@ -28,5 +28,5 @@ class ReviewerInvolved(Forbidden):
 class NotInFinding(Invalid):
     """Raised when freezing the wallet of a volunteer whom the finding does not name."""
 
-    zh = "该异常线索不涉及此人。"
-    en = "This anomaly does not involve that person."
+    zh = "该异常线索不涉及此人，请从涉及的志愿者中选择。"
+    en = "This anomaly does not involve that person. Choose from the volunteers listed."

@@ -192,7 +192,7 @@ PAGE_LABELS: dict[str, dict[str, str]] = {
         "back_entry": "补录",
         "summary": "按活动汇总",
         "no_id_number": "证明上如印有证件号码，请与持有人的证件核对；本页不显示证件号码。",
-        "offline_more": "保存下面的签名文本和出具单位的公钥，不联网也能查验：",
+        "offline_more": "供技术人员使用：保存下面的文本并下载公钥，不联网也能用此命令查验：",
         "download_key": "下载公钥",
         "only": "本页仅显示证明是否有效及证明上载明的内容。",
     },

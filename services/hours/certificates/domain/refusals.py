@@ -6,7 +6,7 @@ from shared.refusal import Conflict, Invalid, NotFound, NotYet, TooMany
 class CertificatePeriodInvalid(Invalid):
     """Raised when a period ends before it begins, in the future, or is longer than ten years."""
 
-    zh = "证明期间无效：结束日期不能早于开始日期、不能晚于今天，期间最长 {years} 年。"
+    zh = "请重新选择日期：结束日期应在开始日期至今天之间，期间最长{years}年。"
     en = (
         "The end date cannot be before the start date or after today, and the period "
         "cannot be longer than {years} years."
@@ -16,8 +16,8 @@ class CertificatePeriodInvalid(Invalid):
 class NothingToCertify(Conflict):
     """Raised when the requested period has no credited service."""
 
-    zh = "该期间没有可以证明的志愿服务时间。"
-    en = "There are no hours of service to certify in this period."
+    zh = "该期间没有可以证明的志愿服务时间，请另选期间。"
+    en = "There are no hours of service to certify in this period. Choose other dates."
 
 
 class TooManyServices(Invalid):
@@ -56,7 +56,7 @@ class CertificatePreviewOutdated(Conflict):
 class HolderNotInTicket(Invalid):
     """Raised when a ticket has the ID number of none of the certificates' holders."""
 
-    zh = "所取得的证件号码不属于证明的持有人。请返回，重新申请证件号码。"
+    zh = "未能取得证明持有人的证件号码。请返回，再点一次“含证件号码下载”。"
     en = (
         "None of the ID numbers released belongs to a holder of these certificates. Go back and "
         "ask for them again."

@@ -20,8 +20,8 @@ class NoSuchShift(NotFound):
 class BackEntryOff(Conflict):
     """Raised where the organisation's rules do not allow back-entries."""
 
-    zh = "该组织不允许补录时长。"
-    en = "This organisation does not allow back-entries (rule back_entry_allowed)."
+    zh = "该组织的计时规则不允许补录时长。如需补录，请妇联干部先修改计时规则。"
+    en = "This organisation does not allow back-entries. A coordinator can change its hour rules."
 
 
 class NotTakenPlace(Conflict):
@@ -44,14 +44,14 @@ class LearningEarnsNone(Conflict):
 class NotEndedYet(Conflict):
     """Raised when the shift has not ended, so that its attendance can still be recorded."""
 
-    zh = "这一场尚未结束。无法现场签到的，请在结束后再来补录。"
+    zh = "该场次尚未结束。无法现场签到的，请在场次结束后补录。"
     en = "The shift has not ended yet. If checking in is not possible, add the hours afterwards."
 
 
 class TooLongAgo(Conflict):
     """Raised when the service is too old to verify."""
 
-    zh = "只能登记 {days} 天以内的服务。"
+    zh = "只能补录或更正最近{days}天内的服务。"
     en = "You can only record hours from the last {days} days."
 
 
@@ -72,21 +72,21 @@ class IntervalAhead(Invalid):
 class IntervalOutside(Conflict):
     """Raised when an interval is outside the shift and its grace periods."""
 
-    zh = "时间须在 {opens} 至 {closes} 之间（场次时间及前后宽限）。"
-    en = "Times must be between {opens} and {closes} (the shift plus its grace periods)."
+    zh = "该场次只计 {opens} 至 {closes} 的服务，请填写这个范围内的时间。"
+    en = "Times must be between {opens} and {closes}. This shift counts no time outside them."
 
 
 class IntervalTooLong(Conflict):
     """Raised when an interval is longer than the shift."""
 
-    zh = "补录时间不能超过场次的 {minutes} 分钟。"
+    zh = "该场次共{minutes}分钟，补录的时长不能比场次更长。"
     en = "A back-entry cannot be longer than its shift ({minutes} minutes)."
 
 
 class NeedsSecondPerson(Forbidden):
     """Raised when the approver also submitted or checked the request."""
 
-    zh = "这一步须由另一人完成：登记（核查）与批准不能是同一人，无论以何种身份。"
+    zh = "登记或核查这条时长的人不能再审核它，请由另一位妇联干部审核。"
     en = "Someone else must do this. The person who submits or checks a request cannot approve it."
 
 
@@ -94,8 +94,8 @@ class NotTheSubmitter(Forbidden):
     """Raised when anyone but the submitter withdraws a request or attaches proof to it."""
 
     problem_type = "not-hers-to-withdraw"
-    zh = "仅提交人本人可以执行此操作。"
-    en = "Only the person who submitted this can do that."
+    zh = "只有提交人可以撤回这条申请或上传证明材料。"
+    en = "Only the person who submitted this request can withdraw it or add evidence."
 
 
 class Settled(Conflict):
@@ -108,14 +108,14 @@ class Settled(Conflict):
 class ProofMissing(Conflict):
     """Raised when approving a request that has no proof."""
 
-    zh = "请先上传证明文件（PDF 或照片）。"
+    zh = "请先上传证明材料（PDF 或照片）。"
     en = "Upload evidence first (a PDF or a photo)."
 
 
 class NoProof(NotFound):
     """Raised when there is no file to download."""
 
-    zh = "没有证明文件。"
+    zh = "尚未上传证明材料。"
     en = "No evidence has been uploaded."
 
 
@@ -135,7 +135,7 @@ class ProofKindWrong(Invalid):
 class ProofTooLarge(TooLarge):
     """Raised when a proof is larger than 10 MB."""
 
-    zh = "证明文件最大 {megabytes} MB（照片 30 MB），请降低扫描分辨率或另存为 JPEG 后重试。"
+    zh = "证明材料最大 {megabytes} MB（照片 30 MB），请降低扫描分辨率或另存为 JPEG 后重试。"
     en = (
         "The file must be {megabytes} MB or smaller (30 MB for photos). Scan it at a lower "
         "resolution or save it as JPEG."
@@ -153,12 +153,12 @@ class ShiftAlreadyCredited(Conflict):
     """Raised when a request reports a missing entry for a shift that already has one."""
 
     problem_type = "something-stands"
-    zh = "该场次已有您的记录，请注明要更正哪一条（journal_id）。"
+    zh = "该场次已有您的时长记录。请在“时长明细”中打开那条记录（journal_id），再申请更正。"
     en = "You already have an entry for this shift. Select the entry to correct (journal_id)."
 
 
 class AlsoSubmitted(Conflict):
-    zh = "此人在这一场次另有一条补录，重叠的时间不会重复计入。"
+    zh = "该志愿者在这一场次另有一条补录，重叠的时间只计一次。"
     en = "She has another back-entry for this shift. Time that overlaps will not count twice."
 
 
@@ -173,14 +173,14 @@ class CorrectionOverlaps(Conflict):
 class NothingToCorrect(Conflict):
     """Raised when the entry already has the requested times."""
 
-    zh = "记录已是这一时间，无需更正。"
+    zh = "您填写的时间与现有记录相同，无需更正。"
     en = "The entry already has these times."
 
 
 class NotCheckedYet(Conflict):
     """Raised when a request is decided before the organiser has checked it."""
 
-    zh = "请先由活动负责人核查，再作决定。"
+    zh = "这条更正申请须先由活动负责人核查，才能通过或驳回。"
     en = "The organiser must check this request before it can be approved or rejected."
 
 
@@ -201,14 +201,14 @@ class CorrectionWaits(Conflict):
 class BackEntryWaits(Conflict):
     """Raised when a back-entry with the same times is pending."""
 
-    zh = "同一时间的补录正在等待批准，请直接处理该补录。"
+    zh = "已有一条时间相同的补录等待审核，请到“补录”中处理那一条。"
     en = "A back-entry with the same times is pending. Review that one instead."
 
 
 class WitnessIsVolunteer(Conflict):
     """Raised when a merge shows that the volunteer submitted or checked their own hours."""
 
-    zh = "档案合并后，登记（核查）人就是志愿者本人。请驳回，由他人重新办理。"
+    zh = "合并档案后发现，这条时长是志愿者自己登记或核查的。请驳回，由他人重新办理。"
     en = (
         "Since a merge of profiles, the person who submitted or checked these hours is the "
         "volunteer. Reject them, so that someone else can do that."
@@ -218,21 +218,21 @@ class WitnessIsVolunteer(Conflict):
 class WitnessSuspended(Conflict):
     """A warning that the person who submitted or checked the hours is suspended."""
 
-    zh = "登记（核查）人{number}已被停用。"
+    zh = "登记或核查这条时长的人（{number}）账号已停用，请留意核实。"
     en = "{number}, who submitted or checked these hours, is suspended."
 
 
 class EntryReversedSince(Conflict):
     """A warning that approving a correction would bring back reversed hours."""
 
-    zh = "该记录在申请之后已被冲销，通过将重新计入时长。"
+    zh = "志愿者提出申请后，这条时长已被冲销。如果通过申请，时长将重新计入。"
     en = "The entry was reversed after this request. Approving credits the hours again."
 
 
 class EntryCorrectedSince(Conflict):
     """A warning that approving a correction would overwrite a later one."""
 
-    zh = "该记录在申请之后已有变动，通过将以申请的时间为准。"
+    zh = "志愿者提出申请后，这条时长又被改过。如果通过申请，将以申请的时间为准。"
     en = "The entry has changed since this request. Approving replaces its current times."
 
 
@@ -242,8 +242,8 @@ class IdNumberNeeded(Conflict):
 
 
 class NotInBatch(Invalid):
-    zh = "要剔除的记录不在这一批中。"
-    en = "A line to strike is not in this batch."
+    zh = "要剔除的记录不在这批补录中，请刷新页面后重新勾选。"
+    en = "A line to strike is not in this batch. Reload the page and tick it again."
 
 
 class StrikeReasonMissing(Invalid):
@@ -252,8 +252,8 @@ class StrikeReasonMissing(Invalid):
 
 
 class NothingToReverse(Conflict):
-    zh = "这一批没有已计入的时长。"
-    en = "This batch has no credited hours."
+    zh = "这批补录没有已计入的时长，无需冲销。"
+    en = "This batch has no credited hours, so there is nothing to reverse."
 
 
 class TooManyPhotos(Invalid):

@@ -107,7 +107,9 @@ def pages(context: OfficeContext) -> Pages:
                 repository=back_entries,
                 store=context.store,
             )["items"]
-            return redirect_to_next(remaining, href, HREF, Bilingual("已处理。", "Decision saved."))
+            return redirect_to_next(
+                remaining, href, HREF, Bilingual("处理结果已保存。", "Decision saved.")
+            )
         return show(
             "corrections/back_entry.html",
             title=t("补录详情", "Back-entry details"),
@@ -128,7 +130,7 @@ def pages(context: OfficeContext) -> Pages:
         withdraw_submission(
             key, by=current(), repository=context.store.back_entries, context=context
         )
-        return done(f"{HREF}/{key}", "已撤回。", "Back-entry withdrawn.")
+        return done(f"{HREF}/{key}", "补录已撤回。", "Back-entry withdrawn.")
 
     add_proof_pages(routes, context.store.back_entries, context)
     _add_create_route(routes)

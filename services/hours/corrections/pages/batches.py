@@ -110,13 +110,15 @@ def _approve(batch_id: str, form: Form, context: Context) -> Bilingual:
 def _decline(batch_id: str, form: Form, context: Context) -> Bilingual:
     reason = form.load(DeclineBody())["reason"]
     batch_decisions.decline_batch(batch_id, reason, by=current(), context=context)
-    return Bilingual("已驳回，并通知登记人。", "Rejected. The submitter will be notified.")
+    return Bilingual(
+        "这批补录已驳回，系统会通知登记人。", "Rejected. The submitter will be notified."
+    )
 
 
 def _withdraw(batch_id: str, _: Form, context: Context) -> Bilingual:
     batch_decisions.withdraw_batch(batch_id, by=current(), context=context)
     return Bilingual(
-        "已撤回。登记页保留了您的标记，修改后可以再次提交。",
+        "补录已撤回。您勾选的出勤情况仍在“登记页”，修改后可以再次提交。",
         "Withdrawn. The attendance page has kept your marks, so you can change them and resubmit.",
     )
 
@@ -125,7 +127,7 @@ def _reverse(batch_id: str, form: Form, context: Context) -> Bilingual:
     reason = form.load(ReverseBody())["reason"]
     batch_decisions.reverse_batch(batch_id, reason, by=current(), context=context)
     return Bilingual(
-        "已冲销，系统会将原因通知本人。这些班次可以重新登记。",
+        "这批时长已冲销，系统会将原因通知志愿者。这些班次可以重新登记。",
         "Reversed. The volunteers will be told why, and the shifts can be recorded again.",
     )
 

@@ -33,7 +33,7 @@ def pages(context: OfficeContext) -> Pages:
         form = Form()
         if form.sent and form.attempt(lambda: _reverse(form, key, context)):
             message = (
-                "已冲销，系统会将原因通知本人。",
+                "这条时长已冲销，系统会将原因通知志愿者。",
                 "Entry reversed. The volunteer will be notified of the reason.",
             )
             return done(f"{HREF}/{key}", *message)

@@ -156,7 +156,7 @@ def _add_edit_routes(routes: Pages, context: Context) -> None:
                 key, _require_upload(), by=current(), repository=corrections, context=context
             )
         ):
-            return done(f"{HREF}/{key}", "证明已上传。", "Evidence uploaded.")
+            return done(f"{HREF}/{key}", "证明材料已上传。", "Evidence uploaded.")
         return _render_correction(key, form, context)
 
     @routes.post("/<string:key>/withdraw")

@@ -84,7 +84,9 @@ def pages(context: OfficeContext) -> Pages:
                 query, None, 2, by=by, repository=corrections, store=context.store
             )["items"]
             back = f"{HREF}?state={state}"
-            return redirect_to_next(remaining, href, back, Bilingual("已处理。", "Saved."))
+            return redirect_to_next(
+                remaining, href, back, Bilingual("处理结果已保存。", "Decision saved.")
+            )
         line = entry_for_correction(correction, context=context, language=language())
         return show(
             "corrections/office_request.html",

@@ -32,10 +32,10 @@ def add_proof_pages(routes: Pages, repository: Submissions, context: OfficeConte
     def upload_proof(key: str) -> Response:
         form, record_url = Form(name="proof"), request.path.removesuffix("/proof")
         if form.attempt(lambda: _attach(key, repository, context)):
-            return done(record_url, "证明已上传。", "Evidence uploaded.")
+            return done(record_url, "证明材料已上传。", "Evidence uploaded.")
         return show(
             "corrections/proof.html",
-            title=t("上传证明", "Upload evidence"),
+            title=t("上传证明材料", "Upload evidence"),
             form=form,
             status=form.status,
             action=request.path,

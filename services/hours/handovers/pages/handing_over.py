@@ -72,7 +72,7 @@ def template_pages(context: OfficeContext) -> Pages:
             return conversion.file_response(handover["_id"], ticket, context)
         return done(
             handover_url(handover["_id"]),
-            "已记为报送，请下载文件。",
+            "这些时长已记为已报送，请下载文件并交给接收单位。",
             "Recorded as handed over. Download the file.",
         )
 
@@ -88,7 +88,9 @@ def correction_pages(context: OfficeContext) -> Pages:
         href = template_url(template_id)
         get_template(template_id, by=current(), context=context)
         if not request.form.get("correction_ids"):
-            return done(href, "请先勾选。", "Tick at least one.", is_refusal=True)
+            return done(
+                href, "请先勾选要处理的更正。", "Tick at least one correction.", is_refusal=True
+            )
         keys = Form().load(schemas.HandoverCorrectionIds())["correction_ids"]
         is_settled = "reopen" not in request.form
         try:
@@ -98,11 +100,11 @@ def correction_pages(context: OfficeContext) -> Pages:
         except Conflict as error:
             return _refuse(href, error)
         if not is_settled:
-            return done(href, "已改回未处理。", "Reopened.")
+            return done(href, "所选更正已改回未处理。", "Reopened.")
         undo = None
         if len(keys) <= _MAX_UNDONE_BY_NOTICE:
             undo = Undo(request.path, {"correction_ids": ",".join(keys), "reopen": "1"})
-        return done(href, "已标为已处理。", "Marked as dealt with.", undo=undo)
+        return done(href, "所选更正已标为已处理。", "Marked as dealt with.", undo=undo)
 
     return routes
 
@@ -149,7 +151,7 @@ def handover_pages(context: OfficeContext) -> Pages:
         handover = handing_over.undo_handover(handover_id, by=current(), context=context)
         return done(
             template_url(handover["template_id"]),
-            "已撤销，这些时长会列入下一次报送。",
+            "报送已撤销，这些时长会列入下一次报送。",
             "Undone. These hours go into the next hand-over.",
         )
 

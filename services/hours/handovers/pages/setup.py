@@ -126,7 +126,7 @@ def _load_upload(schema: Schema) -> JsonDict:
 def _ask_to_confirm(template: Template) -> Response:
     return done(
         f"{template_url(template['_id'])}/columns",
-        "已上传，请核对每一列。",
+        "模板已上传，请核对每一列要填的内容。",
         "Uploaded. Check each column.",
     )
 

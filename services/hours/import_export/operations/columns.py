@@ -88,7 +88,7 @@ TRAINING_COLUMNS = (
            parse=parse_period_or_yearless, same_for_all=True, example="2019-03-08",
            also=("日期", "培训时间", "结业日期", "参训时间", "参训日期", "结业时间",
                  "培训起止时间")),
-    Column("minutes", "培训时长", "Hours", "小时数，或写作 90分钟。",
+    Column("minutes", "培训时长", "Hours", "填小时数，如1.5；也可写“90分钟”。",
            "Hours, or minutes as in 90 min.", required=True, unless=("lessons",),
            parse=_parse_minutes, unit=HOURS, same_for_all=True, example="2.5",
            also=("时长", "培训时数", "学习时长", "Duration"), fits=looks_like_duration),
@@ -98,7 +98,8 @@ TRAINING_COLUMNS = (
     Column("content", "培训内容", "Content", *_OPTIONAL, parse=text_up_to(2000),
            also=("内容", "主要内容", "课程内容")),
     _OCCURRENCE,
-    Column("lessons", "学时", "Class hours", "代替“培训时长”。", "Replaces Hours.",
+    Column("lessons", "学时", "Class hours", "按学时记录的填此列，不必再填“培训时长”。",
+           "Use this instead of Hours if you count class hours.",
            parse=_parse_lessons, listed=False, also=("课时", "培训学时", "学时数", "培训课时")),
     YEAR,
 )  # fmt: skip

@@ -20,8 +20,8 @@ class NoSuchJournal(NotFound):
 class NotACredit(Conflict):
     """Raised when the journal to reverse is itself a reversal, or is void."""
 
-    zh = "只能冲销有效的时长记录。"
-    en = "Only a valid credit can be reversed."
+    zh = "这条记录没有计入时长，无需冲销。"
+    en = "This entry credits no hours, so it cannot be reversed."
 
 
 class AlreadyReversed(Conflict):

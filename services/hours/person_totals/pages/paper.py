@@ -97,8 +97,8 @@ def list_reminders(tables: Tables) -> list[Reminder]:
         reminders.append(Reminder(text, "/office/hours", t("查看待审核", "Review hours")))
     if count := sum(row.person.is_age_unknown for row in tables.whole.rows if row.village):
         text = t(
-            "有{}年龄不明，可能是未成年人，打印和下载时不列姓名。",
-            "Of unknown age, and so not named in print or in Excel: {}.",
+            "有{}未登记年龄，可能是未成年人，打印和下载时不列姓名。",
+            "The printout and the Excel file do not name {} of unknown age, who may be minors.",
         ).format(labels.count_people(count))
         href = f"{ADULTS_URL}?then={quote_local_url(request.full_path)}"
         reminders.append(Reminder(text, href, t("确认已成年", "Confirm adults")))

@@ -133,7 +133,10 @@ EVALUATIONS: CaseType = CaseType(
             maximum=100,
             required=False,
             blank=None,
-            hint=("服务对象评价时填写。", "Only for an evaluation by a beneficiary."),
+            hint=(
+                "评价来自服务对象的，请填写其姓名或称呼。",
+                "If a beneficiary gave the evaluation, enter their name.",
+            ),
         ),
         CaseField(name="text", zh="评语", en="comments", maximum=1000, required=False),
         CaseField(name="date", zh="日期", en="date", kind="date", computed=True),
@@ -163,7 +166,7 @@ EVALUATIONS: CaseType = CaseType(
     policy=record_policy("organiser"),
     on_create=_prepare_evaluation,
     description=(
-        "对志愿者服务情况的评价。活动结束后十个工作日内登记（民政部令第67号第十、十一条）。",
+        "对志愿者服务情况的评价。请在活动结束后十个工作日内登记（民政部令第67号第十、十一条）。",
         (
             "Evaluations of volunteers' service. Record within ten working days of the activity "
             "(Order 67, articles 10 and 11)."

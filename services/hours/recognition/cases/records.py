@@ -56,7 +56,7 @@ REASON = CaseField(
     minimum=2,
     maximum=500,
     hint=(
-        "本人会看到；记录和理由会保留。",
+        "志愿者会看到理由，原记录保留备查。",
         "The volunteer will see this. The record and the reason are kept.",
     ),
 )
@@ -207,7 +207,7 @@ def _publish_decision(change: CaseChange, contract: type[TrainingDecision]) -> N
 _TRAINING_REASON = replace(
     REASON,
     hint=(
-        "本人会看到；记录和理由会保留。课程授予的资格同时失效，直到人工恢复。",
+        "志愿者会看到理由，原记录保留备查。课程授予的资格同时失效，恢复此记录后才重新有效。",
         (
             "The volunteer will see this. The record and the reason are kept. "
             "A qualification from the course is withdrawn too, until it is reinstated."
@@ -245,7 +245,7 @@ HONOURS = CaseType(
             required=False,
             blank=None,
             has_default=True,
-            hint=("不填即本人所在组织。", "Leave blank to use the volunteer's organisation."),
+            hint=("不填则为志愿者所在的组织。", "Leave blank to use the volunteer's organisation."),
         ),
         CaseField(
             name="level",

@@ -70,7 +70,7 @@ class StarAlreadyHeld(Conflict):
 class StarsNowAutomatic(Conflict):
     """A warning that the applicant's organisation no longer asks for applications."""
 
-    zh = "该志愿者所在组织现已自动授予星级。"
+    zh = "该志愿者所在组织已改为自动评星，不再需要申请。"
     en = "The volunteer's organisation now awards stars automatically."
 
 
@@ -187,7 +187,7 @@ REASON = CaseField(
     maximum=500,
     missing_error=WhyMissing,
     hint=(
-        "驳回时必填，本人会看到。",
+        "驳回时请填写理由，志愿者会看到。",
         "Required if you reject the application. The volunteer will see this.",
     ),
 )
@@ -255,7 +255,7 @@ STARS: CaseType = CaseType(
     review_queue=True,
     on_create=_prepare_application,
     description=(
-        "在此审核志愿者的星级申请（仅适用于星级须申请的单位）。",
+        "计时规则设为“星级须申请”的，志愿者的申请在此审核。",
         "Review requests from organisations that do not award stars automatically.",
     ),
     not_found_error=NoSuchApplication,

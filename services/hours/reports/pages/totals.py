@@ -177,7 +177,7 @@ def _stats(statistics: Statistics, last_year: Statistics, overview_url: str) -> 
         Stat(
             measure_label("activities"),
             f"{statistics['activities']:,}",
-            t("不含走访", "Without visits"),
+            t("不含入户走访", "Not counting family visits"),
         ),
     ]
 

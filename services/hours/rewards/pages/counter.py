@@ -88,7 +88,10 @@ def pages(context: OfficeContext) -> Pages:
         """Show a reservation, and cancel and refund it on request."""
         row, form = read_reservation(key, by=current(), store=context.store), Form()
         if form.sent and form.attempt(lambda: _cancel_reservation(form, key, context)):
-            message = ("已退回：库存与时间币已恢复。", "Time credits refunded and stock restored.")
+            message = (
+                "兑换已取消：物品退回库存，时间币已退还志愿者。",
+                "Time credits refunded and stock restored.",
+            )
             return done(f"{HREF}/reservations/{key}", *message)
         return show(
             "rewards/reservation.html",

@@ -55,7 +55,7 @@ def pages(context: OfficeContext) -> Pages:
         organisation_id = request.args.get("organisation_id", "")
         form = Form({"organisation_id": organisation_id, "keep_days": 7, "stock": 10})
         if form.sent and form.attempt(lambda: _create_offer(form, context)):
-            return done(f"{HREF}/{form.result['_id']}", "已上架。", "Reward added.")
+            return done(f"{HREF}/{form.result['_id']}", "兑换物品已上架。", "Reward added.")
         return show(
             "rewards/new_offer.html",
             title=t("新增兑换物品", "Add a reward"),

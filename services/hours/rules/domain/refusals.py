@@ -20,14 +20,14 @@ class RuleUnknown(Invalid):
 class RuleInvalid(Invalid):
     """Raised when a value is invalid for its rule."""
 
-    zh = "规则取值无效，应为{wanted_zh}。"
+    zh = "填写有误，应为{wanted_zh}。"
     en = "This value is not valid. Enter {wanted}."
 
 
 class RuleTooEarly(Invalid):
     """Raised when a rule would apply retroactively, which requires a simulation first."""
 
-    zh = "新规则最早从 {earliest} 起生效；要改变过去的时段，请先试算。"
+    zh = "新规则最早从 {earliest} 起生效；如需重算以往的时长，请使用“规则试算”。"
     en = "A new rule cannot start before {earliest}. To change past hours, run a simulation first."
 
 
@@ -48,14 +48,14 @@ class NoSuchRule(NotFound):
 class RuleInForce(Conflict):
     """Raised when withdrawing or confirming a rule change on or after its start date."""
 
-    zh = "规则的生效日期已到，不能再撤回或确认；请为以后的日期设置新规则。"
+    zh = "这项变更的生效日期已到，不能再撤回或确认。如需调整，请重新修改规则。"
     en = "The start date of this change has been reached. Create a new change with a later date."
 
 
 class SamePersonTwice(Forbidden):
     """Raised when one person gives both approvals that a decision needs."""
 
-    zh = "此事项须由两位不同的人员处理，您已处理过一次。"
+    zh = "此事项是您发起或处理过的，须由另一位妇联干部确认。"
     en = "You have already acted on this. A second person must approve it."
 
 

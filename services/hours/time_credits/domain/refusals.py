@@ -22,29 +22,29 @@ class WalletFrozen(Conflict):
 class TeamMayOnlyDonate(Conflict):
     """Raised when a team's wallet is debited for anything but a donation."""
 
-    zh = "服务队的时间币只能捐赠。"
+    zh = "服务队的时间币只能捐给所属组织，不能转让或兑换。"
     en = "A team's time credits can only be donated."
 
 
 class RebuildRuns(Conflict):
     """Raised when a balance rebuild is already running."""
 
-    zh = "余额正在重建，请稍后再试。"
+    zh = "系统正在重新核算时间币余额，请稍后再试。"
     en = "Balances are already being rebuilt. Try again in a moment."
 
 
 class ToOneself(Invalid):
     """Raised when the sender of a transfer is also its recipient."""
 
-    zh = "不能转给自己。"
+    zh = "不能转给自己，请填写对方的志愿者编号。"
     en = "You cannot transfer time credits to yourself."
 
 
 class NoSuchReceiver(NotFound):
     """Raised when no active volunteer has that number."""
 
-    zh = "没有这个编号的在册志愿者。"
-    en = "No active volunteer has that number."
+    zh = "没有这个编号的在册志愿者，请向对方核对编号。"
+    en = "No active volunteer has that number. Check it with the recipient."
 
 
 class TooManyReceivers(TooMany):

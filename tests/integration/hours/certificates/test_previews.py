@@ -139,7 +139,7 @@ def test_counters_page_names_who_is_left_out_and_issues_what_it_showed(
     form = form_with(client.browse(counter(client)).get(COUNTER_FORM), "shown_period")
     form["to"] = "2026-05-04"
     page = form.submit("step", value="preview")
-    page.mustcontain("李桂兰：没有可证明的时长", "王秀英：本期间不含", "由 李桂兰 代为开具")
+    page.mustcontain("李桂兰：没有可证明的时长", "不在所选期间内，未列入证明", "由 李桂兰 代为开具")
     assert "已开具 1 份证明" in form_with(page, "fingerprint").submit().follow()
     [certificate] = client.service.database["certificates"].find()
     assert certificate["minutes"] == 148

@@ -124,7 +124,7 @@ def test_volunteer_without_an_entry_requests_hours_for_a_shift(site: VolunteerSi
 
 
 def test_long_days_page_shows_hours_awaiting_approval(site: VolunteerSite) -> None:
-    assert "暂无超限时长" in site.open().get("/hours/long-days").text
+    assert "您没有超过每日上限的时长" in site.open().get("/hours/long-days").text
     site.credit_attendance("08:00", "18:00", shift=("08:00", "18:00"))
     page = site.open().get("/hours").click("超限时长")
     assert "计入 8小时 · 未计入 2小时" in " ".join(page.html.select_one(".box-body").text.split())

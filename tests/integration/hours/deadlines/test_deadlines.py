@@ -106,7 +106,7 @@ def test_a_year_without_a_calendar_gives_a_warning(town: HoursService, due: Any)
     deadlines = due("zh")
     assert deadlines["items"][0]["due"] == "2035-02-19", "plain weekdays"
     assert "2035" in deadlines["warning"]
-    assert "请升级系统" in deadlines["warning"]
+    assert "请系统管理员升级系统" in deadlines["warning"]
 
 
 def test_closed_cancelled_and_future_activities_have_no_deadline(

@@ -94,7 +94,7 @@ def test_reservation_is_refused_if_the_price_changed(site: VolunteerSite, offer:
     offer_id = offer()
     form = reserve_form(site)
     site.service.database["offers"].update_one({"_id": offer_id}, {"$set": {"minutes": 90}})
-    assert "价格已变为 90 分钟" in form.submit(status=409).text
+    assert "所需时间币已改为90分钟" in form.submit(status=409).text
 
 
 def test_unaffordable_reward_shows_the_shortfall_instead_of_a_button(

@@ -48,7 +48,7 @@ def test_invalid_value_is_refused_with_the_rule_name(key: str, value: Any) -> No
     with pytest.raises(RuleInvalid) as refused:
         validate_rules({"notice_days": 3, key: value})
     assert refused.value.field == f"values.{key}"
-    assert refused.value.text("zh").startswith("规则取值无效")
+    assert refused.value.text("zh").startswith("填写有误")
 
 
 def test_an_unknown_rule_is_named() -> None:
@@ -62,5 +62,5 @@ def test_empty_change_is_refused() -> None:
 
 
 def test_parent_limit_cannot_be_below_the_daily_limit() -> None:
-    with pytest.raises(RuleInvalid, match="day_limit or more"):
+    with pytest.raises(RuleInvalid, match="no less than the daily limit"):
         validate_rules({"day_limit": 600, "day_limit_parent": 540})
