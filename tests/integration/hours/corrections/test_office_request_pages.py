@@ -39,7 +39,7 @@ def test_organiser_checks_and_coordinator_decides(office_site: OfficeSite) -> No
     assert "No hours are recorded for this shift" in page.text
     assert "/office/people/" not in page.text, "an organiser may not open it"
     page = submit(find_form(page, "finding"), finding="名单上有她的签名")
-    assert flash_message(page) == "Saved. There is nothing else to review."
+    assert flash_message(page) == "Decision saved. There is nothing else to review."
     page = office_site.open(CHECKER).get(path)
     assert "You cannot make this decision" in page.text, "the checker cannot decide"
     page = office_site.open().get("/office/corrections").click(href=path)
@@ -51,7 +51,7 @@ def test_organiser_checks_and_coordinator_decides(office_site: OfficeSite) -> No
         check_in_at="2026-05-03T10:00",
         reason="属实",
     )
-    assert flash_message(page) == "Saved. There is nothing else to review."
+    assert flash_message(page) == "Decision saved. There is nothing else to review."
     assert office_site.service.minutes(VOLUNTEER) == 120, "from ten, not from nine"
     decided_page = office_site.open().get(path)
     assert "Approved" in decided_page.text

@@ -281,7 +281,7 @@ def test_from_upload_to_correction_and_undo_on_the_pages(office_site, service):
     assert rows[0] == ["1", "王秀英", "敬老院陪伴", "", "2.47"]
     reverse(service, journal_id)
     form = page.goto(page.request.path).forms["corrections-form"]
-    assert flash_message(submit(form)) == "Tick at least one."
+    assert flash_message(submit(form)) == "Tick at least one correction."
     form["correction_ids"].checked = True
     settled = submit(form)
     assert "corrections-form" not in settled.forms

@@ -46,7 +46,7 @@ def test_transfer_shows_the_masked_recipient_before_confirmation(site: Volunteer
     result_page = form.submit().follow()
     assert "已送出" in result_page.text
     entry = result_page.html.select_one("#lines .item")
-    assert list(entry.stripped_strings) == ["转给志愿者V000002", "5月3日 周日", "-30分钟", "谢谢"]
+    assert list(entry.stripped_strings) == ["转给志愿者V000002", "5月4日 周一", "-30分钟", "谢谢"]
     assert form.submit().status_int == 303, "a second tap is the same command"
     assert (wallets(site.service)[SENDER], wallets(site.service)[RECIPIENT]) == (70, 30)
 
