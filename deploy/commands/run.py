@@ -110,6 +110,7 @@ def command(example: bool, setup: bool, lan: bool, watch: bool, at: datetime | N
             sign_ins = ensure_initial_accounts(stack) if office or not is_own else []
             link = None if sign_ins else new_setup_link(stack)
             example_setup.complete(stack, sign_ins, update_status)
+            sign_ins = example_setup.list_accounts(stack, sign_ins)
         if is_own and watch:
             stack.start_watcher()
         _on_shutdown(lambda *_: stop_requested.set())

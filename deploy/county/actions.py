@@ -84,6 +84,14 @@ def sign_up(volunteer: User, shift: JsonDict) -> JsonDict:
     return volunteer.post(f"shifts/{shift['shift_id']}/sign-ups", {})
 
 
+def enter_people(organiser: User, shift: JsonDict, volunteer_ids: Iterable[str], word: str) -> None:
+    """Add volunteers to a shift that has one role. ``word`` says how they agreed to come."""
+    body = {"people": [{"volunteer_id": key} for key in volunteer_ids], "word": word}
+    rows = organiser.post(f"shifts/{shift['shift_id']}/entries", body)["rows"]
+    if refused := [row["reason"] for row in rows if row["outcome"] not in ("done", "repeated")]:
+        raise RequestFailed(f"entries: {refused[0]}")
+
+
 def read_roster(organiser: User, shift: JsonDict, status: str) -> list[JsonDict]:
     """Return all of a shift's sign-ups that have the status."""
     path = f"rosters?shift_id={shift['shift_id']}&status={status}&limit=200"

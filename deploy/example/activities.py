@@ -54,7 +54,7 @@ def _open_season(example: ExampleCounty, months: Sequence[EarlyActivity]) -> Tim
     activities = example.map(lambda month: _publish(example, month.event), months)
     for month, activity in zip(months, activities, strict=True):
         event, [shift] = month.event, activity["shifts"]
-        people = _sign_up(example, shift, month.names)
+        people = _fill(example, event, shift, month.names)
         _schedule_shift(example, timeline, event, shift, people[event.absent :])
         _schedule_results(example, timeline, event, activity)
     return timeline
@@ -77,7 +77,7 @@ def simulate_history(
     for event, activity in _publish_all(example, programme.past(example.today.date())):
         [shift] = activity["shifts"]
         extra = ["volunteer"] if event.title in programme.VOLUNTEER_EVENINGS else []
-        people = _sign_up(example, shift, [*rota.take(event), *extra])
+        people = _fill(example, event, shift, [*rota.take(event), *extra])
         _schedule_shift(example, timeline, event, shift, people[event.absent :])
         if event.title in programme.CLOSED:
             _schedule_results(example, timeline, event, activity)
@@ -158,10 +158,10 @@ def _lesson_days(course: ExampleActivity) -> list[int]:
 def publish_upcoming(example: ExampleCounty, rota: Rota) -> None:
     """Publish the next two weeks, with a course and a shift for those who passed the last one."""
     for event, activity in _publish_all(example, programme.UPCOMING):
-        _sign_up(example, activity["shifts"][0], rota.take(event))
+        _fill(example, event, activity["shifts"][0], rota.take(event))
     for event, days in programme.REPEATED:
         for shift in _publish(example, event, days)["shifts"]:
-            _sign_up(example, shift, rota.take(event))
+            _fill(example, event, shift, rota.take(event))
     saturdays = programme.coming_saturdays(example.today.date())
     for shift in _publish(example, programme.SATURDAYS, saturdays)["shifts"]:
         _sign_up(example, shift, (name for name in programme.CARERS if name != "volunteer"))
@@ -195,6 +195,17 @@ def start_current_shift(
 
 def _organiser(example: ExampleCounty, event: ExampleActivity) -> User:
     return example.users[county.ORGANISERS[event.unit]]
+
+
+def _fill(
+    example: ExampleCounty, event: ExampleActivity, shift: JsonDict, names: Sequence[str]
+) -> list[str]:
+    """Put volunteers on a shift and return their IDs. The cadre enters those who phoned her."""
+    if event.unit != county.WILLOW:
+        return _sign_up(example, shift, names)
+    ids = [example.users[name].volunteer_id for name in names]
+    actions.enter_people(example.cadre, shift, ids, "电话报名")
+    return ids
 
 
 def _sign_up(example: ExampleCounty, shift: JsonDict, names: Iterable[str]) -> list[str]:

@@ -11,7 +11,7 @@ from pathlib import Path
 
 from deploy.county.clock import Timeline, local_zone, midnight
 from deploy.demo.rehearsal_clock import RehearsalClock
-from deploy.example import early_history, programme, tour
+from deploy.example import cadre, early_history, programme, tour
 from deploy.example.activities import (
     Rota,
     publish_upcoming,
@@ -112,4 +112,5 @@ class ExampleBuilder:
                 for name, after in list_record_ids(example.databases).items()
             }
             ids["printed"] = before["people"]
+            ids[cadre.ROLE] = [example.cadre.volunteer_id]
             return ExampleManifest(True, current_shift["end"], ids, STORED_IN)

@@ -78,6 +78,7 @@ def _serve(console: Console) -> None:
     ) as stack:
         accounts = ensure_initial_accounts(stack)
         example.complete(stack, accounts, throttle(console.print, _LOG_SECONDS))
+        accounts = example.list_accounts(stack, accounts)
         hints = dict(example.try_first() or {})
         hints.pop("volunteer", None)  # it suggests the tour, which is off here
         remove = f"{_COMPOSE} down -v"

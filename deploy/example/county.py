@@ -9,6 +9,9 @@ from typing import NamedTuple
 DISTRICT = "330603"
 COUNTY, TOWN, STONE, WILLOW = "柯桥区妇联", "青禾镇妇联", "白石镇妇联", "柳岸镇妇联"
 HOSPITAL = "柯桥区人民医院妇委会"
+CADRE = "叶淑芬"
+"""The only cadre of ``WILLOW``. Her volunteers have no accounts: she enters everything for them."""
+CADRE_PHONE = "13805750005"
 
 
 class Unit(NamedTuple):
@@ -31,6 +34,7 @@ UNITS = (
     Unit("南湖村妇联", "village", WILLOW, "330603102201"),
     Unit(HOSPITAL, "unit", COUNTY, None),
 )
+WILLOW_VILLAGES = tuple(unit.name for unit in UNITS if unit.parent == WILLOW)
 
 
 class Resident(NamedTuple):
@@ -51,7 +55,7 @@ REGULARS = (
     Resident("许文静", _F, "1995-11-08", "桥头村妇联"),
     # All others take turns.
     Resident("王佩芬", _F, "1966-07-30", "石桥村妇联"),
-    Resident("叶淑芬", _F, "1967-01-12", "长塘村妇联"),
+    Resident(CADRE, _F, "1967-01-12", "长塘村妇联"),
     Resident("胡美娟", _F, "1970-10-05", "青禾村妇联"),
     Resident("徐爱珍", _F, "1958-06-19", "溪南村妇联"),
     Resident("章国强", _M, "1959-02-26", "桥头村妇联"),
@@ -109,14 +113,20 @@ _ONE_TIME = (
 )
 ONE_TIME_NAMES = tuple(resident.name for resident in _ONE_TIME)
 """The volunteers who came once and did not return."""
-RESIDENTS = (*REGULARS, *_ONE_TIME)
+ON_DUTY = (
+    Resident("裘文娟", _F, "1962-10-09", "长塘村妇联"),
+    Resident("寿月芳", _F, "1966-03-02", "南湖村妇联"),
+    Resident("茅丽君", _F, "1971-07-25", "长塘村妇联"),
+)
+"""The volunteers who serve only at the standing duty, each on her own weekday."""
+RESIDENTS = (*REGULARS, *_ONE_TIME, *ON_DUTY)
 FORMER = Resident("陆雅琴", _F, "1969-05-18", "桥头村妇联")
 """A volunteer who last served years ago, and who has two profiles."""
 ORGANISERS = {
     COUNTY: "coordinator",
     TOWN: "organiser",
     STONE: "王佩芬",
-    WILLOW: "叶淑芬",
+    WILLOW: CADRE,
     HOSPITAL: "coordinator",
 }
 """Each organisation's organiser; initial accounts are named by role."""
@@ -139,12 +149,12 @@ TEAMS = (
         ("volunteer", "沈玉兰", "俞春燕", "胡美娟", "孙晓燕", "董志明"),
     ),
     Team("白石邻里守望服务队", STONE, "王佩芬", ("郑海燕", "冯伟", "余素琴", "杜月英", "钟建国")),
-    Team("柳岸儿童陪伴服务队", WILLOW, "叶淑芬", ("吕巧云", "魏红梅", "石慧敏", "邵琳")),
+    Team("柳岸儿童陪伴服务队", WILLOW, CADRE, ("吕巧云", "魏红梅", "石慧敏", "邵琳")),
     Team("巾帼医疗服务队", HOSPITAL, "韩洁", ("谢婉清", "曹俊", "顾晓雯")),
 )
 
 HONOURS = (  # days ago, title and holder
-    (70, "优秀服务队队长", "叶淑芬"),
+    (70, "优秀服务队队长", CADRE),
     (49, "最美巾帼志愿者", "余素琴"),
     (30, "助老服务之星", "胡美娟"),
     (9, "季度优秀志愿者", "volunteer"),
@@ -171,6 +181,7 @@ SUGGESTIONS = {
     "administrator": "在“今日”中确认一条新的计时规则。",
     "coordinator": "在“今日”中处理待办事项，在“排班”中补齐缺人的场次，再看“统计报送 > 概览”。",
     "organiser": "在“今日”中打开正在进行的场次，查看签到码和到场人员。",
+    "cadre": "在“今日”中确认上月的值班出勤，再到“排班”中排好下月的值班。",
     "volunteer": "在首页点“开始导览”，再到“我的时长”查看时长和星级。",
 }
-"""The first steps to try with each initial account."""
+"""The first steps to try with each printed account."""

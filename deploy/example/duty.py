@@ -1,10 +1,10 @@
-"""Create the example's standing duty.
+"""Create the standing duty of the cadre's town.
 
-Its past days wait for their attendance to be confirmed, this month's rota is confirmed, and the
-next has a proposal.
+Its days since the start of last month wait for their attendance to be confirmed. This month's rota
+is confirmed. Next month has only those who come every week, and waits to be filled.
 """
 
-from datetime import date, timedelta
+from datetime import date
 from functools import partial
 
 from deploy.county.clock import Timeline
@@ -12,20 +12,20 @@ from deploy.example import county, programme
 from deploy.example.state import ExampleCounty
 from shared.time.dates import add_months
 
-_WEEKDAYS = {"mon": "沈玉兰", "wed": "陈丽华", "fri": "俞春燕"}  # and who comes every week
-_OTHERS = ("许文静", "胡美娟", "徐爱珍", "宋建芬", "金彩凤")
-_MIN_DAYS_TO_CONFIRM = 12
+_WEEKDAYS = dict(zip(("mon", "wed", "fri"), (row.name for row in county.ON_DUTY), strict=True))
+"""The duty's weekdays, and who comes every week."""
+_OTHERS = ("吕巧云", "魏红梅", "范美玲", "姚阿凤", "汪志芳")
 _PLANNING_HOUR = 15
 
 
 def month_to_confirm(today: date) -> date:
-    """Return the duty's first day: the 1st of this month or, early in a month, of the last."""
-    return (today - timedelta(days=_MIN_DAYS_TO_CONFIRM)).replace(day=1)
+    """Return the duty's first day, which is the 1st of last month."""
+    return add_months(today.replace(day=1), -1)
 
 
-def proposed_month(today: date) -> str:
-    """Return the month whose gaps are filled but not yet confirmed, such as 2027-04."""
-    return f"{add_months((today + timedelta(days=1)).replace(day=1), 1):%Y-%m}"
+def month_to_fill(today: date) -> str:
+    """Return next month, such as 2027-04."""
+    return f"{add_months(today.replace(day=1), 1):%Y-%m}"
 
 
 def schedule_duty(example: ExampleCounty, timeline: Timeline) -> None:
@@ -37,15 +37,15 @@ def schedule_duty(example: ExampleCounty, timeline: Timeline) -> None:
 
 
 def _start_duty(example: ExampleCounty, first_day: date) -> None:
-    organiser = example.organiser
+    cadre = example.cadre
     yesterday = example.at(-1).date()
     body = {
         "title": programme.STANDING_DUTY,
         "kind": "便民服务",
-        "address": "青禾镇妇女之家",
-        "place_id": example.places["青禾镇妇女之家"],
+        "address": programme.DUTY_CENTRE,
+        "place_id": example.places[programme.DUTY_CENTRE],
         "risks": "注意交通安全和防滑；身体不适请及时告知负责人。",
-        "organisation_id": example.organisations[county.TOWN],
+        "organisation_id": example.organisations[county.WILLOW],
         "weekdays": [*_WEEKDAYS],
         "times": [{"start": "09:00", "end": "11:30"}],
         "places": 2,
@@ -53,34 +53,33 @@ def _start_duty(example: ExampleCounty, first_day: date) -> None:
         "starts_on": first_day.isoformat(),
         "ends_on": yesterday.isoformat(),
     }
-    duty = f"schedule/duties/{organiser.post('schedule/duties', body)['duty_id']}"
+    duty = f"schedule/duties/{cadre.post('schedule/duties', body)['duty_id']}"
     ids = [example.users[name].volunteer_id for name in (*_WEEKDAYS.values(), *_OTHERS)]
-    organiser.post(f"{duty}/people", {"volunteer_ids": ids})
+    cadre.post(f"{duty}/people", {"volunteer_ids": ids})
     for month in sorted({f"{day:%Y-%m}" for day in (first_day, yesterday)}):
         _fill_and_confirm(example, f"{duty}/months/{month}")
 
 
 def _fill_and_confirm(example: ExampleCounty, month: str) -> None:
     for step in ("fill", "confirm"):
-        example.organiser.post(f"{month}/{step}", {})
+        example.cadre.post(f"{month}/{step}", {}, keyed=False)
 
 
 def continue_duty(example: ExampleCounty) -> None:
     """Let the duty go on from tomorrow. Call this once its people have their other shifts."""
-    organiser = example.organiser
+    cadre = example.cadre
     today = example.today.date()
-    duty = f"schedule/duties/{organiser.get('schedule/duties')['items'][0]['duty_id']}"
-    organiser.patch(duty, {"ends_on": None})
+    duty = f"schedule/duties/{cadre.get('schedule/duties')['items'][0]['duty_id']}"
+    cadre.patch(duty, {"ends_on": None})
     # Its people may be needed for the shift that is in progress today.
-    organiser.post(f"{duty}/closures", {"first_day": f"{today}", "last_day": f"{today}"})
-    _fill_and_confirm(example, f"{duty}/months/{example.at(1):%Y-%m}")
+    cadre.post(f"{duty}/closures", {"first_day": f"{today}", "last_day": f"{today}"})
+    _fill_and_confirm(example, f"{duty}/months/{today:%Y-%m}")
 
-    month = f"{duty}/months/{proposed_month(today)}"
+    month = f"{duty}/months/{month_to_fill(today)}"
     regulars = dict(_WEEKDAYS)
-    for shift in organiser.get(month)["shifts"]:
+    for shift in cadre.get(month)["shifts"]:
         weekday = f"{date.fromisoformat(shift['start'][:10]):%a}".lower()
         if name := regulars.pop(weekday, None):
             seat = {"shift_id": shift["shift_id"], "volunteer_id": example.users[name].volunteer_id}
-            organiser.post(f"{month}/assignments", seat | {"repeat": "weekly"})
-    for step in ("confirm", "fill"):
-        organiser.post(f"{month}/{step}", {})
+            cadre.post(f"{month}/assignments", seat | {"repeat": "weekly"})
+    cadre.post(f"{month}/confirm", {})

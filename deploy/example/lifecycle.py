@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from deploy.demo.rehearsal_clock import RehearsalClock
-from deploy.example import county, manifest_file, saved_records, tour
+from deploy.example import cadre, county, manifest_file, saved_records, tour
 from deploy.example.language import CATALOGUE, STORED_IN, Language, choose_language, translate
 from deploy.example.manifest_file import ExampleManifest
 from deploy.local.banner import SignIn
@@ -101,10 +101,16 @@ class ExampleLifecycle:
         if self._builder is None:
             return
         stack.on_status("creating example data: a small county and its history")
-        manifest_file.write(self._folder, self._builder.build(stack, accounts, on_progress))
-        tour.enable(stack, accounts)
+        manifest = self._builder.build(stack, accounts, on_progress)
+        tour.enable(stack, _with_cadre(stack, accounts, manifest))
+        manifest_file.write(self._folder, manifest)
         if postponed := {name: os.environ[name] for name in baseline.OFF if os.environ.get(name)}:
             stack.change_settings(postponed)
+
+    def list_accounts(self, stack: Stack, initial: Sequence[SignIn]) -> list[SignIn]:
+        """Return the accounts to print: the initial ones, and the cadre if the example has one."""
+        manifest = manifest_file.read(self._folder)
+        return _with_cadre(stack, initial, manifest) if initial and manifest else [*initial]
 
     def try_first(self) -> Mapping[str, str] | None:
         """Return suggestions by role until the example's current shift ends; None if no example."""
@@ -115,4 +121,13 @@ class ExampleLifecycle:
             manifest.on_until
         )
         hints = county.SUGGESTIONS if is_shift_running else {}
-        return {role: translate(hint, self._language) for role, hint in hints.items()}
+        return {
+            role: translate(hint, self._language)
+            for role, hint in hints.items()
+            if role != cadre.ROLE or role in manifest.ids
+        }
+
+
+def _with_cadre(stack: Stack, initial: Sequence[SignIn], manifest: ExampleManifest) -> list[SignIn]:
+    sign_in = cadre.find_sign_in(stack, manifest)
+    return [*initial, sign_in] if sign_in else [*initial]

@@ -16,7 +16,8 @@ class ExampleManifest:
 
     made      whether creation finished; the URL is printed only after that
     on_until  end of the shift that was in progress at creation, ISO 8601
-    ids       the example's record IDs by collection; "printed" lists the initial accounts
+    ids       the example's record IDs by collection; "printed" lists the initial accounts,
+              and "cadre" the cadre's, unless an earlier release made the example
     language  of the stored content: "zh", or from an earlier release "en" or unknown
     """
 

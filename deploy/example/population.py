@@ -10,7 +10,7 @@ from deploy.county import actions
 from deploy.county.people import build_profile, identity_number
 from deploy.county.users import User
 from deploy.county.waiting import wait_for
-from deploy.example import county
+from deploy.example import cadre, county
 from deploy.example.county import Resident
 from deploy.example.state import ExampleCounty
 from deploy.local.keys import FIRST_ROLES
@@ -36,7 +36,10 @@ def found_county(example: ExampleCounty) -> None:
         ids[name] = actions.add_organisation(example.administrator, name, level, ids[parent], code)
     register_residents(example, county.ORGANISERS.values())
     for unit, name in county.ORGANISERS.items():
-        if name not in FIRST_ROLES:
+        if name == county.CADRE:
+            example.cadre.patch("volunteers/me", {"language": example.language})
+            actions.grant_role(example.administrator, example.cadre, "coordinator", ids[unit])
+        elif name not in FIRST_ROLES:
             actions.grant_role(example.coordinator, users[name], "organiser", ids[unit])
     for name in dict.fromkeys((*FIRST_ROLES, *county.ORGANISERS.values())):
         stay_signed_in(example, users[name])
@@ -130,14 +133,15 @@ def _register(example: ExampleCounty, index: int, resident: Resident) -> User:
     profile = build_profile(resident.name, resident.sex, birth_date, number, county.DISTRICT)
     profile["skills"] = rng.sample(("理发", "摄影", "驾驶", "护理", "手语"), index % 3)
     user = User(example.api, f"138057501{index + 10:02}", secrets.token_urlsafe(12))
+    if resident.name == county.CADRE:
+        user = User(example.api, county.CADRE_PHONE, cadre.derive_password(example.stack.folder))
     home_id = example.organisations[resident.home]
     if resident.name in _WITH_PASSWORD or resident == county.FORMER:
         volunteer = actions.register(user, profile, home_id)
     else:
         profile |= {"phone": user.phone, "consent_version": example.api.consent_version}
-        volunteer = example.coordinator.post(
-            "volunteers/enter", profile | {"organisation_id": home_id}
-        )
+        office = example.cadre if resident.home in county.WILLOW_VILLAGES else example.coordinator
+        volunteer = office.post("volunteers/enter", profile | {"organisation_id": home_id})
         user.volunteer_id = volunteer["volunteer_id"]
     identity = Identity(user.volunteer_id, volunteer["number"], name=volunteer["name"])
     _issue_token(example, user, identity)

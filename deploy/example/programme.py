@@ -183,6 +183,7 @@ _GUIDES = ExampleActivity("门诊导医", _SUPPORT, HOSPITAL, "区人民医院�
 REPEATED = ((_GUIDES, (1, 4, 8)), (MEALS, (1, 3, 5, 7, 10, 12)), (_HOMEWORK, (2, 6, 9, 13)))
 """The upcoming activities that have a shift on each of several days."""
 STANDING_DUTY = "妇女之家值班"
+DUTY_CENTRE = "柳岸镇妇女之家"
 DRAFT = ExampleActivity("图书角整理", _CHILDREN, TOWN, "青禾村儿童之家", 13, 9, 2, 8, 0)
 
 # A three-lesson course, its qualification, and a shift that requires it.

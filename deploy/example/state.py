@@ -6,7 +6,7 @@ from datetime import datetime
 from deploy.county.clock import Clock
 from deploy.county.state import County
 from deploy.county.users import User
-from deploy.example.county import COUNTY
+from deploy.example.county import CADRE, COUNTY
 from deploy.example.language import Language
 from deploy.local.banner import SignIn
 from deploy.local.keys import load_or_generate
@@ -55,6 +55,10 @@ class ExampleCounty(County):
     @property
     def organiser(self) -> User:
         return self.users["organiser"]
+
+    @property
+    def cadre(self) -> User:
+        return self.users[CADRE]
 
     @property
     def volunteer(self) -> User:

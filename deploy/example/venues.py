@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from deploy.example.county import COUNTY, ORGANISERS, STONE, TOWN, WILLOW
-from deploy.example.programme import DROP_IN_CENTRE
+from deploy.example.programme import DROP_IN_CENTRE, DUTY_CENTRE
 from deploy.example.state import ExampleCounty
 from shared.json_types import JsonDict
 from shared.pages.tour_accounts import TourKiosk
@@ -39,6 +39,7 @@ VENUES = (
     Venue("青禾镇妇女之家", "women", TOWN, TOWN, "青禾镇府前街8号", _WEEKDAYS, "county"),
     Venue(DROP_IN_CENTRE, "station", TOWN, TOWN, "青禾镇车站路3号", "全天开放"),
     Venue("白石镇文化礼堂", "school", STONE, STONE, "白石镇中心街21号", _MOST_DAYS),
+    Venue(DUTY_CENTRE, "women", WILLOW, WILLOW, "柳岸镇沿河路16号", _WEEKDAYS),
     Venue("长塘村儿童之家", "children", "长塘村妇联", WILLOW, "柳岸镇长塘村5号", _MOST_DAYS),
 )
 _STANDARD, _MODEL_STANDARD = ("sign", "room", "equipped", "posted", "regular"), ("rules", "filed")

@@ -22,7 +22,7 @@ from deploy.county.client import Client
 from deploy.county.clock import local_zone
 from deploy.county.users import Api, User
 from deploy.example import programme, tour
-from deploy.example.duty import month_to_confirm, proposed_month
+from deploy.example.duty import month_to_confirm, month_to_fill
 from deploy.example.language import Language
 from deploy.example.lifecycle import ExampleLifecycle
 from deploy.local.chromium import find_chromium
@@ -58,7 +58,7 @@ def capture_pages(names: Collection[str] = ()) -> Iterator[tuple[str, bytes]]:
 
 
 def _prepare(users: dict[str, User]) -> None:
-    """Give the volunteer a shift to check in to, and the coordinator a notice to answer."""
+    """Give the volunteer a shift to check in to, the duty a proposal, and the office a notice."""
     volunteer, today = users["volunteer"], datetime.now(local_zone()).date()
     shift_id = _record_ids(volunteer)["shift"]
     entry = {"people": [{"volunteer_id": volunteer.volunteer_id}], "word": "当面同意"}
@@ -72,6 +72,8 @@ def _prepare(users: dict[str, User]) -> None:
         "last": today.isoformat(),
     }
     users["administrator"].post("office-notices", notice)
+    month = "schedule/duties/{duty}/months/{month}".format(**_office_ids(users["coordinator"]))
+    users["coordinator"].post(f"{month}/fill", {})
 
 
 def _capture_pages(
@@ -157,7 +159,7 @@ def _office_ids(coordinator: User) -> dict[str, str]:
     today = datetime.now(local_zone()).date()
     return {
         "duty": coordinator.get("schedule/duties")["items"][0]["duty_id"],
-        "month": proposed_month(today),
+        "month": month_to_fill(today),
         "past_month": f"{month_to_confirm(today):%Y-%m}",
     }
 

@@ -79,6 +79,6 @@ def _up(project: Project, *, until: str) -> Iterator[str]:
 def _sign_in_and_list_credits(url: str, output: str) -> list[str]:
     api = Api(Client(url, connections=1))
     users = {role: User(api, phone, password) for role, phone, password in _ACCOUNT.findall(output)}
-    assert len(users) == 4, output
+    assert len(users) == 5, output
     assert all(user.token() for user in users.values())
     return [credit["journal_id"] for credit in actions.list_credits(users["volunteer"])]
