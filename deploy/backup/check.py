@@ -32,9 +32,12 @@ _SWITCHED_OFF = Bilingual(
     "Nightly backups are switched off (BACKUP_NIGHTLY=no). Make sure that you have others.",
 )
 _RUNNING = Bilingual("正在备份。", "A backup is being made.")
-_FUTURE = Bilingual("该时间晚于现在，请检查服务器时间。", "That is in the future: check the clock.")
+_FUTURE = Bilingual(
+    "备份时间晚于现在，请检查服务器时间。",
+    "This backup is dated in the future: check the server's clock.",
+)
 _SAME_DISK = Bilingual(
-    "副本文件夹在服务器自身的磁盘上，请确认其磁盘已挂载。",
+    "存放备份副本的文件夹在服务器自身的磁盘上，请确认外接磁盘或网络存储已挂载。",
     "The copy folder is on the server's own disk: check that its disk is mounted.",
 )
 _NO_COPY = Bilingual(

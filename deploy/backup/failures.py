@@ -16,7 +16,7 @@ from shared.storage.format import Unfit
 
 INTERRUPTED = Bilingual("备份中途被终止。", "It was stopped before it finished.")
 DAMAGED = Bilingual(
-    "写入后校验不一致，请检查存储设备。",
+    "备份文件写入后校验不一致，请检查存储设备。",
     "The file differed when it was read back: check the storage.",
 )
 

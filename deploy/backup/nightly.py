@@ -40,7 +40,7 @@ REPORTED = 3
 _LOCK = ".nightly.lock"
 _NO_KEY = Bilingual("缺少 BACKUP_KEYS。", "BACKUP_KEYS is not set.")
 _NAME_TAKEN = Bilingual(
-    "那里已有同名文件，每套系统须使用单独的文件夹或前缀。",
+    "存放副本的位置已有同名文件，每套系统须使用单独的文件夹或前缀。",
     "A file of the same name is there: each installation needs its own folder or prefix.",
 )
 

@@ -46,7 +46,8 @@ _NO_ROUTE = Bilingual(
     "daily allowance is kept for danger alerts.",
 )
 _HELD = Bilingual(
-    "确认为正式系统之前不发送。", "None are sent until this copy is confirmed as live."
+    "本系统由备份恢复，确认为正式系统之前不发送故障通知。",
+    "No fault messages are sent until this restored copy is confirmed as live.",
 )
 _NOT_REACHED = Bilingual(
     "上一条故障通知未能通过邮件、短信或企业微信发出。请在发送设置中发送测试消息，查明原因。",
