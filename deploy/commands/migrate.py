@@ -2,6 +2,8 @@
 
 import os
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from importlib import import_module
 from pathlib import Path
 from typing import Any
@@ -75,19 +77,46 @@ def command(dry_run: bool, backup_to: Path | None) -> None:
             _declare_users(client)
         if logs_slow_operations(client):
             console.print(_LOG_WARNING)
-        for service in SERVICES:
-            try:
-                _migrate_service(service, database_of(service), dry_run, console)
-            except (Unfit, OperationFailure) as error:
-                raise Refused(str(error)) from None
-        if dry_run:
-            queues = missing_queues(endpoints.amqp_uri)
-        else:
-            used = (handler for handler in SUBSCRIPTIONS if has_run(handler, database_of))
-            record_lost_queues(missing_queues(endpoints.amqp_uri, among=used), database_of)
-            queues = declare(endpoints.amqp_uri)
+        prepare_bus = partial(_prepare_bus, database_of, endpoints.amqp_uri, dry_run)
+        try:
+            queues = _migrate_all(database_of, prepare_bus, dry_run, console)
+        except (Unfit, OperationFailure) as error:
+            raise Refused(str(error)) from None
         console.print(f"bus: {len(queues)} queues {'to create' if dry_run else 'declared'}")
         _replay_events(database_of, endpoints.amqp_uri, dry_run, console)
+
+
+def _migrate_all(
+    database_of: Callable[[str], Db],
+    prepare_bus: Callable[[], list[str]],
+    dry_run: bool,
+    console: Console,
+) -> list[str]:
+    """Migrate every database and the bus, and return the queues that ``prepare_bus`` names.
+
+    New and current databases need only indexes, and are all prepared at once. Stored data is
+    rewritten one service at a time, so that a failure leaves the others as they were.
+    """
+    if dry_run or any(plan(database_of(name), _format_of(name)) for name in SERVICES):
+        for service in SERVICES:
+            _migrate_service(service, database_of(service), dry_run, console)
+        return prepare_bus()
+    pool = ThreadPoolExecutor(len(SERVICES))
+    changes = {name: pool.submit(migrate, database_of(name), _format_of(name)) for name in SERVICES}
+    pool.shutdown(wait=False)
+    queues = prepare_bus()
+    for service, future in changes.items():
+        _report_indexes(service, database_of(service), future.result(), console)
+    return queues
+
+
+def _prepare_bus(database_of: Callable[[str], Db], amqp_uri: str, dry_run: bool) -> list[str]:
+    """Declare the queues and return their names; in a dry run, return the missing ones."""
+    if dry_run:
+        return missing_queues(amqp_uri)
+    used = (handler for handler in SUBSCRIPTIONS if has_run(handler, database_of))
+    record_lost_queues(missing_queues(amqp_uri, among=used), database_of)
+    return declare(amqp_uri)
 
 
 def _back_up_if_outdated(
@@ -150,6 +179,11 @@ def _migrate_service(service: str, database: Db, dry_run: bool, console: Console
                 tell=lambda line: console.print(f"{service}: {line}"),
                 progress=lambda done, total: bars.update(task, completed=done, total=total),
             )
+    _report_indexes(service, database, changes, console)
+
+
+def _report_indexes(service: str, database: Db, changes: list[str], console: Console) -> None:
+    target = _format_of(service)
     if len(changes) > _MAX_CHANGES_LISTED:
         changes = [f"{changes[0]}, and {len(changes) - 1} more"]
     for change in changes:
