@@ -41,7 +41,7 @@ def holds_data(folder: Path) -> bool:
 
 def new_setup_link(stack: Stack) -> str | None:
     """Return a link to the set-up page, or None once there is an administrator."""
-    return stack.run_module("volunteers", "deploy.setup_link").strip() or None
+    return stack.fork_module("volunteers", "deploy.setup_link").strip() or None
 
 
 def mark_own_office(folder: Path) -> None:

@@ -6,6 +6,7 @@ import threading
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from datetime import datetime
+from functools import partial
 from types import FrameType
 
 import click
@@ -21,7 +22,7 @@ from deploy.admin.own_office import (
 from deploy.county.client import RequestFailed
 from deploy.county.clock import start_option
 from deploy.county.waiting import WaitTimeout
-from deploy.example.lifecycle import CLOCK_FILE, ExampleLifecycle
+from deploy.example.lifecycle import CLOCK_FILE, LATE_WORKERS, ExampleLifecycle
 from deploy.local import network, service_checks, unused_settings, upgrade_backup
 from deploy.local.banner import print_addresses, print_banner
 from deploy.local.discovery import STATE
@@ -94,14 +95,17 @@ def command(example: bool, setup: bool, lan: bool, watch: bool, at: datetime | N
     example_setup = ExampleLifecycle(STATE, wanted=with_example, at=at)
 
     def prepare() -> Mapping[str, str]:
-        if is_own and not holds_data(STATE):
-            mark_own_office(STATE)
-        if setup and not is_own_office(STATE):
-            raise click.ClickException(_HOLDS_DATA)
-        return example_setup.prepare()
+        _claim_folder(is_own=is_own, setup=setup)
+        settings = example_setup.prepare()
+        if example_setup.is_pending:
+            stack.keep_visitors_waiting(partial(_show_early_url, console))
+            stack.postpone_workers(*LATE_WORKERS)
+        return settings
 
     # `kindhours upgrade`, which turns the watcher off, has a backup and a way back of its own.
-    stack = _build_stack(prepare, lan=lan, is_simulated=at is not None, backs_up=watch)
+    stack = _build_stack(
+        prepare, example_setup, lan=lan, is_simulated=at is not None, backs_up=watch
+    )
     try:
         creates_example = with_example and not holds_data(STATE)
         with _show_progress(console, stack) as update_status:
@@ -111,6 +115,7 @@ def command(example: bool, setup: bool, lan: bool, watch: bool, at: datetime | N
             link = None if sign_ins else new_setup_link(stack)
             example_setup.complete(stack, sign_ins, update_status)
             sign_ins = example_setup.list_accounts(stack, sign_ins)
+            stack.admit_visitors()
         if is_own and watch:
             stack.start_watcher()
         _on_shutdown(lambda *_: stop_requested.set())
@@ -134,6 +139,14 @@ def command(example: bool, setup: bool, lan: bool, watch: bool, at: datetime | N
         if stack.url:
             console.print("stopping all processes …")
         stack.stop()
+
+
+def _claim_folder(*, is_own: bool, setup: bool) -> None:
+    """Mark a new folder as an office's own, and refuse to set one up over other data."""
+    if is_own and not holds_data(STATE):
+        mark_own_office(STATE)
+    if setup and not is_own_office(STATE):
+        raise click.ClickException(_HOLDS_DATA)
 
 
 def _wait_for_stop(stop_requested: threading.Event, stack: Stack, *, has_watcher: bool) -> None:
@@ -170,6 +183,12 @@ def _on_shutdown(handler: Callable[[int, FrameType | None], None] | signal.Handl
             signal.signal(signal_number, handler)
 
 
+def _show_early_url(console: Console, url: str) -> None:
+    """Avoid the words "is ready", for which scripts wait before they sign in."""
+    console.print(f"Open [bold]{url}[/] to watch the example being made.", soft_wrap=True)
+    console.print("Its accounts appear here when it is finished.")
+
+
 def _show_own_office(console: Console, url: str, link: str | None) -> None:
     console.print(f"Kindhours is ready: {url}", soft_wrap=True)
     if link:
@@ -181,7 +200,12 @@ def _show_own_office(console: Console, url: str, link: str | None) -> None:
 
 
 def _build_stack(
-    prepare: Callable[[], Mapping[str, str]], *, lan: bool, is_simulated: bool, backs_up: bool
+    prepare: Callable[[], Mapping[str, str]],
+    example: ExampleLifecycle,
+    *,
+    lan: bool,
+    is_simulated: bool,
+    backs_up: bool,
 ) -> Stack:
     """Check the settings and build the stack that they describe."""
     for name, is_refused, reason in (
@@ -205,6 +229,7 @@ def _build_stack(
         preferred_port=DEFAULT_HTTP_PORT,
         network=chosen,
         prepare=prepare,
+        before_services=lambda _: example.show_servers_started(),
         backs_up=backs_up,
     )
 

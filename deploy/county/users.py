@@ -54,8 +54,8 @@ class User:
     def post(self, path: str, body: Any = None, *, keyed: bool = True) -> JsonDict:
         return self.send("POST", path, body, keyed=keyed).checked(f"POST {_ROOT}{path}")
 
-    def put(self, path: str, body: Any = None) -> JsonDict:
-        return self.send("PUT", path, body).checked(f"PUT {_ROOT}{path}")
+    def put(self, path: str, body: Any = None, *, keyed: bool = True) -> JsonDict:
+        return self.send("PUT", path, body, keyed=keyed).checked(f"PUT {_ROOT}{path}")
 
     def patch(self, path: str, body: Any, headers: Mapping[str, str] | None = None) -> JsonDict:
         return self.send("PATCH", path, body, headers=headers).checked(f"PATCH {_ROOT}{path}")

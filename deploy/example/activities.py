@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Sequence
 from datetime import datetime, timedelta
 from functools import partial
-from itertools import cycle, groupby, islice
+from itertools import cycle, islice
 
 from deploy.county import actions
 from deploy.county.clock import Timeline
@@ -37,13 +37,12 @@ class Rota:
 def simulate_early_history(example: ExampleCounty, on_progress: Callable[[datetime], None]) -> None:
     """Hold each month's activity, under that year's plan."""
     history = early_activities(example.today.date())
-    for year, group in groupby(history, lambda month: example.at(month.event.day).year):
-        months = list(group)
+    for year in sorted({example.at(month.event.day).year for month in history}):
         create_items(example, year)
-        with example.stack.without_workers("registers"):
-            for first in range(0, len(months), _INTAKE_MONTHS):
-                timeline = _open_season(example, months[first : first + _INTAKE_MONTHS])
-                timeline.run(example.clock, on_progress)
+    with example.stack.without_workers("registers"):
+        for first in range(0, len(history), _INTAKE_MONTHS):
+            timeline = _open_season(example, history[first : first + _INTAKE_MONTHS])
+            timeline.run(example.clock, on_progress)
 
 
 def _open_season(example: ExampleCounty, months: Sequence[EarlyActivity]) -> Timeline:
@@ -94,7 +93,7 @@ def _schedule_shift(
     volunteer_ids: Sequence[str],
 ) -> None:
     """Schedule a shift's roll calls. The demo volunteer, who is last, leaves her evenings early."""
-    roll_call = partial(actions.roll_call, _organiser(example, event), shift)
+    roll_call = partial(actions.roll_call, _organiser(example, event), shift, keyed=False)
     ids = [id_from(shift["shift_id"], key) for key in volunteer_ids]
     (start, end), staying = actions.times_of(shift), ids
     timeline.at(start, partial(roll_call, "in", ids))
@@ -125,9 +124,9 @@ def _record_results(organiser: User, activity: JsonDict, event: ExampleActivity)
     """Record the activity's results and summary, which feed the work report."""
     path = f"activities/{activity['activity_id']}"
     results = {"guests": event.guests, "goods": {"宣传册": event.guests * 2}}
-    organiser.put(f"{path}/results", results)
+    organiser.put(f"{path}/results", results, keyed=False)
     if summary := programme.SUMMARIES.get(event.title):
-        organiser.put(f"{path}/summary", {"summary": summary})
+        organiser.put(f"{path}/summary", {"summary": summary}, keyed=False)
 
 
 def _schedule_closing(
@@ -143,7 +142,7 @@ def _schedule_course(example: ExampleCounty, timeline: Timeline, rota: Rota) -> 
     activity = _publish(example, event, _lesson_days(event))
     people = _sign_up(example, activity["shifts"][0], ["volunteer", *rota.take(event)])
     for lesson, shift in enumerate(activity["shifts"]):
-        roll_call = partial(actions.roll_call, _organiser(example, event), shift)
+        roll_call = partial(actions.roll_call, _organiser(example, event), shift, keyed=False)
         present, (start, end) = people[: len(people) - lesson], actions.times_of(shift)
         ids = [id_from(shift["shift_id"], key) for key in present]
         timeline.at(start, partial(roll_call, "in", ids))

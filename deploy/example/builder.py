@@ -1,4 +1,4 @@
-"""Create the example through the HTTP API, simulating up to two years in under a minute.
+"""Create the example through the HTTP API, simulating up to two years.
 
 Most of the cost is per batch of events, not per event. So requests are sent in bursts, and workers
 that a step does not need are stopped, to consume its events together afterwards.
@@ -27,6 +27,7 @@ from deploy.example.manifest_file import ExampleManifest
 from deploy.example.office_work import create_office_work, request_archives, schedule_recognition
 from deploy.example.planning import create_plan, finish_past_items
 from deploy.example.population import add_former_volunteer, form_teams, found_county
+from deploy.example.progress_page import ProgressPage
 from deploy.example.returns import send_notice
 from deploy.example.rights_desk import schedule_rights_desk
 from deploy.example.state import ExampleCounty
@@ -50,7 +51,9 @@ class ExampleBuilder:
         self.now = self.clock.now().astimezone(local_zone())
         self.today = midnight(self.now)
         first_day = early_history.first_day(self.today.date())
-        self.clock.rewind(datetime.combine(first_day, time(_MORNING), local_zone()))
+        self.opening = datetime.combine(first_day, time(_MORNING), local_zone())
+        self.clock.rewind(self.opening)
+        self.page = ProgressPage(clock_file.parent)
 
     def build(
         self, stack: Stack, accounts: Sequence[SignIn], on_progress: ProgressCallback
@@ -62,8 +65,18 @@ class ExampleBuilder:
         example = ExampleCounty(stack, accounts, self.clock, self.today, self.language)
         rota = Rota()
 
-        def report(subject: str, step: int) -> None:
+        busy_from = example.at(programme.FIRST_DAY, _MORNING)
+
+        def report(subject: str, step: int, share: float = 0) -> None:
+            self.page.show(step, share)
             on_progress(f"example data, step {step} of {_STEPS}: {subject}")
+
+        def report_month(day: datetime) -> None:
+            share = (day - self.opening) / (busy_from - self.opening)
+            report(f"activities of {day:%B %Y}", 2, share)
+
+        def report_day(day: datetime) -> None:
+            report(f"shifts of {day:%d %B}", 4, (day - busy_from) / (self.today - busy_from))
 
         with closing(example):
             before = list_record_ids(example.databases)
@@ -71,8 +84,8 @@ class ExampleBuilder:
                 report("organisations and people", 1)
                 found_county(example)
                 create_venues(example)
-                simulate_early_history(example, lambda day: report(f"activities of {day:%B %Y}", 2))
-                self.clock.move_to(example.at(programme.FIRST_DAY, _MORNING))
+                simulate_early_history(example, report_month)
+                self.clock.move_to(busy_from)
                 report("teams and the plan", 3)
                 form_teams(example)
                 create_plan(example)
@@ -84,9 +97,7 @@ class ExampleBuilder:
                 schedule_recognition(example, timeline)
                 schedule_duty(example, timeline)
                 with stack.without_workers("registers", "volunteers"):
-                    shift, absent_id = simulate_history(
-                        example, timeline, rota, lambda day: report(f"shifts of {day:%d %B}", 4)
-                    )
+                    shift, absent_id = simulate_history(example, timeline, rota, report_day)
                 report("office work", 5)
                 self.clock.move_to(example.at(-1, _EVENING))
                 create_office_work(example, shift, absent_id)
@@ -102,7 +113,7 @@ class ExampleBuilder:
             self.clock.catch_up()
             example.run_concurrently(
                 lambda: add_former_volunteer(example),
-                lambda: stack.run_module("activities", "deploy.example.front_page"),
+                lambda: stack.fork_module("activities", "deploy.example.front_page"),
             )
             example.wait_until_idle("the example's hours")
             example.volunteer.post("messages/read-all")

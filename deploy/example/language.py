@@ -1,4 +1,4 @@
-"""The language of the example's four accounts and of the hints printed at the start.
+"""The language of the example's accounts and of the hints printed at the start.
 
 The content is always stored in Chinese. English pages translate it (shared/pages/example_texts.py).
 """

@@ -11,6 +11,7 @@ from deploy.demo.rehearsal_clock import RehearsalClock
 from deploy.example import cadre, county, manifest_file, saved_records, tour
 from deploy.example.language import CATALOGUE, STORED_IN, Language, choose_language, translate
 from deploy.example.manifest_file import ExampleManifest
+from deploy.local import mongo
 from deploy.local.banner import SignIn
 from deploy.local.stack import Stack
 from shared import baseline
@@ -19,6 +20,8 @@ if TYPE_CHECKING:
     from deploy.example.builder import ExampleBuilder
 
 CLOCK_FILE = "clock.json"
+LATE_WORKERS = ("notifications",)
+"""The workers that the builder keeps stopped from its first step to its last."""
 _SERVERS = ("mongo", "rabbitmq")  # data folder names
 
 
@@ -40,6 +43,11 @@ class ExampleLifecycle:
         self._language = language or choose_language(os.environ)
         self._folder, self._wanted, self._at = folder, wanted, at
         self._builder: ExampleBuilder | None = None
+
+    @property
+    def is_pending(self) -> bool:
+        """Whether ``prepare`` has found that this start creates the example."""
+        return self._builder is not None
 
     def prepare(self) -> Mapping[str, str]:
         """Discard obsolete data before the servers start; return the example's settings."""
@@ -81,6 +89,11 @@ class ExampleLifecycle:
             **tour.settings(self._folder),
         }
 
+    def show_servers_started(self) -> None:
+        """Advance the progress page, if there is one, once MongoDB is ready."""
+        if self._builder:
+            self._builder.page.show(0, 0.4)
+
     def restore(self, stack: Stack) -> None:
         """Restore the user's records after the example's removal, before accounts are created."""
         if not saved_records.is_pending(self._folder):
@@ -101,7 +114,8 @@ class ExampleLifecycle:
         if self._builder is None:
             return
         stack.on_status("creating example data: a small county and its history")
-        manifest = self._builder.build(stack, accounts, on_progress)
+        with mongo.without_journal_waits(stack.run.mongo_uri):  # an unfinished example is discarded
+            manifest = self._builder.build(stack, accounts, on_progress)
         tour.enable(stack, _with_cadre(stack, accounts, manifest))
         manifest_file.write(self._folder, manifest)
         if postponed := {name: os.environ[name] for name in baseline.OFF if os.environ.get(name)}:

@@ -14,7 +14,7 @@ _NAME = "example.json"
 class ExampleManifest:
     """The state of the example.
 
-    made      whether creation finished; the URL is printed only after that
+    made      whether creation finished; visitors are let in only after that
     on_until  end of the shift that was in progress at creation, ISO 8601
     ids       the example's record IDs by collection; "printed" lists the initial accounts,
               and "cadre" the cadre's, unless an earlier release made the example

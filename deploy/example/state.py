@@ -12,7 +12,7 @@ from deploy.local.banner import SignIn
 from deploy.local.keys import load_or_generate
 from deploy.local.stack import Stack
 
-_THREADS = 12  # sign-ups that arrive together share a transaction
+_THREADS = 24  # sign-ups that arrive together share a transaction
 
 
 class ExampleCounty(County):

@@ -15,7 +15,7 @@ def ensure_initial_accounts(stack: Stack) -> list[SignIn]:
     passwords = json.dumps({role: secrets[f"FIRST_{role}"] for role in keys.FIRST_ROLES})
     office = os.environ.get("FIRST_OFFICE", "")
     try:
-        output = stack.run_module(
+        output = stack.fork_module(
             "volunteers", "deploy.first_people", FIRST_PASSWORDS=passwords, FIRST_OFFICE=office
         )
     except StartFailed as error:

@@ -6,6 +6,7 @@ import signal
 import socket
 import subprocess
 import sys
+import threading
 import time
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -24,6 +25,7 @@ class Template(Process):
         super().__init__(f"{kind}.template", [], log, LOW_MEMORY_ENV, ROOT)
         self._kind = kind
         self._socket: socket.socket | None = None
+        self._turn = threading.Lock()
 
     def start(self) -> None:
         self._socket, child_socket = socket.socketpair()
@@ -33,8 +35,11 @@ class Template(Process):
             self.command += [self._kind, str(child_socket.fileno())]
             super().start()
 
-    def fork(self, process: Process) -> int:
-        """Fork a ``python -m …`` process; return its PID. Raises OSError if the template died."""
+    def fork(self, process: Process, **files: str) -> int:
+        """Fork a ``python -m …`` process; return its PID. Raises OSError if the template died.
+
+        ``files`` are the optional ones of ``template.run_child``.
+        """
         if self._socket is None:
             raise ConnectionError(f"{self.name} was not started")
         request = {
@@ -44,10 +49,12 @@ class Template(Process):
             "log": str(process.log.absolute()),
             "folder": str(process.folder or ROOT),
             "parent": self.pid,
+            **files,
         }
         try:
-            self._socket.sendall(json.dumps(request).encode() + b"\n")
-            return int(self._socket.makefile("rb").readline())
+            with self._turn:
+                self._socket.sendall(json.dumps(request).encode() + b"\n")
+                return int(self._socket.makefile("rb").readline())
         except (OSError, ValueError):  # ValueError: empty reply
             raise ConnectionError(str(self.fail("ended"))) from None
 
@@ -80,6 +87,31 @@ class Fork(Process):
             self._activity, self._active_at = (self.pid, switches), time.monotonic()
         elif time.monotonic() - self._active_at > FROZEN_SECONDS:
             self.kill_group()
+
+
+@dataclass
+class Task(Process):
+    """A fork of ``template`` that runs once, and keeps its files in the empty folder ``scratch``.
+
+    Its standard output goes to ``output`` if that is set, and otherwise to the log.
+    """
+
+    template: Template = field(kw_only=True)
+    scratch: Path = field(kw_only=True)
+    output: Path | None = field(default=None, kw_only=True)
+
+    def run(self) -> int:
+        """Run to the end and return the exit code, which is 1 if the process was killed."""
+        exit_code = self.scratch / "exit-code"
+        self.environment = {**self.environment, "PROMETHEUS_MULTIPROC_DIR": str(self.scratch)}
+        self.rotate_log()
+        pid = self.template.fork(self, output=str(self.output or ""), exit_code=str(exit_code))
+        self._child = _ForkHandle(pid)
+        try:
+            self.wait()
+        finally:
+            self.end()
+        return int(exit_code.read_text()) if exit_code.exists() else 1
 
 
 class _ForkHandle:

@@ -5,14 +5,22 @@ import sys
 from pathlib import Path
 
 from deploy.local import upgrade_backup
+from deploy.local.forks import Task, Template
 from deploy.local.keys import SECRET_NAMES
-from deploy.local.processes import REFUSED, Process, StartFailed
+from deploy.local.processes import REFUSED, StartFailed
 from deploy.local.servers import Servers
 from deploy.local.service_environment import ROOT
 
 
-def migrate(servers: Servers, log: Path, *, backing_up: Path | None = None) -> None:
-    """Run the migration in a subprocess, to keep the supervisor small, and wait for it.
+def migrate(
+    servers: Servers,
+    template: Template,
+    log: Path,
+    scratch: Path,
+    *,
+    backing_up: Path | None = None,
+) -> None:
+    """Run the migration in a fork of ``template``, to keep the supervisor small, and wait for it.
 
     ``backing_up`` is the data folder, if outdated data is to be backed up first. Raises
     StartFailed, with a one-line reason if the data is incompatible with this release.
@@ -23,9 +31,8 @@ def migrate(servers: Servers, log: Path, *, backing_up: Path | None = None) -> N
         command += ["--backup-to", str(backing_up / upgrade_backup.FOLDER)]
         environment["KINDHOURS_DATA"] = str(backing_up)
         environment |= {name: os.environ[name] for name in SECRET_NAMES if name in os.environ}
-    process = Process("migrate", command, log, environment, ROOT)
-    process.start()
-    code = process.wait()
+    process = Task("migrate", command, log, environment, ROOT, template=template, scratch=scratch)
+    code = process.run()
     if code == REFUSED:
         raise StartFailed(process.last_lines(1).removeprefix("Error: "))
     if code:

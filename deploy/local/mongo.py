@@ -104,6 +104,25 @@ def _set_file_closing(client: MongoClient[Any], idle_seconds: int, scan_seconds:
         client.admin.command("setParameter", wiredTigerEngineRuntimeConfig=setting)
 
 
+@contextmanager
+def without_journal_waits(mongo_uri: str) -> Iterator[None]:
+    """Acknowledge writes before they reach the disk, and flush them all if the block succeeds.
+
+    If it fails, the server stays this way, so the caller must discard the data.
+    """
+    with MongoClient[Any](mongo_uri) as client:
+        _set_durable(client, durable=False)
+        yield
+        _set_durable(client, durable=True)
+        client.admin.command("fsync")
+
+
+def _set_durable(client: MongoClient[Any], *, durable: bool) -> None:
+    config = client.admin.command("replSetGetConfig")["config"]
+    config |= {"version": config["version"] + 1, "writeConcernMajorityJournalDefault": durable}
+    client.admin.command("replSetReconfig", config)
+
+
 def redact_earlier_logs(log: Path) -> None:
     """Remove user data from ``log`` and its rotated copies, as releases up to 0.3 left them."""
     if logs := sorted(log.parent.glob(f"{log.stem}.*log")):

@@ -3,6 +3,7 @@
 import getpass
 import os
 import re
+import signal
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
@@ -20,6 +21,7 @@ DEFAULTS = {
 RELAXED_RATE_LIMITS = {"ADDRESS_RATE": "100000r/s", "ADDRESS_BURST": "100000"}
 """Rate limits for simulations, where all requests come from one IP address."""
 
+_SITE = "kindhours.conf"
 _LISTEN_LINE = re.compile(r".*\$\{LISTEN\}.*\n")
 _MAIN = """\
 {user}
@@ -47,6 +49,26 @@ def fill(template: str, values: Mapping[str, str]) -> str:
     return re.sub(r"\$\{([A-Z_]+)\}", lambda match: values[match[1]], template)
 
 
+def listen_on(template: str, port: int, addresses: Sequence[str]) -> str:
+    """Repeat the template's ``listen`` line for each address."""
+    return _LISTEN_LINE.sub(
+        lambda line: "".join(fill(line[0], {"LISTEN": with_port(a, port)}) for a in addresses),
+        template,
+    )
+
+
+def configuration(
+    port: int, webs: Mapping[str, int], settings: Mapping[str, str], addresses: Sequence[str]
+) -> str:
+    """Return the site that proxies ``port`` of ``addresses`` to ``webs`` (service -> port).
+
+    ``settings`` override DEFAULTS.
+    """
+    values = {f"{name.upper()}_WEB": f"127.0.0.1:{web}" for name, web in webs.items()}
+    values |= {name: settings.get(name) or default for name, default in DEFAULTS.items()}
+    return fill(listen_on(TEMPLATE.read_text(), port, addresses), values)
+
+
 def process(
     folder: Path,
     log: Path,
@@ -55,25 +77,27 @@ def process(
     settings: Mapping[str, str],
     addresses: Sequence[str] = (LOOPBACK,),
 ) -> Process:
-    """Build the nginx process that proxies ``port`` of ``addresses`` to ``webs`` (service -> port).
+    """Build the nginx process for the site that ``configuration`` returns."""
+    return serve(folder, log, configuration(port, webs, settings, addresses))
 
-    ``settings`` override DEFAULTS.
-    """
+
+def serve(folder: Path, log: Path, site: str) -> Process:
+    """Build the nginx process for a site's configuration."""
     folder.mkdir(parents=True, exist_ok=True)
     (folder / "nginx.pid").unlink(missing_ok=True)  # stale after a kill
-    values = {f"{name.upper()}_WEB": f"127.0.0.1:{web}" for name, web in webs.items()}
-    values |= {name: settings.get(name) or default for name, default in DEFAULTS.items()}
-    template = _LISTEN_LINE.sub(
-        lambda line: "".join(fill(line[0], {"LISTEN": with_port(a, port)}) for a in addresses),
-        TEMPLATE.read_text(),
-    )
-    (folder / "kindhours.conf").write_text(fill(template, values))
+    (folder / _SITE).write_text(site)
     # Under root, workers would otherwise drop to a user who cannot read this folder.
     user = f"user {getpass.getuser()};" if os.geteuid() == 0 else ""
     (folder / "nginx.conf").write_text(_MAIN.format(user=user))
     program = programs.executable("nginx")
     command: list[str | Path] = [program, "-e", "stderr", "-p", folder, "-c", folder / "nginx.conf"]
     return Process("nginx", command, log, patience=5)
+
+
+def reload(server: Process, folder: Path, site: str) -> None:
+    """Change the site of a running nginx, which keeps the ports that both sites have open."""
+    (folder / _SITE).write_text(site)
+    os.kill(server.pid, signal.SIGHUP)
 
 
 def wait_for_port(server: Process, folder: Path, port: int) -> None:

@@ -4,14 +4,15 @@ import os
 import shutil
 import subprocess
 import sys
-from collections.abc import Callable, Mapping
-from contextlib import AbstractContextManager, ExitStack
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import AbstractContextManager, ExitStack, contextmanager
 from functools import partial
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import IO
 
 from deploy.local import caddy, keys, mongo, nginx, ports, readiness, run_file, servers
-from deploy.local.forks import Fork, Template
+from deploy.local.forks import Fork, Task, Template
 from deploy.local.migration import migrate
 from deploy.local.network import LOOPBACK, Https, Network
 from deploy.local.processes import Process, StartFailed, wait_until
@@ -24,6 +25,7 @@ from deploy.local.service_environment import (
     web_concurrency,
 )
 from deploy.local.supervisor import Supervisor
+from deploy.local.waiting_room import WaitingRoom
 from shared import live_work
 from shared.contracts.catalogue import SERVICES
 
@@ -82,6 +84,10 @@ class Stack:
         self._supervisor: Supervisor | None = None
         self._environments: ServiceEnvironments | None = None
         self._lock: IO[str] | None = None
+        self._webs = Template("web", self._log("web.template"))
+        self._postponed: set[str] = set()
+        self._waiting_room: WaitingRoom | None = None
+        self._on_listening: TextCallback = lambda _: None
 
     def __enter__(self) -> "Stack":
         self.start()
@@ -92,7 +98,9 @@ class Stack:
 
     @property
     def url(self) -> str:
-        """nginx's address on loopback."""
+        """The loopback address at which nginx leads to the services."""
+        if self._waiting_room:
+            return f"http://{LOOPBACK}:{self._waiting_room.inner_port}"
         return self.run.url
 
     @property
@@ -116,6 +124,37 @@ class Stack:
         """Stop the services' workers for a block. Their events wait in the queues."""
         return self._running.suspended([f"{service}.worker" for service in services])
 
+    def postpone_workers(self, *services: str) -> None:
+        """Start these workers only when a ``without_workers`` block for them ends.
+
+        Call this from ``prepare``. Until then, the services do not count as ready.
+        """
+        self._postponed.update(services)
+
+    def keep_visitors_waiting(self, on_listening: TextCallback) -> None:
+        """Start with a waiting room on the public port, until ``admit_visitors``.
+
+        Call this from ``prepare``. ``on_listening`` receives the public URL as soon as it answers.
+        """
+        self._waiting_room = WaitingRoom()
+        self._on_listening = on_listening
+
+    def admit_visitors(self) -> None:
+        """Put the site in the place of the waiting room, if there is one."""
+        if (room := self._waiting_room) is None:
+            return
+        proxy = self.process("nginx")
+        site = self._site(self.run.ports["nginx"], self.network.listen_addresses)
+        nginx.reload(proxy, self.folder / "nginx", site)
+        # nginx's earlier worker closes this port together with its share of the public one.
+        wait_until(lambda: not ports.accepts(room.inner_port), proxy)
+        self._close_waiting_room()
+
+    def _close_waiting_room(self) -> None:
+        if self._waiting_room:
+            self._waiting_room.close()
+            self._waiting_room = None
+
     def change_settings(self, settings: Mapping[str, str]) -> None:
         """Restart the services with these settings, and wait until they respond."""
         self._extra_env |= settings
@@ -132,11 +171,9 @@ class Stack:
 
         Raises StartFailed with its error output if it fails.
         """
-        if self._environments is None:
-            raise RuntimeError("the stack is not started")
         variables = {
             "PATH": os.environ["PATH"],
-            **self._environments.for_service(service),
+            **self._environment_of(service),
             **environment,
         }
         command = [sys.executable, "-m", module]
@@ -146,6 +183,37 @@ class Stack:
         if result.returncode != 0:
             raise StartFailed(f"{module} failed:\n{result.stderr}")
         return result.stdout
+
+    def fork_module(self, service: str, module: str, **environment: str) -> str:
+        """Do as ``run_module``, but reuse the web processes' imports, which rule out eventlet."""
+        variables = self._environment_of(service) | environment
+        command = [sys.executable, "-m", module]
+        with self._scratch() as scratch:
+            errors = scratch / "errors"
+            output = scratch / "output"
+            task = Task(
+                module,
+                command,
+                errors,
+                variables,
+                template=self._webs,
+                scratch=scratch,
+                output=output,
+            )
+            if task.run() != 0:
+                raise StartFailed(f"{module} failed:\n{errors.read_text(errors='replace')}")
+            return output.read_text()
+
+    def _environment_of(self, service: str) -> dict[str, str]:
+        if self._environments is None:
+            raise RuntimeError("the stack is not started")
+        return self._environments.for_service(service)
+
+    @contextmanager
+    def _scratch(self) -> Iterator[Path]:
+        """Yield a private folder, which the next start deletes if this process is killed."""
+        with TemporaryDirectory(dir=self.folder / "tmp", ignore_cleanup_errors=True) as name:
+            yield Path(name)
 
     def start_watcher(self) -> None:
         """Supervise ``kindhours watch``, which runs with the operator's settings."""
@@ -185,18 +253,20 @@ class Stack:
             self._supervisor.stop(["watch", "caddy", "nginx"], services, ["rabbitmq", "mongod"])
             self._supervisor = None
             self.run.release_ports()
+        self._close_waiting_room()
         if self._lock is not None:
             self._lock.close()
             self._lock = None
 
     def _start(self, lock: int) -> None:
         self._choose_ports()
+        if self._waiting_room:
+            self._start_proxies()
+            self._on_listening(self.public_url)
         secrets = keys.load_or_generate(self.folder)
         self.on_status("starting MongoDB and RabbitMQ")
-        webs, workers = (
-            self._running.supervise(Template(kind, self._log(f"{kind}.template")))
-            for kind in ("web", "worker")
-        )
+        webs = self._running.supervise(self._webs)
+        workers = self._running.supervise(Template("worker", self._log("worker.template")))
         config = ServerConfig(
             self.folder,
             self.run.ports,
@@ -222,18 +292,20 @@ class Stack:
             self._running.supervise(self._web(service, webs, environments.for_service(service)))
         self._migrate(uris)
         for service in SERVICES:
-            self._running.supervise(
-                self._worker(service, workers, environments.for_service(service))
-            )
-        self._start_proxies()
-        self._wait_for_services()
+            worker = self._worker(service, workers, environments.for_service(service))
+            self._running.supervise(worker, is_suspended=service in self._postponed)
+        if not self._waiting_room:
+            self._start_proxies()
+        self._wait_for_services([name for name in SERVICES if name not in self._postponed])
 
     def _migrate(self, uris: servers.Servers) -> None:
         external_mongo_uri, _ = self._external_uris
         with ExitStack() as stack:
             if not (external_mongo_uri or self._is_disposable):
                 stack.enter_context(mongo.closing_files_at_once(uris.mongo_uri))
-            migrate(uris, self._log("migrate"), backing_up=self.folder if self._backs_up else None)
+            scratch = stack.enter_context(self._scratch())
+            backing_up = self.folder if self._backs_up else None
+            migrate(uris, self._webs, self._log("migrate"), scratch, backing_up=backing_up)
 
     def _choose_ports(self) -> None:
         self.run = run_file.read(self.folder)
@@ -264,12 +336,20 @@ class Stack:
         wait_until(partial(ports.accepts, https.port, https.address or LOOPBACK), server)
 
     def _nginx(self) -> Process:
+        port = self.run.ports["nginx"]
+        addresses = self.network.listen_addresses
+        if room := self._waiting_room:
+            site = self._site(room.inner_port, (LOOPBACK,)) + room.configuration(port, addresses)
+        else:
+            site = self._site(port, addresses)
+        return nginx.serve(self.folder / "nginx", self._log("nginx"), site)
+
+    def _site(self, port: int, addresses: Sequence[str]) -> str:
         webs = {service: self.run.ports[f"{service}.web"] for service in SERVICES}
-        port, settings = self.run.ports["nginx"], {**os.environ, **self._extra_env}
+        settings = {**os.environ, **self._extra_env}
         if self.network.https:  # Caddy passes the visitor's address on
             settings["TRUSTED_PROXIES"] = f"{LOOPBACK}/32"
-        folder, addresses = self.folder / "nginx", self.network.listen_addresses
-        return nginx.process(folder, self._log("nginx"), port, webs, settings, addresses)
+        return nginx.configuration(port, webs, settings, addresses)
 
     def _web(self, service: str, template: Template, environment: dict[str, str]) -> Process:
         name = f"{service}.web"
@@ -290,11 +370,11 @@ class Stack:
             environment["METRICS_PORT"] = str(first_port + SERVICES.index(service))
         return Fork(name, command, self._log(name), environment, ROOT, template=template)
 
-    def _wait_for_services(self) -> None:
-        for service in SERVICES:
+    def _wait_for_services(self, services: Sequence[str] = SERVICES) -> None:
+        for service in services:
             address = f"{self.url}/{service}/readyz"
             wait_until(partial(readiness.is_ready, address), self.process(f"{service}.web"))
-        for service in SERVICES:
+        for service in services:
             wait_until(partial(self._is_consuming, service), self.process(f"{service}.worker"))
 
     def _is_consuming(self, service: str) -> bool:

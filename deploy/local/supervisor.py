@@ -54,14 +54,17 @@ class Supervisor:
         self._thread = threading.Thread(target=self._watch, name="supervisor", daemon=True)
         self._thread.start()
 
-    def supervise(self, process: ProcessT) -> ProcessT:
+    def supervise(self, process: ProcessT, *, is_suspended: bool = False) -> ProcessT:
         """Start ``process`` and keep it running until ``stop``.
 
-        Raises OSError if the program does not exist.
+        If it ``is_suspended``, it starts when a ``suspended`` block ends. Raises OSError if the
+        program does not exist.
         """
-        entry = _Supervised(process)
+        entry = _Supervised(process, is_suspended=is_suspended)
         with self._lock:
             self._entries[process.name] = entry
+        if is_suspended:
+            return process
         self._wake_up.set()
         entry.first_start.wait()
         if entry.error:

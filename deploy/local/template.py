@@ -13,6 +13,7 @@ import runpy
 import signal
 import sys
 from importlib import import_module
+from pathlib import Path
 from typing import Any
 
 from setproctitle import setproctitle
@@ -83,25 +84,51 @@ def serve(line: io.FileIO) -> None:
 
 
 def run_child(
-    name: str, command: list[str], environment: dict[str, str], log: str, folder: str, parent: int
+    name: str,
+    command: list[str],
+    environment: dict[str, str],
+    log: str,
+    folder: str,
+    parent: int,
+    output: str = "",
+    exit_code: str = "",
 ) -> None:
-    """Continue as ``python -m command…`` in a new process group."""
+    """Continue as ``python -m command…`` in a new process group.
+
+    The optional files receive the standard output, instead of ``log``, and the exit code.
+    """
     setproctitle(f"kindhours {name}")
-    ctypes.CDLL(None).prctl(_DIE_WITH_PARENT, signal.SIGTERM)
-    if os.getppid() != parent:  # the parent died before prctl took effect
-        os._exit(1)
+    _die_with(parent)
     os.setsid()
     signal.signal(signal.SIGCHLD, signal.SIG_DFL)
-    log_fd = os.open(log, os.O_WRONLY | os.O_APPEND | os.O_CREAT, 0o644)
-    for stream in (1, 2):
-        os.dup2(log_fd, stream)
-    os.close(log_fd)
+    for stream, path in ((1, output or log), (2, log)):
+        descriptor = os.open(path, os.O_WRONLY | os.O_APPEND | os.O_CREAT, 0o644)
+        os.dup2(descriptor, stream)
+        os.close(descriptor)
+    if exit_code:
+        _record_exit_code(exit_code)
     os.chdir(folder)
     os.environ.clear()
     os.environ.update(environment)
     sys.argv[1:] = command[1:]
     runpy.run_module(command[0], run_name="__main__", alter_sys=True)
     sys.exit()
+
+
+def _die_with(parent: int) -> None:
+    ctypes.CDLL(None).prctl(_DIE_WITH_PARENT, signal.SIGTERM)
+    if os.getppid() != parent:  # the parent died before prctl took effect
+        os._exit(1)
+
+
+def _record_exit_code(path: str) -> None:
+    """Return in a further child. This process waits for it, writes its exit code and ends."""
+    parent = os.getpid()
+    if child := os.fork():
+        _, status = os.waitpid(child, 0)
+        Path(path).write_text(str(os.waitstatus_to_exitcode(status)))
+        os._exit(0)
+    _die_with(parent)
 
 
 def main(kind: str, number: str) -> None:

@@ -1,8 +1,10 @@
 """Look at a new example as a first visitor would. ``Tourist`` keeps the last parsed ``page``."""
 
 import re
+from datetime import date
 
 from deploy.example import county
+from shared.time.dates import add_months
 from tests.integration.deploy.tour import Tourist
 
 
@@ -27,6 +29,22 @@ def check_first_visit(url, report_year):
     assert int(re.search(r"(\d+) volunteers served", report)[1]) >= 20
     assert f"{county.REPORTED['screened']:,}" in report
     assert not re.search(r"up \d+,\d{3}", report)  # thousands of per cent
+    _check_cadres_month(tourist)
+
+
+def _check_cadres_month(tourist):
+    """The town's cadre has last month to confirm, next month to fill and a report to send."""
+    tourist.switch_to("cadre")
+    tourist.reload_until_whole()
+    task = tourist.page.select_one("main a[href*='/attendance']")
+    assert "Submit for approval" in _text_of(tourist, task["href"])
+    duty, last_month = tourist.path.split("/attendance?month=")
+    next_month = add_months(date.fromisoformat(f"{last_month[:7]}-01"), 2)
+    month = _text_of(tourist, f"{duty}?month={next_month:%Y-%m}")
+    assert "Fill the gaps" in month
+    assert "Qiu Wenjuan" in month
+    assert "Liu'an Town: work report" in _text_of(tourist, "/desk/report")
+    assert tourist.page.select("main a[href*='format=docx']")
 
 
 def _figures(tourist):

@@ -15,8 +15,9 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterator
+from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
-from datetime import date
+from datetime import date, datetime
 from functools import partial
 from pathlib import Path
 from random import Random
@@ -24,6 +25,7 @@ from typing import Any
 
 import psutil
 import pytest
+import requests
 from pymongo import MongoClient
 
 from deploy.county.client import Client
@@ -128,8 +130,24 @@ def add_user_records(folder: Path) -> None:
     client.send_ok("POST", "/api/v1/volunteers", body)
 
 
+def visit_too_early(folder: Path) -> Future[requests.Response]:
+    """Check the progress page, and return the pending answer to an API request."""
+    url = json.loads((folder / "run.json").read_text())["url"]
+    for method, path in (("GET", "/"), ("POST", "/help"), ("GET", "/hours/readyz")):
+        response = requests.request(method, url + path, timeout=30)
+        assert (response.status_code, response.headers["Retry-After"]) == (503, "2")
+        assert ("<progress" in response.text) == ("readyz" not in path)
+    pool = ThreadPoolExecutor(1)
+    password = json.loads((folder / "secrets.json").read_text())["FIRST_coordinator"]
+    body = {"phone": ACCOUNTS[1].phone, "password": password}
+    answer = pool.submit(requests.post, f"{url}/api/v1/sessions", json=body, timeout=500)
+    pool.shutdown(wait=False)
+    return answer
+
+
 def test_a_killed_start_leaves_no_process_and_no_partial_example(folder: Path) -> None:
     with run_command(folder, "run", AT_START) as run:
+        read_until(run, "Open http://127.0.0.1:")
         read_until(run, "creating example data")
         with data(folder) as client:
             until(lambda: client.kindhours_activities.sign_ups.find_one())
@@ -150,12 +168,18 @@ def test_the_example_is_complete_and_has_no_duplicates_although_workers_are_kill
     run = running.enter_context(run_command(folder, "run", AT_START))
     running.callback(run.send_signal, signal.SIGINT)
     read_until(run, "creating example data")
+    early_sign_in = visit_too_early(folder)
     with data(folder) as client:
         until(lambda: client.kindhours_hours.journals.find_one())
         for item in psutil.Process(run.pid).children():
             if {"services.hours.worker", "services.activities.worker"} & {*item.cmdline()}:
                 item.kill()
+        read_until(run, county.CADRE_PHONE)
         read_until(run, "Start the tour")
+        expires_at = datetime.fromisoformat(early_sign_in.result().json()["expires_at"])
+        assert expires_at.date() == SPRING_FESTIVAL  # not a day of the history
+        replica_set = client.admin.command("replSetGetConfig")["config"]
+        assert replica_set["writeConcernMajorityJournalDefault"]
         activities = [*client.kindhours_activities.activities.find({"duty_id": None})]
         logged = len(TALKS) + len(annual_events(SPRING_FESTIVAL))
         listed = (*early_activities(SPRING_FESTIVAL), *programme.PAST, *programme.UPCOMING)

@@ -17,6 +17,7 @@ import pytest
 
 from deploy.county import actions
 from deploy.example import county, programme
+from deploy.example.duty import month_to_confirm
 from deploy.example.early_history import early_activities
 from deploy.example.language import choose_language, translate
 from deploy.example.office_work import last_reported_day
@@ -79,6 +80,10 @@ def test_the_volunteer_never_has_an_evening_shift_after_a_full_saturday():
             if event.title in programme.VOLUNTEER_EVENINGS
         }
         assert len(evenings - {event.day for event in programme.saturdays(today)}) == 2
+
+
+def test_the_duty_begins_within_the_busy_months_on_every_day():
+    assert min((month_to_confirm(today) - today).days for today in DAYS) > programme.FIRST_DAY + 1
 
 
 def test_every_month_of_both_compared_years_has_an_activity():
