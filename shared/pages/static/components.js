@@ -68,11 +68,12 @@
   });
 
   /* On a phone, a row that links to its record keeps to two lines, and unfolds for the other values.
-     Warnings and controls always stay in sight; then come the first value, figures and dates, and the rest. */
+     Warnings and controls always stay in sight; then come the first value, figures and dates, and the
+     rest, each shortest first. */
   all("table.brief").forEach(function (table) {
     var GAP_REMS = 0.75, TOGGLE_PX = 24, MIN_SHORTENED_PX = 80, MIN_VALUES = 3;
     var ALWAYS_SHOWN = "a, button, input, select, summary, .badge-warning, .badge-danger";
-    var rows = all("tbody > tr", table), foldedAt = 0;
+    var rows = all("tbody > tr", table), foldedFor = "";
 
     function widthOf(element) { return Math.ceil(element.getBoundingClientRect().width); }
     function isBlank(cell) { return /^[–—]$/.test(cell.textContent.trim()); }
@@ -92,8 +93,8 @@
       });
       var needed = cells.reduce(function (sum, cell) { return sum + widthOf(cell) + gap; }, 0);
       if (needed <= room) { return plan; }
-      cells.map(function (cell, index) { return { cell: cell, rank: rankOf(cell, index), index: index }; })
-        .sort(function (a, b) { return a.rank - b.rank || a.index - b.index; })
+      cells.map(function (cell, index) { return { cell: cell, rank: rankOf(cell, index) }; })
+        .sort(function (a, b) { return a.rank - b.rank || widthOf(a.cell) - widthOf(b.cell); })
         .forEach(function (value) {
           var note = value.rank && value.cell.querySelector(".d-md-block");
           var width = widthOf(value.cell) - (note ? widthOf(note) : 0) + gap;
@@ -120,19 +121,20 @@
     }
 
     function fold() {
-      if (table.clientWidth === foldedAt) { return; }
-      foldedAt = table.clientWidth;
+      var rem = parseFloat(window.getComputedStyle(document.documentElement).fontSize);
+      var size = table.clientWidth + " " + rem;
+      if (size === foldedFor) { return; }
+      foldedFor = size;
       table.classList.remove("foldable");
       all(".unfold", table).forEach(function (toggle) { toggle.remove(); });
       all(".folded-away, .shortened, .unfolded", table).forEach(function (element) {
         element.classList.remove("folded-away", "shortened", "unfolded");
       });
       if (window.getComputedStyle(table).display !== "block") { return; }
-      var gap = GAP_REMS * parseFloat(window.getComputedStyle(document.documentElement).fontSize);
       var records = rows.filter(function (row) {
         return row.querySelector("th a") && all("td[data-label]", row).length >= MIN_VALUES;
       });
-      var plans = records.map(function (row) { return planRow(row, gap); });
+      var plans = records.map(function (row) { return planRow(row, GAP_REMS * rem); });
       all("td[data-plain]", table).filter(isBlank).forEach(function (cell) { cell.classList.add("folded-away"); });
       if (!plans.some(function (plan) { return plan.away.length || plan.shortened; })) { return; }
       table.classList.add("foldable");
