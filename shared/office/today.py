@@ -1,6 +1,6 @@
 """Today, the office's start page: one list of the tasks that all services have for the user."""
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from typing import Any, NamedTuple
 from urllib.parse import urlencode
 
@@ -10,7 +10,7 @@ from markupsafe import Markup
 from shared.office.checklist import include_checklist
 from shared.office.services import SERVICE_NAMES
 from shared.office.task_lists import Chip, count_overdue, count_tasks, is_overdue, present_tasks
-from shared.office.task_transport import load_share
+from shared.office.task_transport import Share, load_share
 from shared.office.tasks import Task, sort_tasks
 from shared.pages import Bilingual, Pages, fragment, now, show, t, zone
 from shared.pages.gathering import gather, gathered
@@ -23,6 +23,7 @@ WEEK_SLOT = Markup("<!-- week -->")
 """Marks where the card "week_filled" goes in the card "figures"."""
 _SOURCES = ("registers", "activities", "hours", "volunteers")
 _ADMINISTRATORS_SOURCES = (*_SOURCES, "notifications")
+_CARDS = {"registers": ("figures",), "activities": ("on_now", "short_shifts", "week_filled")}
 _ROOT_PATH_SLASHES = 2
 _ID_LENGTH = 40
 _FIRST_ROWS = 8
@@ -135,13 +136,13 @@ def pages() -> Pages:
         return fragment(
             "today/gathered.html",
             cards=cards,
-            figures=cards.get("figures", Markup()).replace(WEEK_SLOT, cards.get("week_filled", "")),
+            late_cards=_list_late_cards(shares, missing),
+            week_slot=WEEK_SLOT,
             rows=present_tasks(listed, _url(**view), query.get("open", "")),
             chips=_build_chips(tasks, view["show"]),
             rest=_fold(matches, _FIRST_ROWS, view),
             phone_rest=_fold(matches, _PHONE_ROWS, view),
             missing=[SERVICE_NAMES[service] for service in missing],
-            lacks_cards=any(None in share.cards.values() for share in shares),
             empty_text=chosen.empty_text,
         )
 
@@ -151,6 +152,12 @@ def pages() -> Pages:
         return redirect(URL)
 
     return routes
+
+
+def _list_late_cards(shares: Iterable[Share], missing: Iterable[str]) -> set[str]:
+    """Name the cards that failed or took too long, and those of the services that are missing."""
+    late = {name for share in shares for name, html in share.cards.items() if html is None}
+    return late | {name for service in missing for name in _CARDS.get(service, ())}
 
 
 def _is_top_administrator(user: Identity) -> bool:

@@ -1,9 +1,9 @@
-/* Keep the check-in counts of the On now card current. Its Live badge shows only while they are. */
+/* Fill in the parts of Today that were late, and keep the check-in counts of On now current. */
 (function () {
   "use strict";
-  var card = document.getElementById("on-now");
-  if (!card || !window.fetch) { return; }
-  var badge = card.querySelector("[data-live]");
+  var RETRY_SECONDS = [1, 3, 6, 15, 30], COUNTS_SECONDS = 15;
+  var today = document.getElementById("today");
+  if (!window.fetch) { return; }
 
   function refresh(row) {
     var options = { credentials: "same-origin", headers: { Accept: "application/json" } };
@@ -17,13 +17,54 @@
       });
   }
 
-  function refreshAll() {
-    if (document.hidden) { return; }
-    Promise.all(Array.prototype.map.call(card.querySelectorAll("[data-counts]"), refresh))
-      .then(function () { badge.hidden = false; }, function () { badge.hidden = true; });
+  /* The Live badge shows only while the counts are current. */
+  function showLive(isLive) {
+    var badge = today.querySelector("[data-live]");
+    if (badge) { badge.hidden = !isLive; }
   }
 
-  badge.hidden = false;
-  setInterval(refreshAll, 15000);
+  function refreshAll() {
+    if (document.hidden) { return; }
+    Promise.all(Array.prototype.map.call(today.querySelectorAll("[data-counts]"), refresh))
+      .then(function () { showLive(true); }, function () { showLive(false); });
+  }
+
+  function countLate(part) {
+    var gap = part.querySelector("[data-missing]");
+    return part.querySelectorAll(".late").length + (gap ? Number(gap.getAttribute("data-missing")) : 0);
+  }
+
+  /* A part is replaced only by a fuller one, and never while the user is working in it. */
+  function fillIn(html) {
+    var fresh = new DOMParser().parseFromString(html, "text/html").getElementById("today");
+    if (!fresh || !fresh.firstElementChild) { return; }
+    if (!today.firstElementChild) {
+      today.innerHTML = fresh.innerHTML;
+    }
+    ["#today-figures", "#today-main", "#today-panel"].forEach(function (selector) {
+      var shown = today.querySelector(selector), part = fresh.querySelector(selector);
+      var isInUse = shown.contains(document.activeElement) || shown.querySelector(".ask-once[open]");
+      if (!isInUse && countLate(part) < countLate(shown)) { shown.innerHTML = part.innerHTML; }
+    });
+    showLive(true);
+  }
+
+  function askAgain(attempt) {
+    var isLate = !today.firstElementChild || countLate(today) > 0;
+    var isLoading = isLate && attempt < RETRY_SECONDS.length;
+    function askNext() { askAgain(attempt + 1); }
+    today.parentNode.classList.toggle("is-loading", isLoading);
+    if (!isLoading) { return; }
+    window.setTimeout(function () {
+      fetch(window.location.href, { credentials: "same-origin", headers: { Accept: "text/html" } })
+        .then(function (response) { return response.text(); })
+        .then(fillIn)
+        .then(askNext, askNext);
+    }, 1000 * RETRY_SECONDS[attempt]);
+  }
+
+  showLive(true);
+  askAgain(0);
+  setInterval(refreshAll, 1000 * COUNTS_SECONDS);
   document.addEventListener("visibilitychange", refreshAll);
 })();

@@ -175,7 +175,7 @@ def test_a_slow_card_does_not_hold_up_the_tasks(service, monkeypatch):
     page = open_today(service)
     assert page.select("#tasks .item")
     assert not page.select("#short-shifts")
-    assert "未能及时载入" in page.select_one("#missing-cards").text
+    assert page.select_one("#late-shifts .late a")["href"] == "/office"
 
 
 def test_only_the_listed_short_shifts_are_read(service):
@@ -192,4 +192,6 @@ def test_the_weeks_figure_joins_those_of_the_registers_service(service):
     figures = {"tasks": [], "cards": {"figures": f"<p>hours</p>{WEEK_SLOT}"}}
     page = open_today(service, registers=contribute(figures).data)
     assert "本周满员率" in page.select_one(".today-figures").text
-    assert not open_today(service).select_one(".today-figures").text
+    assert not page.select(".today-figures .late")
+    waiting = open_today(service).select(".today-figures .stat:has(.late) .stat-label")
+    assert [label.text for label in waiting] == ["本月时长", "本月参与志愿者"]
