@@ -1,5 +1,6 @@
 """The system status page, /office/health, and the banner on every office page."""
 
+import re
 import time
 from functools import lru_cache
 from typing import NamedTuple
@@ -19,6 +20,7 @@ from shared.version import VERSION
 from shared.web import allow, current
 
 _BANNER_CACHE_SECONDS = 15
+_SENTENCE_END = re.compile(r"(?<=。)|(?<=\. )")
 _HANDLER_LABELS = {
     "hours.confirm_clock": Bilingual("接收服务器时间确认", "Receiving clock confirmations"),
     "hours.keep_api_key": Bilingual("更新 API 密钥", "Updating API keys"),
@@ -59,16 +61,33 @@ class Verdict(NamedTuple):
     text: str
 
 
+class CheckText(NamedTuple):
+    """A check's text. ``commands`` is its advice for whoever runs the server, which is folded."""
+
+    finding: str
+    commands: str = ""
+
+
 def _verdict(report: Report, problems: int) -> Verdict:
     if faults := sum(check.is_fault for check in report.checks):
         english = agree(f"{faults} fault[s] [needs|need] attention", faults)
         return Verdict("danger", t(f"有 {faults} 项故障需要处理", english))
     if not report.checked_at:
-        return Verdict("warning", t("尚未全面检查", "Not everything has been checked"))
+        english = "The system is running, but automatic backups and checks are off"
+        return Verdict("warning", t("系统正在运行，但尚未开启自动备份和检查", english))
     if problems:
-        english = agree(f"No faults found, but {problems} warning[s]", problems)
-        return Verdict("warning", t(f"未发现故障，有 {problems} 项提醒", english))
-    return Verdict("success", t("未发现故障", "No faults found"))
+        english = agree(f"The system is working, with {problems} warning[s]", problems)
+        return Verdict("warning", t(f"系统运行正常，有 {problems} 项提醒", english))
+    return Verdict("success", t("系统运行正常", "The system is working"))
+
+
+def _split_text(text: Bilingual) -> CheckText:
+    """Split before the first sentence with a command: 已停止。| 请运行 kindhours watch。"""
+    sentences = _SENTENCE_END.split(str(text))
+    for number, sentence in enumerate(sentences):
+        if number and "kindhours " in sentence:
+            return CheckText("".join(sentences[:number]), "".join(sentences[number:]))
+    return CheckText(str(text))
 
 
 def routes(store: Store) -> list[Pages]:
@@ -93,7 +112,7 @@ def routes(store: Store) -> list[Pages]:
             verdict=_verdict(report, len(problems)),
             problems=problems,
             passed=[check for check in report.checks if check.status == "ok"],
-            shows_services=not report.checked_at or any(row.name in SERVICES for row in problems),
+            split_text=_split_text,
             decides=is_root_administrator(current()),
             badges=BADGES,
             version=VERSION,

@@ -61,6 +61,7 @@ def test_status_page_includes_every_service(site: Any) -> None:
 def test_the_hours_section_reports_a_worker_that_is_not_running(site: Any) -> None:
     section = browse_as(site, "coordinator").get("/hours/parts/health")
     assert "后台程序无响应" in section.text  # "the worker is not responding"
+    assert not section.html.select("details[open]")
 
 
 def test_status_page_requires_a_coordinator(site: Any) -> None:
@@ -75,11 +76,15 @@ def test_the_verdict_and_the_failing_checks_come_first(site: Any) -> None:
     page = open_status_page(site)
     assert "1 fault needs attention" in page.select_one("#verdict").text
     assert [row["id"] for row in page.select("#problems .item")] == ["check-disk", "check-holidays"]
-    assert not page.select_one("#technical").has_attr("open"), "the details are collapsed"
+    assert not page.select_one("#passed").has_attr("open")
+    assert "tell your administrator" in page.select_one("#verdict").text
 
 
 def test_the_page_reports_that_monitoring_never_ran_or_has_stopped(site: Any) -> None:
-    assert "never run" in open_status_page(site).select_one("#check-watch").text
+    check = open_status_page(site).select_one("#check-watch")
+    assert "never run" in check.select_one(".item-detail").text
+    assert "kindhours" not in check.select_one(".item-detail").text
+    assert "kindhours watch" in check.select_one("details:not([open])").text
     store_check_results(site, make_check("disk", "ok"), minutes_ago=6)  # past RESULT_LIFETIME
     [problem] = open_status_page(site).select("#problems .item")
     assert "They have stopped" in problem.text
