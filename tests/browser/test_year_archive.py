@@ -45,6 +45,7 @@ def test_filing_a_year(browsers, office, tmp_path):
         links = page.get_by_role("link", name="下载档案包")
         expect(links).to_have_count(2, timeout=120_000)
         activities, office_bag = (unpack(downloaded(page, link), tmp_path) for link in links.all())
+        page.locator(".item .more > summary").first.click()
         form = downloaded(page, page.get_by_role("link", name="下载移交登记表").first)
     [item] = [item for item in catalogue(activities) if item["title"] == "整理村史"]
     assert item["number"].startswith(f"J001-WS·{year}-D10-ZYF-")

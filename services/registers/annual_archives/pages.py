@@ -55,6 +55,8 @@ def blueprints(context: Context) -> list[Pages]:
             organisation=organisation,
             organisations=context.store.copies.choices(by.paths("coordinator")),
             has_fonds=bool(fonds),
+            shows_form=not watch
+            and bool(not fonds or chosen or form.sent or "new" in request.args),
             series=SERIES,
             retention_classes=[(code, t(*label)) for code, label in RETENTION_CLASSES.items()],
             watch=watch,
