@@ -47,8 +47,8 @@ class DatedAfterDeath(Conflict):
 
 
 class DatedBeforeBirth(Conflict):
-    zh = "日期早于志愿者{number}的出生日期。"
-    en = "This is dated before volunteer {number} was born."
+    zh = "服务日期早于志愿者{number}的出生日期，请核对这两个日期。"
+    en = "This is dated before volunteer {number} was born. Check both dates."
 
 
 def require(conditions: Iterable[Unmet]) -> None:

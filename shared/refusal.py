@@ -88,7 +88,7 @@ class Forbidden(Refusal):
 class Conflict(Refusal):
     """Raised when a record's current state does not allow the action."""
 
-    zh = "当前状态不允许此操作。"
+    zh = "这条记录目前的状态不允许此操作。请刷新页面，查看最新情况。"
     en = "The current status does not allow this action."
 
 
@@ -109,14 +109,14 @@ class TooLarge(Refusal):
 class NotYet(Refusal):
     """Raised when a retry will succeed shortly, for example once a replica has caught up."""
 
-    zh = "数据正在同步，请稍后重试。"
+    zh = "刚才的改动还在处理，请过几秒钟再试。"
     en = "The data is still being updated. Please try again in a moment."
 
 
 class TooMany(Refusal):
     """Raised on overload or rate limiting. ``seconds`` is the time to wait before retrying."""
 
-    zh = "请求过多，请稍后重试。"
+    zh = "操作太频繁或系统正忙，请稍后重试。"
     en = "Too many requests. Please try again in a moment."
 
     def __init__(self, *, field: str | None = None, seconds: int = 1, **facts: object) -> None:

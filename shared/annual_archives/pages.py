@@ -40,7 +40,7 @@ _STATUSES = {
     "expired": PackageStatus(
         Bilingual("已过期", "Expired"),
         reason=Bilingual(
-            "已过下载期限。可重新生成，档号不变。",
+            "档案包已过下载期限。如仍需要，请重新生成，档号不变。",
             "The download has expired. You can create it again with the same file numbers.",
         ),
     ),
@@ -51,7 +51,7 @@ _STATUSES = {
     "erased": PackageStatus(
         Bilingual("已删除", "Deleted"),
         reason=Bilingual(
-            "因有人的个人信息被删除，服务器上的档案包已一并删除。可重新生成，档号不变。",
+            "档案包可能含有已被删除的个人信息，因此已一并删除。请重新生成，档号不变。",
             "Deleted because someone’s personal data was erased. "
             "You can create it again with the same file numbers.",
         ),

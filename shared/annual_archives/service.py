@@ -45,8 +45,11 @@ class FondsDiffers(Invalid):
 
 
 class FondsTaken(Invalid):
-    zh = "全宗号{fonds}已由上级组织使用，其档案包已包含本单位的记录。"
-    en = "A parent organisation uses the fonds number {fonds}. Its packages include your records."
+    zh = "全宗号{fonds}是上级组织的，本单位的记录已随上级归档。如需单独归档，请填本单位的全宗号。"
+    en = (
+        "The fonds number {fonds} belongs to an organisation above yours, whose packages include "
+        "your records. To archive separately, enter your own number."
+    )
 
 
 class ArchiveRequest(TypedDict):

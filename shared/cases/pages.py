@@ -384,7 +384,7 @@ class CasePages:
             if transition in permissions.inapplicable:  # after Back, or a colleague was first
                 return done(
                     f"{self.url}/{key}",
-                    "该步骤已办理或目前不适用，以下是最新情况。",
+                    "这一步已经办过，或现在不能办理。请查看下方的最新进展。",
                     "That step is already done or does not apply now. This is the current record.",
                 )
             if transition not in permissions.transitions:
@@ -412,7 +412,8 @@ class CasePages:
             return self.after_write(form.result)
         title = t("更正办理记录", "Correct an entry")
         description = t(
-            "原记录保留，更正内容另行追加。", "The original entry stays in the history."
+            "更正将作为新的一条加入办理记录，原来的内容仍会保留。",
+            "Your correction is added to the history, and the original entry stays there.",
         )
         return self.show_form(form, title, [CORRECTION], key, description=description)
 
@@ -425,7 +426,9 @@ class CasePages:
 
         if form.attempt(save):
             url = self.case_url(form.result)
-            return done(url, "您可在一小时内查看。", "You can view this record for one hour.")
+            return done(
+                url, "您可在一小时内查看这条记录。", "You can view this record for one hour."
+            )
         return self.show_form(form, title, [REASON], key, submit_label=title)
 
     def access_log_page(self, key: str) -> Response:
@@ -603,7 +606,9 @@ class CasePages:
         if pending["items"]:
             url = self.case_url(pending["items"][0])
             return done(
-                url, "已处理。下面是下一条。", "Decision saved. The next item is shown below."
+                url,
+                "已处理。下面是下一条待处理的记录。",
+                "Decision saved. The next item is shown below.",
             )
         return done(
             self.url,

@@ -30,8 +30,11 @@ class OwnCase(Forbidden):
 class UnknownPerson(Invalid):
     """Raised when a field names a person who is unknown or outside the caller's organisations."""
 
-    zh = "您管理的组织中未找到该人员。"
-    en = "This person was not found in the organisations you manage."
+    zh = "您管理的组织中未找到该人员，请核对姓名或志愿者编号。"
+    en = (
+        "This person was not found in the organisations you manage. "
+        "Check the name or volunteer number."
+    )
 
 
 class FieldMissing(Invalid):
@@ -68,21 +71,21 @@ class EncryptionNotConfigured(Conflict):
 class UnknownLinkedCase(Invalid):
     """Raised when a field links to a case that is missing or that the caller cannot read."""
 
-    zh = "未找到要关联的记录。"
-    en = "The record to link was not found."
+    zh = "所选的记录不存在，或您无权查看。请重新选择。"
+    en = "The record that you chose was not found, or you may not see it. Choose another."
 
 
 class DeadlineNotRunning(Conflict):
     """Raised when a deadline that has not started, or has been met, is moved."""
 
-    zh = "该期限尚未开始或已办结，不能调整。"
-    en = "This deadline has not started or has already been met."
+    zh = "这项办理期限尚未开始计算，或事项已经办结，不能调整。"
+    en = "This deadline cannot be moved, because it has not started or has already been met."
 
 
 class ExtensionTooLong(Invalid):
     """Raised when a deadline's extensions would add up to more than its limit."""
 
-    zh = "该期限最多还可延长{days}天。"
+    zh = "办理期限最多还可延长{days}天，请减少天数。"
     en = "This extension is too long. Days still available: {days}."
 
 

@@ -25,7 +25,7 @@ LOCK_PERIOD = timedelta(days=35)
 
 Stage = Literal["kept", "held", "proposed", "locked", "destroyed"]
 STAGES: dict[str, Words] = {
-    "due": ("保管期满，待鉴定", "Due for review"),
+    "due": ("保管期满，待决定是否销毁", "Due for review"),
     "proposed": ("待第二人批准销毁", "Awaiting a second approval"),
     "locked": ("已封存，待销毁", "Locked, to be destroyed"),
     "held": ("依法保全", "On legal hold"),
@@ -60,8 +60,8 @@ class ChildTooYoung(Invalid):
     """Raised when a child named in a case may not have turned 21 yet."""
 
     zh = (
-        "涉及未成年人或年龄不详者的记录须保管至其年满21周岁（{until}）。"
-        "未填出生日期的，自办结之日起计算。"
+        "记录涉及未成年人或年龄不详的人，须保管到其年满21周岁（{until}）才能销毁。"
+        "未填出生日期的，须从办结之日起保管21年。"
     )
     en = (
         "A record about a child, or someone of unknown age, must be kept until that person "

@@ -127,7 +127,7 @@ FIELDS = (
         minimum=1,
         maximum=50,
         blank=None,
-        hint=("不填则使用负责人的手机号。", "Defaults to the number of the person in charge."),
+        hint=("不填则使用活动负责人的手机号。", "Defaults to the number of the person in charge."),
     ),
     RecordField(
         name="mode",

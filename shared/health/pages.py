@@ -22,8 +22,11 @@ from shared.web import allow, current
 
 HEALTH = "/office/health"
 _CONFIRMATIONS = {
-    "again": ("将在几秒钟内重试。", "The retry will start in a few seconds."),
-    "aside": ("将在几秒钟内搁置。", "The message will be set aside in a few seconds."),
+    "again": ("已开始重试，请过几秒钟刷新本页查看结果。", "The retry will start in a few seconds."),
+    "aside": (
+        "正在搁置这条消息，请过几秒钟刷新本页查看结果。",
+        "The message will be set aside in a few seconds.",
+    ),
 }
 
 
@@ -120,7 +123,9 @@ def _add_secrets_reminder(routes: Pages, database: Db) -> None:
         if not is_root_administrator(current()):
             raise OutOfScope
         stored_secrets.confirm(database, current().volunteer_id, system_clock())
-        return done(HEALTH, "已确认密钥另有保存。", "Confirmed: the secrets are stored.")
+        return done(
+            HEALTH, "已确认密钥文件保存在服务器之外。", "Confirmed: the secrets are stored."
+        )
 
 
 def _name_of(confirmer: str, database: Db) -> str:

@@ -25,28 +25,30 @@ class State:
 _GREEN = Bilingual("正常", "Healthy")
 _YELLOW = Bilingual("注意", "Warning")
 _RED = Bilingual("故障", "Error")
-HEALTHY = State(
-    "success", _GREEN, Bilingual("运行正常，没有等待的消息。", "No messages are waiting.")
-)
+HEALTHY = State("success", _GREEN, Bilingual("运行正常。", "Working normally."))
 WORKING = State(
     "secondary",
     Bilingual("处理中", "In progress"),
-    Bilingual("有消息等待处理。", "Messages are waiting."),
+    Bilingual(
+        "正在处理刚才的改动，无需操作。",
+        "Recent changes are being processed. There is nothing to do.",
+    ),
 )
 UNRESPONSIVE = State(
     "danger",
     _RED,
     Bilingual(
-        "后台程序无响应。网页可继续使用，消息已排队，不会丢失。如几分钟后仍未恢复，请重启爱心计时。",
-        "The background worker is not responding. Pages still work, and messages are "
-        "queued so none are lost. If this lasts more than a few minutes, restart Kindhours.",
+        "后台程序无响应，通知和时长会延误，但不会丢失，网页可照常使用。"
+        "如几分钟后仍未恢复，请重启爱心计时。",
+        "The background worker is not responding. Pages still work. Notifications and hours "
+        "are delayed, but not lost. If this lasts more than a few minutes, restart Kindhours.",
     ),
 )
 BROKER_UNREACHABLE = State(
     "danger",
     _RED,
     Bilingual(
-        "消息队列暂时无法连接。消息不会丢失，恢复后将自动补发。如持续出现，请重启爱心计时。",
+        "消息队列暂时无法连接，通知和时长会延误，恢复后将自动补上。如持续出现，请重启爱心计时。",
         "The message broker cannot be reached. Messages are kept and will be sent "
         "automatically when it is back. If this continues, restart Kindhours.",
     ),
@@ -55,8 +57,8 @@ STALLED = State(
     "danger",
     _RED,
     Bilingual(
-        "消息已超过一分钟未能发出，紧急提醒也会延误。通常是服务器磁盘或内存不足，消息队列暂停接收。"
-        "请清理磁盘或释放内存，之后将自动补发。",
+        "消息已超过一分钟未能发出，紧急提醒也会延误。通常是服务器磁盘或内存不足。"
+        "请运维人员清理磁盘或释放内存，之后消息将自动补发。",
         "Messages have not been sent for over a minute, which also delays danger alerts. Usually "
         "the broker is blocked because the server is short of disk space or memory. Free some, "
         "and they will be sent automatically.",
@@ -77,7 +79,7 @@ STOPPED = State(
     "danger",
     _RED,
     Bilingual(
-        "有一项任务因一分钟内出错过多已自动停止。请在“系统状态”中查看失败原因，排除后重启爱心计时。",
+        "一项后台任务因连续出错已停止。请在“系统状态”中查看失败原因，排除后重启爱心计时。",
         "A task stopped after too many failures in one minute. Find the cause under System "
         "status, fix it and restart Kindhours.",
     ),
@@ -86,7 +88,7 @@ STUCK = State(
     "danger",
     _RED,
     Bilingual(
-        "后台程序仍在运行，但有一项任务没有进展，相关消息正在排队。如几分钟后仍未恢复，请重启爱心计时。",
+        "一项后台任务没有进展，相关的通知或时长会延误。如几分钟后仍未恢复，请重启爱心计时。",
         "The background worker is running, but a task is making no progress and its messages are "
         "queued. If this lasts more than a few minutes, restart Kindhours.",
     ),
@@ -95,7 +97,7 @@ RETRYING = State(
     "danger",
     _RED,
     Bilingual(
-        "有一项任务正在重试，可能是数据库暂时无法写入。恢复后将自动继续，消息不会丢失。"
+        "一项后台任务正在重试，可能是数据库暂时无法写入。恢复后将自动继续，数据不会丢失。"
         "如持续出现，请检查磁盘空间并查看日志。",
         "A task is retrying, possibly because the database is unavailable. It will "
         "resume automatically and no messages are lost. If this continues, check the disk "
@@ -114,7 +116,10 @@ HAS_DEAD_LETTERS = State(
 BACKLOGGED = State(
     "warning",
     _YELLOW,
-    Bilingual("消息有积压，正在处理。", "A backlog of messages is being processed."),
+    Bilingual(
+        "待处理的数据较多，通知和时长可能稍有延迟，无需操作。",
+        "A backlog is being processed, so notifications and hours may be a little late.",
+    ),
 )
 _REASONS: Sequence[tuple[str, Bilingual]] = (
     ("not JSON", Bilingual("无法解析", "cannot be read")),

@@ -14,13 +14,14 @@ from shared.storage.mongo import Db
 
 SERVICE = "hours"
 _OUT_OF_DATE = Bilingual(
-    "此项未按时更新。请在服务器上运行 kindhours doctor，并确认 kindhours watch 正在运行。",
+    "这项检查没有按时运行，结果已过期。"
+    "请在服务器上运行 kindhours doctor，并确认 kindhours watch 正在运行。",
     "This result is out of date. Run kindhours doctor on the server, and make sure that "
     "kindhours watch is running.",
 )
 WATCH_TITLE = Bilingual("自动检查", "Automatic checks")
 _NOT_COVERED = Bilingual(
-    "因此不会自动备份，不会检查磁盘和证书，出现故障也不会通知系统管理员。"
+    "系统不会自动备份，不会检查磁盘和网站证书，出现故障也不会通知系统管理员。"
     "正式使用时请在服务器上启动 kindhours watch；示例和试用不需要。",
     "No backups are made, the disk and certificate are not checked, and nobody gets a message "
     "about a fault. For real use, start kindhours watch on the server; an example or a trial "
@@ -30,13 +31,19 @@ _NEVER_RAN = Check(
     WATCH,
     WATCH_TITLE,
     "warning",
-    Bilingual(f"从未运行，{_NOT_COVERED.zh}", f"They have never run. {_NOT_COVERED.en}"),
+    Bilingual(
+        f"自动检查从未运行：{_NOT_COVERED.zh}",
+        f"The automatic checks have never run. {_NOT_COVERED.en}",
+    ),
 )
 _STOPPED = Check(
     WATCH,
     WATCH_TITLE,
     "failing",
-    Bilingual(f"已停止，{_NOT_COVERED.zh}", f"They have stopped. {_NOT_COVERED.en}"),
+    Bilingual(
+        f"自动检查已停止：{_NOT_COVERED.zh}",
+        f"The automatic checks have stopped. {_NOT_COVERED.en}",
+    ),
 )
 
 

@@ -19,15 +19,15 @@ COLLECTION = "secrets_confirmations"
 OPERATOR = "operator"
 _NAME, _TITLE = "secrets", Bilingual("密钥保管", "Stored secrets")
 _CONFIRMED = Bilingual(
-    "系统管理员已确认密钥另有保存。",
-    "An administrator has confirmed that they are stored safely.",
+    "系统管理员已确认密钥文件保存在服务器之外。",
+    "An administrator has confirmed that the secrets are stored safely.",
 )
 _NEVER_STORED = Bilingual(
-    "备份不含密钥，没有密钥就无法恢复。",
+    "恢复备份时必须用到密钥文件，而备份中不含这个文件。",
     "Backups do not contain the secrets and cannot be restored without them.",
 )
 _CHANGED = Bilingual(
-    "密钥已更换，请重新保存；旧的密钥文件再保留 30 天。",
+    "密钥已更换，请重新下载并保存密钥文件；旧的密钥文件再保留 30 天。",
     "The keys have changed: store them again, and keep the old file for 30 more days.",
 )
 _WHERE = Bilingual(

@@ -94,8 +94,11 @@ def _is_notified(seat: SeatImpact) -> bool:
 class ImpactNotConfirmed(Conflict):
     """Raised, with nothing saved, when the caller has not seen the action's present impact."""
 
-    zh = "受影响的安排与刚才不同，尚未保存。请重新核对。"
-    en = "What this affects has changed, so nothing was saved. Check it again."
+    zh = "您核对期间，相关的排班或报名又有变动，本次修改尚未保存。请重新核对。"
+    en = (
+        "The shifts or sign-ups that this affects have changed, so nothing was saved. "
+        "Check them again."
+    )
 
     def __init__(self, impact: Impact) -> None:
         super().__init__()

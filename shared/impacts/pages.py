@@ -102,22 +102,22 @@ def _describe_outcomes(impact: Impact) -> list[str]:
     if count := impact.count("changed"):
         english = agree(f"{count} sign-up[s] will get another time, place or title.", count)
         sentences.append(t(f"{count}人次的时间、地点或名称将改变。", english))
-        zh = "其中正在找替班的，须由本人重新发起。"
+        zh = "这些场次上的替班请求将失效，仍需替班的须由本人重新发起。"
         sentences.append(t(zh, "Any request for a stand-in on those shifts ends."))
     if count := impact.count("restored"):
         english = agree(f"{count} cancelled sign-up[s] will be restored.", count)
-        sentences.append(t(f"恢复此前取消的{count}人次。", english))
+        sentences.append(t(f"此前取消的{count}人次报名将恢复。", english))
     if count := impact.count("flagged"):
         english = f"{count} sign-up[s] will be marked as ineligible, for the organiser to decide."
         zh = f"{count}人次的报名将标为不符合条件，由活动负责人决定去留。"
         sentences.append(t(zh, agree(english, count)))
     if count := impact.count("draft_lost"):
         english = agree(f"{count} unconfirmed change[s] will be lost.", count)
-        sentences.append(t(f"尚未确认的{count}人次改动将不再保留。", english))
+        sentences.append(t(f"尚未确认的{count}人次排班改动将丢失。", english))
     if credited := impact.minutes("voided"):
         length = minutes(credited)
         sentences.append(
-            t(f"冲销已计入的时长{length}。", f"Credited hours to be reversed: {length}.")
+            t(f"已计入的时长将扣回{length}。", f"Credited hours to be reversed: {length}.")
         )
     return sentences
 

@@ -41,7 +41,7 @@ class CellUnreadable(Invalid):
 class CellFailed(Invalid):
     """Raised when a cell holds a formula error instead of a value."""
 
-    zh = "单元格里是公式错误，请改为实际内容。"
+    zh = "这个单元格的公式出错了，请直接填写内容。"
     en = "This cell contains a formula error. Enter the actual value."
 
 
@@ -59,8 +59,9 @@ class CellShortened(Invalid):
     """Raised for a long number that a spreadsheet has truncated to 15 digits."""
 
     zh = (
-        "表格软件只保留号码的前15位（有时写成科学计数），后面的已丢失：请把该列设为“文本”，重新填写。"
-        "号码若真以000结尾，请在网页上单独登记。"
+        "表格软件只保留号码的前15位（有时写成科学计数），后面的已丢失：请把该列设为“文本”，"
+        "重新填写。"
+        "如果号码确实以000结尾，请不要导入，在网页上单独登记此人。"
     )
     en = (
         "The spreadsheet rounded this number to 15 digits or to a form like 1.38E+10. Format the "
@@ -256,7 +257,8 @@ class Column:
 
     def _ask_about_blank(self, text: str) -> list[Question]:
         options = [(zh, zh, en) for zh, en in self.suggestions]
-        zh, en = f"没有填写“{self.zh}”的各行应填什么？", f"What is “{self.en}” where it is empty?"
+        zh = f"有些行没有填写“{self.zh}”，应按什么导入？"
+        en = f"Some rows have no “{self.en}”. What should it be?"
         question = unknown_value(self.name, text, options, typed=True)._replace(zh=zh, en=en)
         return [question] if options else []
 

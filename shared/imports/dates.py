@@ -57,7 +57,7 @@ class DayUnreadable(Invalid):
 class DayUnclear(Invalid):
     """Raised for an ambiguous date: 01/02/2026, 27-3-12, 2027年3月."""
 
-    zh = "可能是 {first}，也可能是 {second}，请写成 2026-03-01 的形式。"
+    zh = "这个日期可能是 {first}，也可能是 {second}，请写成 2026-03-01 的形式。"
     en = "This could be {first} or {second}. Use the format 2026-03-01."
 
 

@@ -101,7 +101,7 @@ class Upload(NamedTuple):
 class ColumnsNotChosen(Conflict):
     """Raised when confirming a preview whose file has open questions, or that was replaced."""
 
-    zh = "这份表格还有问题没有回答，或预览已被修改。请重新打开这次导入。"
+    zh = "尚未导入：还有问题没有回答，或导入预览刚被修改过。请重新打开预览，核对后再导入。"
     en = "The file has open questions, or its preview has been changed. Open the import again."
 
 
@@ -122,7 +122,7 @@ class PreviewConfirmed(Conflict):
 class PreviewGone(Conflict):
     """Raised when confirming a preview that has expired."""
 
-    zh = "这份预览已失效（已放弃、超过一天，或期间有账号注销），文件已删除。请重新上传。"
+    zh = "这次导入已放弃或已过期（上传超过一天，或期间有人注销账号）。请重新上传表格。"
     en = (
         "This preview was discarded, or has expired after a day or an account deletion. "
         "Upload the file again."

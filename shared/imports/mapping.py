@@ -40,7 +40,8 @@ _PLACEHOLDER = re.compile(r"\{([^{}]+)\}")
 class TwinsDiffer(Invalid):
     """Raised when two columns with the same heading hold different values."""
 
-    zh, en = "有两列同名“{name}”，内容不同。", "Two columns named “{name}” have different values."
+    zh = "表格中有两列都叫“{name}”，但内容不同。"
+    en = "Two columns named “{name}” have different values."
 
 
 @dataclass(frozen=True)

@@ -31,12 +31,15 @@ _SKIP_ALL = ("跳过所有找不到的人", "Skip everyone who was not found")
 
 
 class NameUnconfirmed(Invalid):
-    zh = "仅凭姓名不能确定是谁。请确认，或填写志愿者编号、手机号或身份证号。"
-    en = "A name alone is not proof. Confirm it, or give the volunteer number, phone or ID number."
+    zh = "仅凭姓名不能确定是哪位志愿者。请确认是谁，或填写志愿者编号、手机号或身份证号。"
+    en = (
+        "A name alone does not identify a volunteer. "
+        "Confirm who it is, or give the volunteer number, phone or ID number."
+    )
 
 
 class MaskDisagrees(Invalid):
-    zh = "号码中未隐去的数字与这位志愿者的资料不符，请确认是谁。"
+    zh = "表格中带星号的号码与这位志愿者档案中的不一致，请确认是不是同一人。"
     en = "The visible digits of a masked number do not match this volunteer. Confirm who it is."
 
 

@@ -32,7 +32,7 @@ ORGANISATION = Column(
     "organisation",
     "所属组织",
     "Organisation",
-    "名称或区划代码，同名的写作“幸福镇/和平村”；空白为所选组织。",
+    "填组织名称或区划代码；有重名的写作“幸福镇/和平村”。不填则归入上传时所选的组织。",
     "Name or area code; write Town/Village if names repeat. Defaults to the selected organisation.",
     parse=parse_code,
     also=("所属单位", "所属妇联", "所在村社区"),
@@ -49,8 +49,8 @@ _MAX_OPTIONS = 30
 
 
 class OrganisationNotListed(Invalid):
-    zh = "所选组织内没有该组织，或该组织已停用。"
-    en = "There is no such active organisation within the selected one."
+    zh = "在上传时所选的组织下找不到这个组织，或它已停用。请核对名称。"
+    en = "There is no such active organisation within the selected one. Check the name."
 
 
 class OrganisationUnclear(Invalid):

@@ -33,7 +33,8 @@ def check_own_row(
     except Refusal:
         question = Question(
             f"own row: {row.reference}",
-            "这一行是您本人的记录，目前没有其他人可以导入。请填写单独办理的理由，理由将记入日志。",
+            "这一行是您本人的记录，本应由同事导入，但目前没有其他人可以办理。"
+            "请填写单独办理的理由，理由将记入日志。",
             "This row is about you, and nobody else can import it. Give a reason, which is logged.",
             [Option("不导入这一行", "Leave this row out", Choices(rows={row.reference: SKIP}))],
             ("answers", ALONE_REASON),

@@ -29,7 +29,8 @@ class NumberMasked(Invalid):
 class MoreCells(Conflict):
     """Raised when a row has more cells than the header."""
 
-    zh, en = "单元格比表头多，可能有未加引号的逗号。", "This row has more cells than the header."
+    zh = "这一行的列数比表头多。请检查内容中是否有多余的逗号。"
+    en = "This row has more cells than the header. Check it for a stray comma."
 
 
 class RowParser:
@@ -128,7 +129,8 @@ def _parse_cell(text: str, column: Column, field_map: FieldMap, is_strict: bool)
         return column.value(text, field_map.dates)
     if field_map.answers.get(MASKED_NUMBERS) == LEAVE_OUT:
         return None
-    zh, en = "有的号码被隐去了几位。是否不填这些号码？", "Some numbers are masked. Leave them out?"
+    zh = "有些号码带星号，不完整。是否不导入这些号码？"
+    en = "Some numbers are masked. Leave them out?"
     option = answer(MASKED_NUMBERS, LEAVE_OUT, "不填，其余照常导入", "Import the rows without them")
     raise NumberMasked(field=column.name).asking(Question(MASKED_NUMBERS, zh, en, [option]))
 

@@ -26,7 +26,10 @@ from shared.people.matching import PersonNotFound, PersonUnclear
 from shared.refusal import Invalid
 from shared.storage.mongo import Document
 
-_NAMESAKES = ("有同名志愿者时用于区分。", "Tells namesakes apart.")
+_NAMESAKES = (
+    "有同名志愿者时，用这一列区分是哪一位。",
+    "Used to tell apart volunteers with the same name.",
+)
 PLACE_COLUMNS = (
     Column(
         "organisation",
@@ -55,8 +58,8 @@ ID_NUMBER = Column(
     "identity_number",
     "身份证号",
     "ID number",
-    "只核对其中的出生日期和性别，不保存。",
-    "Only its birth date and sex are compared. It is not stored.",
+    "只用其中的出生日期和性别来区分志愿者，号码不会保存。",
+    "Its birth date and sex help to identify the volunteer. The number is not stored.",
     parse=parse_code,
     secret=True,
     identifies=True,
@@ -68,8 +71,8 @@ PERSON_COLUMNS = (
         "name",
         "姓名",
         "Name",
-        "已在系统中的志愿者。",
-        "A registered volunteer.",
+        "填写已在系统中登记的志愿者的姓名。",
+        "The name of a registered volunteer.",
         required=True,
         unless=("number",),
         identifies=True,

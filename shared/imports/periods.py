@@ -35,7 +35,7 @@ _TIME_OF_DAY = re.compile(rf"\(?(?:{'|'.join(DAY_PARTS)})?\)? ?(?:t?\d\d?[:点].
 
 
 class YearMissing(Invalid):
-    zh = "缺少年份，请写成 2019年3月5日 的形式，或在表的标题中写明年份。"
+    zh = "日期缺少年份，请写成 2019年3月5日 的形式，或在表的标题中写明年份。"
     en = "The year is missing. Write it as in 2019-03-05, or state it in the sheet's title."
 
 

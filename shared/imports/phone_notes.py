@@ -29,7 +29,7 @@ _LABELS = {SKIP: ("不填这个电话", "Leave the phone out"), KEEP: ("是本�
 
 
 class PhoneHasNote(Invalid):
-    zh = "电话旁有备注，可能不是本人的号码。请确认，或者不填。"
+    zh = "电话旁有备注，可能不是本人的号码。请确认是本人的，或不导入这个号码。"
     en = "This phone has a note and may be someone else's. Confirm it or leave it out."
 
 
@@ -80,7 +80,10 @@ def _ask_about(text: str) -> Question | None:
     if all(map(_HARMLESS.fullmatch, words)) or not _NUMBER.search(code):
         return None
     note = " ".join(words)[:40]
-    zh = f"电话旁注有“{note}”。这是本人的号码吗？有几个号码的，指第一个手机号。"
-    en = f"A phone has the note “{note}”. Is it (of several, the first mobile) the person's own?"
+    zh = f"电话旁注有“{note}”。这是本人的号码吗？一格中有几个号码的，请看第一个手机号。"
+    en = (
+        f"A phone has the note “{note}”. Is it the person's own? "
+        "If the cell has several, look at the first mobile number."
+    )
     group = "有备注的电话都不填", "Leave out all phones with a note"
     return ask_to_choose(f"phone note {digest(*words)}", zh, en, _LABELS)._replace(group=group)

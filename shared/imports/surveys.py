@@ -17,7 +17,7 @@ _OTHER_OPTION = re.compile(r"其[他它][^〖]*〖(.+)〗", re.S)
 class AnswersAreNumbers(Invalid):
     """Raised for an export in which 1 means the first option, whatever that said."""
 
-    zh = "“{name}”列是选项序号，无法知道所选内容。请在问卷星“按选项文本”重新下载。"
+    zh = "“{name}”列只有选项的序号，看不出选了什么。请在问卷星“按选项文本”重新下载。"
     en = "Column “{name}” holds option numbers. Download the answers as text (按选项文本) instead."
 
 

@@ -38,7 +38,8 @@ class SameAgain(Conflict):
 class OthersWrong(Conflict):
     """Raised for a valid row when another row of the same record is invalid."""
 
-    zh, en = "同一记录的{row:zh}有误。", "Row {row} of the same record has an error."
+    zh = "此行与{row:zh}属于同一条记录，请先改正那一行的错误。"
+    en = "Row {row} of the same record has an error."
 
 
 class NearlyEmpty(Invalid):
@@ -51,7 +52,8 @@ class NearlyEmpty(Invalid):
 class Impossible(Invalid):
     """Raised when a value is too far out of range to process."""
 
-    zh, en = "数值超出范围，无法处理。", "A value in this row is out of range."
+    zh = "此行有数字或日期过大或过小，请核对。"
+    en = "A number or date in this row is out of range. Check it."
 
 
 _FILTERED = masked_text("不符合对照文件的筛选条件", "filtered out by the mapping file")

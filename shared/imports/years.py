@@ -18,7 +18,7 @@ YEAR = Column(
     "year",
     "年份",
     "Year",
-    "日期没有写年份时使用。",
+    "表中的日期没有写年份的，按这里填的年份导入。",
     "Used for dates that have no year.",
     listed=False,
     same_for_all=True,

@@ -39,48 +39,57 @@ STEPS = {
     "organisations": Step(
         Bilingual("添加下级组织", "Add your sub-organisations"),
         Bilingual(
-            "镇街和村（社区）。没有下级的请跳过。",
-            "Towns and villages. Skip this if you have none.",
+            "添加下辖的镇街和村（社区）。没有下级组织的请跳过。",
+            "Add the towns and villages under your office. Skip this if you have none.",
         ),
         "/office/organisations/{root_id}/list?then=/office",
     ),
     "colleagues": Step(
         Bilingual("邀请同事", "Invite colleagues"),
         Bilingual(
-            "发链接或扫码即可。一人办公的请跳过。",
-            "By link or QR code. Skip this if you work alone.",
+            "把邀请链接或二维码发给同事。一人办公的请跳过。",
+            "Send colleagues a link or QR code. Skip this if you work alone.",
         ),
         "/office/grants/invitations",
     ),
     "people": Step(
         Bilingual("导入志愿者名单", "Import your volunteers"),
-        Bilingual("直接上传现有表格。", "Upload the spreadsheet that you have."),
+        Bilingual(
+            "上传现有的志愿者名单表格即可。", "Upload the list of volunteers that you already have."
+        ),
         "/office/people/import",
     ),
     "earlier_hours": Step(
         Bilingual("导入历史时长", "Import earlier hours"),
         Bilingual(
-            "审核后计入星级和服务证明。", "Once approved, they count for stars and certificates."
+            "导入的历史时长经审核后，计入星级和服务证明。",
+            "Once approved, imported hours count towards stars and certificates.",
         ),
         "/office/people/import-hours",
     ),
     "signatories": Step(
         Bilingual("设置服务证明签发人", "Set certificate signatories"),
-        Bilingual("设置后才能开具服务证明。", "Certificates cannot be issued without them."),
+        Bilingual(
+            "填写签发人后，志愿者才能开具服务证明。",
+            "Certificates cannot be issued until you name who signs them.",
+        ),
         "/office/hours/certificates?then=/office#signatories",
         "hours",
     ),
     "activity": Step(
         Bilingual("发布第一个活动", "Publish your first activity"),
-        Bilingual("志愿者即可报名、签到。", "Volunteers can then sign up and check in."),
+        Bilingual(
+            "发布活动后，志愿者就可以报名和签到。",
+            "Once an activity is published, volunteers can sign up and check in.",
+        ),
         "/organise/new?then=/office",
         "hours",
     ),
     "secrets": Step(
         Bilingual("保存密钥文件", "Save the secrets file"),
         Bilingual(
-            "下载后存入 U 盘。没有它，备份无法恢复。",
-            "Download it to a USB stick. No backup can be restored without it.",
+            "请下载密钥文件，存入 U 盘。没有这个文件，备份无法恢复。",
+            "Download the secrets file to a USB stick. No backup can be restored without it.",
         ),
         SECRETS_URL,
         "hours",
@@ -148,6 +157,6 @@ def _build_rows(
         href, detail = step.href.format(root_id=checklist["root_id"]), step.detail
         if key == "earlier_hours" and state != "done" and checklist["pending_import_id"]:
             href += f"/records/{checklist['pending_import_id']}"
-            detail = Bilingual("已上传，等待审核。", "Uploaded, and awaiting approval.")
+            detail = Bilingual("历史时长已上传，等待审核。", "Uploaded, and awaiting approval.")
         rows.append(StepRow(key, step.title, detail, href, state))
     return rows

@@ -13,7 +13,7 @@ ID_NUMBERS_URL = "/office/people/id-numbers"
 
 HOLD_LABELS: dict[HoldReason, Bilingual] = {
     "unconfirmed": Bilingual(
-        "现场登记的人员，妇联干部确认后计入时长。",
+        "此人是在活动现场登记的，妇联干部确认其身份后才计入时长。",
         "Entered on site. The hours are credited once a coordinator confirms the person.",
     ),
     "identity_required": Bilingual(

@@ -24,7 +24,7 @@ DEFINITIONS = {
     "reached": Definition(
         ("受益群众", "People reached"),
         (
-            "活动负责人在成果中填写的人次，不含报名者，计入活动的最后一场。",
+            "活动负责人在活动成果中填写的受益人次，不含报名的人。按活动最后一场的日期统计。",
             (
                 "The number that the organiser entered in the results, excluding sign-ups. It "
                 "counts with the activity's last session."
@@ -44,7 +44,7 @@ DEFINITIONS = {
     "volunteers": Definition(
         ("参与志愿者", "Active volunteers"),
         (
-            "期间内有服务人次或导入时长的志愿者，每人只算一次。",
+            "统计期间参加过服务或有导入时长的志愿者人数，每人只算一次。",
             "People with an attendance or imported hours in the period, each counted once.",
         ),
     ),
@@ -69,7 +69,8 @@ DEFINITIONS = {
         ("服务人次", "Attendances"),
         (
             (
-                "每人每场每天算一次，计入时长明细后统计，含补录和已确认的走访。冲销、作废的不算。"
+                "一名志愿者参加一场服务算一人次，跨天的每天算一次。"
+                "只统计已计入时长的，含补录和已确认的走访，不含冲销、作废的。"
                 "导入的时长写明具体日期的，每条算一次；只有年月或没有日期的不算。"
             ),
             (
@@ -93,8 +94,9 @@ DEFINITIONS = {
         ("满员率", "Fill rate"),
         (
             (
-                "已结束场次所需人数中已通过的比例。岗位所需人数为最少人数，未设则为名额；超出部分"
-                "、已取消的场次和补录的活动不计。"
+                "已结束的场次中，报名通过的人数占所需人数的比例。"
+                "所需人数按岗位的最少人数计，未设的按名额计。"
+                "超出所需的人数、已取消的场次和补录的活动不计。"
             ),
             (
                 "The share of the people needed who were accepted, in shifts that have ended. A "
@@ -106,7 +108,10 @@ DEFINITIONS = {
     "no_shows": Definition(
         ("缺席率", "No-shows"),
         (
-            "已结束场次的报名通过人次中没有签到记录的比例。已退出的报名和课程的课次不计。整场没有记录的不记缺席。",
+            (
+                "已结束的场次中，报名通过却没有签到的人次所占的比例。已退出的报名和培训课程不计；"
+                "整场都没有考勤记录的，不算缺席。"
+            ),
             (
                 "The share of accepted sign-ups without a check-in, in shifts that have ended. "
                 "Withdrawn sign-ups and lessons of a course do not count. "
@@ -118,8 +123,9 @@ DEFINITIONS = {
         ("新人留存率", "Newcomer retention"),
         (
             (
-                "首次服务后90天内，另一天再次参加服务（不限组织）的比例，按首次服务的月份和组织"
-                "统计。此前有导入时长的不算新人。某月的新人全部满90天后才统计。"
+                "新志愿者中，首次服务后90天内又在另一天参加服务（不限组织）的比例，"
+                "按首次服务的月份和组织统计。"
+                "此前有导入时长的不算新人。某月的新人全部满90天后才统计。"
             ),
             (
                 "The share of newcomers who served again, anywhere, on another day within 90 "
@@ -148,7 +154,7 @@ DEFINITIONS = {
         (
             (
                 "至少到课一次的学员，每人每期算一次，不论是否结业，随课程一并统计。"
-                "按普通活动记录的培训，取其受益人次。"
+                "作为普通活动登记的培训，按其受益人次计。"
             ),
             (
                 "One per person and course with at least one lesson attended, passed or not. They "

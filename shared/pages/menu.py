@@ -585,7 +585,7 @@ SETTINGS = Section(
                     "Invite colleagues",
                     icon="person-plus",
                     about=(
-                        "用一次性链接或二维码授予角色",
+                        "发链接或二维码，请同事加入并获得权限",
                         "Give a role by a one-time link or QR code",
                     ),
                 ),
@@ -603,7 +603,7 @@ SETTINGS = Section(
                     "Decided alone",
                     icon="person-exclamation",
                     about=(
-                        "无人复核时单独办理的事项",
+                        "本应两人办理、因无人复核而由一人办理的事项",
                         "Decisions taken without a second person",
                     ),
                 ),
@@ -627,7 +627,10 @@ SETTINGS = Section(
                     "规则试算",
                     "Rule simulations",
                     icon="calculator",
-                    about=("用已有记录试算新规则", "Try a new rule on past records"),
+                    about=(
+                        "用已有的考勤试算：改了规则，时长会怎样变化",
+                        "Try a new rule on past records",
+                    ),
                     once_used=_once("simulations", "coordinator"),
                 ),
                 MenuPage(
@@ -653,7 +656,7 @@ SETTINGS = Section(
                     "Email, SMS and WeChat",
                     "administrator",
                     icon="send",
-                    about=("向志愿者发送通知的渠道", "How messages reach volunteers"),
+                    about=("设置用什么方式给志愿者发通知", "How messages reach volunteers"),
                 ),
                 MenuPage(
                     "/office/settings/webhooks",
@@ -697,7 +700,7 @@ SETTINGS = Section(
                     "系统状态",
                     "System status",
                     icon="activity",
-                    about=("各项服务和备份的运行情况", "Whether services and backups are working"),
+                    about=("查看系统和备份是否正常", "Whether services and backups are working"),
                 ),
                 MenuPage(
                     "/office/settings/looks",

@@ -47,7 +47,7 @@ class FormFromElsewhere(FormNotOurs):
     """Raised when a form comes from another site, or from a second name of this one."""
 
     problem_type = FormNotOurs.problem_type
-    zh = "此表单不是从本站的网址提交的。请打开 {url} 后再试。"
+    zh = "您打开的网址不是本站的正式网址，内容没有提交。请打开 {url} 后再试。"
     en = "This form was not sent from this site's address. Open {url} and try again."
 
 

@@ -85,7 +85,7 @@ class LineTooLong(Invalid):
 
 
 class ConflictingDetails(Invalid):
-    zh = "这一行的性别、年龄或号码前后不一致。请核对，每行只写一人。"
+    zh = "这一行写了不止一个性别、年龄或号码。请核对，每行只写一人。"
     en = "This line has conflicting genders, ages or numbers. Enter one person per line."
 
 
@@ -95,7 +95,7 @@ class InvalidNumber(Invalid):
 
 
 class InvalidIdentityNumber(Invalid):
-    zh = "身份证号校验不通过，请核对或删去。"
+    zh = "身份证号有误，请核对或删去。"
     en = "The ID number is not valid. Correct it or leave it out."
 
 

@@ -49,7 +49,7 @@ class NotAPhoto(Invalid):
 class PhotoTooComplex(TooLarge):
     """Raised when a picture within the size limits exhausts the decoder's memory or time."""
 
-    zh = "处理这张照片所需的内存或时间超出限制，请缩小后再传。"
+    zh = "这张照片太大，无法处理。请缩小后再传。"
     en = "This photo takes too much memory or time to process. Make it smaller first."
 
 

@@ -17,7 +17,7 @@ IMPORT_JOBS = Report(
     jobs.COLLECTION, ("problems", "left_out", "edits", "ignored", "summary", "file_name")
 )
 REMOVED = {
-    "zh": "有账号注销，此处内容已删除。",
+    "zh": "因有人注销账号，为保护其个人信息，此处内容已删除。",
     "en": "This text was removed when an account was deleted.",
 }
 # Other keys, such as a warning's "kind", hold codes.

@@ -20,7 +20,7 @@ _FIELDS = ("name", "level", "path")
 class NotABranch(NotFound):
     """Raised when an organisation cannot have settings of its own."""
 
-    zh = "只有最上级组织的直属下级（未被合并）才有本级设置。"
+    zh = "这个组织不能单独设置。请选择最上级组织的直属下级，且不能是已被合并的。"
     en = "Only an unmerged organisation directly under the top one has local settings."
 
 

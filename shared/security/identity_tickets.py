@@ -47,7 +47,7 @@ MAX_PEOPLE = 10_000
 
 
 class IdentityTicketInvalid(Invalid):
-    zh = "证件号码的授权已失效（{minutes}分钟内有效）。请返回，重新申请证件号码。"
+    zh = "使用证件号码的申请已失效（{minutes}分钟内有效）。请返回上一页，重新申请。"
     en = (
         "The permission to include ID numbers is not valid; it lasts {minutes} minutes. "
         "Go back and ask for the ID numbers again."

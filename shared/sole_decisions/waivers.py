@@ -110,7 +110,7 @@ def waive(
     if ends and max(ends) > office.clock():
         time = f"{max(ends).astimezone(office.zone):%Y-%m-%d %H:%M}"
         refusal.note = (
-            f"有同事刚被停用或撤销角色，{time} 之前不能单独办理。",
+            f"有同事刚被停用或撤销角色，为防止绕过复核，{time} 之后才能单独办理。",
             f" A colleague was just suspended or lost the role. You can decide alone from {time}.",
         )
         raise refusal

@@ -109,6 +109,6 @@ def _split(text: str, separator: str, make_error: ErrorFactory) -> Iterator[list
         yield from (cells for _, cells in split_rows(text, separator))
     except UnmatchedQuotes as error:
         raise make_error(
-            f"第 {error.line} 行起引号不成对",
+            f"从第 {error.line} 行起有引号不成对",
             f"there is an unmatched quote from line {error.line} ({error})",
         ) from None

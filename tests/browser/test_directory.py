@@ -25,6 +25,8 @@ def test_a_directory_result_is_messaged_and_invited(browsers, office):
     with browsers.open_as("coordinator") as page:
         page.goto(f"/office/people?q={number}&period=this_year")
         assert page_checks.layout(page) == []
+        expect(page.locator("main tbody tr")).to_have_count(1)
+        assert page.locator("main tbody tr").bounding_box()["height"] < 100, "at most three lines"
         open_more(page).get_by_role("link", name="给全部1人发消息").click()
         page.get_by_label("标题").fill("Welcome")
         page.get_by_label("内容").fill("An invitation will follow.")

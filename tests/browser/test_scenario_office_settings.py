@@ -166,7 +166,7 @@ def test_a_dead_letter_is_explained_and_then_set_aside(
 def are_other_services_idle(page: Page, profile: BrowserProfile) -> bool:
     """Reload the page, whose last check of a service may have caught an event on its way."""
     page.reload()
-    idle = profile.translate("没有等待的消息", "No messages are waiting")
+    idle = profile.translate("运行正常", "Working normally")
     return all(
         idle in page.locator(f"section#{name}").inner_text()
         for name in ("volunteers", "activities", "notifications")

@@ -3,10 +3,12 @@
 import re
 from datetime import timedelta
 
-from playwright.sync_api import expect
+from playwright.sync_api import Route, expect
 
 from tests.browser.browser_sessions import Browsers, reload_until
 from tests.browser.sample_office import SampleOffice
+
+_GATHERED = r'(?<=id="today">).*(?=<p class="today-missing)'
 
 
 def test_an_application_is_accepted_in_place_and_a_colleague_learns_who_was_first(
@@ -50,6 +52,20 @@ def test_on_now_counts_a_check_in_without_a_reload(
         office.call(activity, "in", rows)
         page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
         expect(meter).to_contain_text("1 of 1 checked in")
+
+
+def test_a_list_that_was_late_fills_in_without_a_reload(browsers: Browsers) -> None:
+    def leave_out_the_list(route: Route) -> None:
+        """Respond as nginx does when no service assembles the list in time."""
+        response = route.fetch()
+        body = re.sub(_GATHERED, "</div>", response.text(), flags=re.DOTALL)
+        route.fulfill(response=response, body=body)
+
+    with browsers.open_as("coordinator") as page:
+        page.route("**/office", leave_out_the_list, times=1)
+        assert 'id="tasks"' not in page.goto("/office").text()
+        expect(page.locator("#tasks")).to_be_visible(timeout=30_000)
+        expect(page.locator(".today-missing")).to_be_hidden()
 
 
 def test_the_directors_four_buttons_are_on_her_phones_first_screen(browsers: Browsers) -> None:

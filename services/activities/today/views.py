@@ -186,7 +186,10 @@ def _duty_task(duty: Unconfirmed) -> Task:
     changes = agree(f"{count} [change is|changes are] not confirmed", count)
     return UNCONFIRMED_DUTY.task(
         duty.duty_id,
-        t(f"“{title}”两周内有 {count} 人次尚未确认", f"{title}: {changes} for the next two weeks"),
+        t(
+            f"“{title}”未来两周有 {count} 人次的排班尚未确认",
+            f"{title}: {changes} for the next two weeks",
+        ),
         when(duty.start),
         href=f"{UNCONFIRMED_DUTY.href}/{duty.duty_id}?month={duty.start:%Y-%m}",
         due=duty.start,

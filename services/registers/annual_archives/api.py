@@ -79,7 +79,7 @@ def _registers(home: Document, scope: Scope, context: Context) -> Iterator[Entry
         zh, en = register.title
         if register.is_truncated(rows):
             yield Notice(
-                zh=f"{zh}只收入最近{MAX_ROWS}条，请按下级组织分别归档。",
+                zh=f"{zh}记录太多，只归档了最近{MAX_ROWS}条。请按下级组织分别归档。",
                 en=f"{en}: only the latest {MAX_ROWS:,} rows fit. Archive each organisation below.",
             )
         columns = (NUMBER, *register.columns)

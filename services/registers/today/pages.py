@@ -71,7 +71,7 @@ def _list_report_tasks(by: Identity, *, context: Context) -> Iterator[Task]:
         yield REPORT.task(
             "",
             t(f"{due.year}年{zh}工作总结待报送", f"Submit the work report for {en}{due.year}"),
-            t("草稿已生成", "The draft is ready"),
+            t("草稿已生成，请核对后报送", "The draft is ready for you to check"),
             href=report_url(home["_id"], due.year, due.half),
             due=due.day,
         )

@@ -142,7 +142,10 @@ def _claim_task(claim: claims_views.ClaimSummary, names: dict[str, str], by: Ide
         finding = t("{}核对后认为不是同一人", "{} found two people").format(names[check["by"]])
     return CLAIM.task(
         claim["claim_id"],
-        t(f"{claim['name']}的记录待认领确认", f"Confirm the claim on {claim['name']}'s record"),
+        t(
+            f"有人申请认领{claim['name']}的记录，请确认",
+            f"Confirm the claim on {claim['name']}'s record",
+        ),
         finding,
         str(claims_views.EVIDENCE_LABELS[claim["evidence"]]),
         when(claim["at"]),
@@ -176,7 +179,7 @@ def _entry_tasks(by: Identity, context: Context) -> list[Task]:
         ENTRY.task(
             person["_id"],
             t(f"确认现场登记的{person['name']}", f"Confirm {person['name']}, entered on site"),
-            t("确认后计入时长", "The hours wait for your confirmation"),
+            t("您确认此人后，其服务时长才会计入", "The hours wait for your confirmation"),
             href=f"/office/people/{person['_id']}",
             actions=[Action(t("确认", "Confirm"), CONFIRM_URL, {"volunteer_id": person["_id"]})],
         )
@@ -206,7 +209,10 @@ def _unknown_age_task(by: Identity, context: Context) -> Iterator[Task]:
         yield ADULTS.task(
             "",
             t(f"名单中有 {number} 人年龄不明", f"People of unknown age: {number}"),
-            t("确认已成年后即可排班", "They can take shifts once you confirm that they are adults"),
+            t(
+                "确认其已成年后，才能为其排班",
+                "They can take shifts once you confirm that they are adults",
+            ),
             href=ADULTS_URL,
             actions=[Action(t("确认已成年", "Confirm adults"), ADULTS_URL)],
         )
@@ -224,7 +230,10 @@ def _setup_tasks(by: Identity, context: Context) -> Iterator[Task]:
     if is_second_factor_overdue(person, now()):
         yield _advice(
             t("建议开启两步验证", "Your account is protected only by a password"),
-            t("您可以查看和管理个人信息", "You manage personal data"),
+            t(
+                "您能查看志愿者的个人信息，只用密码不够安全",
+                "You can see volunteers' personal data",
+            ),
             Action(t("开启两步验证", "Set up two-step verification"), "/me/second-factor"),
         )
     if is_top and root and root["code"] is None and root["level"] != "unit":
@@ -232,8 +241,8 @@ def _setup_tasks(by: Identity, context: Context) -> Iterator[Task]:
         yield _advice(
             t("本单位还没有区划代码", "Your organisation has no area code yet"),
             t(
-                "补填前，代为登记志愿者时须逐个填写。",
-                "Until you add it, staff must enter one for each volunteer they add.",
+                "补填后，代为登记志愿者时就不必每次填写区划代码。",
+                "Add it once, so that staff need not enter an area code for each new volunteer.",
             ),
             Action(t("补填区划代码", "Add the area code"), href),
         )

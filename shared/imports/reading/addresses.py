@@ -37,10 +37,14 @@ def read_addresses(layout: Layout, columns: Sequence[Column], places: KnownPlace
             layout.assign(heading, column.name)
             layout.blanks[heading.name] = EMPTY
             layout.covered.update((heading.name, column.name))
-            zh = f"“{heading.label}”中的村（社区）→ {column.zh}；没有写的 → 所选组织。门牌等不保存"
+            zh = (
+                f"按“{heading.label}”中的村（社区）确定{column.zh}，没写村名的归入所选组织。"
+                "门牌号等不保存。"
+            )
             en = (
-                f"The village in “{heading.label}” → {column.en}; without one → the selected "
-                "organisation. The rest of an address is not stored"
+                f"The village in “{heading.label}” gives the {column.en}. "
+                "Rows without one go to the selected "
+                "organisation. The rest of an address is not stored."
             )
             layout.assumed[column.name] = zh, en
             return

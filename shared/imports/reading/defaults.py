@@ -45,11 +45,12 @@ def propose_home(layout: Layout, places: KnownPlaces) -> None:
     if layout.answers.get(key := f"place of {digest(caption)}") in labels:
         layout.home = "" if layout.answers[key] == root["_id"] else layout.answers[key]
     elif named[1:]:
-        zh, en = f"“{caption[:40]}”导入哪个组织？", f"Import “{caption[:40]}” where?"
+        zh, en = f"“{caption[:40]}”导入哪个组织？", f"Which organisation is “{caption[:40]}” for?"
         (layout.ask if layout.is_on_page else layout.propose)(ask_to_choose(key, zh, en, labels))
     else:
         (own, name), (off, on) = labels.values(), (Choices(answers={key: at}) for at in labels)
-        zh, en = f"标题 → 所属组织 {name}（否则为{own}）", f"Title → {name}, rather than {own}"
+        zh = f"按表格标题，导入{name}，而不是{own}"
+        en = f"Import into {name}, as the title says, rather than into {own}"
         layout.offers.append(Tick(zh, en, on, off, layout.is_on_page))
     layout.title_place = layout.home if named[1:] else named[0]["_id"]
 
@@ -79,12 +80,19 @@ def review_defaults(
         for tick in _list_rivals(
             layout, column, name_row(row, columns), places if is_place else None
         ):
-            zh, en = f"{tick.zh}；否则：{default[0]}", f"{tick.en}; otherwise: {default[1]}"
+            zh = f"{_end_sentence(tick.zh, '。')}如不是，则为：{default[0]}。"
+            en = f"{_end_sentence(tick.en, '.')} If not: {default[1]}."
             layout.offers.append(Tick(zh, en, tick.on, tick.off, is_on=False, is_open=True))
         if not is_stated:
             who = "".join(f" {mask_ids(row.cells[h.name])}" for h in subjects[:1])
-            zh = f"没有“{column.zh}”的（如{row.place:zh}{who[:20]}）→ {default[0]}"
-            yield name, (zh, f"No “{column.en}” (as in row {row.place}{who[:20]}) → {default[1]}")
+            zh = f"未填“{column.zh}”的行（如{row.place:zh}{who[:20]}），默认为：{default[0]}"
+            example = f"such as row {row.place}{who[:20]}"
+            en = f"Default for rows without “{column.en}”, {example}: {default[1]}"
+            yield name, (zh, en)
+
+
+def _end_sentence(text: str, stop: str) -> str:
+    return text if text.endswith(("？", "?")) else text + stop
 
 
 def _settle_other_places(
@@ -110,8 +118,11 @@ def _settle_other_places(
         elif (key := f"place of {digest(layout.key, target)}") not in layout.answers:
             name = places.find(target)["name"]
             who_zh, who_en = name_some(own, lambda row: name_row(row, columns))
-            zh = f"{who_zh}（{quoted}）→ 所属组织 {name}；否则与其他行相同"
-            en = f"{who_en} ({quoted}) → {name}; otherwise as the other rows"
+            zh = f"{who_zh}（{quoted}）属于{name}。如不是，则与其他行归入同一组织。"
+            en = (
+                f"Put {who_en} ({quoted}) in {name}. "
+                "If not, the organisation is that of the other rows."
+            )
             on, off = (Choices(answers={key: value}) for value in (target, SKIP))
             yield Tick(zh, en, on, off, is_on=False, is_open=True)
         elif layout.answers[key] == target:
@@ -135,8 +146,8 @@ def _list_rivals(
             on, off = (Choices(blanks={name: rule}) for rule in (ABOVE, EMPTY))
             above = mask_numbers(texts[texts.index("") - 1])[:_MAX_MENTIONED]
             others_zh, others_en = ("等", " and others") if texts.count("") > 1 else ("", "")
-            zh = f"{who[0]}{others_zh}未填“{name}” → 同上一行（{above}）"
-            en = f"{who[1]}{others_en}: no “{name}” → as above ({above})"
+            zh = f"{who[0]}{others_zh}未填{name}，是否与上一行相同（{above}）？"
+            en = f"“{name}” is blank for {who[1]}{others_en}. Is it as in the row above ({above})?"
             yield Tick(zh, en, on, off)
         return
     labels = {label for labels in column.choices.values() for label in labels}

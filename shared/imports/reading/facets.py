@@ -28,8 +28,8 @@ Tables = Sequence[tuple[Layout, Sequence[Row]]]
 
 
 class RowContradicted(Invalid):
-    zh = "“{name}”列表明此行可能不应导入，请确认。"
-    en = "Column “{name}” suggests that this row does not count. Confirm whether it does."
+    zh = "从“{name}”一列看，此行可能不应导入。请确认是否导入。"
+    en = "Column “{name}” suggests that this row should be left out. Confirm whether to import it."
 
 
 class _Facet(NamedTuple):

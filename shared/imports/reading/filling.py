@@ -27,11 +27,12 @@ _TOTAL_HEADING = re.compile("[合总小累共]|total|sum", re.I)
 
 
 class NothingAbove(Invalid):
-    zh, en = "写着“同上”，但上面没有内容。", "This cell refers to the one above, which is empty."
+    zh = "这一格写着“同上”，但上一格是空的。请直接填写内容。"
+    en = "This cell refers to the one above, which is empty. Enter the value itself."
 
 
 class NameBlank(Invalid):
-    zh = "此行没有写是谁。如与上一行是同一人，请确认；否则请补填或跳过。"
+    zh = "此行没有填写姓名。如与上一行是同一人，请确认；否则请补填或跳过。"
     en = "This row names nobody. Confirm that it is the person above, fill it in or skip it."
 
 

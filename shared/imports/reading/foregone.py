@@ -16,6 +16,6 @@ def leave_out_masked_numbers(layout: Layout, columns: Sequence[Column]) -> None:
     headings = layout.headings_of(*fields) if layout.is_on_page else []
     texts = (text for heading in headings for text in layout.texts(heading))
     if count := sum(is_masked(text) for text in texts if not text.isdecimal()):
-        zh = f"{count} 个号码被隐去了几位 → 不填，以后可补填"
-        en = f"Masked numbers ({count}) → left empty, to be added later"
+        zh = f"{count} 个号码带星号，不完整，不会导入。以后可以补填。"
+        en = f"Numbers with hidden digits ({count}) are left out. You can add them later."
         layout.assume(MASKED_NUMBERS, LEAVE_OUT, (zh, en))

@@ -29,7 +29,7 @@ _PERIOD, _MADE = "period", "made"
 
 
 class ColumnsMissing(Invalid):
-    zh = "表格缺少必填列：{zh}。请使用模板，或指定各列的对应关系。"
+    zh = "表格缺少必填列：{zh}。请使用模板，或选择表中哪一列是这项内容。"
     en = "Required columns are missing: {en}. Use the template or map your columns."
 
 

@@ -59,12 +59,12 @@ class NotAName(Invalid):
 
 
 class SeveralNames(Invalid):
-    zh = "一个单元格里写了几个人。请确认，或改为每人一行。"
-    en = "This cell names several people. Answer the question, or give each a row."
+    zh = "一个单元格里写了几个人。请确认是否分别导入，或改为每人一行。"
+    en = "This cell names several people. Confirm that each is to be imported, or give each a row."
 
 
 class NameWithRemark(Invalid):
-    zh, en = "姓名后面带有备注，请确认。", "A remark follows this name. Confirm the name."
+    zh, en = "姓名后面带有备注，请确认此人的姓名。", "A remark follows this name. Confirm the name."
 
 
 def split_names(text: str) -> list[str]:

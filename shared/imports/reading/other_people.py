@@ -178,7 +178,7 @@ def _ask_whose(
         is_hers = choice == field if choice else not is_others
         layout.assign(heading, field if is_hers else other)
         layout.covered.add(heading.name)
-        zh = f"{label}是{hers}本人的（否则是{theirs}的）"
+        zh = f"{label}是{hers}本人的，不是{theirs}的"
         en = f"{label} is that of {hers}, rather than of {theirs}"
         on, off = Choices(confirmed={pair: field}), Choices(confirmed={pair: name.label})
         ticks += [] if choice else [Tick(zh, en, on, off, is_hers, is_hers and field == "phone")]
@@ -186,7 +186,8 @@ def _ask_whose(
         return
     is_unclear = is_others and (repeated != details or not _PERSON.fullmatch(_whole(name)))
     if is_unclear and not layout.is_on_page:
-        zh, en = f"{theirs}之后的哪些列是{hers}本人的？", f"What after {theirs} is about {hers}?"
+        zh = f"{theirs}之后的哪些列是{hers}本人的？"
+        en = f"Which columns after {theirs} are about {hers}?"
         layout.ask(ask_with_ticks(key, zh, en, ticks)._replace(is_proposal=False))
     else:
         layout.offers += ticks

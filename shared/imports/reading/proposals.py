@@ -59,7 +59,7 @@ def list_proposals(layouts: Sequence[Layout], columns: Sequence[Column]) -> list
     for tick in (tick for layout in layouts for tick in layout.offers):
         ticks.setdefault(("", str(tick.on)), tick)
     inferred = ask_with_ticks(
-        "meanings", "这样读对吗？", "Is this read correctly?", [*ticks.values()]
+        "meanings", "表格内容这样理解对吗？", "Is this read correctly?", [*ticks.values()]
     )
     return [inferred] * bool(ticks) + [q._replace(is_proposal=True) for q in proposals.values()]
 

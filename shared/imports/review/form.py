@@ -19,12 +19,12 @@ from shared.refusal import Invalid
 
 
 class ValueAndColumn(Invalid):
-    zh = "表格中已有这一列。请清空此处，或不导入该列。"
+    zh = "表格中已有一列填了这项内容，不能再统一填写。请清空此处，或不导入那一列。"
     en = "A column already supplies this. Clear this value or leave that column out."
 
 
 class NothingKept(Invalid):
-    zh = "请至少勾选一种内容，否则没有可导入的行。"
+    zh = "请至少勾选一项，否则没有可导入的行。"
     en = "Tick at least one value, or no row is left to import."
 
 

@@ -70,7 +70,10 @@ class CardWriter:
         question = card.question
         title, note = split_question(_text(question))
         if not (question["options"] or question["typed"] or note):
-            note = t("请在该列的表头上方选择含义。", "Choose its meaning above that column.")
+            note = t(
+                "请在表格中该列上方的下拉框里，选择这一列是什么内容。",
+                "Use the drop-down above that column to say what it holds.",
+            )
         answers = []
         shortcuts = []
         for number, option in enumerate(question["options"]):
@@ -105,9 +108,10 @@ class CardWriter:
         tick = card.question["ticks"][card.ticks[0]]
         field = f"tick_{card.number}_{card.ticks[0]}"
         is_about_rows = bool(card.column or tick["off"].get("rows"))
+        is_about_blanks = bool(tick["on"].get("blanks"))
         if is_about_rows:
             labels = {"on": t("导入", "Import"), "off": t("不导入", "Leave out")}
-        elif self._ask_about_meaning(tick):
+        elif is_about_blanks or self._ask_about_meaning(tick):
             labels = {"on": t("是", "Yes"), "off": t("不是", "No")}
         else:
             labels = {"on": t("对", "Yes"), "off": t("不对", "No")}
@@ -126,6 +130,9 @@ class CardWriter:
             return self._ask_about_value(card, next(iter(values)), view)
         if is_about_rows:
             return view._replace(title=t("这些行是否导入？", "Import these rows?"))
+        question, mark, note = _text(tick).rpartition(t("？", "?"))
+        if is_about_blanks and mark:  # 曹俊未填所在村，是否与上一行相同（桥头村）？如不是，……
+            return view._replace(title=question + mark, note=note.strip(), quoted=(), about="")
         return view._replace(title=self._ask_about_meaning(tick) or view.title)
 
     def _ask_about_value(self, card: Card, value: str, view: CardView) -> CardView:
@@ -178,7 +185,7 @@ class CardWriter:
             title = t(
                 f"按“{card.column}”列，导入哪些行？", f"By “{card.column}”, which rows count?"
             )
-            note = t("未勾选的不导入。", "Unticked ones are left out.")
+            note = t("未勾选的那些行不会导入。", "Rows with an unticked value are left out.")
         else:
             title = _text(question)
             note = t("对的请勾选，不对的请取消。", "Tick what is right, and untick what is not.")
@@ -186,7 +193,10 @@ class CardWriter:
                 unsure = [item for item in checklist if not item.is_proposed]
             if unsure:
                 checklist = [item for item in checklist if item.is_proposed]
-                note = t("不太确定，需要的请勾选：", "Not sure. Tick those that apply:")
+                note = t(
+                    "以下几项系统不能确定，对的请勾选：",
+                    "These are uncertain. Tick those that are right:",
+                )
         accept = Answer("confirm", card.key, t("确定", "Confirm"), is_proposed=True)
         return CardView(title, note=note, unsure=unsure, checklist=checklist, answers=[accept])
 

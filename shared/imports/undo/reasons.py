@@ -7,7 +7,7 @@ GONE = "gone"
 
 REASONS: dict[str, Words] = {
     "edited": ("导入后已修改", "Edited since the import"),
-    "merged": ("涉及档案或组织合并", "Part of a merge"),
+    "merged": ("相关的志愿者档案或组织已合并", "Its profile or organisation has been merged"),
     "deceased": ("已登记去世", "Recorded as deceased"),
     "erased": ("相关个人信息已删除，无法恢复", "Personal data in it has been erased"),
     "account": ("本人已登录或已有账号", "She has signed in or has an account"),
@@ -16,7 +16,7 @@ REASONS: dict[str, Words] = {
     "hours": ("已有服务时长", "Has hours of service"),
     "sign_up": ("已有报名或考勤", "Has a sign-up or attendance"),
     "duty": (
-        "是某项值班的人员：请先撤销值班表的导入，或在该值班中点“移出值班人员”",
+        "此人已排入值班：请先撤销值班表的导入，或在该值班中点“移出值班人员”",
         "One of a duty's people: first undo the rota's import, or remove her from the duty",
     ),
     "invitation": ("已收到活动邀请", "Was invited to an activity"),
@@ -29,12 +29,15 @@ REASONS: dict[str, Words] = {
     "setting": ("设置中已用到", "Used in the settings"),
     "members": ("仍有人员、服务队或下级组织", "Still has people, teams or organisations"),
     "team_members": ("仍有队员", "Still has members"),
-    "team": ("所在的服务队保留", "The team stays"),
+    "team": ("所在的服务队不撤销，因此一并保留", "Stays because its team stays"),
     "care": ("已有结对、走访或慰问", "Has a pairing, visit or gift"),
     "opened": ("同事已查看", "A colleague has opened it"),
     "committee": ("已有履职、联系或换届记录", "Has duties, contacts or a seat in another term"),
     "own": ("是您本人的记录，请同事撤销", "Your own record: ask a colleague to undo it"),
     "administrator": ("须由系统管理员撤销", "Only an administrator can undo it"),
     "out_of_scope": ("不在您的管理范围内", "Outside the organisations that you manage"),
-    "refused": ("原来的内容不符合现行规则，请手动修改", "The rules refuse it: change it by hand"),
+    "refused": (
+        "导入前的内容不符合现行规则，无法恢复，请手动修改",
+        "The earlier value breaks today's rules: change it by hand",
+    ),
 }

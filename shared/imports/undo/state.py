@@ -71,8 +71,11 @@ class AlreadyUndone(Conflict):
 
 
 class UndoPreviewOutdated(Conflict):
-    zh = "撤销的影响刚被重新检查，尚未撤销。请核对最新的结果。"
-    en = "The effects have just been checked again, so nothing was undone. Review the new result."
+    zh = "尚未撤销：将撤销的记录清单刚刚更新。请核对后再次确认。"
+    en = (
+        "Nothing was undone, because the list of records to undo has just been updated. "
+        "Check it and confirm again."
+    )
 
 
 def has_imported(job: Document) -> bool:

@@ -24,12 +24,13 @@ from shared.web import allow
 HREF = "/office/overview"
 GAPS = {
     "registers": Bilingual(
-        "统计服务暂时没有响应，服务时长、参与志愿者和新人留存率未能显示。",
-        "The statistics service is not responding, so hours, volunteers and retention are missing.",
+        "服务时长、参与志愿者和新人留存率未能显示，请稍后刷新。",
+        "Hours, volunteers and retention are missing: a service is not responding. "
+        "Reload in a moment.",
     ),
     "activities": Bilingual(
-        "活动服务暂时没有响应，满员率和缺席率未能显示。",
-        "The activities service is not responding, so fill rate and no-shows are missing.",
+        "满员率和缺席率未能显示，请稍后刷新。",
+        "Fill rate and no-shows are missing: a service is not responding. Reload in a moment.",
     ),
 }
 """The contributing services, each with the message that replaces its measures."""
@@ -146,7 +147,8 @@ def _chart(measure: Measure, year: int) -> Chart:
     note = ""
     if young := [month_label(row["month"]) for row in months if row["current"]["too_early"]]:
         note = t(
-            f"{young[0]}起的新人观察期未满。", f"Too early to judge newcomers from {young[0]} on."
+            f"{young[0]}及以后的新人还未全部满90天，暂不统计。",
+            f"Newcomers from {young[0]} on are not counted yet: they have 90 days to return.",
         )
     return Chart(name, measure_label(name) + unit, both_years, note)
 

@@ -25,7 +25,8 @@ class Tourist:
         """Reload as the page advises, if a busy machine made it leave a slow part out."""
 
         def is_whole():
-            if "Reload in a moment" not in self.page.main.text:
+            is_late = self.page.select("#today .late")
+            if not is_late and "Reload in a moment" not in self.page.main.text:
                 return True
             self.open(self.path)
             return False

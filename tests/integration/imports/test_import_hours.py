@@ -252,7 +252,7 @@ def test_common_sheet_layouts_are_recognised(services):
 
 def test_doubtful_rows_are_refused_with_their_cause(services):
     causes = {
-        "沈桂香,,,,1": "A name alone is not proof",
+        "沈桂香,,,,1": "A name alone does not identify",
         "王芳,13800000006,,,1": "Several volunteers",
         f"沈桂香,,{card(10)},,1": "No one",  # the same name, birthday and sex
         f"{SHEN},{card(10)},,1": "same volunteer",

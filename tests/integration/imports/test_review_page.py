@@ -143,7 +143,7 @@ def test_an_unused_heading_keeps_only_some_rows_and_brings_them_back(browser):
         "初中 （1 行）",
     ]
     refused = send(settings, keep_1_0=False, keep_1_1=False, keep_1_2=False)
-    assert (refused.status_int, "请至少勾选一种" in refused.text) == (422, True)
+    assert (refused.status_int, "请至少勾选一项" in refused.text) == (422, True)
     page = press(settings, "只要这些: 本科")
     assert chips(page) == ["新增 1", "不导入 3"]
     assert chips(save(press(page, "学历: 按内容筛选"), keep_1_0=True)) == ["新增 3", "不导入 1"]

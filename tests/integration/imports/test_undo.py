@@ -261,7 +261,7 @@ def test_the_page_previews_undoes_and_says_when_it_cannot(office, bearer):
     outdated = preview().forms["confirm"]
     page = preview()
     assert "钱二" in page.html.select_one("#records").text
-    assert "刚被重新检查" in outdated.submit(status=409).text
+    assert "清单刚刚更新" in outdated.submit(status=409).text
     assert "正在撤销" in page.forms["confirm"].submit().follow().text
     office.wait(path)
 

@@ -99,8 +99,8 @@ def _identity_rule_task(organisation_id: str) -> Task:
         "",
         t("没有证件号码的人，是否也计入时长？", "Credit people who have no ID number?"),
         t(
-            "现在须先登记证件。修改规则后，名单上的人即可计时",
-            "Their hours are held for now. Change the rule to credit everyone on your list",
+            "目前未登记证件的人暂不计时长；修改规则后，暂缓的时长将自动补计",
+            "Hours are on hold until a person has an ID number. Change the rule to credit them",
         ),
         href=change,
         actions=[

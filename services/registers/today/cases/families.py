@@ -75,7 +75,10 @@ def list_care_tasks(by: Identity, *, context: Context) -> Iterator[Task]:
         yield VISIT_HOURS.task(
             "",
             str(VISIT_HOURS.label),
-            t(f"以前月份的 {count} 次走访", agree(f"{count} visit[s] of earlier months", count)),
+            t(
+                f"本月之前的 {count} 次走访尚未确认时长",
+                agree(f"Hours of {count} visit[s] of earlier months", count),
+            ),
             href=VISIT_HOURS.href,
             due=context.today.replace(day=1) - timedelta(days=1),
         )
@@ -117,7 +120,7 @@ def _member_tasks(where: Filter, by: Identity, context: Context) -> Iterator[Tas
             name, values = member["name"], {"volunteer_id": member["volunteer_id"]}
             question = t(
                 f"已核实{name}是本人，并同意其查看结对家庭的档案和住址？"
-                "点标题可查看是哪个家庭，或不安排其走访。",
+                "如需查看是哪个家庭，或不让其参加走访，请点本条待办的标题。",
                 f"Do you know {name}, and may they see the paired family's record and address? "
                 "To see which family, or to decline, open the task.",
             )

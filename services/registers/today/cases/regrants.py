@@ -120,4 +120,4 @@ def _get_kept(merged_id: str, context: Context) -> Document:
 def _describe_merge(merged_id: str, context: Context) -> str:
     old = (context.store.copies.person(merged_id) or {}).get("number", "")
     new = _get_kept(merged_id, context)["number"]
-    return t(f"志愿者{old}已并入{new}", f"Volunteer {old} was merged into {new}")
+    return t(f"志愿者档案{old}已合并到{new}", f"Volunteer {old} was merged into {new}")

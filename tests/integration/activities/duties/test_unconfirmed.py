@@ -22,7 +22,10 @@ def test_a_standing_assignment_is_a_task_until_the_new_month_is_confirmed(servic
 
     [task] = list_tasks(service)
 
-    assert (task["title"], task["href"]) == ("“妇女之家值班”两周内有 1 人次尚未确认", duty.url)
+    assert (task["title"], task["href"]) == (
+        "“妇女之家值班”未来两周有 1 人次的排班尚未确认",
+        duty.url,
+    )
     elsewhere = browser_for(service, mei, [("organiser", f"{PATHS[TOWN]}{'f' * 24}/")])
     assert "妇女之家值班" not in elsewhere.get("/activities/parts/office").text
     duty.act("confirm", {})

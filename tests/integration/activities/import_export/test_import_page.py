@@ -111,7 +111,7 @@ def test_unknown_headings_are_matched_on_the_page(service: ActivitiesService, br
     assert (activity["title"], activity["kind"], activity["address"]) == ("敬老", "{助老}", "")
     assert not service.store.database["imports"].count_documents({"file": {"$exists": True}})
     page = upload(browser, text.replace("敬老", "义诊"))
-    assert "已沿用上次" in main_text(page)
+    assert "已按您上次的回答" in main_text(page)
     assert page.forms["review"]["column_0"].value == "title"
     assert page.forms["review"]["all_kind"].value == ""
 

@@ -87,7 +87,7 @@ def test_the_page_reports_that_monitoring_never_ran_or_has_stopped(site: Any) ->
     assert "kindhours watch" in check.select_one("details:not([open])").text
     store_check_results(site, make_check("disk", "ok"), minutes_ago=6)  # past RESULT_LIFETIME
     [problem] = open_status_page(site).select("#problems .item")
-    assert "They have stopped" in problem.text
+    assert "have stopped" in problem.text
 
 
 def test_every_office_page_has_the_banner_for_coordinators(site: Any) -> None:

@@ -122,7 +122,7 @@ def test_page_names_a_stopped_service_and_shows_the_rest(app, visitor, deliver):
         body=body.encode(),
         content_type="application/x-www-form-urlencoded",
     ).html
-    assert "fill rate and no-shows are missing" in html.select_one(".alert").text
+    assert "Fill rate and no-shows are missing" in html.select_one(".alert").text
     assert html.select_one(".stat").text.split() == [
         "Hours",
         "2",

@@ -84,22 +84,22 @@ def test_every_handler_has_a_label(contracts: Any) -> None:
 def test_each_bus_state_has_its_message(coordinator: Any, database: Db) -> None:
     assert "后台程序无响应" in coordinator.get(SECTION_URL).text
     save_snapshot(database)
-    assert "没有等待的消息" in coordinator.get(SECTION_URL).text
+    assert "运行正常" in coordinator.get(SECTION_URL).text
     save_snapshot(database, queue={"waiting": 1})
     assert "正常" not in coordinator.get(SECTION_URL).text
     save_snapshot(database, stuck=[HANDLER])
     assert "没有进展" in coordinator.get(SECTION_URL).text
     save_snapshot(database, stuck=[], queue={"waiting": 5000})
-    assert "消息有积压" in coordinator.get(SECTION_URL).text
+    assert "待处理的数据较多" in coordinator.get(SECTION_URL).text
     save_snapshot(database, queue={"dead": 1, "letters": [LETTER]})
     assert "需人工处理" in coordinator.get(SECTION_URL).text
     save_snapshot(database, held=[HANDLER])
     page = coordinator.get(SECTION_URL)
-    assert "有一项任务正在重试" in page.text
+    assert "后台任务正在重试" in page.text
     assert "重试中" in page.text
     save_snapshot(database, stopped=[HANDLER])
     page = coordinator.get(SECTION_URL)
-    assert "已自动停止" in page.text
+    assert "因连续出错已停止" in page.text
     assert "已停止" in page.text
     save_snapshot(database, broker=False)
     assert "消息队列暂时无法连接" in coordinator.get(SECTION_URL).text
@@ -218,7 +218,7 @@ def test_coordinator_is_warned_of_an_event_that_stays_unsent(
     assert (ready.status_code, ready.json["publishing_stalled"]) == (200, True)
     database["data_replies"].delete_many({})
     QueueMonitor(database, (), ("data_replies",), Connection)()
-    assert "没有等待的消息" in coordinator.get(SECTION_URL).text
+    assert "运行正常" in coordinator.get(SECTION_URL).text
 
 
 def test_coordinator_is_warned_until_a_failed_sms_is_sent(coordinator: Any, database: Db) -> None:
@@ -228,7 +228,7 @@ def test_coordinator_is_warned_until_a_failed_sms_is_sent(coordinator: Any, data
     database["deliveries_sms"].insert_one(failed | {"at": now, "due_at": now})
     assert "短信余额" in coordinator.get(SECTION_URL).text
     database["deliveries_sms"].update_one({}, {"$set": {"state": "sent", "settled_at": now}})
-    assert "没有等待的消息" in coordinator.get(SECTION_URL).text
+    assert "运行正常" in coordinator.get(SECTION_URL).text
 
 
 def test_results_of_a_silent_watcher_become_unknown(database: Db) -> None:

@@ -80,7 +80,7 @@ def test_a_default_is_shown_and_yields_to_a_column_under_any_heading(
     ("importer", "table", "words"),
     [
         (PEOPLE, "姓名,通知|王兰,英文|李梅,中文", "语言"),
-        (PEOPLE, "村别,姓名|青禾村,王兰|,李梅", "同上一行"),
+        (PEOPLE, "村别,姓名|青禾村,王兰|,李梅", "李梅未填村别，是否与上一行相同（青禾村）？"),
         (PEOPLE, "姓名,性别|王兰,女|二、外出人员|李梅,女", "外出人员"),
         (COMMITTEE, "执委名单|主席：王兰|姓名,民族|王兰,汉", "主席：王兰"),
         (COMMITTEE, "姓名,职务,调整后|王兰,执委,主席", "调整后 主席"),
