@@ -154,7 +154,7 @@ def test_an_emergency_phone_is_not_offered_beside_her_own():
 def test_what_is_not_asked_is_said_among_the_defaults():
     result, _ = review(PEOPLE, "姓名,手机号|王兰（队长）,138****8001")
     said = " ".join(words[0] for words in result.defaults.values())
-    assert "1 个号码被隐去" in said
+    assert "1 个号码带星号" in said
     assert "王兰（队长） → 王兰" in said
 
 
