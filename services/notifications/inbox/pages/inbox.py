@@ -1,5 +1,6 @@
 """The inbox pages (/messages). Opening a message marks it as read."""
 
+from itertools import groupby
 from typing import Any
 
 from flask import Response, request
@@ -31,10 +32,12 @@ def pages(context: Context) -> Pages:
         args, reader = MessagesArgs().load(params), current()
         query = inbox_views.InboxQuery(args["unread"], args["cursor"], _PAGE_SIZE)
         page = inbox_views.list_messages(reader, query, store=context.store, language=language())
+        months = groupby(page["items"], lambda row: f"{row['at'].astimezone(context.zone):%Y-%m}")
         return show(
             "inbox/inbox.html",
             title=t("消息", "Messages"),
             inbox=page,
+            months=[(month, list(messages)) for month, messages in months],
             symbols=SYMBOLS,
             unread_only=args["unread"],
             first=not args["cursor"],

@@ -11,7 +11,7 @@ from services.registers.awards.cases.notices import (
     submit_objection,
 )
 from services.registers.awards.cases.rounds import ROUNDS, list_started_rounds
-from services.registers.awards.domain import accepts_nominations
+from services.registers.awards.domain import NOMINEE_TYPES, accepts_nominations
 from services.registers.context import Context
 from shared.cases import ANONYMOUS, SYSTEM, CaseRepository, DetailRow, schemas
 from shared.cases.display import Names, format_value
@@ -21,6 +21,8 @@ from shared.pages import Form, Pages, done, show, t
 from shared.web import allow
 
 _MAX_ROUNDS = 50
+_IN_SUMMARY = ("title", "awarded_by", "nominee_type", "places", "starts", "nominate_by", "criteria")
+"""The fields that a round's page states above its other rules."""
 
 
 def pages(context: Context) -> Pages:
@@ -50,8 +52,10 @@ def pages(context: Context) -> Pages:
             details=[
                 DetailRow(t(*field.words), text)
                 for field in ROUNDS.fields
-                if field.name != "title" and (text := format_value(field, award[field.name], names))
+                if field.name not in _IN_SUMMARY and award[field.name] is not False
+                if (text := format_value(field, award[field.name], names))
             ],
+            open_to=t(*NOMINEE_TYPES[award["nominee_type"]]),
             is_accepting=accepts_nominations(award, context.today.isoformat()),
             winners=list_winners(award_id, context),
         )

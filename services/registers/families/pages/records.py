@@ -76,7 +76,7 @@ def care_rows(
     url: str,
     context: Context,
 ) -> list[ListRow]:
-    """Build list rows that start with the names of the family and the team, where readable."""
+    """Build list rows whose summary names the family or village and the team, where readable."""
     family_ids = [*{case["family_id"] for case in cases if case.get("family_id")}]
     families = CaseRepository(FAMILIES, context).find_by_ids(family_ids, by=current())
     teams = context.store.copies.teams(case["team_id"] for case in cases if case.get("team_id"))
@@ -87,8 +87,9 @@ def care_rows(
         parts = [labels.get(case.get(name)) for name in ("family_id", "team_id")]
         if not case.has_content:
             parts.append(names.organisation(case["organisation_id"]))
-        distinct = dict.fromkeys(filter(None, [*parts, *row.summary.split(" · ")]))
-        rows.append(row._replace(summary=" · ".join(distinct)))
+        elif case.get("village_id"):
+            parts.insert(0, names.organisation(case["village_id"]))
+        rows.append(row._replace(summary=" · ".join(filter(None, parts))))
     return rows
 
 

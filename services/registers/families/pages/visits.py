@@ -1,7 +1,6 @@
 """Pages for visits: those due, recording one in a tap, timing one, and confirming its hours."""
 
 from collections.abc import Collection, Sequence
-from copy import copy
 from typing import Any, NamedTuple
 
 from flask import Response, make_response, redirect, request
@@ -161,8 +160,8 @@ def _show_pairings(form: Form, context: Context) -> Response:
     by, cursor = current(), request.args.get("cursor") or None
     visitor = Visitor(by.volunteer_id, context)
     pairings, running, page = list_own_visits(visitor, cursor, by=by, context=context)
-    rows = care_rows(PAIRINGS, _without_visitor(pairings), "/desk/pairings", context)
-    rows += care_rows(VISITS, _without_visitor([*running, *page["items"]]), "/desk/visits", context)
+    rows = care_rows(PAIRINGS, pairings, "/desk/pairings", context)
+    rows += care_rows(VISITS, [*running, *page["items"]], "/desk/visits", context)
     cases, now = [*pairings, *running, *page["items"]], context.clock()
     return show(
         "families/my_pairings.html",
@@ -181,18 +180,11 @@ def _show_pairings(form: Form, context: Context) -> Response:
         never_ended=[visit for visit in running if is_never_ended(visit, now)],
         never_ended_text=VisitNeverEnded().text(language()),
         visits=page["items"],
+        outcomes={value: t(*label) for value, label in OUTCOME.choices.items()},
         next_cursor=page["next_cursor"],
         rows={case["_id"]: row for case, row in zip(cases, rows, strict=True)},
         current_time=now,
     )
-
-
-def _without_visitor(cases: list[CaseView]) -> list[CaseView]:
-    """Leave the volunteer's own name and number out of their rows."""
-    copies = [*map(copy, cases)]
-    for case in copies:
-        case["volunteer_id"] = None
-    return copies
 
 
 def _describe_times(visit: CaseView) -> str:

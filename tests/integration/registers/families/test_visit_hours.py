@@ -284,11 +284,12 @@ def test_the_volunteer_is_notified_of_refused_hours_without_the_reason(pairing, 
     [event] = read_outbox_events(village.database, "visits")
     message = build_message(event, UTC)
     assert message.volunteer_id == pairing.volunteer.volunteer_id
-    assert "2026-09-28的走访（访2026-0002）不计入" in message.texts["zh"].body
+    assert "2026年9月28日的走访（访2026-0002）不计入" in message.texts["zh"].body
     assert "李家" not in str(event)
     assert "李家说没来" in village.browser(pairing.volunteer).get(f"/desk/{path}")
     page = village.browser(pairing.volunteer).get("/pairings")
     page.mustcontain(path, "李秀兰", no="· 甲")
+    assert {title.text for title in page.html.select(".item-title")} == {"李秀兰"}
 
 
 def test_time_shared_with_a_shift_counts_once(pairing, clock):
