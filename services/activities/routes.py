@@ -88,7 +88,10 @@ from services.activities.start_now import pages as start_now_pages
 from services.activities.store import Store
 from services.activities.today import pages as today_pages
 from services.activities.today.views import list_tasks
-from services.activities.tour import pages as tour_pages
+from services.activities.tour.pages import code as tour_code
+from services.activities.tour.pages import jobs as tour_jobs
+from services.activities.tour.pages import stage as tour_stage
+from services.activities.tour.pages import steps as tour_steps
 from services.activities.turnout import api as turnout_api
 from services.activities.turnout import pages as turnout_pages
 from services.activities.voiding import api as voiding_api
@@ -97,7 +100,7 @@ from shared.annual_archives import routes as archives
 from shared.annual_archives.service import Archives
 from shared.exports import routes as exports
 from shared.health.pages import pages as health_pages
-from shared.office import search_routes
+from shared.office import search_routes, tour_events
 from shared.office.task_routes import task_api, task_pages
 from shared.pages import Bilingual, Pages
 
@@ -196,7 +199,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         month_sheet.pages(context),
         month_attendance.pages(context),
         past_activities_pages.pages(context),
-        start_now_pages.pages(context),
+        start_now_pages.pages(context, partial(tour_steps.propose_activity, context)),
         activity_lists.pages(context),
         hand_over.pages(context),
         actions.pages(context),
@@ -225,7 +228,11 @@ def page_blueprints(context: Context) -> list[Pages]:
         office_pages.overview_pages(context),
         _status_pages(context.store),
         turnout_pages.pages(context),
-        tour_pages.pages(context),
+        tour_stage.pages(context),
+        tour_steps.pages(context),
+        tour_jobs.pages(context),
+        tour_code.pages(context),
+        tour_events.part_pages("activities"),
         dashboard.dashboard_pages(context),
         dashboard.screen_pages(context),
         day.pages(context),

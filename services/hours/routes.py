@@ -49,6 +49,7 @@ from services.hours.search import views as search_views
 from services.hours.statements import api as statements_api
 from services.hours.statements.pages import record as record_pages
 from services.hours.statements.pages import statement as statements_pages
+from services.hours.statements.pages import tour as tour_pages
 from services.hours.statistics import pages as statistics_pages
 from services.hours.time_credits import api as time_credits_api
 from services.hours.time_credits import pages as time_credits_pages
@@ -61,7 +62,7 @@ from services.hours.year_review import api as year_review_api
 from services.hours.year_review import pages as year_review_pages
 from shared.cases.pages import pages
 from shared.cases.routes import routes
-from shared.office import search_routes, sole_decision_routes
+from shared.office import search_routes, sole_decision_routes, tour_events
 from shared.office.task_routes import task_api, task_pages
 from shared.pages import Pages
 
@@ -127,6 +128,8 @@ def page_blueprints(context: Context) -> list[Pages]:
         first_day.pages(context),
         certificates_pages.verification_pages(context),
         statements_pages.volunteer_pages(context),
+        tour_pages.pages(context),
+        tour_events.part_pages("hours"),
         year_review_pages.pages(context),
         my_requests.pages(context),
         time_credits_pages.pages(context),

@@ -7,7 +7,7 @@ from services.notifications.channels.pages import settings, wechat
 from services.notifications.channels.store.deliveries import has_failed_deliveries
 from services.notifications.channels.store.wechat import has_failing_template
 from services.notifications.context import Context
-from services.notifications.inbox.pages import inbox, preferences
+from services.notifications.inbox.pages import inbox, preferences, tour
 from services.notifications.store import Store
 from services.notifications.webhooks import pages as webhook_pages
 from services.notifications.webhooks.views import list_tasks
@@ -26,6 +26,7 @@ def blueprints(context: Context) -> list[Pages]:
         group_pages.pages(context),
         wechat.pages(context),
         inbox.pages(context),
+        tour.pages(context),
         webhook_pages.pages(context),
         task_pages("notifications", partial(list_tasks, context=context)),
         pages(context.store),

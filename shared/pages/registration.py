@@ -18,6 +18,7 @@ from shared.pages.icons import icon
 from shared.pages.markup import attributes, split_search_fields, unbroken_numbers
 from shared.pages.routes import Pages, on_unrouted_error
 from shared.pages.template_cache import TemplateCache
+from shared.pages.tour_screens import install_screens
 from shared.pages.warm_up import load_first_templates
 from shared.parsing.phones import readable_phone
 from shared.people.namesakes import Namesakes
@@ -71,6 +72,7 @@ def register_pages(
     app.jinja_env.template_class = PageTemplate
     app.jinja_env.bytecode_cache = TemplateCache()
     app.register_error_handler(HTTPException, on_unrouted_error)
+    install_screens(app)
     for blueprint in blueprints:
         app.register_blueprint(blueprint)
     _require_access_policies(

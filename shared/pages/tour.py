@@ -16,12 +16,16 @@ _LOOPBACK = ("127.0.0.1", "::1", "localhost")
 
 @dataclass(frozen=True, slots=True)
 class Tour:
-    """The tour as one request sees it. ``account`` is None for a signed-out visitor."""
+    """The tour as one request sees it. ``account`` is None for a signed-out visitor.
+
+    ``screen`` names the tour's frame that the request belongs to, if any (tour_screens.py).
+    """
 
     accounts: dict[str, TourAccount]
     account: TourAccount | None
     started: int | None
     kiosk: TourKiosk | None
+    screen: str | None = None
 
 
 def current_tour() -> Tour | None:
@@ -39,6 +43,7 @@ def current_tour() -> Tour | None:
         account=by_id[identity.volunteer_id] if identity else None,
         started=int(started) if started.isdecimal() and len(started) <= 13 else None,
         kiosk=read_kiosk(Path(path)),
+        screen=g.get("screen"),
     )
 
 

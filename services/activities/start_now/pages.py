@@ -1,5 +1,6 @@
 """The short form that starts an activity at once (开始活动)."""
 
+from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
@@ -21,7 +22,8 @@ from shared.web import allow, current
 _USUAL_LENGTH, _USUAL_PLACES = timedelta(hours=4), 50
 
 
-def pages(context: Context) -> Pages:
+def pages(context: Context, propose: Callable[[], JsonDict] = dict) -> Pages:
+    """Build the page. ``propose`` returns further values for the empty form."""
     routes = Pages("start_now", __name__)
 
     @routes.route("/organise/now", methods=["GET", "POST"])
@@ -29,7 +31,7 @@ def pages(context: Context) -> Pages:
     def start_now() -> Any:
         caller, store = current(), context.store
         organisations = organisation_options(caller, store)
-        form = Form(_default_values([option[0] for option in organisations], context))
+        form = Form(_default_values([option[0] for option in organisations], context) | propose())
         if form.sent and _is_over_or_long_begun(form, context):
             return redirect(f"{RECORD_URL}?from=now", 307)  # the browser posts her input there
         if form.sent and form.attempt(lambda: start_from_input(_read_form(form, context), context)):

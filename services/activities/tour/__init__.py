@@ -1,1 +1,1 @@
-"""The guided tour: a new user publishes an activity, signs up, and checks in and out."""
+"""The guided tour: an activity starts, and a volunteer signs up, checks in and earns hours."""

@@ -1,31 +1,37 @@
-"""Work out a user's progress in the guided tour from their activity and sign-up records."""
+"""Work out the guided tour's progress from its activity and sign-up, so that nothing is stored."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from math import ceil
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from services.activities.context import Context
-from services.activities.programme.domain.records import Activity
+from services.activities.programme.domain.records import Activity, Shift, required
+from services.activities.sign_ups.domain.intervals import interval_minutes
 from services.activities.sign_ups.domain.records import SignUp
-from services.activities.sign_ups.domain.rules import ACTIVE_STATUSES
+from services.activities.sign_ups.domain.roster_rows import valid_intervals
 from services.activities.sign_ups.store.sign_ups import LONGEST_SHIFT
 
-# The tour's shift has to start late enough to sign up for, and soon enough for an early arrival
-# to count. It is short so that several tours fit in a row without overlapping.
-_LENGTH_MINUTES = (2, 1)
-_LEAD_MINUTES = (*range(8, 16), *range(7, 1, -1))
-_EARLY_ARRIVAL = timedelta(minutes=15)  # the hours service's default rule "grace_before"
+_MINUTE = timedelta(minutes=1)
+_LENGTH = timedelta(minutes=45)  # less than the hour of night work that the ledger would flag
 _MAX_SIGN_UPS = 200
 
 Stage = Literal[
-    "publish", "sign_up", "check_in", "check_out", "crediting", "credited", "too_early", "missed"
+    "start", "sign_up", "check_in", "check_out", "crediting", "credited", "roster", "stopped"
 ]
+
+
+class Visit(NamedTuple):
+    """One browser's tour: its two accounts, and when it began."""
+
+    organiser_id: str
+    volunteer_id: str
+    started: datetime
 
 
 @dataclass(frozen=True, slots=True)
 class Progress:
-    """The next thing to do. ``wait_seconds`` is the time until a check-out earns a minute."""
+    """The tour's stage. Its next step has to wait ``wait_seconds`` for a new clock minute."""
 
     stage: Stage
     activity: Activity | None = None
@@ -33,59 +39,81 @@ class Progress:
     wait_seconds: int = 0
     credited_minutes: int = 0
 
-
-def free_slot(volunteer_id: str, *, context: Context) -> tuple[datetime, datetime]:
-    """Return a start and end for the tour's shift that overlap none of the volunteer's shifts.
-
-    If no slot is free, return the preferred one; signing up then explains the overlap.
-    """
-    now = _whole_minute(context.clock())
-    sign_ups = context.store.own_sign_ups.list_since(
-        volunteer_id, now - LONGEST_SHIFT, _MAX_SIGN_UPS
-    )
-    booked = [sign_up for sign_up in sign_ups if sign_up["status"] in ACTIVE_STATUSES]
-    slots = [
-        (now + timedelta(minutes=lead), now + timedelta(minutes=lead + length))
-        for length in _LENGTH_MINUTES
-        for lead in _LEAD_MINUTES
-    ]
-    for start, end in slots:
-        if not any(other["start"] < end and start < other["end"] for other in booked):
-            return start, end
-    return slots[0]
+    @property
+    def shift(self) -> Shift:
+        return required(self.activity)["shifts"][0]
 
 
-def tour_progress(
-    organiser_id: str, volunteer_id: str, started: datetime, *, context: Context
-) -> Progress:
-    """Return the stage reached in the tour that began at ``started``."""
+def whole_minute(moment: datetime) -> datetime:
+    return moment.replace(second=0, microsecond=0)
+
+
+def propose_end(volunteer_id: str, *, context: Context) -> datetime:
+    """Return the end of a shift that starts now: 15:12 gives 15:55, unless her next is sooner."""
+    minute = whole_minute(context.clock())
+    usual = minute + _LENGTH - minute.minute % 5 * _MINUTE
+    starts = [row["start"] for row in _list_booked(volunteer_id, context) if row["start"] > minute]
+    return min([usual, *starts])
+
+
+def tour_progress(visit: Visit, *, context: Context) -> Progress:
+    """Return the stage of the first activity that the organiser has started during the visit."""
+    store = context.store
     now = context.clock()
-    activity = context.store.activities.first_published_by(organiser_id, since=started)
-    if activity is None:
-        return Progress("publish")
+    started = store.activities.list_started_by(visit.organiser_id, since=visit.started)
+    if not started:
+        return Progress("start", wait_seconds=_wait_until_free(visit.volunteer_id, context))
+    activity = started[0]
     shift = activity["shifts"][0]
-    sign_up = context.store.sign_ups.get_for_shift(shift["shift_id"], volunteer_id)
-    if sign_up is None or sign_up["status"] == "withdrawn":
-        is_open = activity["status"] == "published" and now < shift["start"]
-        return Progress("sign_up" if is_open else "missed", activity)
-    return _attendance_progress(activity, sign_up, now)
+    sign_up = store.sign_ups.get_for_shift(shift["shift_id"], visit.volunteer_id)
+    if sign_up and (progress := _attendance_progress(activity, sign_up, now)):
+        return progress
+    if activity["status"] != "published" or now >= shift["end"]:
+        return Progress("stopped", activity)
+    if sign_up is None or sign_up["status"] != "accepted":
+        return Progress("sign_up", activity)
+    return Progress("check_in", activity, sign_up)
 
 
-def _attendance_progress(activity: Activity, sign_up: SignUp, now: datetime) -> Progress:
-    counts_from = sign_up["start"] - _EARLY_ARRIVAL
+def are_all_credited(progress: Progress, *, context: Context) -> bool:
+    """Return whether the roster is final, because everyone's minutes have come back."""
+    rows = context.store.endings.list_expected([progress.shift["shift_id"]], _MAX_SIGN_UPS, None)
+    return all(None not in _list_credits(row) for row in rows)
+
+
+def _attendance_progress(activity: Activity, sign_up: SignUp, now: datetime) -> Progress | None:
+    if activity["status"] == "cancelled":
+        return None
     if sign_up["open"]:
-        first_minute = _whole_minute(max(sign_up["open"]["at"], counts_from))
-        wait = ceil((first_minute + timedelta(minutes=1) - now).total_seconds())
-        return Progress("check_out", activity, sign_up, wait_seconds=max(wait, 0))
-    credits_ = [interval.get("credited") for interval in sign_up["intervals"]]
-    if minutes := sum(filter(None, credits_)):
-        return Progress("credited", activity, sign_up, credited_minutes=minutes)
+        wait = _seconds_until(whole_minute(sign_up["open"]["at"]) + _MINUTE, now)
+        return Progress("check_out", activity, sign_up, wait_seconds=wait)
+    credits_ = _list_credits(sign_up)
     if None in credits_:
         return Progress("crediting", activity, sign_up)
-    if sign_up["status"] != "accepted" or now >= sign_up["end"]:
-        return Progress("missed", activity, sign_up)
-    return Progress("too_early" if now < counts_from else "check_in", activity, sign_up)
+    if minutes := sum(filter(None, credits_)):
+        stage: Stage = "roster" if activity["status"] == "closed" else "credited"
+        return Progress(stage, activity, sign_up, credited_minutes=minutes)
+    return None
 
 
-def _whole_minute(moment: datetime) -> datetime:
-    return moment.replace(second=0, microsecond=0)
+def _list_credits(row: SignUp) -> list[int | None]:
+    """Return the credit of each attendance that reached a new minute, or None while it is due."""
+    return [each.get("credited") for each in valid_intervals(row) if interval_minutes(each)]
+
+
+def _wait_until_free(volunteer_id: str, context: Context) -> int:
+    """Wait out the minute in which her last shift ended, with which a new one would overlap."""
+    now = context.clock()
+    minute = whole_minute(now)
+    has_just_ended = any(minute < row["end"] <= now for row in _list_booked(volunteer_id, context))
+    return _seconds_until(minute + _MINUTE, now) if has_just_ended else 0
+
+
+def _list_booked(volunteer_id: str, context: Context) -> list[SignUp]:
+    since = context.clock() - LONGEST_SHIFT
+    rows = context.store.own_sign_ups.list_since(volunteer_id, since, _MAX_SIGN_UPS)
+    return [row for row in rows if row["status"] == "accepted"]
+
+
+def _seconds_until(moment: datetime, now: datetime) -> int:
+    return max(ceil((moment - now).total_seconds()), 0)

@@ -1,25 +1,12 @@
-/* Keep the tour's check-in code, countdown and step up to date without a page load. */
+/* Keep the check-in code in the example's bar up to date without a page load. */
 (function () {
   "use strict";
-  var panel = document.getElementById("tour-step");
+  var panel = document.getElementById("tour-code");
   if (!panel) { return; }
 
-  function update(html) {
-    var latest = document.createElement("div");
-    latest.innerHTML = html;
-    var step = latest.querySelector("[data-state]"), current = panel.querySelector("[data-state]");
-    if (!step) { return; }
-    if (!current || current.dataset.state !== step.dataset.state) { panel.replaceChildren(step); return; }
-    /* Within a step, leave the buttons in place so that they keep the keyboard focus. */
-    step.querySelectorAll("[data-live]").forEach(function (source) {
-      var target = current.querySelector('[data-live="' + source.dataset.live + '"]');
-      if (target && target.textContent !== source.textContent) { target.textContent = source.textContent; }
-    });
-    var digits = current.querySelector("[name=digits]");
-    if (digits) { digits.value = current.querySelector(".tour-code").textContent; }
-  }
+  function update(html) { if (panel.innerHTML !== html) { panel.innerHTML = html; } }
 
-  function schedule() { window.setTimeout(poll, 1000); }
+  function schedule() { window.setTimeout(poll, 3000); }
 
   function poll() {
     if (document.hidden) { schedule(); return; }

@@ -44,7 +44,7 @@ from deploy.verify.verifier import Evidence
 from shared.contracts.catalogue import SERVICES
 from tests.integration.deploy.first_visit import check_first_visit
 from tests.integration.deploy.languages import check_languages
-from tests.integration.deploy.tour import Tourist, offers_tour, take_tour
+from tests.integration.deploy.tour import Tourist, check_leaving_and_cards, offers_tour, take_tour
 
 pytestmark = pytest.mark.timeout(600)
 SPRING_FESTIVAL = date(2026, 2, 17)
@@ -192,8 +192,9 @@ def test_the_example_is_complete_and_has_no_duplicates_although_workers_are_kill
         assert people == len(county.RESIDENTS) + len(ACCOUNTS) + 2  # county.FORMER
     run_file = json.loads((folder / "run.json").read_text())
     check_first_visit(run_file["url"], report_year=2025)
-    for language in ("en", "zh") * 3:  # each tour needs a free slot for its shift
-        take_tour(run_file["url"], folder / "clock.json", language)
+    assert "earns her first star" in take_tour(run_file["url"], folder / "clock.json", "en")
+    assert "此前已获得第一颗星" in take_tour(run_file["url"], folder / "clock.json", "zh")
+    check_leaving_and_cards(run_file["url"])
     assert offers_tour(run_file["url"])
     for header in ("X-Forwarded-For", "X-Real-IP", "X-Forwarded-Proto", "Forwarded", "Via"):
         assert not offers_tour(run_file["url"], **{header: "127.0.0.1", "X-Direct-Loopback": "1"})

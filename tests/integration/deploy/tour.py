@@ -1,7 +1,6 @@
 """Take the guided tour of a running example, as a browser without JavaScript would."""
 
 import json
-import time
 
 import requests
 from bs4 import BeautifulSoup
@@ -44,45 +43,75 @@ class Tourist:
 
     @property
     def state(self):
-        return self.page.select_one(".tour-step")["data-state"]
+        return self.page.select_one("#stage")["data-state"]
 
-    def press(self, times=1):
-        """Press the tour's main button."""
-        for _ in range(times):
-            button = self.page.select_one(".tour-step .btn-primary")
-            if button.name == "a":
-                self.open(button["href"])
-                continue
-            form = button.find_parent("form") or self.page.find(id=button["form"])
-            fields = fields_of(form)
-            if button.get("name"):
-                fields.append((button["name"], button["value"]))
-            self.open(form["action"], fields)
+    def look_at(self, screen):
+        """Return the text of a screen of the tour, which the tourist is at."""
+        response = self.session.get(self.url + self.page.select_one(f"#screen-{screen}")["src"])
+        assert response.headers["X-Frame-Options"] == "SAMEORIGIN"
+        return BeautifulSoup(response.text, "html.parser").main
+
+    def reload_until(self, condition, what):
+        def is_met():
+            if not condition():
+                self.open(self.path)
+            return condition()
+
+        wait_for(is_met, what, seconds=60)
+
+    def take_step(self, state):
+        """Press Next, and expect the tour to reach ``state``."""
+        self.submit("#stage-next")
+        assert not self.page.select(".notice"), self.page.select_one(".notice").text
+        self.reload_until(lambda: self.state != "crediting", "the credit")
+        assert self.state.split()[0] == state
+
+    def list_events(self):
+        return [row["data-type"] for row in self.page.select("#stage-events [data-type]")]
 
 
 def take_tour(url, clock_file, language):
+    """Follow the tour to its cards, and return the sentence about the volunteer's star."""
     tourist = Tourist(url, language)
-    for presses, state in ((1, "publish"), (1, "sign_up"), (2, "check_in"), (2, "check_out")):
-        tourist.press(presses)
-        assert tourist.state.startswith(state)
+    tourist.submit(".tour-offer form")
+    for state in ("sign_up", "check_in", "check_out"):
+        tourist.take_step(state)
+    assert len(tourist.look_at("organiser").select(".day-row[data-state=here]")) == 4
     _skip_a_minute(clock_file)
-    tourist.open("/c")
-    tourist.press()
-    while tourist.state == "crediting":
-        time.sleep(0.05)
-        tourist.open(tourist.path)
-    assert tourist.state == "credited"
+    tourist.take_step("credited")
     title = {"en": "Carry in the donated books", "zh": "帮忙搬运捐赠图书"}[language]
-    tourist.press()
-    assert tourist.path == "/hours"
-    assert title in tourist.page.main.text
-    tourist.press()
-    [row] = tourist.page.select("main tbody tr")
-    assert {"en": "Wang Xiaomei", "zh": "王小梅"}[language] in row.text
-    assert title in row.text
-    tourist.press()
+    assert title in tourist.look_at("volunteer").text
+    tourist.reload_until(lambda: "hours.hours_credited" in tourist.list_events(), "the strip")
+    assert tourist.list_events().count("activities.sign_up_accepted") == 1  # only hers
+    star = tourist.page.select_one("#stage-star").text
+    tourist.take_step("roster")
+    assert len(tourist.look_at("organiser").select("tbody tr")) == 4
+    tourist.submit(".stage-exits form")
     assert tourist.page.html["lang"].startswith(language)
-    assert not tourist.page.select("#tour-step")
+    assert set(tourist.session.cookies.keys()) == {"csrf", "language"}
+    return star
+
+
+def check_leaving_and_cards(url):
+    """A second browser joins the tour, leaving it leaves no task, and each card opens its job."""
+    first = Tourist(url, "en")
+    second = Tourist(url, "en")
+    first.submit(".tour-offer form")
+    first.take_step("sign_up")
+    second.submit(".tour-offer form")
+    second.take_step("check_in")
+    first.take_step("check_in")  # its button was for the step that the other has taken
+    first.submit(".stage-exits form")
+    second.open(second.path)
+    assert second.state == "stopped"
+    first.switch_to("organiser")
+    first.reload_until_whole()
+    assert "donated books" not in first.page.main.text
+    for number, path in enumerate(("?month=", "/attendance?", "/people/import", "/desk/report"), 1):
+        second.open("/activities/tour?show=jobs")
+        second.submit(f".stage-jobs li:nth-child({number}) form")
+        assert path in second.path
+        assert second.page.select_one(".tour-accounts [aria-current]")["value"] == "cadre"
 
 
 def offers_tour(url, **headers):

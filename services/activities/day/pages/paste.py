@@ -78,7 +78,7 @@ def pages(context: Context) -> Pages:
             found = read_list(day, Search(text), current(), context=context)
             if not (text and day.can_add_people) or found.groups:
                 return make_response(redirect(day_url(shift_id, Search(text)), 303))
-        return _preview(day, _read_form(day), context)
+        return preview_list(day, _read_form(day), context)
 
     @routes.post("/enter")
     @allow("volunteer")
@@ -87,7 +87,7 @@ def pages(context: Context) -> Pages:
         day, form = get_day(shift_id, current(), context=context), Form()
         message = _read_form(day)
         if "preview" in request.args:
-            return _preview(day, message, context)
+            return preview_list(day, message, context)
         if not form.attempt(lambda: add_pasted_list(message, context=context)):
             return render_day(shift_id, form, context)
         result: PastedResult = form.result
@@ -100,7 +100,7 @@ def pages(context: Context) -> Pages:
             for index, line in enumerate(result.lines)
         }
         if any(choice.who != SKIP for choice in choices.values()):
-            return _preview(day, replace(message, choices=choices), context, added=added)
+            return preview_list(day, replace(message, choices=choices), context, added=added)
         zh, en = f"已加入{added}人。", f"People added: {added}."
         if known:
             zh, en = f"{zh}{len(known)}人未能加入。", f"{en} Not added: {len(known)}."
@@ -136,7 +136,7 @@ def _read_form(day: Day) -> AddPastedList:
     )
 
 
-def _preview(
+def preview_list(
     day: Day, message: AddPastedList, context: Context, *, added: int | None = None
 ) -> Response:
     """Show what adding would do. Its button names the adults and the excess that it confirms."""

@@ -112,10 +112,14 @@ class Activities(ActivityWriter):
             self.rows.find_one({"shifts.shift_id": shift_id}, {"outbox": 0}, session=session),
         )
 
-    def first_published_by(self, volunteer_id: str, *, since: datetime) -> Activity | None:
-        """Return the first activity that this person created and that was published since then."""
-        query = {"created_by": volunteer_id, "published_at": {"$gte": since}}
-        return cast(Activity | None, self.rows.find_one(query, sort=[("published_at", 1)]))
+    def list_started_by(self, volunteer_id: str, *, since: datetime) -> list[Activity]:
+        """Return the activities that this person has started at once since then, oldest first."""
+        query = {
+            "created_by": volunteer_id,
+            "published_at": {"$gte": since},
+            "$expr": {"$lte": [{"$first": "$shifts.start"}, "$published_at"]},
+        }
+        return cast(list[Activity], list(self.rows.find(query, sort=[("published_at", 1)])))
 
     def existing_ids(self, ids: Sequence[str]) -> set[str]:
         """Return the given ids that are already stored."""

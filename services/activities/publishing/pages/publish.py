@@ -29,7 +29,6 @@ from services.activities.publishing.pages.form import (
 )
 from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.domain.roster_rows import UNMET_LABELS
-from services.activities.tour.pages import proposed_activity
 from shared.contracts.activity_fields import CREDIT_TYPES, FIELDS_BY_NAME
 from shared.json_types import JsonDict
 from shared.pages import Pages, done, show, t
@@ -161,12 +160,7 @@ def _initial_values(copied: Activity | None, context: Context) -> JsonDict:
             "weeks": "0",
         }
         organisation = {"organisation_id": organisations[0][0]} if len(organisations) == 1 else {}
-        return {
-            **defaults,
-            **organisation,
-            **default_shift(),
-            **proposed_activity(context),
-        }
+        return {**defaults, **organisation, **default_shift()}
     week_offset = (
         weekly_series.weeks_until_future(copied["starts_at"], context.clock(), settings.zone)
         if copied["starts_at"]

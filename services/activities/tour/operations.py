@@ -1,0 +1,115 @@
+"""Take the guided tour's steps, and end its activity, through the ordinary operations."""
+
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from services.activities.attendance.domain.roll_call import RollCallEntry
+from services.activities.attendance.operations.check_in import check_in
+from services.activities.attendance.operations.check_out import check_out
+from services.activities.attendance.operations.proofs import Claim, get_check_in_codes
+from services.activities.attendance.operations.roll_call import Roll, call_roll
+from services.activities.closing.operations.ending import EndActivity, end_activity, list_expected
+from services.activities.context import Context
+from services.activities.day.operations.pasted_list import AddPastedList, Choice, add_pasted_list
+from services.activities.programme.domain.records import Activity, required
+from services.activities.publishing.operations.cancellation import CancelActivity, cancel_activity
+from services.activities.sign_ups.domain.rules import has_attendance
+from services.activities.start_now.operations import StartActivity, start_activity
+from services.activities.tour.views import Progress, Visit, propose_end, tour_progress, whole_minute
+from services.activities.voiding.operations import VoidActivity, void_activity
+from shared.security.auth import Identity
+
+_ABANDONED_AFTER = timedelta(minutes=10)
+_OLDEST_UNFINISHED = timedelta(days=30)
+
+
+@dataclass(frozen=True, slots=True)
+class Script:
+    """The tour's texts, as the example stores them. The volunteer is the first of ``names``."""
+
+    fields: dict[str, str]
+    names: list[str]
+    consent: str
+    leaving_reason: str
+
+
+def begin_visit(
+    visit: Visit, earlier: Visit | None, script: Script, by: Identity, *, context: Context
+) -> datetime:
+    """End this browser's ``earlier`` tour and abandoned ones, and return the visit's start.
+
+    The volunteer cannot be on two shifts at once, so the visit joins another browser's tour.
+    """
+    if earlier:
+        end_visit(earlier, script, by, context=context)
+    since = visit.started - _OLDEST_UNFINISHED
+    for activity in context.store.activities.list_started_by(visit.organiser_id, since=since):
+        if activity["title"] != script.fields["title"]:
+            continue
+        published_at = required(activity["published_at"])
+        if activity["status"] == "published" and visit.started - published_at < _ABANDONED_AFTER:
+            return published_at
+        _end(activity, script, by, context)
+    return visit.started
+
+
+def end_visit(visit: Visit, script: Script, by: Identity, *, context: Context) -> None:
+    """End or cancel the visit's activity, so that it leaves no task."""
+    if activity := tour_progress(visit, context=context).activity:
+        _end(activity, script, by, context)
+
+
+def take_step(
+    progress: Progress, visit: Visit, script: Script, by: Identity, *, context: Context
+) -> None:
+    """Do what the stage's screen offers. Raises the refusals of that action."""
+    if progress.stage == "start":
+        _start(visit, script, by, context)
+    elif progress.stage == "sign_up":
+        _sign_up(build_list(progress.shift["shift_id"], visit, script, by), context)
+    elif progress.stage in ("check_in", "check_out"):
+        codes = get_check_in_codes(context.settings)
+        code = codes.at(progress.shift["shift_id"], context.clock(), shared_day=False)
+        scan = check_in if progress.stage == "check_in" else check_out
+        scan(Claim(by.volunteer_id, token=codes.token(code), by=by), context=context)
+    elif progress.stage == "credited":
+        _end(required(progress.activity), script, by, context)
+
+
+def build_list(shift_id: str, visit: Visit, script: Script, by: Identity) -> AddPastedList:
+    """Build the request that adds the WeChat group's numbered list."""
+    text = "\n".join(f"{number}. {name}" for number, name in enumerate(script.names, 1))
+    choices = {0: Choice(visit.volunteer_id)}
+    return AddPastedList(shift_id, text, by, script.consent, choices)
+
+
+def _start(visit: Visit, script: Script, by: Identity, context: Context) -> None:
+    end = propose_end(visit.volunteer_id, context=context)
+    message = StartActivity(script.fields, end, len(script.names), by)
+    activity = start_activity(message, context=context)
+    if required(tour_progress(visit, context=context).activity)["_id"] != activity["_id"]:
+        _end(activity, script, by, context)  # another browser was quicker
+
+
+def _sign_up(message: AddPastedList, context: Context) -> None:
+    """Add the list, and tick everyone but the volunteer as having come."""
+    own, *others = (line.outcome for line in add_pasted_list(message, context=context).lines)
+    if own.refusal:
+        raise own.refusal
+    calls = [RollCallEntry("in", volunteer_id=each.person["_id"]) for each in others if each.person]
+    call_roll(Roll(message.shift_id, calls, message.by), context=context)
+
+
+def _end(activity: Activity, script: Script, by: Identity, context: Context) -> None:
+    """End on the whole minute, at which the next tour may start. Cancel what earned nothing."""
+    if activity["status"] not in ("published", "ended"):
+        return
+    now = context.clock()
+    shift = activity["shifts"][0]
+    is_attended = any(map(has_attendance, list_expected([shift["shift_id"]], context)))
+    if is_attended and whole_minute(now) > shift["start"]:
+        end_activity(EndActivity(activity["_id"], by, at=whole_minute(now)), context=context)
+    elif now < shift["end"]:
+        cancel_activity(CancelActivity(activity["_id"], script.leaving_reason, by), context=context)
+    else:
+        void_activity(VoidActivity(activity["_id"], script.leaving_reason, by), context=context)

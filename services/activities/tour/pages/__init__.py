@@ -1,0 +1,1 @@
+"""The tour's page, its buttons and its closing cards."""

@@ -1,0 +1,88 @@
+"""The guided tour's buttons, each of which acts in a screen's name, and its prefilled pages."""
+
+from flask import Response, abort, make_response, redirect, request
+
+from services.activities.context import Context
+from services.activities.day.operations.day_list import get_day
+from services.activities.day.pages.paste import preview_list
+from services.activities.tour import operations
+from services.activities.tour.pages.script import build_script, build_visit, find_visit
+from services.activities.tour.views import propose_end, tour_progress
+from shared.json_types import JsonDict
+from shared.pages import Pages, cookies, done, zone
+from shared.pages.tour import STARTED_COOKIE, current_tour, require_tour
+from shared.pages.tour_routes import TourPages
+from shared.pages.tour_screens import STAGE_PATH, leave_screen
+from shared.refusal import Refusal
+from shared.web import allow, current, current_or_none
+
+
+def pages(context: Context) -> Pages:
+    routes = TourPages("tour_steps", __name__)
+
+    @routes.post(f"{STAGE_PATH}/start")
+    @allow("organiser")
+    def start_tour() -> Response:
+        """Finish what POST /session/tour began."""
+        tour = require_tour()
+        script = build_script(tour, current())
+        visit = build_visit(tour, context.clock())
+        started = operations.begin_visit(
+            visit, find_visit(tour), script, current(), context=context
+        )
+        leave_screen()
+        response = make_response(redirect(STAGE_PATH, 303))
+        cookies.put(response, STARTED_COOKIE, str(int(started.timestamp() * 1000)))
+        return response
+
+    @routes.post(f"{STAGE_PATH}/next")
+    @allow("public")
+    def take_step() -> Response:
+        """Take the step, unless it was taken by hand, by a second tap or in another browser."""
+        tour = require_tour()
+        visit = find_visit(tour)
+        caller = current_or_none()
+        leave_screen()
+        if visit and caller:
+            progress = tour_progress(visit, context=context)
+            if progress.stage == request.form.get("stage") and not progress.wait_seconds:
+                script = build_script(tour, caller)
+                try:
+                    operations.take_step(progress, visit, script, caller, context=context)
+                except Refusal as refusal:
+                    return done(STAGE_PATH, refusal.text("zh"), refusal.text("en"), is_refusal=True)
+        return make_response(redirect(STAGE_PATH, 303))
+
+    @routes.post(f"{STAGE_PATH}/end")
+    @allow("public")
+    def leave_tour() -> Response:
+        """End the activity, and let the volunteers service sign the screens out."""
+        tour = require_tour()
+        visit = find_visit(tour)
+        caller = current_or_none()
+        if visit and caller:
+            operations.end_visit(visit, build_script(tour, caller), caller, context=context)
+        leave_screen()
+        return make_response(redirect("/session/tour/end", 307))
+
+    @routes.get("/onsite/<string:shift_id>/tour")
+    @allow("organiser")
+    def preview_group_list(shift_id: str) -> Response:
+        """Show the page that pasting the group's list into the day's page leads to."""
+        tour = require_tour()
+        visit = find_visit(tour) or abort(404)
+        script = build_script(tour, current())
+        message = operations.build_list(shift_id, visit, script, current())
+        return preview_list(get_day(shift_id, current(), context=context), message, context)
+
+    return routes
+
+
+def propose_activity(context: Context) -> JsonDict:
+    """Return the values that prefill Start now in the tour's screen, and otherwise none."""
+    tour = current_tour()
+    if not (tour and tour.screen):
+        return {}
+    script = build_script(tour, current())
+    end = propose_end(tour.accounts["volunteer"].volunteer_id, context=context).astimezone(zone())
+    return {**script.fields, "end": f"{end:%Y-%m-%dT%H:%M}", "places": len(script.names)}
