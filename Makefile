@@ -115,7 +115,7 @@ bundle: setup ## build var/bundle/kindhours-….tar.gz, which installs without a
 
 pictures: setup ## regenerate the manual's screenshots and diagrams
 	@sh deploy/setup.sh browser
-	@$(PYTHON) -m deploy.pictures --photographs --pages
+	@$(PYTHON) -m deploy.pictures --photographs --tour --pages
 
 clean: ## delete the virtual environment and all local data
 	@rm -rf .venv var .mypy_cache .ruff_cache .pytest_cache .hypothesis .import_linter_cache

@@ -3,6 +3,7 @@
 python -m deploy.pictures                 draws the architecture diagram and illustrations
 python -m deploy.pictures --photographs   also captures a certificate and its verification page
 python -m deploy.pictures --pages         also captures the main pages and composes an overview
+python -m deploy.pictures --tour          also records the guided tour, for the README and the guide
 python -m deploy.pictures NAME...         also captures these pages of catalogue.py
 """
 
@@ -14,7 +15,7 @@ from deploy.pictures.architecture import diagram
 from deploy.pictures.catalogue import HOW_TOS, REFERENCE
 from deploy.pictures.diagram_labels import LABELS
 from deploy.pictures.scenes import scenes
-from deploy.pictures.screenshots import capture_certificate, capture_pages
+from deploy.pictures.screenshots import capture_certificate, capture_pages, capture_tour
 
 ROOT = Path(__file__).resolve().parents[2]
 PICTURES = ROOT / "docs" / "pictures"
@@ -30,19 +31,23 @@ def drawings() -> dict[Path, str]:
 @click.command()
 @click.option("--photographs", "with_certificate", is_flag=True, help="Also capture a certificate.")
 @click.option("--pages", "with_pages", is_flag=True, help="Also capture the main pages.")
+@click.option("--tour", "with_tour", is_flag=True, help="Also record the guided tour.")
 @click.argument(
     "names",
     nargs=-1,
     type=click.Choice([shot.name for shot in (*HOW_TOS, *REFERENCE)]),
     metavar="[NAME]...",
 )
-def main(with_certificate: bool, with_pages: bool, names: tuple[str, ...]) -> None:
+def main(with_certificate: bool, with_pages: bool, with_tour: bool, names: tuple[str, ...]) -> None:
     """Write the pictures."""
     for path, svg in drawings().items():
         _write(path, svg.encode())
     if with_certificate:
         for name, png in capture_certificate().items():
             _write(PICTURES / name, png)
+    if with_tour:
+        for name, picture in capture_tour():
+            _write(PICTURES / name, picture)
     if with_pages or names:
         for name, png in capture_pages(names):
             _write(PICTURES / name, png)

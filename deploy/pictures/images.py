@@ -1,7 +1,7 @@
 """Crop, encode and compose screenshots."""
 
 import io
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from PIL import Image, ImageChops, ImageDraw, ImageFilter
 
@@ -19,6 +19,14 @@ def small_png(image: Image.Image, colours: int = _COLOURS) -> bytes:
     """Encode as a palette PNG, which suits text and is a quarter of the size."""
     out = io.BytesIO()
     image.convert("RGB").quantize(colours).save(out, "PNG", optimize=True)
+    return out.getvalue()
+
+
+def small_gif(frames: Sequence[Image.Image], milliseconds: int) -> bytes:
+    """Encode a looping GIF that shows each frame for this long."""
+    first, *rest = (frame.convert("RGB").quantize(_COLOURS // 2) for frame in frames)
+    out = io.BytesIO()
+    first.save(out, "GIF", save_all=True, append_images=rest, duration=milliseconds, loop=0)
     return out.getvalue()
 
 

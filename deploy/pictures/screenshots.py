@@ -30,6 +30,7 @@ from deploy.local.first_people import ensure_initial_accounts
 from deploy.local.stack import Stack
 from deploy.pictures.catalogue import HOW_TOS, PRODUCT, REFERENCE, Shot
 from deploy.pictures.images import compose_overview, crop_bottom, small_png
+from deploy.pictures.tour import record_tour
 
 _PHONE, _DESKTOP = (390, 844), (1280, 860)
 _HOW_TO_PHONE, _HOW_TO_DESKTOP = (390, 620), (1200, 600)
@@ -125,15 +126,24 @@ def capture_certificate() -> dict[str, bytes]:
     }
 
 
+def capture_tour() -> Iterator[tuple[str, bytes]]:
+    """Yield the file name and content of the guided tour's pictures, in both languages."""
+    with _run_example(has_tour=True) as (url, _), _launch_chromium() as browser:
+        yield from record_tour(browser, url)
+
+
 @contextmanager
-def _run_example(**settings: str) -> Iterator[tuple[str, dict[str, User]]]:
+def _run_example(
+    *, has_tour: bool = False, **settings: str
+) -> Iterator[tuple[str, dict[str, User]]]:
     """Run the example, stored in Chinese; yield its URL and its initial accounts by role."""
     with tempfile.TemporaryDirectory(prefix="kindhours-") as name:
         lifecycle = ExampleLifecycle(Path(name), wanted=True, language="zh")
         with Stack(Path(name), environment=settings, prepare=lifecycle.prepare) as stack:
             accounts = ensure_initial_accounts(stack)
             lifecycle.complete(stack, accounts, lambda _: None)
-            tour.disable(Path(name))  # the manual shows the pages as an office sees them
+            if not has_tour:  # the manual shows the pages as an office sees them
+                tour.disable(Path(name))
             with closing(Client(stack.url, connections=1)) as client:
                 api = Api(client)
                 yield stack.url, {row.role: User(api, row.phone, row.password) for row in accounts}

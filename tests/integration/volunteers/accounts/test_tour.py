@@ -12,10 +12,19 @@ another county). The third argument of ``call`` is the account that sends the re
 """
 
 from dataclasses import replace
+from datetime import timedelta
+from pathlib import Path
 
 import pytest
 
-from shared.pages.tour_accounts import TourAccount, TourKiosk, write_accounts, write_kiosk
+from services.volunteers.wsgi import create
+from shared.pages.tour_accounts import (
+    TourAccount,
+    TourKiosk,
+    kiosk_path,
+    write_accounts,
+    write_kiosk,
+)
 from tests.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD
 
@@ -23,17 +32,26 @@ LOCAL = {"HTTP_HOST": "127.0.0.1:8080", "REMOTE_ADDR": "127.0.0.1", "HTTP_X_DIRE
 ROLES = ("administrator", "coordinator", "organiser", "volunteer")
 
 
+@pytest.fixture(scope="module")
+def example_app(shared_app, tmp_path_factory):
+    """The service's application as the launcher starts it for an example."""
+    shared, own = shared_app
+    settings = shared.app.extensions["kindhours"].settings
+    tour_path = tmp_path_factory.mktemp("example") / "tour.json"
+    return create(replace(settings, tour_file=str(tour_path)), clock=shared.clock, own=own)
+
+
 @pytest.fixture
-def tour_file(service, tmp_path, monkeypatch):
-    path, people = tmp_path / "tour.json", {role: service.person(role) for role in ROLES}
+def tour_file(service, example_app):
+    path = Path(example_app.extensions["kindhours"].settings.tour_file)
+    people = {role: service.person(role) for role in ROLES}
     accounts = [
         TourAccount(role, person["name"], person["_id"], PASSWORD)
         for role, person in people.items()
     ]
     write_accounts(path, accounts)
-    kernel = service.app.extensions["kindhours"]
-    settings = replace(kernel.settings, tour_file=str(path))
-    monkeypatch.setitem(service.app.extensions, "kindhours", replace(kernel, settings=settings))
+    kiosk_path(path).unlink(missing_ok=True)
+    service.app = example_app
     return path
 
 
@@ -53,7 +71,28 @@ def assert_no_tour(service, browser):
     sessions = service.store.sessions.collection.count_documents({})
     assert not browser.get("/about").html.select(".tour")
     assert switch(browser, "administrator").status_code == 404
+    assert switch(browser, "", start="yes").status_code == 404
     assert service.store.sessions.collection.count_documents({}) == sessions
+    assert_no_screens(service, browser)
+
+
+def assert_no_screens(service, browser):
+    """Even with a valid session in a screen's cookie, naming that screen changes nothing."""
+    token = service.signed_in("volunteer")["Authorization"].removeprefix("Bearer ")
+    browser.set_cookie("tour_volunteer_session", token)
+    referrer = {"Referer": f"http://{browser.extra_environ['HTTP_HOST']}/?tour_screen=volunteer"}
+    for query, headers in (("&tour_screen=volunteer", {}), ("", referrer)):
+        response = browser.get(f"/about?size=large{query}", headers=headers, status=200)
+        assert response.headers["X-Frame-Options"] == "DENY"
+        assert response.headers["Content-Security-Policy"].endswith("frame-ancestors 'none'")
+        assert service.person("volunteer")["name"] not in response.text
+    assert browser.cookies["size"] == "large"
+    assert [name for name in browser.cookies if "tour" in name] == ["tour_volunteer_session"]
+    assert "<li" not in browser.get("/parts/gathered/tour-events", status="*").text
+
+
+def open_screen(browser, screen, path="/me"):
+    return browser.get(f"{path}?tour_screen={screen}").maybe_follow()
 
 
 def test_one_tap_switches_account_and_ends_the_previous_session(service, tour_file):
@@ -84,7 +123,45 @@ def test_only_a_local_browser_becomes_the_kiosk_and_is_signed_out(service, tour_
     assert not service.store.sessions.collection.find_one()
 
 
-def test_a_production_start_has_no_tour(service):
+def test_each_screen_has_its_own_account_and_the_visitor_keeps_hers(service, tour_file):
+    browser = browser_at(service)
+    switch(browser, "coordinator")
+    own = dict(browser.cookies)
+    assert switch(browser, "", start="yes").status_code == 307
+    service.clock.now += timedelta(hours=1)  # each screen has to renew its own session
+    for screen in ("organiser", "volunteer"):
+        page = open_screen(browser, screen)
+        assert service.person(screen)["name"] in page.html.main.text
+        assert page.headers["X-Frame-Options"] == "SAMEORIGIN"
+        assert page.headers["Content-Security-Policy"].endswith("frame-ancestors 'self'")
+    browser.get("/about?lang=en&size=large&tour_screen=volunteer")
+    assert {name: value for name, value in browser.cookies.items() if "tour" not in name} == own
+    link = {"Referer": "http://127.0.0.1:8080/about?tour_screen=volunteer", "Accept": "text/html"}
+    assert browser.get("/me", headers=link).location.endswith("/me?tour_screen=volunteer")
+    tab = browser.get("/me", headers=link | {"Sec-Fetch-Dest": "document"}).maybe_follow()
+    assert service.person("coordinator")["name"] in tab.html.main.text
+    assert tab.headers["X-Frame-Options"] == "DENY"
+    browser.post("/session/tour/end", {"csrf": own["csrf"]})
+    assert browser.cookies.keys() == own.keys()
+    assert service.store.sessions.collection.distinct("volunteer_id") == [
+        service.person("coordinator")["_id"]
+    ]
+
+
+def test_a_real_account_cannot_be_signed_in_to_inside_a_screen(service, tour_file):
+    browser = browser_at(service)
+    browser.get("/about")
+    before = dict(browser.cookies)
+    fields = {"phone": service.person("stranger")["phone"], "password": PASSWORD}
+    browser.post("/sign-in?tour_screen=volunteer", {"csrf": before["csrf"], **fields}, status=303)
+    assert browser.cookies == before
+
+
+def test_a_production_start_has_no_tour(service, example_app):
+    def list_rules(app):
+        return {rule.rule for rule in app.url_map.iter_rules()}
+
+    assert list_rules(example_app) - list_rules(service.app) == {"/parts/gathered/tour-events"}
     assert_no_tour(service, browser_at(service))
 
 
