@@ -18,7 +18,7 @@ def pages(context: Context) -> Pages:
         own = [row for row in latest if row["about"].get("activity_id") == subject.activity_id]
         times = {row["at"] for row in own}
         own += [row for row in latest if row["kind"] == "star_reached" and row["at"] in times]
-        text = t("发给她的消息：%s", "Message to her: %s")
+        text = t("她收到消息“%s”", "She was told: “%s”")
         return [
             {
                 "time": row["at"].isoformat(),
