@@ -222,6 +222,9 @@ def _period_choices(chosen: tuple[str, str], context: Context) -> list[Link]:
         t("去年", "Last year"): (date(today.year - 1, 1, 1), date(today.year - 1, 12, 31)),
         longest: (earliest, today),
     }
+    since_last_year = (date(today.year - 1, 1, 1), today)
+    if tuple(map(str, since_last_year)) == chosen:  # the default until she has hours this year
+        periods = {t("去年至今", "Since last year"): since_last_year, **periods}
     return [
         Link(
             f"{VOLUNTEER_HREF}/new?from={first}&to={last}", label, (str(first), str(last)) == chosen

@@ -90,7 +90,7 @@ def test_volunteer_requests_and_withdraws_a_record_transfer(site: VolunteerSite)
     again = find.submit().forms
     form = next(form for form in again.values() if "from_organisation_id" in form.fields)
     form["from_organisation_id"], form["to_organisation_id"] = TOWN, COUNTY
-    assert "处理中" in form.submit(status=409).text
+    assert "请等待答复" in form.submit(status=409).text
     back = next(form for form in result_page.forms.values() if "withdraw" in form.action)
     assert "已撤回" in back.submit().follow().text
 

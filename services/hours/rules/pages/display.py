@@ -175,7 +175,7 @@ def _rule_input(key: str, current_values: Mapping[str, Any]) -> RuleInput:
     placeholder = t("不变", "No change")
     if key in current_values:
         hints.insert(0, t("现行：", "At present: ") + describe_effect(key, current_values))
-        if unit == labels.MINUTES:  # the hint may give it in hours
+        if unit in (labels.MINUTES, labels.DAYS):  # the hint may give minutes as hours
             placeholder += t("（{}）", " ({})").format(current_values[key])
         elif unit == labels.WEIGHTS and current_values[key]:
             hints.append(format_rule_value(key, current_values[key]))

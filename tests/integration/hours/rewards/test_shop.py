@@ -45,7 +45,7 @@ def test_reward_is_reserved_paid_and_collected(shop: Shop) -> None:
     wrong = shop.request("POST", url, {"code": "000000"}, by=shop.organiser)
     assert (wrong.status_code, wrong.json["detail"]) == (
         409,
-        "The collection code is incorrect.",
+        "The collection code is incorrect. Check it on the volunteer's phone.",
     )
     done = shop.request("POST", url, {"code": code.lower()}, by=shop.organiser)
     assert (done.status_code, done.json["status"]) == (200, "handed_over")
@@ -148,7 +148,7 @@ def test_redeeming_requires_balance_hours_membership_and_an_unfrozen_wallet(shop
     assert shop.reserve(offer, minutes=300).status_code == 409  # not the current price
     set_served_minutes(shop.service, VOLUNTEER, 5_999)
     few = shop.reserve(shop.offer())
-    assert (few.status_code, "6000" in few.json["detail"]) == (409, True)
+    assert (few.status_code, "100 h" in few.json["detail"]) == (409, True)
     set_served_minutes(shop.service, VOLUNTEER, 6_000)
     shop.request(
         "POST", f"hours/volunteers/{VOLUNTEER}/freeze", {"reason": "核查"}, by=shop.officer
