@@ -89,7 +89,15 @@ def test_confidential_entries_show_only_kind_and_number(desk, context, clock, tm
     case = desk.record(desk.head, **CONTACT)
     number = desk.ok(desk.head, f"{case}/answer_now", ANSWER)["number"]
     desk.record(desk.head)  # still open
+    browser = desk.browser(desk.head)
+    assert browser.get("/desk/archives").html.select("#new-archive"), "the first step"
     path, root = export(desk.head)
+    page = browser.get("/desk/archives").html
+    assert not page.select("#new-archive")
+    assert browser.get(page.select_one(".page-actions a")["href"]).html.select("#new-archive")
+    [row] = browser.get("/registers/parts/archives?lang=en").html.select(".item")
+    assert "1 item" in row.select_one(".item-title").text
+    assert [button.text.strip() for button in row.select("a.btn")] == ["Download package"]
     [item] = catalogue(root)
     assert {key: value for key, value in item.items() if value and key != "remark"} == {
         "number": "J001-WS·2026-D30-QYB-0001",
