@@ -26,8 +26,8 @@ from services.registers.figures.pages.indicators import IndicatorPages
 from services.registers.figures.pages.reported import ReportedPages
 from services.registers.import_export import api as import_export_api
 from services.registers.import_export import pages as import_export_pages
-from services.registers.logbooks import pages as tables_pages
 from services.registers.logbooks.api import catalogue
+from services.registers.logbooks.pages import registers as tables_pages
 from services.registers.monitoring import api as monitoring_api
 from services.registers.monitoring import pages as monitoring_pages
 from services.registers.notices_and_returns.api import routes as returns_api

@@ -27,6 +27,7 @@ def test_a_village_director_prints_a_register(browsers: Browsers, profile: Brows
     """The organiser account plays the director. From the front page, with no typing."""
     with browsers.open_in_profile(profile, "organiser") as page:
         open_office_page(page, "/desk/registers")
+        page.locator("main .chips a").first.click()  # this year
         page.locator("main a[href='/desk/registers/activities']").click()
         expect(page.locator("main tbody")).to_contain_text("敬老院陪伴")
         assert page_checks.layout(page) == []

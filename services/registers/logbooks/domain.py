@@ -23,8 +23,8 @@ class UnknownColumn(Invalid):
 class UnknownLayout(Invalid):
     """Raised when a layout is not available for this register and organisation."""
 
-    zh = "本组织的该台账没有这个表头。"
-    en = "This organisation has no such layout for this register."
+    zh = "找不到这个自定义表头，可能已被删除。请另选一个。"
+    en = "This layout was not found, and may have been deleted. Choose another."
 
 
 class Column(NamedTuple):

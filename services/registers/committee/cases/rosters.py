@@ -69,10 +69,19 @@ def list_serving(
     context: Context,
 ) -> list[CaseView]:
     """List the members in office during a period, and those in ``also``. Checks no access."""
-    serving = {"since": {"$lte": period.last}, "until": {"$not": {"$lte": period.first}}}
-    chosen = [serving, {"_id": {"$in": sorted({*also})}}]
+    chosen = [_serving_during(period), {"_id": {"$in": sorted({*also})}}]
     where = {"organisation_id": {"$in": [*organisation_ids]}, **NOT_VOID, "$or": chosen}
     return CaseRepository(MEMBERS, context).find(where, by=SYSTEM, limit=limit)
+
+
+def count_serving(organisation_ids: Iterable[str], period: Period, context: Context) -> int:
+    """Count the seats held during a period. Checks no access."""
+    where = {"organisation_id": {"$in": [*organisation_ids]}, **NOT_VOID, **_serving_during(period)}
+    return CaseRepository(MEMBERS, context).count(where, by=SYSTEM)
+
+
+def _serving_during(period: Period) -> Record:
+    return {"since": {"$lte": period.last}, "until": {"$not": {"$lte": period.first}}}
 
 
 def list_duties(

@@ -49,6 +49,16 @@ def log_read(
         context.store.custom_registers.reads.append(by.volunteer_id, context.clock(), details)
 
 
+def count_rows(registers: Sequence[Register], by: Identity, context: Context) -> dict[str, int]:
+    """Count each register's rows that the caller may read: a town does not learn its county's."""
+    in_scope = {
+        role: [row["_id"] for row in context.store.copies.outline(by.paths(role))]
+        for role in {*map(role_for, registers)}
+    }
+    ids = {register["_id"]: in_scope[role_for(register)] for register in registers}
+    return context.store.custom_registers.count_rows(ids)
+
+
 class RegisterRows(CaseRepository):
     """The rows of one register. Whoever shows a page of them calls ``log_read``."""
 

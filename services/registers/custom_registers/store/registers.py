@@ -24,6 +24,7 @@ from shared.storage.aggregation import aggregate_in_memory
 from shared.storage.audit import RETENTION_SECONDS, AuditLog
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.indexes import Indexes
+from shared.storage.joint_reads import Read, read_together
 from shared.storage.mongo import Db, Document
 from shared.storage.rows import NEWEST_FIRST, indexes_by
 from shared.storage.subtrees import in_subtrees
@@ -81,6 +82,18 @@ class CustomRegisters:
         self, query: Document, limit: int = 0, session: ClientSession | None = None
     ) -> list[Document]:
         return [*self._rows.find(query, limit=limit, session=session)]
+
+    def count_rows(self, organisation_ids: Mapping[str, Sequence[str]]) -> dict[str, int]:
+        """Count each register's valid rows in its given organisations, in one round trip."""
+        reads = []
+        for key, ids in organisation_ids.items():
+            query = {"register_id": key, "organisation_id": {"$in": ids}, "status": {"$ne": "void"}}
+            reads.append(Read(ROWS, [{"$match": query}, {"$count": "rows"}]))
+        results = read_together(self._rows.database, reads)
+        return {
+            key: sum(group["rows"] for group in groups)
+            for key, groups in zip(organisation_ids, results, strict=True)
+        }
 
     def find_titled(self, query: Document, limit: int) -> list[Document]:
         """Search some registers and organisations, comparing titles within the index."""

@@ -4,7 +4,7 @@ from collections import Counter
 
 from services.registers.committee import domain
 from services.registers.committee.cases.records import TERMS
-from services.registers.committee.cases.rosters import list_duties, list_serving
+from services.registers.committee.cases.rosters import count_serving, list_duties, list_serving
 from services.registers.committee.views import village_names
 from services.registers.figures.views.figures import FigureScope
 from services.registers.logbooks.api.definition import MAX_ROWS, UNIT, Register, Row
@@ -41,6 +41,10 @@ def _rows(scope: FigureScope) -> list[Row]:
     ]
 
 
+def _count(scope: FigureScope) -> int:
+    return count_serving((row["_id"] for row in scope.members), scope.period, scope.context)
+
+
 COMMITTEE = Register(
     ("执委代表台账", "Committee members and delegates"),
     (
@@ -56,4 +60,5 @@ COMMITTEE = Register(
     ),
     _rows,
     summed=tuple(domain.DUTY_KINDS),
+    count=_count,
 )

@@ -111,6 +111,11 @@ def _rows(kind: CaseType, use: bool, scope: FigureScope) -> list[Row]:
     ]
 
 
+def _count(kind: CaseType, scope: FigureScope) -> int:
+    where = active_during((row["_id"] for row in scope.members), scope.period)
+    return CaseRepository(kind, scope.context).count(where, by=SYSTEM)
+
+
 def _custom_columns(kind: CaseType, path: str, context: Context) -> list[Column]:
     """Return the columns for the organisation's custom fields."""
     custom = load_form(kind.collection, path, context).custom
@@ -142,6 +147,7 @@ def _register(
         partial(_rows, kind, bool(use)),
         partial(_custom_columns, kind),
         summed=("yuan", "own_yuan", *(use or ())),
+        count=partial(_count, kind),
     )
 
 

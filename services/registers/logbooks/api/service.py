@@ -9,6 +9,10 @@ from services.registers.logbooks.api.definition import DAY, MAX_ROWS, UNIT, Regi
 from services.registers.logbooks.domain import Column
 from shared.pages import t
 
+_SESSIONS = Figure(filters={"what": "session"})
+_COURSES = Figure(filters={"what": "course"})
+_TEAMS = Figure(filters={"what": "team"}, timing="standing")
+_HONOURS = Figure(filters={"what": "honour"})
 _TITLE = Column("title", "活动名称", "Activity", ("名称", "主题", "活动主题", "活动内容"))
 
 _LEVELS = {
@@ -29,7 +33,7 @@ def _yuan(fen: int) -> float:
 def _activity_rows(scope: FigureScope) -> list[Row]:
     """Return one row per activity and day, merging that day's sessions."""
     rows: dict[tuple[str, str], dict[str, object]] = {}
-    items = scope.page(Figure(filters={"what": "session"}), None, MAX_ROWS)["items"]
+    items = scope.page(_SESSIONS, None, MAX_ROWS)["items"]
     attendances = scope.context.store.lines.attendance_by_day(
         "presence", {item["activity_id"] for item in items if "activity_id" in item}
     )
@@ -57,7 +61,7 @@ def _imported_head_counts(activity_ids: set[str], scope: FigureScope) -> Counter
 
 
 def _course_rows(scope: FigureScope) -> list[Row]:
-    items = scope.page(Figure(filters={"what": "course"}), None, MAX_ROWS)["items"]
+    items = scope.page(_COURSES, None, MAX_ROWS)["items"]
     learners: dict[str, int] = {}
     for (key, _), number in scope.context.store.lines.attendance_by_day(
         "learner", {item.get("activity_id", item["id"]) for item in items}
@@ -105,6 +109,7 @@ ACTIVITIES = Register(
     ),
     _activity_rows,
     summed=("sessions", "volunteers", "people", "yuan"),
+    count=lambda scope: scope.compute(_SESSIONS),
 )
 COURSES = Register(
     ("培训台账", "Courses"),
@@ -116,12 +121,13 @@ COURSES = Register(
     ),
     _course_rows,
     summed=("learners",),
+    count=lambda scope: scope.compute(_COURSES),
 )
 
 
 def _team_rows(scope: FigureScope) -> list[Row]:
     """Return the teams that exist on the last day of the period."""
-    rows = scope.page(Figure(filters={"what": "team"}, timing="standing"), None, MAX_ROWS)["items"]
+    rows = scope.page(_TEAMS, None, MAX_ROWS)["items"]
     copies = scope.context.store.copies
     teams = copies.teams(row["id"] for row in rows)
     people = copies.people({key for team in teams.values() for key in team["leader_ids"]})
@@ -139,7 +145,7 @@ def _team_rows(scope: FigureScope) -> list[Row]:
 
 
 def _honour_rows(scope: FigureScope) -> list[Row]:
-    rows = scope.page(Figure(filters={"what": "honour"}), None, MAX_ROWS)["items"]
+    rows = scope.page(_HONOURS, None, MAX_ROWS)["items"]
     people = scope.context.store.copies.people({row["volunteer_id"] for row in rows})
     honours = scope.context.store.honours.get_many(row["id"] for row in rows)
     return [
@@ -164,6 +170,7 @@ TEAMS = Register(
         ),
     ),
     _team_rows,
+    count=lambda scope: scope.compute(_TEAMS),
 )
 HONOURS = Register(
     ("荣誉台账", "Honours"),
@@ -178,4 +185,5 @@ HONOURS = Register(
         UNIT,
     ),
     _honour_rows,
+    count=lambda scope: scope.compute(_HONOURS),
 )

@@ -65,29 +65,44 @@ def year(deliver: Deliver, api: Api, clock: SettableClock, organisation_tree: No
 
 
 @pytest.mark.parametrize(
-    ("name", "expected"),
+    ("name", "count", "expected"),
     [
-        ("activities", ["2026-03-05", "普法讲座", "青禾村", "2", "1", "120", "宣传册800", "500"]),
-        ("courses", ["2026-03-05", "剪纸培训", "青禾村", "1"]),
-        ("teams", ["青禾服务队", "青禾村"]),
-        ("places", ["青禾村妇女之家", "青禾村", "妇女之家", "青禾村8号", "1/7", "使用中"]),
-        ("projects", ["暖心行动", "青禾村", "50000", "进行中"]),
-        ("honours", ["2026-03-08", "巾帼标兵", "县级"]),
+        (
+            "activities",
+            "2场",
+            ["2026-03-05", "普法讲座", "青禾村", "2", "1", "120", "宣传册800", "500"],
+        ),
+        ("courses", "1期", ["2026-03-05", "剪纸培训", "青禾村", "1"]),
+        ("teams", "1支", ["青禾服务队", "青禾村"]),
+        ("places", "1个", ["青禾村妇女之家", "青禾村", "妇女之家", "青禾村8号", "1/7", "使用中"]),
+        ("projects", "1个", ["暖心行动", "青禾村", "50000", "进行中"]),
+        ("honours", "1项", ["2026-03-08", "巾帼标兵", "县级"]),
     ],
 )
 def test_register_shows_its_records_on_the_page_in_word_and_in_excel(
-    app: Flask, visitor: Any, name: str, expected: list[str]
+    app: Flask, visitor: Any, name: str, count: str, expected: list[str]
 ) -> None:
     browser = visitor(app, USER_ID, ORGANISER)
-    page = browser.get("/desk/registers").click(REGISTERS[name].title[0])
+    listed = browser.get("/desk/registers")
+    entry = listed.html.find("a", string=REGISTERS[name].title[0]).find_parent("li")
+    assert entry.strong.text == count
+    page = listed.click(REGISTERS[name].title[0])
     [row] = page.html.select("tbody tr")
     cells = [cell.text for cell in row.select("td")]
     money = {"500": "500.00", "50000": "50,000.00"}  # formatted on the page only
     assert [text for text in expected if money.get(text, text) not in cells] == []
     document = Document(io.BytesIO(page.click("Word").body))
     assert document.tables[0].rows[1].cells[1].text == cells[1]
-    [sheet] = read_sheets("x.xlsx", page.click("Excel").body)
-    assert sheet.lines[1].cells[1] == cells[1]
+    for file in (page.click("Excel"), browser.get(entry.select_one(".btn")["href"])):
+        [sheet] = read_sheets("x.xlsx", file.body)
+        assert sheet.lines[1].cells[1] == cells[1]
+
+
+def test_the_list_opens_on_the_ended_year_in_january(app, visitor, clock):
+    clock.now = datetime(2027, 1, 5, tzinfo=UTC)
+    page = visitor(app, USER_ID, ORGANISER).get("/desk/registers")
+    assert "普法讲座" in page.click("活动台账").text
+    assert page.click("2027年").html.select_one(".item strong").text == "0场"
 
 
 def test_organiser_uploads_a_sheet_of_custom_headings(app: Flask, visitor: Any) -> None:

@@ -10,12 +10,10 @@ from marshmallow import fields
 from werkzeug.datastructures import FileStorage
 
 from services.registers.context import Context
-from services.registers.custom_registers.cases import definitions
 from services.registers.documents.cases import export_footer
 from services.registers.documents.pages import BackLink, is_download, table_response
 from services.registers.families.cases.families import FAMILIES
 from services.registers.logbooks.api.catalogue import (
-    REGISTERS,
     RegisterExport,
     register_of,
     register_rows,
@@ -23,6 +21,7 @@ from services.registers.logbooks.api.catalogue import (
 from services.registers.logbooks.api.definition import MAX_ROWS, NUMBER, Register
 from services.registers.logbooks.domain import Column, NoHeadings, match_headings
 from services.registers.logbooks.operations import delete_layout
+from services.registers.logbooks.pages.index import HREF, index_page
 from services.registers.replicas.pages import selected_organisation
 from shared.documents.tables import SOURCES, Table
 from shared.imports.headings import normalise_heading
@@ -35,23 +34,7 @@ from shared.web import allow, current
 from shared.web.problems import language
 from shared.web.schemas import Input, QueryNumber, Text
 
-HREF = "/desk/registers"
 _TITLE_COLUMNS = ("title", "name", "family", "recipient")
-_CONTENTS = {
-    "activities": ("场次、受益人次和发放款物", "Sessions, people reached and aid given"),
-    "courses": ("各期培训及参训人次", "Each course and its number of learners"),
-    "teams": ("各队负责人和成立日期", "Leaders and founding dates"),
-    "places": ("地址、示范级别和使用情况", "Addresses, model levels and use"),
-    "projects": ("起止日期、预算和合作单位", "Dates, budgets and partners"),
-    "honours": ("获奖人、级别和授予单位", "Recipients, levels and awarding bodies"),
-    "committee": ("任职情况和履职次数", "Posts held and duties performed"),
-    "families": ("困难类型、需求和救助情况", "Hardships, needs and aid received"),
-    "children": ("监护、就学和身体情况", "Guardians, schooling and health"),
-    "pairings": ("结对双方和最近见面日期", "Who visits whom, and when they last met"),
-    "visits": ("走访日期、走访人和结果", "Dates, visitors and outcomes"),
-    "gifts": ("慰问金、物品和领取人", "Cash, goods and recipients"),
-    "distribution": ("发放时供领取人签字", "For recipients to sign at the handover"),
-}
 
 
 class RegisterArgs(Input):
@@ -72,21 +55,7 @@ def pages(context: Context) -> Pages:
     @allow("organiser")
     def list_registers() -> Response:
         """List the registers and the saved layouts."""
-        layouts = _layouts(context, selected_organisation(context))
-        care = _titles(confidential=True) if current().has("coordinator") else []
-        custom = definitions.list_registers(current(), context)
-        return show(
-            "logbooks/registers.html",
-            title=t("台账", "Registers"),
-            own=layouts,
-            custom=sorted(custom, key=lambda register: register["status"]),
-            offices=context.store.copies.organisations({row["organisation_id"] for row in custom}),
-            can_define=current().has("coordinator"),
-            groups=[
-                (t("日常工作", "Everyday work"), "table", _titles(confidential=False)),
-                (t("关爱（保密）", "Families (confidential)"), "shield-lock", care),
-            ],
-        )
+        return index_page(context)
 
     @routes.route("/<string:name>", methods=["GET", "POST"])
     @allow("organiser", secret=True)
@@ -104,22 +73,9 @@ def pages(context: Context) -> Pages:
     @allow("organiser")
     def remove_layout(key: str) -> Response:
         delete_layout(key, by=current(), context=context)
-        return done(HREF, "已删除。", "Layout deleted.")
+        return done(HREF, "自定义表头已删除。", "Layout deleted.")
 
     return routes
-
-
-def _titles(*, confidential: bool) -> list[tuple[str, str, str]]:
-    return [
-        (name, t(*definition.title), t(*_CONTENTS.get(name, ("", ""))))
-        for name, definition in REGISTERS.items()
-        if bool(definition.unmasked_rows) == confidential
-    ]
-
-
-def _layouts(context: Context, home: Document) -> list[Document]:
-    """Return the custom layouts of the organisation and its ancestors."""
-    return context.store.layouts.list_for_organisations(home["path"].strip("/").split("/"))
 
 
 def _register_page(context: Context, name: str) -> Response:

@@ -1,0 +1,1 @@
+"""The list of registers, and the page of each."""

@@ -1,0 +1,189 @@
+"""The list of registers, each with its number of records and one action."""
+
+from typing import NamedTuple
+from urllib.parse import urlencode
+
+from flask import Response, request
+
+from services.registers.context import Context
+from services.registers.custom_registers.cases.definitions import list_registers
+from services.registers.custom_registers.cases.row_type import entry_paths
+from services.registers.custom_registers.cases.rows import count_rows
+from services.registers.custom_registers.domain.definitions import role_for
+from services.registers.figures.domain.figures import period_of
+from services.registers.figures.domain.registers import REGISTERS_URL
+from services.registers.figures.views.figures import FigureScope
+from services.registers.logbooks.api.catalogue import REGISTERS
+from services.registers.replicas.pages import selected_organisation
+from shared.fields import Words
+from shared.language.english import agree
+from shared.pages import show, t
+from shared.pages.form_data import load_query
+from shared.time.dates import year_in_review
+from shared.web import current
+from shared.web.schemas import Input, QueryNumber
+
+HREF = "/desk/registers"
+_ROWS = ("条", "row[s]")
+
+
+class IndexArgs(Input):
+    year = QueryNumber(load_default=None, min=2000, max=2099)
+
+
+class _Description(NamedTuple):
+    symbol: str
+    contents: Words
+    unit: Words = _ROWS
+    entry_url: str = ""
+    """The page on which a coordinator records what the register lists."""
+
+
+class _Link(NamedTuple):
+    href: str
+    label: str
+    symbol: str
+
+
+class _Entry(NamedTuple):
+    """A line of the list. ``count`` is its text, such as "12 sessions", or "" for none."""
+
+    title: str
+    href: str
+    symbol: str
+    details: list[str]
+    count: str = ""
+    action: _Link | None = None
+    is_retired: bool = False
+
+
+_DESCRIPTIONS = {
+    "activities": _Description(
+        "flag",
+        ("场次、受益人次和发放款物", "Sessions, people reached and aid given"),
+        ("场", "session[s]"),
+        "/organise/held",
+    ),
+    "courses": _Description(
+        "mortarboard",
+        ("各期培训及参训人次", "Each course and its number of learners"),
+        ("期", "course[s]"),
+        "/organise/new",
+    ),
+    "teams": _Description(
+        "people",
+        ("各队负责人和成立日期", "Leaders and founding dates"),
+        ("支", "team[s]"),
+        "/office/teams",
+    ),
+    "places": _Description(
+        "house-heart",
+        ("地址、示范级别和使用情况", "Addresses, model levels and use"),
+        ("个", "venue[s]"),
+        "/desk/places",
+    ),
+    "projects": _Description(
+        "briefcase",
+        ("起止日期、预算和合作单位", "Dates, budgets and partners"),
+        ("个", "project[s]"),
+        "/desk/projects",
+    ),
+    "honours": _Description(
+        "award",
+        ("获奖人、级别和授予单位", "Recipients, levels and awarding bodies"),
+        ("项", "honour[s]"),
+        "/office/records/honours",
+    ),
+    "committee": _Description(
+        "person-badge",
+        ("任职情况和履职次数", "Posts held and duties performed"),
+        entry_url="/desk/committee",
+    ),
+    "families": _Description(
+        "house-door", ("困难类型、需求和救助情况", "Hardships, needs and aid received")
+    ),
+    "children": _Description(
+        "backpack", ("监护、就学和身体情况", "Guardians, schooling and health")
+    ),
+    "pairings": _Description(
+        "link-45deg", ("结对双方和最近见面日期", "Who visits whom, and when they last met")
+    ),
+    "visits": _Description("door-open", ("走访日期、走访人和结果", "Dates, visitors and outcomes")),
+    "gifts": _Description("gift", ("慰问金、物品和领取人", "Cash, goods and recipients")),
+    "distribution": _Description(
+        "pen", ("发放时供领取人签字", "For recipients to sign at the handover")
+    ),
+}
+
+
+def index_page(context: Context) -> Response:
+    """List the registers of a year, which until the end of February is the one just ended."""
+    by = current()
+    home = selected_organisation(context)
+    today = context.today
+    year = load_query(IndexArgs())["year"] or year_in_review(today)
+    scope = FigureScope(home, period_of(year).until(today.isoformat()), by, context)
+    query = {"year": str(year)} if year != today.year else {}
+    if request.args.get("organisation_id"):
+        query["organisation_id"] = home["_id"]
+    everyday = [name for name, register in REGISTERS.items() if not register.unmasked_rows]
+    confidential = [name for name in REGISTERS if name not in everyday and by.has("coordinator")]
+    return show(
+        "logbooks/registers.html",
+        title=t("台账", "Registers"),
+        home=home,
+        year=year,
+        years=sorted({today.year, today.year - 1, year}, reverse=True),
+        everyday=[_built_in_entry(name, scope, query) for name in everyday],
+        confidential=[_built_in_entry(name, scope, query) for name in confidential],
+        custom=_custom_entries(context),
+        layouts=context.store.layouts.list_for_organisations(home["path"].strip("/").split("/")),
+        can_define=by.has("coordinator"),
+    )
+
+
+def _built_in_entry(name: str, scope: FigureScope, query: dict[str, str]) -> _Entry:
+    """Offer a register with records for download, and an empty one's first step."""
+    register = REGISTERS[name]
+    description = _DESCRIPTIONS[name]
+    href = f"{HREF}/{name}?{urlencode(query)}".removesuffix("?")
+    entry = _Entry(t(*register.title), href, description.symbol, [t(*description.contents)])
+    if not register.count:
+        return entry._replace(action=_Link(href, t("查看", "View"), "eye"))
+    count = int(register.count(scope) or 0)
+    action = None
+    if count:
+        file_url = f"{HREF}/{name}?{urlencode(query | {'format': 'xlsx'})}"
+        action = _Link(file_url, "Excel", "download")
+    elif scope.by.has("coordinator"):
+        action = _Link(description.entry_url, t("登记", "Add"), "plus-lg")
+    return entry._replace(count=_format_count(count, description.unit), action=action)
+
+
+def _custom_entries(context: Context) -> list[_Entry]:
+    by = current()
+    registers = sorted(list_registers(by, context), key=lambda register: register["status"])
+    offices = context.store.copies.organisations({row["organisation_id"] for row in registers})
+    counts = count_rows(registers, by, context)
+    entries = []
+    for register in registers:
+        href = f"{REGISTERS_URL}/{register['_id']}"
+        is_open = register["status"] == "open"
+        can_enter = is_open and entry_paths(register, by, role_for(register), context)
+        privacy = t("含个人信息", "Names people") if register["names_people"] else ""
+        entries.append(
+            _Entry(
+                register["title"],
+                href,
+                "table",
+                [offices[register["organisation_id"]]["name"], privacy],
+                _format_count(counts[register["_id"]], _ROWS),
+                _Link(f"{href}/new", t("登记", "Add"), "plus-lg") if can_enter else None,
+                is_retired=not is_open,
+            )
+        )
+    return entries
+
+
+def _format_count(count: int, unit: Words) -> str:
+    return t(f"{count:,}{unit[0]}", f"{count:,} {agree(unit[1], count)}")
