@@ -31,6 +31,7 @@ from services.registers.custom_registers.domain.definitions import (
     get_column,
 )
 from services.registers.custom_registers.domain.errors import RegisterFileGone, RegisterRetired
+from services.registers.custom_registers.pages.preview import preview_columns
 from services.registers.figures.domain.registers import REGISTERS_URL
 from services.registers.replicas.views import resolve_organisation
 from shared.cases import CaseRepository, Record
@@ -81,39 +82,37 @@ def pages(context: Context) -> Pages:
 
 
 def _define(context: Context) -> Response:
-    """Show or save the form of a new register: empty, from a preset, or from an uploaded file."""
+    """Offer the ways to begin, then the form: from an uploaded file, from a preset, or empty."""
     by = current()
     home = resolve_organisation(None, by, context=context)
     upload = Form(name="upload")
     upload.sent = "file" in request.files
     if upload.sent and upload.attempt(lambda: _hold_upload(home["_id"], context)):
         url = f"{REGISTERS_URL}/new?upload={upload.result.upload_id}"
-        return done(url, "已读取表格，请核对。", "File read. Check the register.")
+        return done(
+            url,
+            "已读取表格。请核对台账名称和各列。",
+            "File read. Check the register's name and columns.",
+        )
     presets = list_presets()
     held = _open_upload(upload, context)
-    start = (
-        held.definition if held else presets.get(request.args.get("preset", ""), {"columns": []})
-    )
-    form = Form(_initial_values(start) | {"organisation_id": home["_id"]})
-    form.sent &= not upload.sent
+    start = held.definition if held else presets.get(request.args.get("preset", ""))
+    heading: JsonDict = {
+        "title": t("新建台账", "New register"),
+        "back": ("/desk/registers", t("台账", "Registers")),
+    }
+    if upload.sent or not (start or request.args.get("blank") or request.method == "POST"):
+        template = "custom_registers/start.html"
+        return show(template, status=upload.status, upload=upload, presets=presets, **heading)
+    form = Form(_initial_values(start or {"columns": []}) | {"organisation_id": home["_id"]})
     if form.sent and _save(form, CustomRegisterRequest(), lambda body: _create(body, context)):
         url = f"{REGISTERS_URL}/{form.result['_id']}"
         if import_id := form.result.get("import_id"):
             zh = "台账已建立。请核对表格中的记录，再确认导入。"
             return done(f"{url}/import/{import_id}", zh, "Register created. Review its rows.")
         return done(url, "台账已建立。", "Register created.")
-    if upload.sent:
-        form.status = upload.status
-    return _show_form(
-        form,
-        None,
-        title=t("新建台账", "New register"),
-        back=("/desk/registers", t("台账", "Registers")),
-        presets=presets,
-        organisations=context.store.copies.choices(by.paths("coordinator")),
-        upload=upload,
-        held=held,
-    )
+    organisations = context.store.copies.choices(by.paths("coordinator"))
+    return _show_form(form, None, held, organisations=organisations, **heading)
 
 
 def _hold_upload(organisation_id: str, context: Context) -> HeldFile:
@@ -157,7 +156,10 @@ def _add_actions(routes: Pages, cases: CaseRepository, context: Context) -> None
         if action == "reopen":
             return done(url, "已恢复。", "Register restored.")
         return done(
-            url, "已停用，记录保留。", "Retired. Its rows are kept.", undo=Undo(f"{url}/reopen")
+            url,
+            "台账已停用，已有记录仍可查看。",
+            "Register retired. You can still read its rows.",
+            undo=Undo(f"{url}/reopen"),
         )
 
     @routes.post(f"{REGISTER}/columns/<string:column_key>/<any(restore,delete):action>")
@@ -167,7 +169,7 @@ def _add_actions(routes: Pages, cases: CaseRepository, context: Context) -> None
         register, url = get_own_register(key, current(), context), f"{REGISTERS_URL}/{key}/settings"
         if action == "delete":
             cases.apply(key, "delete_column", {"column": column_key}, by=current())
-            return done(url, "已删除。", "Column deleted.")
+            return done(url, "这一列已永久删除。", "Column deleted.")
         column = {**get_column(register, column_key), "is_hidden": False}
         cases.edit(key, {"columns": [column]}, by=current())
         return done(url, "已恢复。", "Column restored.")
@@ -217,7 +219,9 @@ def _save(form: Form, schema: Schema, write: Callable[[JsonDict], Record]) -> bo
     return is_saved
 
 
-def _show_form(form: Form, register: Register | None, **variables: Any) -> Response:
+def _show_form(
+    form: Form, register: Register | None, held: HeldFile | None = None, **variables: Any
+) -> Response:
     columns, filled = register["columns"] if register else [], _filled_slots(form)
     hidden = [column for column in columns if column["is_hidden"]]
     keys = [column["key"] for column in columns if form.sent or not column["is_hidden"]]
@@ -232,6 +236,8 @@ def _show_form(form: Form, register: Register | None, **variables: Any) -> Respo
         hidden=hidden,
         unfolded=max(numbers, default=_FIRST_COLUMNS),
         slots=slots,
+        held=held,
+        preview=preview_columns(form, slots, held),
         kinds=[(key, t(*label)) for key, label in KINDS.items()],
         countings=[(key, t(*label)) for key, label in COUNTINGS.items()],
         levels=[(key, t(*label)) for key, label in LEVELS.items()],

@@ -26,12 +26,33 @@ def test_every_preset_can_be_saved_as_it_stands(county, language):
     browser = county.browser("County", language)
     links = browser.get("/desk/registers/custom/new").html.select("a[href^='?preset']")
     for link in links:
-        form = form_with(browser.get(f"/desk/registers/custom/new{link['href']}"), "title")
+        page = browser.get(f"/desk/registers/custom/new{link['href']}")
+        form = form_with(page, "title")
+        headings = page.html.select("#preview th[data-slot]:not([hidden])")
+        assert headings[0].text == form["columns.0.name"].value
         page = form.submit().follow()
         browser.get(f"{page.request.path}/new")
     saved = county.ok("County", "custom-registers")["items"]
     assert sorted(row["names_people"] for row in saved) == [False] * 3 + [True] * 2
     assert len(county.ok("County", "custom-registers/presets")["items"]) == len(saved)
+
+
+def test_a_blank_register_previews_its_columns_after_a_refusal(county):
+    page = county.browser("County").get("/desk/registers/custom/new").click("Blank register")
+    form = form_with(page, "title")
+    form["columns.0.name"] = "Area"
+    form["columns.0.kind"] = "number"
+    form["columns.0.unit"] = "acres"
+    headings = form.submit(status=422).html.select("#preview th:not([hidden])")
+    assert [heading.text for heading in headings] == ["No.", "Area (acres)"]
+
+
+def test_the_list_of_registers_counts_only_the_rows_in_reach(workshops, county):
+    workshops.add(office="Hill")
+    workshops.add("茶坊", office="County")
+    for user, count in (("County", "2 rows"), ("East", "1 row")):
+        page = county.browser(user).get("/desk/registers")
+        assert page.html.find("a", href=workshops.url).find_parent("li").strong.text == count
 
 
 def test_a_removed_column_keeps_its_values_until_it_is_deleted(workshops, county):

@@ -33,7 +33,7 @@ def test_the_page_leads_from_a_file_to_the_review_of_its_rows(county):
     form = form_with(browser.get("/desk/registers/custom/new"), "file")
     form["file"] = Upload("a.csv", LOANS)
     page = form.submit().follow()
-    assert "王秀英" in page.html.select_one("#file-preview").text
+    assert "王秀英" in page.html.select_one("#preview").text
     assert "330603" not in page.text
     form = form_with(page, "title")
     form["columns.0.name"] = "姓名"
