@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from services.registers.figures.domain.indicators import Indicator
 from services.registers.plans.domain import Target
+from services.registers.work_reports.domain.precision import TEN_THOUSAND_YUAN
 from services.registers.work_reports.domain.sentences import Clause, Sentence, Words
 from shared.parsing.numbers import PERCENT, YUAN
 
@@ -91,6 +92,8 @@ def wording_of(measure: Indicator | Target) -> Wording:
         en = f"“{en}”"
     if en_unit in _MEASURE_WORDS:
         en_unit = ""
+    elif measure.unit == TEN_THOUSAND_YUAN:
+        en_unit = " (in units of 10,000 yuan)"
     return Wording(zh, en, zh_unit, _PLURALS.get(en_unit, en_unit))
 
 

@@ -147,7 +147,7 @@ def test_lecture_figures_are_rounded_and_follow_a_correction(api: Api, deliver: 
     events = talks(item, split(1312, 12), split(9800, 12))
     deliver(events)
     text = "男女平等基本国策讲座12场，受益1312人次，发放资料9800份。"
-    assert figures_of(api, text, "举办讲座12场，受益1312人次，发放资料9800份。") == [12, 1312, 9800]
+    assert figures_of(api, text, "举办12场，受益1312人次，发放资料9800份。") == [12, 1312, 9800]
     text = "男女平等基本国策讲座12场，参与1300多人，发放资料近万份。"
     rewrite_sentence(
         api, "男女平等", "男女平等基本国策讲座{sessions}场，参与{~guests}人，发放资料{~资料}份。"
@@ -236,13 +236,13 @@ def test_lecture_figures_drop_a_cancelled_session(api: Api, deliver: Deliver) ->
     item = add_plan_item(api, "家教巡回讲座")
     events = talks(item, split(9617, 40))
     deliver(shuffled_twice(events))
-    assert figures_of(api, "家教巡回讲座40场，受益9617人次。", "举办讲座40场，受益9617人次。") == [
+    assert figures_of(api, "家教巡回讲座40场，受益9617人次。", "举办40场，受益9617人次。") == [
         40,
         9617,
     ]
     cancelled = activity(f"{item}-0", NEW_YEAR, revision=3, status="cancelled")
     deliver([cancelled, *events])
-    assert figures_of(api, "家教巡回讲座39场，受益9376人次。", "举办讲座39场，受益9376人次。") == [
+    assert figures_of(api, "家教巡回讲座39场，受益9376人次。", "举办39场，受益9376人次。") == [
         39,
         9376,
     ]

@@ -113,7 +113,7 @@ def test_a_dutys_days_are_counted_as_shifts_and_named_once(call, deliver, item):
     rows = paragraphs(call())
     assert "共开展活动和值班7场次" in rows["held"]["text"]
     assert rows["held"]["text"].endswith("上述场次含值班5班次，包括“妇女之家值班”。")
-    assert rows[item]["text"].startswith("助老行动。共开展活动和值班7场次，")
+    assert rows[item]["text"].startswith("开展助老行动。共开展活动和值班7场次，")
     assert "妇女之家值班" not in rows[item]["text"]
     [shifts] = [row for row in rows["held"]["figures"] if row["name"] == "held.duties"]
     assert len(call(shifts["lines"])["items"]) == shifts["value"] == 5

@@ -64,8 +64,13 @@ def test_targets_that_were_all_met_share_one_verb():
     targets = [Progress("sessions", 3, 3, 3), Progress("people", 9, 9, 9)]
     item = replace(ITEM, title="家教讲座", targets=targets)
     assert write({"sessions": 3}, subject=item) == (
-        "家教讲座。全年举办讲座3场。活动场次、受益人次均已完成年度目标。"
+        "开展家教讲座。全年举办3场。活动场次、受益人次均已完成年度目标。"
     )
+
+
+def test_a_title_with_a_verb_of_its_own_gets_no_other():
+    item = replace(ITEM, title="办好家教讲座")
+    assert write({"sessions": 3}, subject=item) == "办好家教讲座。全年举办3场。"
 
 
 def test_an_activity_without_a_location_is_a_whole_sentence():

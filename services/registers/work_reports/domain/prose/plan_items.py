@@ -1,9 +1,11 @@
 """A plan item's paragraph: its totals, its completion rates and its largest activities.
 
-助老行动。累计开展活动2场，受益384人次。活动场次完成年度目标的66.7%。3月，……
+开展助老行动。累计开展活动2场，受益384人次。活动场次完成年度目标的66.7%。3月，……
 Under “助老行动”, the federation held 2 sessions and reached 384 people. The result was 66.7% of
 the annual target for sessions held. In March, …
 """
+
+import re
 
 from services.registers.plans.domain import Progress
 from services.registers.plans.domain.rates import RATE_FIGURES
@@ -26,6 +28,16 @@ from services.registers.work_reports.domain.prose.writer import (
     rotate,
 )
 
+_EVENT_NAME = re.compile(f"[一-鿿“”·]{{2,16}}(?:{'|'.join(COUNTABLE)}|活动|行动|宣讲|培训)")
+_VERB = re.compile(
+    ""
+    ""
+    "开展|[举开承协主]办|举行|召开|开设|组织|实施|启动|推[进动出广]|深[化入]|[做抓办搞]好|[加增做]强"
+    ""
+    ""
+    "|强化|落实|完成|打造|策划|参[加与]|配合|协助|支持|继续|持续|坚持|扩大|丰富|拓展|提[升供高]|进行"
+    "|^[办搞做抓送开请为在对向]"
+)
 _TRAINING = ("courses", "learners")
 _SESSIONS = ("累计开展活动{}场", "共组织活动{}场", "举办相关活动{}场")
 _WITH_CLASSES = ("（含群众培训班）", " (including public classes)")
@@ -80,7 +92,13 @@ def _lead(writer: Writer, item: PlanItem) -> str:
     title = bare(item.title)
     if stated_targets(item.title):  # on their own, its numbers would read as results
         return writer.t(f"年度计划提出{quote(title)}。", f"Against the planned {quote(title)}, ")
-    return writer.t(f"{title}。", f"Under {quote(title)}, ")
+    verb = "开展" if _is_event_name(title) else ""
+    return writer.t(f"{verb}{title}。", f"Under {quote(title)}, ")
+
+
+def _is_event_name(title: str) -> bool:
+    """Check whether a title needs a verb to be a sentence: 家教巡回讲座, but not 办好家教讲座."""
+    return bool(_EVENT_NAME.fullmatch(title)) and not _VERB.search(title)
 
 
 def _totals(writer: Writer, item: PlanItem, turn: int) -> Text:
@@ -110,9 +128,8 @@ def _totals(writer: Writer, item: PlanItem, turn: int) -> Text:
 def _actions(writer: Writer, item: PlanItem, turn: int) -> dict[str, Text]:
     """Return the clauses on what was held and handed out, in order."""
     sessions = rotate(_SESSIONS, turn)
-    noun = next(filter(item.title.endswith, COUNTABLE), "")
-    if noun and not stated_targets(item.title):
-        sessions = f"{writer.during_period}举办{noun}{{}}场"
+    if item.title.endswith(COUNTABLE) and not stated_targets(item.title):
+        sessions = f"{writer.during_period}举办{{}}场"
     people = ("受益{}人次", "reached {} [person|people]")
     if writer.material.has_meeting(item.id):
         people = ("参加{}人次", "had {} participant[s]")
