@@ -27,15 +27,15 @@ class FieldThere(Invalid):
 class TooManyFields(Invalid):
     """Raised when a form already has the maximum number of custom fields."""
 
-    zh = "自定义字段最多{most}项。"
-    en = "A form can have up to {most} custom fields."
+    zh = "自定义字段最多{most}项，请先移除不用的字段。"
+    en = "A form can have up to {most} custom fields. Remove one first."
 
 
 class NotHideable(Invalid):
     """Raised when a field to hide is required or unknown."""
 
-    zh = "只能隐藏以下字段：{names}。"
-    en = "Only these fields can be hidden: {names}."
+    zh = "这个字段不能隐藏。可以隐藏的有：{names}。"
+    en = "This field cannot be hidden. You can hide: {names}."
 
 
 class NothingToChoose(Invalid):

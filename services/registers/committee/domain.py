@@ -68,20 +68,26 @@ class EndsBeforeStart(Invalid):
 class OutsideOffice(Invalid):
     """Raised when a date lies outside the term or the member's time in office."""
 
-    zh, en = "该日期不在任期内。", "This date is outside the period of office."
+    zh, en = (
+        "这个日期不在任期内，请核对日期或任职时间。",
+        "This date is outside the period of office. Check both.",
+    )
 
 
 class TermsOverlap(Conflict):
-    zh = "该组织已有第{ordinal}届。新一届的届次和日期须在其后，请在名册页办理换届。"
+    zh = (
+        "该组织已有第{ordinal}届。要开始新的一届，请在名册页点“更多 › 换届”，"
+        "届次和日期都要晚于这一届。"
+    )
     en = (
-        "This organisation already has term {ordinal}. A new term needs a later number and date; "
-        "use Change of term on the roster."
+        "This organisation already has term {ordinal}. To begin a later one, choose More › Change "
+        "of term on the roster."
     )
 
 
 class TermInUse(Conflict):
-    zh = "第{ordinal}届已有履职记录，请先作废这些记录。"
-    en = "Duties have been recorded in term {ordinal}. Void them first."
+    zh = "第{ordinal}届已有履职记录。要作废这一届，请先作废这些记录。"
+    en = "Duties have been recorded in term {ordinal}. Void them before you void the term."
 
 
 class TermVoid(Conflict):
@@ -125,16 +131,25 @@ class VillageNotBelow(Invalid):
 
 
 class MemberOutOfOffice(Conflict):
-    zh, en = "她已不在任，不能修改她联系的志愿者。", "She is out of office, so her list is closed."
+    zh, en = (
+        "这位执委或代表已不在任，不能再修改她联系的志愿者。",
+        "This member is no longer in office, so her list of volunteers cannot be changed.",
+    )
 
 
 class ContactOutOfReach(Invalid):
-    zh = "第{position}位不是本组织或其下级现有的志愿者。"
-    en = "Person {position} is not a present volunteer of this organisation or one below it."
+    zh = "名单中第{position}位不是本组织或下级组织的在册志愿者，请核对或删去。"
+    en = (
+        "Person {position} in the list is not a current volunteer of this organisation or one "
+        "below it. Correct or remove the name."
+    )
 
 
 class OwnContact(Invalid):
-    zh, en = "名单中不能有她本人。", "The list cannot include the member herself."
+    zh, en = (
+        "执委或代表不能联系自己，请从名单中删去她本人。",
+        "A member cannot be her own contact. Remove her name from the list.",
+    )
 
 
 class TooManyContacts(Invalid):

@@ -116,7 +116,10 @@ MONITORED = CaseType(
             name="target",
             zh="目标值",
             en="target",
-            hint=("只要求提高或降低的不填。", "Leave empty if it only has to rise or fall."),
+            hint=(
+                "规划只要求“提高”或“降低”、没有具体数值的，此项留空。",
+                "Leave empty if the plan only says that the value should rise or fall.",
+            ),
         ),
         CaseField(
             name="department",
@@ -175,8 +178,12 @@ MONITORED = CaseType(
     editable=True,
     on_save=_on_save,
     description=(
-        "妇女、儿童发展规划（两规）等多年规划中需要逐年监测的指标。",
-        "The indicators of a plan of several years, such as the women's development plan.",
+        "登记妇女、儿童发展规划（两规）等多年规划的指标，逐年查看是否达标。",
+        (
+            "List the indicators of a long-term plan, such as the women's development plan, and "
+            "see "
+            "each year whether they are met."
+        ),
     ),
 )
 

@@ -55,7 +55,10 @@ class NotAMonitoredValue(Invalid):
 
 
 class TargetAgainstDirection(Invalid):
-    zh, en = "“{text}”与所选方向不一致。", "“{text}” does not agree with the chosen direction."
+    zh, en = (
+        "目标值“{text}”与所选的“方向”相反，请修改其中一项。",
+        "The target “{text}” contradicts the chosen direction. Change one of them.",
+    )
 
 
 class PercentageImplausible(Invalid):
@@ -64,13 +67,16 @@ class PercentageImplausible(Invalid):
 
 
 class NothingToReach(Invalid):
-    zh = "请填写目标值。只要求提高或降低的，请填写基期值。"
-    en = "Enter a target or, if the value only has to rise or fall, a baseline."
+    zh = "请填写目标值。规划没有具体目标、只要求提高或降低的，请填写基期值（规划开始前的数）。"
+    en = (
+        "Enter a target. If the plan only says that the value should rise or fall, enter the "
+        "baseline from before the plan."
+    )
 
 
 class YearOutsidePlan(Invalid):
-    zh = "数值的年份须在{years}年之内且不晚于今年，每年一个。"
-    en = "Give at most one value for each year of {years}, up to this year."
+    zh = "只能填写{years}年之内、不晚于今年的数值，每年填一个。"
+    en = "Enter values only for {years}, up to this year, and one for each year."
 
 
 class AlreadyMonitored(Conflict):
@@ -88,12 +94,18 @@ class SourceUnusable(Invalid):
 
 
 class SourceUnitDiffers(Invalid):
-    zh, en = "所选统计指标的单位是“{unit}”。", "The chosen indicator's unit is “{unit}”."
+    zh, en = (
+        "所选统计指标的单位是“{unit}”，请把计量单位也填成这个单位。",
+        "The chosen indicator is measured in “{unit}”. Enter the same unit here.",
+    )
 
 
 class ValuesComeFromSource(Invalid):
-    zh = "数值取自统计指标时，不能另填各年数值。"
-    en = "Values that are read from an indicator cannot also be entered here."
+    zh = "这项指标的数值自动取自统计指标，不能手工填写。如需更改，请到“数据填报”中填报。"
+    en = (
+        "These values come from one of your indicators, so they cannot be typed here. Enter them "
+        "under Reported figures."
+    )
 
 
 def read_value(text: str, unit: str, field: str) -> float | None:

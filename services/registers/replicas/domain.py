@@ -6,5 +6,5 @@ from shared.refusal import NotFound
 class NoOrganisation(NotFound):
     """Raised when the organisation does not exist, or the caller has none."""
 
-    zh = "未找到该组织。"
-    en = "This organisation could not be found."
+    zh = "找不到这个组织，请重新选择。"
+    en = "This organisation could not be found. Choose another."

@@ -6,8 +6,17 @@ from services.registers.context import Context
 from services.registers.figures.views.confidential_types import REGISTERED
 from shared.cases import CaseRepository
 from shared.cases.retention import STAGES
-from shared.pages import Form, Pages, show, t
+from shared.pages import Pages, show, t
 from shared.web import allow, current
+
+_EMPTY = {
+    "due": ("暂无保管期满的记录。", "No record has reached the end of its retention period."),
+    "proposed": ("暂无等待批准销毁的记录。", "No record awaits approval for destruction."),
+    "locked": ("暂无已封存、等待销毁的记录。", "No record is locked for destruction."),
+    "held": ("暂无依法保全的记录。", "No record is on legal hold."),
+    "destroyed": ("暂无已销毁的记录。", "No record has been destroyed."),
+    "kept": ("暂无保管中的记录。", "No record is being retained."),
+}
 
 
 def retention_pages(context: Context) -> Pages:
@@ -28,7 +37,8 @@ def retention_pages(context: Context) -> Pages:
         return show(
             "retention/retention.html",
             title=t("保管与销毁", "Retention"),
-            form=Form({"stage": stage}),
+            stage=stage,
+            empty_text=t(*_EMPTY[stage]),
             stages=[(name, t(*label)) for name, label in STAGES.items()],
             sections=sections,
             years=context.settings.retention_years,

@@ -55,13 +55,19 @@ class VenueTypeTaken(Invalid):
 
 
 class ShelterNotMarked(Invalid):
-    zh = "从名称看这是庇护场所。请勾选此项，否则其地址会公开。"
-    en = "This name is that of a shelter. Tick this box, or its addresses would be public."
+    zh = "从名称看，这是庇护场所。请勾选“属于庇护场所”，否则这类阵地的地址会被公开。"
+    en = (
+        "The name suggests a shelter. Tick this box, or the addresses of such venues would be "
+        "public."
+    )
 
 
 class ShelterTypeFixed(Invalid):
-    zh = "此项不能修改。请新增一种类型，再修改各阵地的类型。"
-    en = "This cannot be changed. Add another type, then give it to each venue."
+    zh = "已保存的类型不能更改是否属于庇护场所。请新增一种类型，再把各阵地改为新类型。"
+    en = (
+        "You cannot change whether a saved type is a shelter. Add a new type, then give it to "
+        "each venue."
+    )
 
 
 class ShelterNeedsCoordinator(Invalid):

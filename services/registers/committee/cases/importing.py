@@ -100,13 +100,19 @@ class TermMissing(Invalid):
 
 
 class MemberMayExist(Conflict):
-    zh = "本届已有同名人员，但资料不同。"
-    en = "This term has someone of this name with other details."
+    zh = "本届名册中已有同名人员，但资料不同。请确认是不是同一人。"
+    en = (
+        "This term's roster has someone of this name with other details. Say whether she is the "
+        "same person."
+    )
 
 
 class RowAgainstTitle(Invalid):
-    zh = "该行与表格标题、所选组织或其他行不一致，请确认。"
-    en = "This row disagrees with the title, the selected organisation or another row. Confirm it."
+    zh = "这一行与表格标题、所选组织或其他行对不上，请核对后再导入。"
+    en = (
+        "This row does not match the sheet's title, the selected organisation or another row. "
+        "Check it before importing."
+    )
 
 
 def _term_in(title: str) -> str | None:
@@ -199,8 +205,8 @@ COLUMNS = (
         "ordinal",
         "届次",
         "Term",
-        "空白为本届。",
-        "Defaults to the current term.",
+        "不填则导入到本届。",
+        "Leave empty for the current term.",
         parse=_parse_ordinal,
         stated_in=_term_in,
         default=("本届", "the current term"),
@@ -389,7 +395,7 @@ class CommitteeImporter(RegisterImporter):
         serving = (m["title"] for m in stored if (m["post"], m["status"]) == ("chair", "open"))
         if (chair := self._chairs.setdefault(term_id, next(serving, name))) == name:
             return {}
-        zh = f"{chair}已是这一届的主席。{name}担任什么？如属于别的妇联，请指定“所属组织”列。"
+        zh = f"{chair}已是这一届的主席。{name}担任什么职务？如属于别的妇联，请指定“所属组织”列。"
         en = f"{chair} chairs this term. What is the post of {name}?"
         texts = zh, f"{en} Several committees need an Organisation column."
         key, error = (

@@ -42,8 +42,11 @@ _VACANT = re.compile("[暂空]?[无缺]|空|待[定补]")
 
 
 class DetailOfSeveral(Invalid):
-    zh = "左侧一格写了几个人，无法确定这是谁的。请按相同顺序每人写一项，或清空此格。"
-    en = "Several people share this cell. Give one value for each, in order, or empty it."
+    zh = "左边一格里有几个人，无法确定这项资料是谁的。请按姓名的顺序每人写一项，或清空此格。"
+    en = (
+        "The cell to the left names several people. Give one value for each, in the same order, "
+        "or empty this cell."
+    )
 
 
 class _Post(NamedTuple):

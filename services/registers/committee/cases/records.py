@@ -129,7 +129,10 @@ TERM_FIELDS = (
         zh="届满日期",
         en="planned end",
         kind="date",
-        hint=("届满前90天在“今日”提醒换届。", "Today reminds you 90 days before."),
+        hint=(
+            "届满前90天，“今日”页会提醒您换届。",
+            "The Today page reminds you of the election 90 days before this date.",
+        ),
     ),
 )
 
@@ -313,7 +316,10 @@ SEAT_FIELDS = (
         choices=domain.POSTS,
         required=False,
         blank=None,
-        hint=("只任代表的不选。", "Leave empty for a delegate without a post."),
+        hint=(
+            "只是妇女代表、不担任执委等职务的，此项不选。",
+            "Leave empty if she is only a delegate and holds no post.",
+        ),
     ),
     CaseField(
         name="is_delegate", zh="妇女代表", en="delegate", kind="yes", required=False, blank=False
@@ -337,7 +343,10 @@ MEMBERS = CaseType(
             kind="person",
             required=False,
             blank=None,
-            hint=("关联后显示其志愿服务时长。", "A link shows her credited hours."),
+            hint=(
+                "她也是志愿者的，选上她的档案，即可显示她的服务时长。",
+                "If she is also a volunteer, choose her profile to show her hours here.",
+            ),
         ),
         CaseField(
             name="phone",
@@ -345,7 +354,10 @@ MEMBERS = CaseType(
             en="phone",
             kind="phone",
             required=False,
-            hint=("不列入名册和台账。", "Left out of rosters and registers."),
+            hint=(
+                "电话不会出现在名册和台账上。",
+                "The phone number does not appear on rosters or registers.",
+            ),
         ),
         CaseField(
             name="birth_date",
@@ -369,7 +381,14 @@ MEMBERS = CaseType(
             choices=domain.ENTRIES,
             required=False,
             blank=None,
-            hint=("换届时当选的不选。", "Leave empty if she was elected with the term."),
+            hint=(
+                "届中增补或替补的才选，换届时当选的不选。",
+                (
+                    "Only for someone who joined during the term. Leave empty if she was elected "
+                    "at "
+                    "its start."
+                ),
+            ),
         ),
         CaseField(
             name="joined_on",
@@ -459,7 +478,10 @@ MEMBERS = CaseType(
                     minimum=2,
                     maximum=100,
                     hint=(
-                        "例如：本人5月4日来电申请。将删除她在各届的姓名、资料和履职内容，不能恢复。",
+                        (
+                            "例如：本人5月4日来电申请。将删除她在各届的姓名、资料和履职内容，"
+                            "不能恢复。"
+                        ),
                         (
                             "For example, her call on 4 May. This erases her name, details and "
                             "the text of her duties in all terms, and cannot be undone."
@@ -479,8 +501,8 @@ MEMBERS = CaseType(
     on_edit=_keep_merged_link,
     on_save=_save_member,
     description=(
-        "只需姓名和职务，其余按需填写。",
-        "Only a name and a post are needed. Enter the rest if your lists need it.",
+        "只有姓名和职务必填，其余可以不填。",
+        "Only the name and post are required.",
     ),
 )
 

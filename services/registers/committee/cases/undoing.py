@@ -35,7 +35,10 @@ def note_member(
 class AddedMembers(AddedCases):
     kind = "member"
     title = ("新增的执委和代表", "Members and delegates added")
-    effect = ("从名册和各项统计中删除。", "They are deleted from the roster and from all figures.")
+    effect = (
+        "这些人员将从名册和各项统计中删除。",
+        "These people are deleted from the roster and from all figures.",
+    )
     url = MEMBERS_URL
 
     def __init__(self, context: Context) -> None:
@@ -63,7 +66,10 @@ class AddedMembers(AddedCases):
 class EditedMembers(EditedCases):
     kind = "member_details"
     title = ("补充了职务或联系人的执委和代表", "Members who gained a seat or contacts")
-    effect = ("改回导入前的样子。", "They return to what they were before.")
+    effect = (
+        "这些人员的职务和联系人将恢复到导入前。",
+        "Their posts and contacts go back to what they were before the import.",
+    )
     url = MEMBERS_URL
 
     def __init__(self, context: Context) -> None:

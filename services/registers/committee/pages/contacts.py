@@ -24,11 +24,16 @@ def contacts_page(key: str, context: Context) -> Response:
     if form.sent and (removed := form.submitted.get("remove")):
         remove_contact(key, removed, by, context)
         undos = (Undo(url, {_FIELD: row["number"]}) for row in people if row["_id"] == removed)
-        return done(url, "已移除。", "Removed.", undo=next(undos, None))
+        return done(
+            url,
+            "已从联系名单中移除。",
+            "Removed from her list of volunteers.",
+            undo=next(undos, None),
+        )
     if form.sent and form.attempt(
         lambda: add_contacts(key, _find(form.value(_FIELD), member, context), by, context)
     ):
-        return done(url, "已添加。", "Added.")
+        return done(url, "已加入联系名单。", "Added to her list of volunteers.")
     return show(
         "committee/contacts.html",
         title=t("联系志愿者", "Contact volunteers"),

@@ -203,7 +203,12 @@ def _handover_page(key: str, context: Context) -> Response:
         lambda: hand_over(key, _read_handover(form), by=by, context=context)
     ):
         undo = Undo(f"{TERMS_URL}/{key}/reopen")
-        return done(roster_url(form.result), "已换届。", "The new term has begun.", undo=undo)
+        return done(
+            roster_url(form.result),
+            "换届完成，新一届名册已建立。",
+            "The new term has begun, and its roster is ready.",
+            undo=undo,
+        )
     choices = [
         domain.seat_label(domain.Seat(post, is_delegate)._asdict())
         for post in (*domain.POSTS, None)

@@ -60,9 +60,9 @@ from shared.storage.mongo import Document
 
 _SAME_NAME = ask_to_choose(
     "rows with a known name",
-    "有的行与台账中已有的记录编号相同，或同名、同组织，但内容不同。如何处理？",
-    "Some rows have the ID, or the name and organisation, of an existing row, but other values. "
-    "What are they?",
+    "表格中有些行，台账里已有同编号或同名的记录，但内容不同。它们是同一条记录吗？",
+    "Some rows have the same ID or name as a row in the register, but different values. Are they "
+    "the same records?",
     {
         "update": ("是同一条，用表格中填写的内容更新", "The same rows: update them"),
         "skip": ("是同一条，跳过", "The same rows: skip them"),

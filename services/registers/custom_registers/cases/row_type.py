@@ -214,8 +214,12 @@ def _build_transitions(register: Register) -> tuple[Transition, ...]:
             if column["kind"] not in COUNTED
         },
         hint=(
-            "这条记录中所选的内容及其修改记录、文件将被永久删除，统计数不变。",
-            "This row's values in them, with their history and files, go for good. Figures stay.",
+            "勾选的内容将从这条记录中永久删除，连同修改历史和文件。统计数字不受影响。",
+            (
+                "The ticked values are deleted from this row for good, with their history and "
+                "files. "
+                "Totals do not change."
+            ),
         ),
     )
     return (

@@ -54,8 +54,8 @@ class AddedRows(_RowReverser):
     kind = "row"
     title = ("新增的台账记录", "Rows added")
     effect = (
-        "从台账和各项统计中删除。",
-        "They are deleted from the register and from all figures.",
+        "这些记录将从台账和各项统计中删除。",
+        "These rows are deleted from the register and from all figures.",
     )
     batch_size = 200
 
@@ -68,7 +68,10 @@ class AddedRows(_RowReverser):
 class UpdatedRows(_RowReverser, EditedCases):
     kind = "row_values"
     title = ("更新的台账记录", "Rows updated")
-    effect = ("改回导入前的内容。", "They get their earlier values back.")
+    effect = (
+        "这些记录将恢复为导入前的内容。",
+        "These rows go back to their values before the import.",
+    )
 
     def find_obstacle(self, case: Document, change: RecordChange, undoing: Undoing) -> str | None:
         return "erased" if case.get("_erased") else super().find_obstacle(case, change, undoing)

@@ -13,8 +13,8 @@ class TooManyRegisters(Conflict):
 
 
 class TooManyRegisterColumns(Invalid):
-    zh = "每本台账须有1至{limit}列（已移除但未删除的列也占名额）。"
-    en = "A register needs 1 to {limit} columns. Removed ones count until they are deleted."
+    zh = "每本台账要有1至{limit}列。列数已满的，请先永久删除“已移除的列”。"
+    en = "A register needs 1 to {limit} columns. To make room, delete the removed columns for good."
 
 
 class RegisterFull(Conflict):
@@ -32,8 +32,8 @@ class RegisterNameTaken(Invalid):
 
 
 class RegisterColumnBuiltIn(Invalid):
-    zh = "每条记录已自带“{name}”，无需另设此列。"
-    en = "Every row already has “{name}”, so it needs no column."
+    zh = "系统会自动记录“{name}”，请删去这一列。"
+    en = "“{name}” is recorded for every row automatically. Leave this column out."
 
 
 class RegisterUnitMissing(Invalid):
@@ -42,35 +42,50 @@ class RegisterUnitMissing(Invalid):
 
 
 class RegisterColumnInUse(Invalid):
-    zh = "“{name}”已填过内容，不能这样修改类型或单位。请另加一列。"
-    en = "“{name}” has had values, so its type or unit cannot change like this. Add a new column."
+    zh = "“{name}”这一列已有内容，不能改成这个类型或单位。请另加一列。"
+    en = (
+        "The column “{name}” has been filled in, so it cannot take this type or unit. Add a new "
+        "column."
+    )
 
 
 class RegisterColumnNeeded(Invalid):
-    zh = "“{name}”是记录的名称或统计日期，可以改名，不能移除。"
-    en = "“{name}” names or dates the rows. It can be renamed, but not removed."
+    zh = "“{name}”这一列用作记录的名称或统计日期，不能移除，但可以改名。"
+    en = (
+        "The column “{name}” gives each row its name or date, so you cannot remove it. You can "
+        "rename it."
+    )
 
 
 class RegisterColumnShown(Conflict):
-    zh, en = "请先移除此列，再确认删除。", "Remove the column before you delete its values."
+    zh, en = (
+        "请先在台账设置中移除这一列，然后才能永久删除。",
+        "Remove the column in the register's settings before you delete it for good.",
+    )
 
 
 class RegisterColumnCounted(Conflict):
-    zh = "“{name}”的合计已用于计划目标、报送或填报，只能保持隐藏，不能删除。"
-    en = "The sum of “{name}” has been used in a target, return or figure. It can only stay hidden."
+    zh = "“{name}”的合计已用于计划目标或报送，这一列不能永久删除。"
+    en = (
+        "The total of “{name}” is used in a plan target or a reported figure, so the column "
+        "cannot be deleted for good."
+    )
 
 
 class CountingDateNeeded(Invalid):
-    zh = "按年累加须有一列类型为“日期（按它统计）”，且每条记录都已填写。没有日期的请选“现有数”。"
+    zh = (
+        "选“按年累加”时，请把一列的类型设为“日期（按它统计）”，并给每条记录填上日期。没有日期的，"
+        "请改选“现有数”。"
+    )
     en = (
-        "To count by year, one column must be a “Date (rows count by it)”, filled in every row. "
-        "Without a date, count what exists."
+        "To count by year, give one column the type “Date (rows count by it)” and fill it in "
+        "every row. If the rows have no date, choose “What exists”."
     )
 
 
 class CountingDateTwice(Invalid):
-    zh = "只能按一个日期统计，其余请选“其他日期”。"
-    en = "Rows count by one date only. Make this an “Other date”."
+    zh = "只能有一列是“日期（按它统计）”，这一列请改选“其他日期”。"
+    en = "Only one column can be a “Date (rows count by it)”. Make this one an “Other date”."
 
 
 class CountingDateOutOfRange(Invalid):
@@ -78,8 +93,11 @@ class CountingDateOutOfRange(Invalid):
 
 
 class RegisterStillNamesPeople(Invalid):
-    zh = "台账已有记录，不能取消“含个人信息”。"
-    en = "A register that has rows cannot stop being marked as naming people."
+    zh = "台账中已有记录，为保护其中的个人信息，不能取消勾选“含个人信息”。"
+    en = (
+        "This register already has rows. To protect the people in them, “It names people” must "
+        "stay ticked."
+    )
 
 
 class RegisterTakesNoIdNumbers(Invalid):
@@ -88,8 +106,11 @@ class RegisterTakesNoIdNumbers(Invalid):
 
 
 class RegisterTakesNoPhones(Invalid):
-    zh = "手机号只能填入文字列，且须在台账设置中勾选“含个人信息”。"
-    en = "A mobile number needs a text column, in a register that is marked as naming people."
+    zh = "要登记手机号，请先在台账设置中勾选“含个人信息”，再填到“文字”类型的列里。"
+    en = (
+        "To record mobile numbers, tick “It names people” in the register's settings and use a "
+        "text column."
+    )
 
 
 class NotARegisterChoice(Invalid):
@@ -97,8 +118,8 @@ class NotARegisterChoice(Invalid):
 
 
 class RegisterRetired(Conflict):
-    zh = "该台账已停用，恢复后才能修改。"
-    en = "This register is retired. Restore it to make changes."
+    zh = "这本台账已停用。要修改，请先在“更多”中点“恢复”。"
+    en = "This register is retired. To change it, first choose Restore under More."
 
 
 class RegisterImportRunning(Conflict):
@@ -107,23 +128,26 @@ class RegisterImportRunning(Conflict):
 
 
 class RegisterLevelBarred(Forbidden):
-    zh = "该台账未向您所在的层级开放登记。"
-    en = "Your level of organisation may not enter rows in this register."
+    zh = "您所在的组织不能在这本台账中登记。如有需要，请联系建立台账的上级妇联。"
+    en = "Your organisation may not enter rows in this register. Ask the office that created it."
 
 
 class OutsideRegister(Invalid):
-    zh = "请选择建立该台账的组织或其在用的下级组织。"
-    en = "Choose the organisation that defined this register, or an active one below it."
+    zh = "请选择建立这本台账的组织，或它未停用的下级组织。"
+    en = "Choose the organisation that created this register, or an active one below it."
 
 
 class RegisterRowMayExist(Conflict):
-    zh = "已有编号或名称相同的记录，但内容不同。"
-    en = "A row with this ID or name exists, with other values."
+    zh = "台账中已有同编号或同名的记录，但内容不同。请确认是不是同一条。"
+    en = (
+        "The register has a row with this ID or name but different values. Say whether it is the "
+        "same record."
+    )
 
 
 class RegisterRowIdUnclear(Invalid):
-    zh = "这不是导出时的记录编号。新增的行请留空。"
-    en = "This is not a row ID from an export. Leave it empty for a new row."
+    zh = "“记录编号”只能用导出时自带的编号，请勿改动。新增的行请留空。"
+    en = "Row ID takes only the IDs from an export, unchanged. For a new row, leave it empty."
 
 
 class RegisterRowIdTwice(Invalid):
@@ -137,15 +161,18 @@ class RegisterAmountUnclear(Invalid):
 
 
 class RegisterYearUnclear(Invalid):
-    zh = "表格可能跨年，请确认这个日期的年份。"
-    en = "The list may cross New Year. Confirm the year of this date."
+    zh = "表格中的日期可能跨了年，请确认这一天是哪一年的。"
+    en = "The sheet's dates may run into another year. Confirm the year of this date."
 
 
 class RegisterFileGone(Conflict):
-    zh = "上传的表格已失效（超过一天，或已用于建立台账）。请重新上传，或建好台账后再导入。"
-    en = "The uploaded file has expired or has been used. Upload it again, or import it afterwards."
+    zh = "上传的表格已失效：已超过一天，或已用它建过台账。请重新上传。"
+    en = "The uploaded file is over a day old or has already been used. Upload it again."
 
 
 class RegisterTooLargeForExcel(Conflict):
-    zh = "超过{limit}个单元格，请导出 CSV，或先按组织、年度筛选。"
-    en = "This is more than {limit} cells. Export CSV, or filter by organisation or year."
+    zh = "内容超过{limit}个单元格，无法导出 Excel。请改为导出 CSV，或先按组织、年度筛选。"
+    en = (
+        "More than {limit} cells are too many for an Excel export. Export CSV, or filter by "
+        "organisation or year."
+    )

@@ -179,7 +179,7 @@ _NUMERATOR = CaseField(
     maximum=50,
     required=False,
     options=indicator_options,
-    hint=("仅比率需要。", "Only for a ratio."),
+    hint=("只有“口径”选了比率时才需要选择。", "Choose one only if this indicator is a ratio."),
     about="For a ratio: a preset's key or an indicator's id.",
 )
 INDICATOR = CaseType(
@@ -197,7 +197,13 @@ INDICATOR = CaseType(
             maximum=80,
             required=False,
         ),
-        replace(ORGANISATION_FIELD, hint=("其下级也可使用。", "Those below it can use it too.")),
+        replace(
+            ORGANISATION_FIELD,
+            hint=(
+                "该组织及其下级都可以使用这项指标。",
+                "This organisation and those below it can use the indicator.",
+            ),
+        ),
         CaseField(
             name="unit",
             zh="计量单位",
@@ -215,10 +221,14 @@ INDICATOR = CaseType(
             choices=KINDS,
             radios=True,
             hint=(
-                "本期数各次相加；累计数和实有数以最新一次为准。有数据后，单位和口径不能再改。",
                 (
-                    "Amounts are added up; of running totals and stocks, the latest counts. "
-                    "The unit and kind are fixed once there are values."
+                    "每次报新增数的选“本期数”，报年初至今总数的选“本年累计数”，"
+                    "报现有多少的选“期末实有数”。填报过数据后，单位和口径不能再改。"
+                ),
+                (
+                    "Say whether each entry gives what is new in a period, the total since "
+                    "January, or how many there are on a day. The unit and kind cannot change "
+                    "once figures are entered."
                 ),
             ),
         ),
@@ -232,8 +242,11 @@ INDICATOR = CaseType(
             required=False,
             blank=False,
             hint=(
-                "上级看不到填报明细，也看不到村一级的小数字。",
-                "Higher organisations see neither the entries nor a village's small numbers.",
+                "勾选后，上级只能看到合计数；村里的数字太小、可能认出当事人时不显示。",
+                (
+                    "If ticked, higher organisations see only totals, and a village's number is "
+                    "hidden if it is small enough to identify someone."
+                ),
             ),
         ),
     ),
@@ -253,7 +266,11 @@ INDICATOR = CaseType(
     editable=True,
     on_save=_check_definition,
     description=(
-        "指标用于填报数据、计划目标和工作总结。",
-        "Indicators are used for reported figures, plan targets and the work report.",
+        "指标是要统计的项目，如“两癌普查人次”。可以为它填报数据、设定计划目标，并写入工作总结。",
+        (
+            "An indicator is something that you count, such as women screened. You can enter "
+            "figures "
+            "for it, set plan targets and cite it in the work report."
+        ),
     ),
 )

@@ -200,7 +200,13 @@ REPORTED = CaseType(
             zh="截止日期",
             en="period end date",
             kind="date",
-            hint=("计入该日期所在的半年和全年。", "It counts in this date's half-year and year."),
+            hint=(
+                "填这个数统计到哪一天。例如上半年的数，填6月30日。",
+                (
+                    "Enter the last day that the figure covers, such as 30 June for the first "
+                    "half-year."
+                ),
+            ),
         ),
         CaseField(
             name="paper",
@@ -217,7 +223,13 @@ REPORTED = CaseType(
             _MEANING,
             required=False,
             has_default=True,
-            hint=("仅在报表口径与指标不同时选择。", "Only if the source counts differently."),
+            hint=(
+                "一般不用选。这个数的算法与指标不同时才选，例如指标要本期数，而报表给的是累计数。",
+                (
+                    "Usually left empty. Choose one if your source counts differently from the "
+                    "indicator, such as a running total instead of an amount."
+                ),
+            ),
             about="Defaults to the indicator's kind. If that contradicts another entry, the "
             "meaning stays empty, and the value is added until it is clarified.",
         ),
@@ -229,8 +241,12 @@ REPORTED = CaseType(
             required=False,
             blank=False,
             hint=(
-                "以此数为准，不再另加同期下级填报和系统统计的数。",
-                "It replaces their entries, and what is counted from the records, for its period.",
+                "这个数已包含下级的，请勾选。同一时期下级填报的数和系统统计的数就不再重复计入。",
+                (
+                    "Tick this if the figure already includes the organisations below. Their "
+                    "entries "
+                    "and the system's own count for that period are then not added again."
+                ),
             ),
         ),
         CaseField(
@@ -240,7 +256,14 @@ REPORTED = CaseType(
             kind="date",
             required=False,
             blank=None,
-            hint=("仅含下级的本期数需要。", "Only for an amount that includes those below."),
+            hint=(
+                "勾选了“含下级的合计数”且填的是本期数时，请填从哪天算起；其他情况留空。",
+                (
+                    "If this is an amount for a period that includes lower organisations, enter "
+                    "the "
+                    "period's first day. Otherwise leave it empty."
+                ),
+            ),
         ),
         CaseField(
             name="is_reduced",
@@ -282,12 +305,12 @@ REPORTED = CaseType(
     policy=_ReportedPolicy(),
     description=(
         (
-            "系统自动统计的数据无需填报。此处仅填报其他单位提供的数据，或系统启用前的数据。"
-            "按通知报送的数据自动计入，请在“通知与报送”中查看。"
+            "在这里填报其他单位提供的数据，或启用本系统之前的数据。"
+            "系统已有记录的、已在“通知与报送”中报过的，不用再填。"
         ),
         (
-            "Only enter figures from other bodies, or from before you used this system. "
-            "Answers to notices count automatically, and are under Notices and returns."
+            "Enter figures from other bodies, or from before you used this system. Do not repeat "
+            "what is recorded here or was sent under Notices and returns."
         ),
     ),
 )

@@ -21,25 +21,31 @@ class IndicatorNameTaken(Conflict):
 
 
 class IndicatorOfRegister(Conflict):
-    zh = "该指标来自自建台账，此处只能改名。"
-    en = "This indicator comes from a custom register. Only its name can be changed here."
+    zh = "这项指标来自自建台账，在这里只能改名称。其他内容请到该台账的“台账设置”中修改。"
+    en = (
+        "This indicator comes from a custom register, so only its name can change here. Change "
+        "the rest in the register's settings."
+    )
 
 
 class IndicatorInUse(Conflict):
     """Raised when an edit would change what existing values mean or who may read them."""
 
-    zh = "该指标已在使用，不能再改单位、口径、分子分母或取消保密。请停用后另建一项。"
+    zh = (
+        "这项指标已在使用，不能再改单位、口径和分子分母，也不能取消保密。如需更改，请停用它，"
+        "另建一项。"
+    )
     en = (
-        "This indicator is in use, so its unit, kind and parts are fixed, and it stays "
-        "confidential if it is. Retire it and add a new one."
+        "This indicator is in use, so you cannot change its unit, kind or parts, or make it less "
+        "confidential. Retire it and add a new one."
     )
 
 
 class InvalidRatioPart(Invalid):
     """Raised unless a ratio has two different parts, neither of which is a ratio."""
 
-    zh = "比率的分子和分母须是本单位可用的两项不同指标，且本身不是比率。"
-    en = "A ratio needs two different indicators of this organisation that are not ratios."
+    zh = "请为分子和分母各选一项指标：两项不能相同，也不能是比率。"
+    en = "Choose two different indicators as numerator and denominator. Neither can be a ratio."
 
 
 class NotARatio(Invalid):
@@ -52,15 +58,18 @@ class NotARatio(Invalid):
 class RatioNotConfidential(Invalid):
     """Raised when a ratio is marked confidential, which would not protect its parts."""
 
-    zh = "比率是否保密取决于分子和分母，请在这两项指标上设置。"
-    en = "A ratio is confidential if one of its parts is. Mark that indicator instead."
+    zh = "比率不能单独设为保密。请把它的分子或分母指标设为保密，比率即随之保密。"
+    en = (
+        "A ratio cannot be marked confidential by itself. Mark its numerator or denominator, and "
+        "the ratio follows."
+    )
 
 
 class MeaningDoesNotFit(Invalid):
     """Raised when a stock is stated for an indicator of work done, or the reverse."""
 
-    zh = "该指标不能按这种口径填报。"
-    en = "A value of this indicator cannot have that meaning."
+    zh = "所选口径不适用于这项指标，请另选一种。"
+    en = "This meaning does not suit the indicator. Choose another."
 
 
 class MergedTotalFalls(Invalid):
@@ -92,10 +101,10 @@ class RunningTotalFalls(Invalid):
 class InvalidStart(Invalid):
     """Raised when a total for a period lacks a start in the same year, or another entry has one."""
 
-    zh = "含下级的本期数须填起始日期，且与截止日期在同一年、不晚于截止日期。其他情况请留空。"
+    zh = "填的是含下级的本期数时，请填写起始日期（与截止日期同一年，且不晚于它）；其他情况请留空。"
     en = (
-        "An amount that includes lower organisations needs a start date in the same year, no later "
-        "than its end date. Otherwise leave this empty."
+        "For an amount that includes lower organisations, enter a start date in the same year, no "
+        "later than the end date. Otherwise leave it empty."
     )
 
 

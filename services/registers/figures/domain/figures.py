@@ -175,7 +175,7 @@ def total_goods(sums: Iterable[Sums]) -> Counter[str]:
 class PeriodTurned(Invalid):
     """Raised when a period ends before it begins."""
 
-    zh = "结束日期早于开始日期。"
+    zh = "结束日期不能早于开始日期。"
     en = "The end date cannot be before the start date."
 
 

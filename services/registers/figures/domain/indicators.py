@@ -33,12 +33,12 @@ INSTRUCTIONS: dict[str, Words] = {
         "Enter only what is new in this period. Entries are added up.",
     ),
     "running": (
-        "填1月1日至截止日期的累计数，以最新一次为准，不相加。",
-        "Enter the total from 1 January to the end date. The latest entry counts.",
+        "填1月1日至截止日期的总数。多次填报的，以最新一次为准。",
+        "Enter the total from 1 January to the end date. It replaces your earlier entries.",
     ),
     "stock": (
-        "填截止日期当天的实有数，以最新一次为准，不相加。",
-        "Enter how many there are on the end date. The latest entry counts.",
+        "填截止日期当天实际有多少。多次填报的，以最新一次为准。",
+        "Enter how many there are on the end date. It replaces your earlier entries.",
     ),
     "ratio": (
         "由两项指标的合计数算出，无需填报。",

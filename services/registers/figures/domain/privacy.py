@@ -70,10 +70,13 @@ class OnlyTheDesk(Forbidden):
 class StatisticsWithheld(Forbidden):
     """Raised when an outsider asks for case statistics of a small area or an unfinished period."""
 
-    zh = "为保护当事人，经办人员以外只能查看全县或全市已结束的半年、全年的汇总数。"
+    zh = (
+        "为保护当事人，这些数字只有经办人能看。您可以改选全县或全市，"
+        "查看已结束的半年或全年的汇总数。"
+    )
     en = (
-        "To protect the people concerned, only their desk sees these statistics. Others can view "
-        "totals for a county or city, for a half-year or year that has ended."
+        "To protect the people concerned, only their desk sees these figures. Choose a county "
+        "or city, and a half-year or year that has ended, to see its totals."
     )
 
 

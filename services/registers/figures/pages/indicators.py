@@ -179,7 +179,10 @@ def _indicator_row(
 
 def _describe(reading: Reading, indicator: Indicator) -> str:
     if reading.is_suppressed:
-        return t("数字较小，不予显示", "Too small to show")
+        return t("数字较小，为保护当事人不显示", "Hidden: so few could be identified")
     if reading.is_unknown:
-        return t("无法算出，请核对上半年的数", "Unknown: check the first half")
+        return t(
+            "算不出下半年的数，请核对上半年的填报",
+            "Cannot be calculated: check the first half-year's entries",
+        )
     return "–" if reading.value is None else format_value(reading.value, indicator)

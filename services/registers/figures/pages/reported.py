@@ -66,8 +66,8 @@ def question_about(unclear: UnclearYear) -> Question:
     return Question(
         t(f"请确认“{name}”的口径（{where}）", f"Say what the entries for “{name}” mean ({where})"),
         t(
-            f"{values}。未注明口径的数目前按相加计算，可能重复。",
-            f"{values}. Those without a stated meaning are added, so they may count twice.",
+            f"{values}。这几个数目前是相加计算的；如果后一个已包含前一个，就会重复。",
+            f"{values}. These are being added up, which counts twice if one includes another.",
         ),
         href,
         [
@@ -125,7 +125,9 @@ class ReportedPages(CasePages):
                 raise MeaningDoesNotFit
             clarify_year(key, form.result["meaning"], current(), self._context)
             return done(
-                f"{URL}/{key}", "口径已确认，合计已更新。", "Saved. The totals now follow it."
+                f"{URL}/{key}",
+                "已确认这些数的算法，合计已重新计算。",
+                "Saved. The totals have been recalculated.",
             )
 
         return blueprint
@@ -142,7 +144,11 @@ class ReportedPages(CasePages):
             **case,
             "fact": t(*indicator.words),
             "number": format_value(value_of(case), indicator),
-            "meaning": case.get("meaning") or t("未注明，按相加计算", "Not stated, so it is added"),
+            "meaning": case.get("meaning")
+            or t(
+                "未注明是否为累计数，暂与其他各次填报相加",
+                "Not stated, so it is added to the other entries",
+            ),
             "is_total": case.get("is_total") or None,
             "is_reduced": case.get("is_reduced") or None,
         }

@@ -58,9 +58,18 @@ _DEFINITIONS = {
 }
 _TOTAL = Definition(("合计", "Total"), ("", ""))
 _HOW_COMBINED = {
-    "running": ("各单位取最新一次累计数。", "Each organisation's latest running total counts."),
-    "stock": ("各单位取最新一次实有数。", "Each organisation's latest stock counts."),
-    "ratio": ("由分子、分母的合计数算出。", "Calculated from the totals of its two parts."),
+    "running": (
+        "这是各单位最近一次填报的累计数之和。",
+        "This adds up each organisation's latest running total.",
+    ),
+    "stock": (
+        "这是各单位最近一次填报的实有数之和。",
+        "This adds up how many each organisation last reported having.",
+    ),
+    "ratio": (
+        "这个比率由分子指标的合计除以分母指标的合计得出。",
+        "This is the numerator's total divided by the denominator's total.",
+    ),
 }
 _RECORD_URLS = {
     "honour": "/office/records/honours/{id}",

@@ -13,7 +13,7 @@ class NoRecipients(Invalid):
 class RecipientNotBelow(Invalid):
     """Raised when a chosen recipient is closed or does not lie below the sender."""
 
-    zh = "只能发给现有的下级组织。"
+    zh = "通知只能发给未停用的下级组织，请重新选择。"
     en = "You can only send a notice to active organisations below yours."
 
 
@@ -27,8 +27,11 @@ class RecipientsUnclear(Invalid):
 class TooManyRecipients(Invalid):
     """Raised when a notice has more recipients than one transaction should write."""
 
-    zh = "一份通知最多发给{limit}个组织。请发给上一级，由其转发。"
-    en = "A notice can go to {limit} organisations. Send it to the level above them to pass on."
+    zh = "一份通知最多发给{limit}个组织。请改发给它们的上级（如各镇街），再由上级转发。"
+    en = (
+        "A notice can go to at most {limit} organisations. Send it to their parent organisations, "
+        "such as the towns, to pass on."
+    )
 
 
 class TooManyFiles(Invalid):
@@ -48,8 +51,8 @@ class DueDayPassed(Invalid):
 class DueDayTooLate(Invalid):
     """Raised when a notice is passed on with a due day after the sender's own."""
 
-    zh = "截止日期不能晚于您的报送期限（{day}）。"
-    en = "The due day cannot be after your own, {day}."
+    zh = "您须在{day}前向上级报送，给下级的截止日期不能晚于这一天。"
+    en = "Your own answer is due on {day}. Give the organisations below that day or an earlier one."
 
 
 class DueDayNotLater(Invalid):
@@ -62,8 +65,8 @@ class DueDayNotLater(Invalid):
 class IndicatorNotUsable(Invalid):
     """Raised when a notice asks for an indicator that its sender does not have."""
 
-    zh = "所选指标不存在或已停用。"
-    en = "One of the indicators does not exist or is no longer in use."
+    zh = "所选指标不存在或已停用，请重新勾选。"
+    en = "One of the indicators does not exist or has been retired. Choose again."
 
 
 class PeriodMissing(Invalid):
@@ -107,8 +110,8 @@ class AreaTooSmall(Invalid):
 class ColumnRepeated(Invalid):
     """Raised when two columns of a table have one name."""
 
-    zh = "有两列都叫“{name}”。"
-    en = "Two columns are named “{name}”."
+    zh = "有两列都叫“{name}”，请给其中一列改名。"
+    en = "Two columns are named “{name}”. Rename one."
 
 
 class ReportAskedWithMore(Invalid):
@@ -128,45 +131,60 @@ class NoticeWithdrawn(Conflict):
 class AlreadyPassedOn(Conflict):
     """Raised when a notice is passed on while its earlier copy is still open."""
 
-    zh = "该通知已转发。如需更改范围，请先撤回已转发的通知。"
-    en = "This notice has been passed on. To change its recipients, withdraw that one first."
+    zh = "该通知已转发给下级。要更改发送范围，请先撤回您转发的那份通知。"
+    en = (
+        "You have already passed this notice on. To change the recipients, first withdraw the "
+        "copy that you sent."
+    )
 
 
 class AssignmentNotPassedOn(Conflict):
     """Raised when the notice of a plan item is passed on instead of the item."""
 
-    zh = "请打开工作事项，用“下达给下级”继续下达。"
-    en = "To pass this on, open the plan item and choose “Assign item”."
+    zh = "这是上级下达的工作事项，不能转发。要交给下级办理，请打开该事项，点“下达给下级”。"
+    en = (
+        "An assigned plan item cannot be passed on as a notice. Open the item and choose “Assign "
+        "item”."
+    )
 
 
 class NothingToAnswer(Conflict):
     """Raised when a notice has no answer form."""
 
-    zh = "该通知无需填报。要求报送工作总结的，报送总结即可。"
-    en = "This notice has no form. If it asks for the work report, submitting that answers it."
+    zh = "这份通知没有需要填报的内容。如果它要的是工作总结，请到工作总结页点“报送”。"
+    en = (
+        "This notice has nothing to fill in. If it asks for your work report, submit the report "
+        "from its own page."
+    )
 
 
 class NotAnswered(Conflict):
     """Raised when there is no current answer to send back."""
 
-    zh = "该组织目前没有可退回的报送。"
-    en = "This organisation has no current answer to send back."
+    zh = "该组织还没有报送，或报送已被退回，无需再退回。"
+    en = "This organisation has not answered, or its answer has already been sent back."
 
 
 class RecipientAnswers(Forbidden):
     """Raised when somebody else acts for an organisation that has a coordinator."""
 
-    zh = "该组织有妇联干部账号，请由其本人办理。"
-    en = "This organisation has a coordinator, who must do this."
+    zh = "该组织的妇联干部有自己的账号，请让她登录后办理，上级不能代办。"
+    en = (
+        "This organisation's coordinator has her own account. Ask her to sign in and do this "
+        "herself."
+    )
 
 
 class ReturnOutdated(Conflict):
     """Raised when the return changed after the caller read it."""
 
-    zh = "您打开此页后，已有同事报送，或报送情况、组织合并情况有变动。请核对最新内容后再次提交。"
+    zh = (
+        "您打开此页后，情况有变动（同事已报送、下级改了数字或组织已合并）。请核对最新数字，"
+        "再报送一次。"
+    )
     en = (
-        "Since you opened this, a colleague has answered, or an answer or a merger has changed. "
-        "Check the latest figures, then send it again."
+        "Something changed after you opened this page: a colleague answered, a figure from below "
+        "changed, or organisations merged. Check the latest figures, then send again."
     )
 
 
@@ -208,8 +226,8 @@ class RateUnchecked(Invalid):
 class NumberNegative(Invalid):
     """Raised when a number is below zero."""
 
-    zh = "不能是负数。"
-    en = "The number cannot be negative."
+    zh = "请填写0或大于0的数。"
+    en = "Enter 0 or more."
 
 
 class NumberTooLarge(Invalid):
@@ -222,8 +240,8 @@ class NumberTooLarge(Invalid):
 class ValueNotAsked(Invalid):
     """Raised when an answer has a figure or a cell that the notice did not ask for."""
 
-    zh = "通知未要求填报此项。"
-    en = "The notice does not ask for this."
+    zh = "通知没有要求报送这一项，请删去。"
+    en = "The notice does not ask for this value. Leave it out."
 
 
 class RowsMissing(Invalid):

@@ -104,7 +104,11 @@ def _handle_return(key: str, context: Context) -> Response:
     if form.sent and "add_rows" not in form.submitted and form.attempt(answer):
         return done(url, "已报送。", "The answer has been sent.")
     if rejection.sent and rejection.attempt(send_back):
-        return done(url, "已退回。", "The answer has been sent back.")
+        return done(
+            url,
+            "已退回，等待对方修改后重新报送。",
+            "The answer has been sent back to be corrected.",
+        )
     if HTTPStatus.CONFLICT in (form.status, rejection.status):
         opened = reading.open_return(key, by=by, context=context)  # it may have just changed
     return _return_page(opened, form, rejection, context)
@@ -120,7 +124,7 @@ def _pass_on_page(key: str, context: Context) -> Response:
 
     if form.sent and form.attempt(send):
         url = f"{NOTICES_URL}/{form.result['_id']}"
-        return done(url, "已转发。", "The notice has been passed on.")
+        return done(url, "通知已转发给下级。", "The notice has been passed on.")
     return show(
         "notices_and_returns/pass_on.html",
         title=t("转发下级", "Pass on"),
@@ -185,22 +189,47 @@ def _field(question: Question, opened: OpenReturn, form: Form) -> _Field:
     hints = _merger_hints(question, opened.own_part.units, is_prefilled=not form.sent)
     if question.collected is not None:
         below = labels.format_value(question.collected)
-        hints.append(t(f"下级合计 {below}，将自动加上。", f"{below} from below will be added."))
+        hints.append(
+            t(
+                f"下级已报送 {below}，会自动加上，不用再填。",
+                f"The {below} sent from below is added for you.",
+            )
+        )
     if question.counted is not None:
         counted = labels.format_value(question.counted)
-        hints.append(t(f"系统记录：{counted}。", f"Counted from the records: {counted}."))
+        hints.append(
+            t(
+                f"按系统记录统计为 {counted}，供您核对。",
+                f"For comparison, your records give {counted}.",
+            )
+        )
     elif question.source == "records":
-        hints.append(t("按系统记录填入。", "Filled in from the records."))
+        hints.append(
+            t(
+                "这个数已按系统记录填好，请核对。",
+                "This number was filled in from your records. Check it.",
+            )
+        )
     if question.source == "entries":
-        hints.append(t("所填数字含此前填报的数据。", "The value includes figures entered earlier."))
+        hints.append(
+            t(
+                "其中已包含此前在“数据填报”中填过的数。",
+                "It includes what was entered earlier under Reported figures.",
+            )
+        )
     if indicator.kind == "stock":
         last = full_date(period_asked(asks).last)
-        hints.append(t(f"填{last}的实有数。", f"Enter how many there are on {last}."))
+        hints.append(t(f"填{last}当天实际有多少。", f"Enter how many there are on {last}."))
     elif indicator.kind == "running":
         first = full_date(period_asked(asks).first)
         hints.append(t(f"填{first}以来的累计数。", f"Enter the total since {first}."))
     if indicator.confidential:
-        hints.append(t("报送后上级可见此数。", "The offices above will see this number."))
+        hints.append(
+            t(
+                "这是保密数据，报送后上级能看到这个数。",
+                "This figure is confidential, but the offices above will see it once you send it.",
+            )
+        )
     return _Field(f"figures.{indicator.key}", labels.input_label(indicator), t("", " ").join(hints))
 
 

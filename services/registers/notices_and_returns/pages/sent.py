@@ -64,7 +64,12 @@ def _details(line: Line) -> list[str]:
         by = name and f" by {name}"
         details.append(t(f"{name} {moment} 已读".strip(), f"Read{by}, {moment}"))
     if line.standing.is_missing and not line.has_coordinator:
-        details.append(t("没有妇联干部账号，请电话联系", "No coordinator: telephone them"))
+        details.append(
+            t(
+                "没有妇联干部账号，看不到通知，请电话告知",
+                "No coordinator can sign in to read this: telephone them",
+            )
+        )
     elif line.standing.is_missing and record["reminded_on"]:
         day = on_day(record["reminded_on"])
         details.append(t(f"{day} 已催办", f"Reminded {day}"))
@@ -94,7 +99,9 @@ def pages(context: Context) -> Pages:
             return notices.extend(key, due, by=current(), context=context)
 
         if form.sent and form.attempt(extend):
-            return done(f"{NOTICES_URL}/{key}", "已延期。", "The due day has been extended.")
+            return done(
+                f"{NOTICES_URL}/{key}", "截止日期已延后。", "The due day has been extended."
+            )
         return _notice_page(reading.get_notice(key, by=current(), context=context), form, context)
 
     @routes.post("/<string:key>/remind")
@@ -151,12 +158,15 @@ class _ListRow:
     asks: str
     done: int
     recipients: int
+    needs_answer: bool
 
 
 def _list_row(notice: Notice, standings: list[Standing]) -> _ListRow:
     asks = labels.asks_label(notice["asks"], is_assignment=bool(notice["task_id"]))
     states = [standing.state for standing in standings if standing.state != "ended"]
-    return _ListRow(notice, asks, states.count("answered") + states.count("read"), len(states))
+    finished = states.count("answered") + states.count("read")
+    needs_answer = any(standing.record["needs_answer"] for standing in standings)
+    return _ListRow(notice, asks, finished, len(states), needs_answer)
 
 
 def _new_notice_page(context: Context) -> Response:

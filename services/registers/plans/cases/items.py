@@ -169,7 +169,10 @@ TASKS = CaseType(
             en="responsible organisation",
             required=False,
             maximum=100,
-            hint=("默认为所属组织。", "Defaults to the item's organisation."),
+            hint=(
+                "不填则由这项工作所属的组织负责。",
+                "If left empty, the item's own organisation is responsible.",
+            ),
         ),
         CaseField(
             name="owner_id",
@@ -179,7 +182,10 @@ TASKS = CaseType(
             required=False,
             blank=None,
             has_default=True,
-            hint=("默认为登记人。", "Defaults to the person who adds the item."),
+            hint=(
+                "不选则由登记这项工作的人负责。",
+                "If left empty, the person who adds the item is responsible.",
+            ),
         ),
         CaseField(
             name="weight",
@@ -200,8 +206,12 @@ TASKS = CaseType(
             required=False,
             blank=False,
             hint=(
-                "勾选后，其活动场次和发放款物计入工作总结的儿童关爱数据。",
-                "Its sessions and aid then count in the work report's sentence on children.",
+                "勾选后，这项工作的活动场次和发放款物，会计入工作总结中关爱儿童的数字。",
+                (
+                    "If ticked, this item's sessions and aid count towards the work report's "
+                    "figures "
+                    "on children."
+                ),
             ),
         ),
     ),

@@ -22,7 +22,7 @@ class EndMonthBeforeStart(Invalid):
     """Raised when an item would end before it begins."""
 
     problem_type = "months-turned"
-    zh = "完成月份早于开始月份。"
+    zh = "完成月份不能早于开始月份。"
     en = "The end month cannot be before the start month."
 
 

@@ -47,8 +47,8 @@ class NoSuchBlock(NotFound):
 class CannotMove(Conflict):
     """Raised when a block has no neighbour to change places with."""
 
-    zh = "这一段不能再往这个方向移动。"
-    en = "This paragraph cannot move any further in that direction."
+    zh = "这一段在所在章节里已是最前或最后，不能再移动。"
+    en = "This paragraph is already first or last in its section, so it cannot move further."
 
 
 class PlanTooLong(Invalid):
@@ -61,15 +61,18 @@ class PlanTooLong(Invalid):
 class NoEarlierText(Conflict):
     """Raised when there is no replaced text to restore."""
 
-    zh = "这份计划没有可恢复的原文。"
-    en = "This plan has no earlier text to restore."
+    zh = "这份计划的正文没有被替换过，没有可以换回的内容。"
+    en = "This plan's text has not been replaced, so there is nothing to restore."
 
 
 class TableShapeWrong(Invalid):
     """Raised when edited cells do not fit their block."""
 
-    zh = "表格须逐格填写，行数和列数不变；段落不能填写单元格。"
-    en = "Edit a table cell by cell, with the same rows and columns. A paragraph has no cells."
+    zh = "提交的内容与这一段的表格对不上。请刷新页面，在各单元格中修改。"
+    en = (
+        "What you sent does not match this paragraph's table. Reload the page and edit it cell by "
+        "cell."
+    )
 
 
 class NoSuchRow(Invalid):

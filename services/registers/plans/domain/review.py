@@ -32,8 +32,11 @@ _CLAUSE_END = re.compile(r"[，。；：！？\n]|[,.;:] ")
 class NoSuchDraft(NotFound):
     """Raised when a review is unknown or has expired."""
 
-    zh = "这份待核对的计划不存在或已过期，请重新粘贴或上传。"
-    en = "This review does not exist or has expired. Paste or upload the plan again."
+    zh = "找不到这份待核对的计划，可能已过期。请重新粘贴或上传。"
+    en = (
+        "The plan that you were checking was not found, and may have expired. Paste or upload it "
+        "again."
+    )
 
 
 class DraftSaved(Conflict):
@@ -77,15 +80,18 @@ class MonthsMissing(Invalid):
 class NoSuchProposal(Invalid):
     """Raised when a decision names something that the review does not contain."""
 
-    zh = "这份计划中没有这一项。"
-    en = "The review has no such entry."
+    zh = "找不到这项工作或目标，请刷新页面后再试。"
+    en = "This item or target was not found. Reload the page and try again."
 
 
 class ItemNotConfirmed(Invalid):
     """Raised when a target is confirmed but its item is not."""
 
-    zh = "请同时勾选工作事项“{title}”，或不列入它的目标。"
-    en = "Also tick the item “{title}”, or leave its target out."
+    zh = "您勾选了“{title}”的目标，但没有勾选这项工作。请一并勾选，或取消勾选它的目标。"
+    en = (
+        "You ticked a target of “{title}” but not the item itself. Tick the item, or untick the "
+        "target."
+    )
 
 
 class JoinedProposal(TypedDict):

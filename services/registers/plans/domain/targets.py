@@ -21,8 +21,8 @@ class TargetInvalid(Invalid):
 class UnknownMeasure(Invalid):
     """Raised when a target names no counted figure or indicator of the organisation."""
 
-    zh = "请选择本组织可用的指标。"
-    en = "Choose one of this organisation's indicators."
+    zh = "本组织不能使用这项指标，请另选一项。"
+    en = "This organisation cannot use that indicator. Choose another."
 
 
 class TargetRepeated(Invalid):

@@ -196,7 +196,7 @@ def _save(plan: Plan, editor: Editor) -> Response:
         undo = Undo(_url(plan), {"restore": key})
         if any(item_id in plan.items for item_id in block["item_ids"]):
             zh, en = (
-                "已删除该段，其工作事项仍保留。",
+                "这段正文已删除，对应的工作事项仍在计划中。",
                 "Paragraph removed. Its items stay in the plan.",
             )
             return done(_url(plan), zh, en, undo=undo)

@@ -12,13 +12,19 @@ from shared.pages import t
 CONFIRMATIONS = {
     "add_item": ("已设为工作事项。", "Item added."),
     "add_target": (
-        "已设为目标，请核对数量和指标。",
+        "已把所选文字设为目标，请核对数量和指标。",
         "Target added. Check its amount and indicator.",
     ),
     "split_item": ("已拆分为两项。", "Item split."),
-    "join_items": ("已合并，请核对名称和月份。", "Items joined. Check the title and months."),
+    "join_items": (
+        "两项工作已合并，请核对名称和月份。",
+        "Items joined. Check the title and months.",
+    ),
     "move_target": ("目标已移到这一项。", "Target moved here."),
-    "detach_target": ("目标已单列为一项。", "The target now has its own item."),
+    "detach_target": (
+        "已为这个目标单独建立一项工作。",
+        "The target has been given its own plan item.",
+    ),
     "restyle": ("样式已更改。", "Style changed."),
     "restyle_similar": ("同类段落已一并更改。", "Similar paragraphs changed too."),
     "start_here": ("计划从这里开始。", "The plan starts here."),

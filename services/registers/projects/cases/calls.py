@@ -71,7 +71,7 @@ _REJECTION_REASON = CaseField(
     zh="未入选原因",
     en="reason for rejection",
     maximum=500,
-    hint=("未入选时必填。", "Required if you reject the proposal."),
+    hint=("申报未入选的，请写明原因。", "Required if you reject the proposal."),
 )
 
 _DEADLINE_LABELS = {

@@ -131,7 +131,10 @@ PROJECTS: CaseType = CaseType(
             maximum=1_000_000_000,
             required=False,
             blank=None,
-            hint=("合作单位自己承担的部分。", "The part of the budget funded by the partner."),
+            hint=(
+                "填预算中由合作单位自己出的金额。",
+                "Enter the part of the budget that the partner pays itself.",
+            ),
         ),
         CaseField(
             name="budget",
@@ -270,7 +273,13 @@ EXPENSES: CaseType = CaseType(
             required=False,
             maximum=1000,
             options=_budget_line_choices,
-            hint=("项目预算列有科目时选填。", "If the project's budget has lines."),
+            hint=(
+                "这笔支出属于哪个预算科目。项目预算没有分科目的，不用填。",
+                (
+                    "The budget line that this payment belongs to. Leave empty if the project's "
+                    "budget has no lines."
+                ),
+            ),
         ),
         CaseField(name="paper", zh="票据号", en="receipt number", required=False, maximum=50),
     ),

@@ -27,8 +27,8 @@ OWN_SHARE = 20
 class DaysTurned(Invalid):
     """Raised when a project's start, review and end dates are out of order."""
 
-    zh = "日期顺序有误：应依次为开始、中期检查、结项。"
-    en = "The dates must be in this order: start, mid-term review, closing."
+    zh = "请核对日期：中期检查要在开始之后，结项要在最后。"
+    en = "Check the dates: the mid-term review must follow the start, and closing must come last."
 
 
 class OutsideProject(Invalid):
@@ -100,8 +100,8 @@ class NotAsked(Invalid):
 class Judged(Forbidden):
     """Raised when an applicant edits an application after its review."""
 
-    zh = "评审通过后，只有征集单位可以修改申报内容。"
-    en = "Only the issuing organisation can edit an approved project proposal."
+    zh = "申报已通过评审。如需修改内容，请联系发布征集的单位。"
+    en = "This proposal has been approved. To change it, ask the organisation that issued the call."
 
 
 class MoreThanGiven(Conflict):

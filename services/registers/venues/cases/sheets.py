@@ -56,8 +56,12 @@ from shared.time.periods import first_day, is_day, last_day
 
 _FIELDS = {field.name: field for field in PLACES.fields}
 _START_HELP = (
-    "从这天起计入统计；空白的从导入当天起计入现有数，不计入任何一年的新增数。",
-    "Statistics count from this day. If blank, it counts from the import, but as new in no year.",
+    "填阵地建成的日期。不填的，从导入当天起算作现有阵地，但不算哪一年新建的。",
+    (
+        "Enter the day on which the venue opened. If blank, it counts as existing from the day of "
+        "the "
+        "import, but not as newly opened."
+    ),
 )
 _TYPES = {key: (row.zh, row.en, *domain.SYNONYMS[key]) for key, row in domain.PRESETS.items()}
 _LEVELS = {
@@ -70,8 +74,11 @@ _STARTS = ("since", "model_since")
 
 
 class VenueMayExist(Conflict):
-    zh = "已有同类型、同名称的阵地，但地址或所属组织不同。"
-    en = "A venue of this type and name is listed at another address or organisation."
+    zh = "已有同类型、同名称的阵地，但地址或所属组织不同。请确认是不是同一处。"
+    en = (
+        "A venue of this type and name is listed at another address or organisation. Say whether "
+        "it is the same one."
+    )
 
 
 def _type_in(text: str) -> str | None:

@@ -44,7 +44,13 @@ VENUE_TYPES = CaseType(
     noun=("阵地类型", "venue type"),
     fields=(
         CaseField(name="title", zh="名称", en="name", kind="text", minimum=2, maximum=30),
-        replace(ORGANISATION_FIELD, hint=("其下级也可使用。", "Those below it can use it too.")),
+        replace(
+            ORGANISATION_FIELD,
+            hint=(
+                "该组织及其下级登记阵地时都可以选这个类型。",
+                "This organisation and those below it can give their venues this type.",
+            ),
+        ),
         CaseField(
             name="is_shelter",
             zh="属于庇护场所",
@@ -53,8 +59,11 @@ VENUE_TYPES = CaseType(
             required=False,
             blank=False,
             hint=(
-                "这类阵地不公开，系统也不保存其地址。保存后不能再改。",
-                "Such venues are not public, and no address is stored. This cannot be changed.",
+                "勾选后，这类阵地不对外公开，系统也不保存其地址。此项保存后不能再改。",
+                (
+                    "If ticked, venues of this type are not public, and their addresses are not "
+                    "stored. You cannot change this after saving."
+                ),
             ),
         ),
     ),

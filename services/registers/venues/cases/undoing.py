@@ -14,8 +14,11 @@ class AddedVenues(AddedCases):
     kind = "venue"
     title = ("阵地", "Venues")
     effect = (
-        "从阵地名单和各项统计中删除，已打印的门口二维码失效。",
-        "They are deleted, also from all figures. Printed entrance signs stop working.",
+        "这些阵地将从名单和各项统计中删除，已打印的门口二维码随之失效。",
+        (
+            "These venues are deleted from the list and from all figures. Their printed entrance "
+            "signs stop working."
+        ),
     )
     is_shared = True
     url = "/desk/places"

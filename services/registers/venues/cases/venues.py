@@ -185,7 +185,10 @@ PLACES = CaseType(
             qualifies="point",
             missing_error=MapMissing,
             about=MAP_DESCRIPTION,
-            hint=("填写了坐标时必选。", "Required if you enter coordinates."),
+            hint=(
+                "填了经纬度的，请选择它是从哪个地图上查到的。",
+                "If you entered coordinates, choose the map that they came from.",
+            ),
         ),
         CaseField(
             name="radius",

@@ -6,43 +6,46 @@ from shared.refusal import Conflict, NotFound
 class ReportSent(Conflict):
     """Raised when editing a submitted report, or withdrawing one that is not submitted."""
 
-    zh = "总结报送后不能修改，请先撤回；未报送的无需撤回。"
+    zh = "已报送的总结要先撤回才能修改；还没报送的总结不用撤回。"
     en = "Withdraw a submitted report before editing it. A draft does not need to be withdrawn."
 
 
 class NoSuchSentence(NotFound):
     """Raised when a report has no sentence with that name."""
 
-    zh = "总结中未找到该句。"
-    en = "This sentence is not in the report."
+    zh = "总结中找不到这一段，请刷新页面后再试。"
+    en = "This paragraph is not in the report. Reload the page and try again."
 
 
 class NoSuchSection(NotFound):
     """Raised when a report has no section with that name."""
 
-    zh = "总结中未找到该章节。"
-    en = "This section is not in the report."
+    zh = "总结中找不到这个章节，请刷新页面后再试。"
+    en = "This section is not in the report. Reload the page and try again."
 
 
 class SectionNotEmpty(Conflict):
     """Raised when deleting an added section that still has paragraphs."""
 
-    zh = "请先移走或删除该章节的段落。"
-    en = "Move or delete this section's paragraphs first."
+    zh = "这个章节里还有段落。请先把段落移走或删除，再删除章节。"
+    en = "This section still has paragraphs. Move or delete them before you delete it."
 
 
 class NoSuchReportPhoto(NotFound):
     """Raised when a report has no photo with that id."""
 
-    zh = "总结中未找到该照片。"
-    en = "This photo is not in the report."
+    zh = "总结中找不到这张照片，可能已被移除。"
+    en = "This photo is not in the report. It may have been removed."
 
 
 class ReportFull(Conflict):
     """Raised when a report has reached its limit of photos or sections."""
 
-    zh = "数量已达上限（{most}），请先删除一项。"
-    en = "The limit of {most} has been reached. Delete one first."
+    zh = "总结中这类内容（段落、章节或照片）最多添加{most}项，请先删除一项。"
+    en = (
+        "A report can have at most {most} of these paragraphs, sections or photos. Delete one "
+        "first."
+    )
 
 
 class NoSuchYear(NotFound):

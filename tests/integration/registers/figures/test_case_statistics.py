@@ -219,7 +219,8 @@ def test_expired_advice_is_listed_and_still_counted(office, clock):
         assert enforce_retention(context=office.context) == 1
     assert office.sentence(office.town)["text"] == "来电1人次，处理率100%。"
     assert "求2026-0001" in office.browser(office.town).get("/desk/retention?stage=destroyed")
-    assert "求2026" not in office.browser(office.county).get("/desk/retention?stage=destroyed")
+    others = office.browser(office.county).get("/desk/retention?stage=destroyed")
+    others.mustcontain("No record has been destroyed.", no="求2026")
 
 
 def test_mediations_are_reported_to_the_desk_alone_also_after_an_upgrade(office, store):

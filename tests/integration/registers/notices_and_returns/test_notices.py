@@ -230,7 +230,7 @@ def test_towns_assigned_one_at_a_time_share_the_target(county):
     form.submit().follow()
     table = browser.get(f"/desk/tasks/{task}").html.find(id="assignments")
     assert table.select_one("td[data-label='People trained']").text == "0 / 120"
-    browser.get(url).mustcontain("Target 200, assigned 120, 80 left", "already fully assigned")
+    browser.get(url).mustcontain("Target 200, assigned 120, 80 left", "already fully shared out")
     body = {"organisation_ids": [county.ids["West"]]}
     unknown = body | {"shares": {"sessions": 1}}
     assert county.refusal("County", f"tasks/{task}/hand-down", unknown) == "unknown-measure"
@@ -289,7 +289,7 @@ def test_coordinators_send_and_answer_through_the_forms_without_javascript(count
     form = form_with(refused, "note")
     form["figures.loans"] = "5.25万元"
     form.submit().follow().mustcontain("The answer has been sent", "52,500")
-    assert "1 of 2 done" in county.browser("County").get("/desk/office-notices")
+    assert "1 of 2 answered" in county.browser("County").get("/desk/office-notices")
     assert "Answered" in county.browser("East").get("/desk/returns")
 
 

@@ -123,7 +123,7 @@ def test_excel_export_has_four_sheets(client: FlaskClient, headers: dict[str, st
         (f"{YEAR}?half=one", 422, "half"),
         (f"{YEAR}?format=pdf", 422, "format"),
         (f"{YEAR}?organisation_id=x", 422, "organisation_id"),
-        (f"{YEAR}?organisation_id={'f' * 24}", 404, "未找到该组织"),
+        (f"{YEAR}?organisation_id={'f' * 24}", 404, "找不到这个组织"),
         (f"{YEAR}?halve=1", 422, "halve"),
     ],
 )

@@ -67,8 +67,8 @@ _MAX_SHOWN_LENGTH = 30
 
 _SERIAL = ("只是行号", "only numbers the rows")
 _HAS_OWNER = ("作为每条记录的所属组织", "becomes each row's organisation")
-_HAS_PLACE = ("所属组织已包含", "follows from the organisation")
-_HAS_BUILT_IN = ("每条记录已自带", "every row has it already")
+_HAS_PLACE = ("从所属组织即可知道", "known from each row's organisation")
+_HAS_BUILT_IN = ("系统会自动生成", "added to each row automatically")
 _SECRET = ("台账不加密，不登记身份证号和账号", "ID and account numbers are not kept unencrypted")
 _SIGNED = ("签字栏", "for signatures")
 _HIDDEN = ("在表格中被隐藏", "hidden in the sheet")
