@@ -1,7 +1,6 @@
 """Work report routes (/desk/report): view, edit, submit and download."""
 
 import re
-from calendar import month_name
 from datetime import date
 from functools import partial
 from urllib.parse import quote
@@ -45,12 +44,12 @@ from services.registers.work_reports.views.annex import breakdown_cell, imported
 from services.registers.work_reports.views.document import (
     COLUMNS,
     annexes_of,
-    by_month,
     by_organisation,
     monitoring_of,
     paper_of,
     photos_of,
 )
+from services.registers.work_reports.views.month_chart import month_chart
 from services.registers.work_reports.views.report import Report
 from shared.documents.tables import format_full_date
 from shared.documents.titles import break_title
@@ -250,7 +249,7 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
             }
             for section in sections
         ],
-        months=[{**row, "name": _month(row["name"])} for row in by_month(report)],
+        months=month_chart(report, locale),
         monitoring=monitoring_tables(monitoring_of(report), report.year, locale),
         imported_note=imported_note(report, locale),
         organisations=by_organisation(report),
@@ -279,10 +278,6 @@ def _placeholders(report: Report) -> list[tuple[str, str]]:
         for name, label in report.labels[language()].items()
         if report.facts[name].number.value
     ]
-
-
-def _month(number: str) -> str:
-    return t(f"{number}月", month_name[int(number)])
 
 
 def _filter_options(report: Report, context: Context) -> JsonDict:

@@ -83,6 +83,8 @@ def test_page_shows_the_previous_year_once_it_has_records(browser: Any) -> None:
     assert "括号里是去年整个时段" in page, "this year is not over"
     assert "括号里是去年同期" in browser.get(f"{PAGE}&half=1").text
     assert "(0)" in page
+    legend = browser.get(PAGE).html.select(".chart-legend span")
+    assert [name.text for name in legend] == ["2025年", "2026年"]
 
 
 def test_an_edited_sentence_keeps_its_live_figures(
