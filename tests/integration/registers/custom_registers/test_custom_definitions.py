@@ -44,7 +44,7 @@ def test_a_blank_register_previews_its_columns_after_a_refusal(county):
     form["columns.0.kind"] = "number"
     form["columns.0.unit"] = "acres"
     headings = form.submit(status=422).html.select("#preview th:not([hidden])")
-    assert [heading.text for heading in headings] == ["No.", "Area (acres)"]
+    assert [heading.text for heading in headings] == ["No.", "Area (acres)", "Belongs to"]
 
 
 def test_the_list_of_registers_counts_only_the_rows_in_reach(workshops, county):
