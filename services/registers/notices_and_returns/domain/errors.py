@@ -226,8 +226,8 @@ class RateUnchecked(Invalid):
 class NumberNegative(Invalid):
     """Raised when a number is below zero."""
 
-    zh = "请填写0或大于0的数。"
-    en = "Enter 0 or more."
+    zh = "不能是负数，请填写0或大于0的数。"
+    en = "The number cannot be negative. Enter 0 or more."
 
 
 class NumberTooLarge(Invalid):

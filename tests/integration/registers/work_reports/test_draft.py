@@ -321,7 +321,7 @@ def test_sections_are_added_moved_renamed_and_excluded(call, item):
     call("/sentences", {"text": "学习12次。", "section": name})
     call("/sentences", {"name": item, "section": name, "position": 1})
     call("/sections", {"name": "outlook", "title": "明年思路", "position": 3})
-    expected = ["一、思想引领", "一是助老行动", "二是学习12", "二、明年思路"]
+    expected = ["一、思想引领", "一是开展助老", "二是学习12", "二、明年思路"]
     assert [line[:6] for line in word_lines(call)[4:8]] == expected
     call("/sections", {"name": name, "title": ""}, status=409)
     report = call("/sections", {"name": name, "left": True})

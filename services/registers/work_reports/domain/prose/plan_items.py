@@ -28,7 +28,9 @@ from services.registers.work_reports.domain.prose.writer import (
     rotate,
 )
 
-_EVENT_NAME = re.compile(f"[一-鿿“”·]{{2,16}}(?:{'|'.join(COUNTABLE)}|活动|行动|宣讲|培训)")
+_EVENT_NAME = re.compile(
+    f"[一-鿿“”·]{{2,16}}(?:{'|'.join(COUNTABLE)}|活动|行动|宣[讲传教]|培训|服务|创建)"
+)
 _VERB = re.compile(
     ""
     ""
