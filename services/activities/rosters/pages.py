@@ -413,6 +413,8 @@ def _name_roster(filters: dict[str, Any]) -> str:
         return t(f"{on_day(month)}值班表", f"Duty sheet for {on_day(month)}")
     if filters.get("list") == "duty_sheet":
         return t("值班表", "Duty sheet")
+    if filters.get("list") == "day_schedule":
+        return t("每日排班", "Day's schedule")
     return t("服务队花名册", "Team roster") if "team_id" in filters else t("花名册", "Roster")
 
 

@@ -1,4 +1,4 @@
-"""Read the people of one shift, or the names for a duty sheet. Both are logged as roster reads."""
+"""Read the people of one shift, or the names of many shifts. All are logged as roster reads."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -21,11 +21,24 @@ from shared.security.auth import Identity
 
 MAX_PEOPLE = 20
 MAX_SHEET_NAMES = 10_000
+MAX_DAY_NAMES = 600
+MAX_NAMES_PER_SHIFT = 40
 
 
 class SheetTooLong(Conflict):
     zh = "值班表超过{limit}人次，请按组织或更短的时间段打印。"
     en = "The duty sheet has more than {limit} names. Choose an organisation or a shorter period."
+
+
+class _NameList(NamedTuple):
+    """A list's name and form in the access log."""
+
+    name: str
+    form: str
+
+
+_DAY_SCHEDULE = _NameList("day_schedule", "page")
+_DUTY_SHEET = _NameList("duty_sheet", "paper")
 
 
 class ShiftPeople(NamedTuple):
@@ -61,6 +74,38 @@ def read_shift_people(shift_id: str, caller: Identity, *, context: Context) -> S
     )
 
 
+def read_day_names(
+    shifts: Sequence[ScheduledShift],
+    period: tuple[datetime, datetime],
+    roots: Sequence[str],
+    caller: Identity,
+    *,
+    context: Context,
+) -> dict[str, list[str]]:
+    """Return the accepted people's names by shift id, for staff who may see ``shifts``.
+
+    A shift has all its names or none. A large one has none, and neither have those that follow
+    the day's first MAX_DAY_NAMES people.
+    """
+    named = []
+    total = 0
+    for shift in shifts:
+        if shift.is_held and 0 < shift.staffing.accepted <= MAX_NAMES_PER_SHIFT:
+            total += shift.staffing.accepted
+            if total > MAX_DAY_NAMES:
+                break
+            named.append(shift)
+    if not named:
+        return {}
+    scopes = _find_scopes(named, roots)
+    rows = context.store.schedule.list_names(list(scopes), EXPECTED_STATUSES, MAX_SHEET_NAMES)
+    _log_names(rows, scopes, period, _DAY_SCHEDULE, caller, context)
+    names: dict[str, list[str]] = {}
+    for row in sorted(rows, key=lambda row: row["name_key"]):
+        names.setdefault(row["shift_id"], []).append(row["name"])
+    return names
+
+
 def read_duty_names(
     shifts: Sequence[ScheduledShift],
     period: tuple[datetime, datetime],
@@ -72,24 +117,13 @@ def read_duty_names(
     """Return the accepted people's names by shift id and role. Raises SheetTooLong.
 
     None stands for someone who may not be named, and comes last, since the order is by name.
-    ``shifts`` are those that the caller may see. The read is logged for each of the subtrees at
-    ``roots``, and for the organisation of any shift outside them.
+    ``shifts`` are those that the caller may see.
     """
-    scopes = {
-        shift.shift_id: next(
-            filter(shift.organisation_path.startswith, roots), shift.organisation_path
-        )
-        for shift in shifts
-    }
+    scopes = _find_scopes(shifts, roots)
     rows = context.store.schedule.list_names(list(scopes), EXPECTED_STATUSES, MAX_SHEET_NAMES + 1)
     if len(rows) > MAX_SHEET_NAMES:
         raise SheetTooLong(limit=MAX_SHEET_NAMES)
-    filters = {"since": period[0].isoformat(), "until": period[1].isoformat(), "list": "duty_sheet"}
-    for scope, count in Counter(scopes[row["shift_id"]] for row in rows).items():
-        entry = {"number": caller.number, "scope": scope, "filter": filters, "form": "paper"}
-        context.store.access_log.append(
-            caller.volunteer_id, context.clock(), {**entry, "rows": count, "whole_phones": 0}
-        )
+    _log_names(rows, scopes, period, _DUTY_SHEET, caller, context)
     shown = context.store.people.shareable_names(
         {row["volunteer_id"] for row in rows}, context.today
     )
@@ -99,3 +133,30 @@ def read_duty_names(
         by_role = names.setdefault(row["shift_id"], {})
         by_role.setdefault(row["role"], []).append(shown.get(row["volunteer_id"]))
     return names
+
+
+def _find_scopes(shifts: Sequence[ScheduledShift], roots: Sequence[str]) -> dict[str, str]:
+    """Return the path that logs each shift: its subtree among ``roots``, or else its own."""
+    return {
+        shift.shift_id: next(
+            filter(shift.organisation_path.startswith, roots), shift.organisation_path
+        )
+        for shift in shifts
+    }
+
+
+def _log_names(
+    rows: Sequence[SignUp],
+    scopes: dict[str, str],
+    period: tuple[datetime, datetime],
+    name_list: _NameList,
+    caller: Identity,
+    context: Context,
+) -> None:
+    since, until = period
+    filters = {"since": since.isoformat(), "until": until.isoformat(), "list": name_list.name}
+    for scope, count in Counter(scopes[row["shift_id"]] for row in rows).items():
+        entry = {"number": caller.number, "scope": scope, "filter": filters, "form": name_list.form}
+        context.store.access_log.append(
+            caller.volunteer_id, context.clock(), {**entry, "rows": count, "whole_phones": 0}
+        )

@@ -147,8 +147,8 @@ class Schedule:
     def list_names(
         self, shift_ids: Sequence[str], statuses: Sequence[str], limit: int
     ) -> list[SignUp]:
-        """Return the shifts' sign-ups, with only the fields that a duty sheet shows."""
+        """Return the shifts' sign-ups, with only the fields that a list of names shows."""
         query = {"shift_id": {"$in": list(shift_ids)}, "status": {"$in": list(statuses)}}
-        fields = ["shift_id", "role", "volunteer_id", "name_key"]
+        fields = ["shift_id", "role", "volunteer_id", "name", "name_key"]
         rows = self._sign_ups.find(query, fields, limit=limit, batch_size=limit, hint=_BY_SHIFT)
         return cast(list[SignUp], list(rows))

@@ -11,11 +11,13 @@ from flask import Response, request
 from services.activities.context import Context
 from services.activities.rosters.pages import BASE_PATH as ROSTER_PATH
 from services.activities.schedule.domain import ScheduledShift
+from services.activities.schedule.operations import read_day_names
 from services.activities.schedule.pages import grid
 from services.activities.schedule.pages.cards import Card, build_cards
 from services.activities.schedule.pages.panel import build_panel, open_shift
 from services.activities.schedule.pages.scope import Scope, load_scope
 from services.activities.schedule.pages.selection import PATHS, Selection, Span, read_selection
+from services.activities.schedule.pages.timeline import Timeline, build_timeline
 from services.activities.schedule.views import MAX_SHIFTS, list_shifts, list_short_shifts
 from shared.pages import Bilingual, Form, Pages, show, t
 from shared.security.auth import Identity
@@ -81,6 +83,9 @@ class Board:
     days: list[grid.Day]
     weeks: list[list[grid.Day | None]]
     rows: list[grid.Row]
+    timeline: Timeline | None  # only for a day, like the next two
+    now_x: float | None
+    names: dict[str, list[str]]  # by shift id
     is_empty: bool
     is_filtered: bool
     earlier_days: int  # the past days that a phone folds away
@@ -160,9 +165,16 @@ def _build_board(selection: Selection, shift_id: str, caller: Identity, context:
             _find_idle_children(cards, scope) if cards and is_complete and not is_filtered else {}
         )
         if selection.span == "day" or len(idle) > _MAX_EMPTY_ROWS:
-            names, idle = t("、", ", ").join(idle.values()), {}
-            notes = [t("没有场次：", "No shifts: ") + names] if names else []
+            listed = t("、", ", ").join(idle.values())
+            notes = [t("未安排场次的单位：", "No shifts: ") + listed] if idle else []
+            idle = {}
         rows = grid.build_organisation_rows(cards, selection, scope, list(idle), store)
+    timeline = None
+    names = {}
+    if selection.span == "day":
+        shown = [card.shift for card in cards]
+        timeline = build_timeline(shown, selection.day, context.zone)
+        names = read_day_names(shown, (since, until), scope.roots, caller, context=context)
     too_many = t(
         f"仅显示最早的{MAX_SHIFTS}个场次。请选择组织，或按周查看。",
         f"Only the first {MAX_SHIFTS:,} shifts are shown. Choose an organisation or a week.",
@@ -172,6 +184,9 @@ def _build_board(selection: Selection, shift_id: str, caller: Identity, context:
         days=days,
         weeks=grid.arrange_weeks(days),
         rows=rows,
+        timeline=timeline,
+        now_x=timeline.position(context.clock()) if timeline else None,
+        names=names,
         is_empty=not cards,
         is_filtered=is_filtered,
         earlier_days=_count_earlier_days(days),
