@@ -111,7 +111,7 @@ def pages(context: Context) -> Pages:
 
 
 def _render(tab: _Tab, context: Context) -> Response:
-    """Render the caller's own activities, or by default all if an organiser has none here."""
+    """Render the activities of the caller's organisations, or with ``all=0`` only her own."""
     caller, queries, args = current(), context.store.organiser_queries, request.args
     caller.require_powers()
     now, paths = context.clock(), caller.paths("organiser")
@@ -125,11 +125,11 @@ def _render(tab: _Tab, context: Context) -> Response:
     text, kind = (args.get(name, "").strip()[:50] for name in ("q", "kind"))
     query = StageQuery(chosen or tab.stage, now, starts_by, text, kind, tuple(stored_phrases(text)))
     leading = () if chosen or page else tab.leading
-    shows_all = bool(paths) and args.get("all") == "1"
-    listing = _Listing([], False, []) if shows_all else _load(owner, query, leading, page, context)
-    if shows_all or (paths and not listing.rows and "all" not in args):
-        shows_all, owner = True, queries.owner_filter(caller.holder_id, paths)
-        listing = _load(owner, query, leading, page, context)
+    shows_all = bool(paths) and args.get("all") != "0"
+    if shows_all:
+        elsewhere = context.store.schedule.paths_led_elsewhere(caller.holder_id or "", paths)
+        owner = queries.office_filter(paths, caller.holder_id if elsewhere else None)
+    listing = _load(owner, query, leading, page, context)
     counted = add_counts(listing.rows, context.store, now).values()
     unclosed = query._replace(stage="to_close")
     return show(

@@ -115,6 +115,11 @@ class OrganiserQueries:
         created = {"created_by": holder_id or "", "person_in_charge_id": {"$ne": holder_id}}
         return {"$or": [led_by(holder_id), created]}
 
+    def office_filter(self, paths: Sequence[str], leader_id: str | None) -> Document:
+        """Build a filter for the activities in these subtrees, and any that ``leader_id`` leads."""
+        subtrees = in_subtrees("organisation_path", paths)
+        return {"$or": [subtrees, led_by(leader_id)]} if leader_id else subtrees
+
     def list_in_charge(self, volunteer_id: str, paths: Sequence[str], limit: int) -> list[Activity]:
         """Return the person's drafts and published activities in these subtrees, soonest first."""
         editable = {"person_in_charge_id": volunteer_id, "status": {"$in": ["draft", "published"]}}
