@@ -11,7 +11,7 @@ from shared.pages.words import t
 from shared.replicas.usage import Usage
 from shared.security.auth import ROLES, Identity
 
-OFFICE_PREFIXES = ("/office", "/organise", "/desk", "/hours/people")
+OFFICE_PREFIXES = ("/office", "/organise", "/onsite", "/desk", "/hours/people")
 """URL prefixes of the pages that show the office menu."""
 
 _YEAR = re.compile(r"/\d{4}$")
@@ -54,6 +54,8 @@ def locate(path: str) -> Location | None:
     """Return the menu page with the longest address that contains ``path``."""
     if path == SETTINGS.home:
         return None
+    if path.startswith("/onsite/"):  # a shift's pages belong to its activity
+        path = "/organise"
     return next((place for place in _LOCATIONS if _is_within(path, place.page)), None)
 
 

@@ -23,6 +23,7 @@ TOPICS = {
     "/office/schedule/duties/*/sign-in-sheet": Topic("confirm-a-month"),
     "/office/rosters": Topic("schedule", "Roster"),
     "/organise": Topic("publish-an-activity"),
+    "/onsite": Topic("take-attendance"),
     "/organise/new": Topic("publish-an-activity"),
     "/organise/shifts": Topic("fill-a-shift"),
     "/organise/*": Topic("decide-applications"),

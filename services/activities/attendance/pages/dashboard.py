@@ -66,6 +66,7 @@ def screen_pages(context: Context) -> Pages:
             "attendance/screen.html",
             title=t("扫码签到", "Scan to check in"),
             heading=False,
+            office=None,  # volunteers see this screen, so it has no menu or banners
             shift=shift,
             now=_screen_state(code, shift, context.settings),
             seconds=max(1, ceil(_time_remaining(code).total_seconds())),

@@ -191,7 +191,7 @@ def _show(day: Day, form: Form, **values: Any) -> Response:
         "day/day.html",
         title=t("现场", "On site"),
         status=form.status,
-        back=(back, t("活动", "Activity")),
+        back=(back, t("活动详情", "Activity")),
         today=day,
         form=form,
         **_HELPERS,

@@ -175,7 +175,7 @@ def test_list_is_live_and_a_removed_copy_stays_removed(
     page.get_by_role("button", name="签到: 李001").click()
     expect(page.get_by_role("button", name="撤销: 李001")).to_be_focused()
     scenario.check_in(scenario.people[0])
-    expect(page.locator("[data-count=absent]")).to_have_text("1")
+    expect(page.locator(".chip [data-count=absent]")).to_have_text("1")
     assert scenario.row(1)["open"]["by"] == "roll_call"
     page.get_by_text("从本机删除名单").click()
     page.get_by_role("button", name="确认删除").click()
