@@ -23,8 +23,11 @@ class UnclearName(Invalid):
 class NumberOfNewPerson(Invalid):
     """Raised when a line for a new person includes a volunteer number."""
 
-    zh = "编号 {number} 不匹配，请核对；首次登记无需填写编号。"
-    en = "Volunteer number {number} does not match. Check it, or leave it out for a new person."
+    zh = "志愿者编号 {number} 与此人不符，请核对；首次登记无需填写编号。"
+    en = (
+        "Volunteer number {number} does not match this person. Check it, or leave it out for a "
+        "new person."
+    )
 
 
 class LeftBeforeArrival(Invalid):

@@ -27,7 +27,8 @@ from shared.web import current
 from shared.web.problems import language
 
 REMEMBERED_NOTE = Bilingual(
-    "按上次的选择找到，可以修改。", "Found as chosen last time. You can change this."
+    "已按您上次的选择匹配到此人，如不对请修改。",
+    "Matched to the person you chose last time. Change it if that is wrong.",
 )
 _LABELS = {
     "name": Bilingual("姓名", "name"),
@@ -158,8 +159,8 @@ def _notes(
     if count := count_companions(line.written):
         notes.append(
             t(
-                f"“+{count}”未登记，同行人员请每人另写一行。",
-                f"“+{count}” is not added. Enter each companion on their own line.",
+                f"“+{count}”未登记：同行的人请写出姓名，每人一行。",
+                f"“+{count}” is not added. Write each companion's name on a separate line.",
             )
         )
     elif obstacle and entry.candidates and not entry.person:

@@ -102,7 +102,11 @@ def pages(context: Context) -> Pages:
                 activity_id, *_load_acceptance(papers), caller, context=context
             )
         ):
-            return done(request.path, "纸质协议已登记。", "The signed paper has been recorded.")
+            return done(
+                request.path,
+                "已登记签署纸质协议的人员。",
+                "The signed paper agreement has been recorded.",
+            )
         return show_activity_tab(
             "agreements/manage_agreement.html",
             activity,
@@ -125,7 +129,9 @@ def pages(context: Context) -> Pages:
         acceptance_id = request.form.get("acceptance_id", "")
         acceptance.remove_paper(activity_id, acceptance_id, current(), context=context)
         url = f"/organise/{activity_id}/agreement"
-        return done(url, "登记已撤销。", "The record has been removed.")
+        return done(
+            url, "已撤销纸质协议的签署登记。", "The record of the paper agreement has been removed."
+        )
 
     return routes
 

@@ -70,7 +70,7 @@ def _build_task(rows: Sequence[SignUp], title: str, due: date, is_capped: bool) 
         rows[0]["shift_id"],
         t(f"确认考勤：{title}", f"Confirm attendance: {title}"),
         t(
-            f"{amount}个班次还没有记录",
+            f"{amount}个班次还没有登记考勤",
             agree(f"{amount} [shift is|shifts are] not recorded", count),
         ),
         t(f"最早是{day(rows[0]['start'])}", f"from {day(rows[0]['start'])}"),

@@ -118,7 +118,7 @@ class NotAKioskCode(Invalid):
 class OwnKiosk(Forbidden):
     """Raised for the person who added the kiosk, who could have paired any device."""
 
-    zh = "这台签到机由您添加，不能为您本人签到。请另一位负责人为您点名。"
+    zh = "这台签到机是您添加的，您不能用它给自己签到。请另一位负责人为您点名。"
     en = "You added this kiosk, so you cannot use it. Ask another organiser for a roll call."
 
 

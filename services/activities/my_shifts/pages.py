@@ -94,7 +94,9 @@ def pages(context: Context) -> Pages:
             set_children_along(sign_up_id, count, current(), context=context)
 
         if form.attempt(save):
-            return done(f"/my/shifts/{sign_up_id}", "已登记。", "Noted.")
+            return done(
+                f"/my/shifts/{sign_up_id}", "已登记是否带孩子。", "Saved whether you bring a child."
+            )
         return _render_sign_up(sign_up_id, form, context)
 
     @routes.get("/<string:sign_up_id>/withdraw")

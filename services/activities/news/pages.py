@@ -204,7 +204,9 @@ def _add_news_routes(routes: Pages, context: Context) -> None:
 
         if form.sent and form.attempt(act):
             return done(
-                BASE_PATH, "已保存，首页会显示。", "Saved. It will appear on the home page."
+                BASE_PATH,
+                "新闻已保存，将显示在首页。",
+                "News item saved. It will appear on the home page.",
             )
         return show(
             "news/form.html",
@@ -222,7 +224,7 @@ def _add_news_routes(routes: Pages, context: Context) -> None:
         set_news_withdrawn(news_id, way == "back", by=current(), context=context)
         if way == "back":
             undo = Undo(f"{BASE_PATH}/news/{news_id}/again")
-            return done(BASE_PATH, "已撤回，首页不再显示。", "News item withdrawn.", undo=undo)
+            return done(BASE_PATH, "新闻已撤回，首页不再显示。", "News item withdrawn.", undo=undo)
         return done(BASE_PATH, "已恢复显示。", "News item restored.")
 
 

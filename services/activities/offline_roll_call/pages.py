@@ -158,7 +158,7 @@ def _serialise_tap(result: TapResult) -> JsonDict:
 def _clock_warning(synced: SyncResult) -> str | None:
     if not synced.steady:
         return t(
-            "手机时钟在保存名单后被调整过：签到按较晚、签退按较早的时间计算，请核对。",
+            "下载名单后，手机的时间被调整过，点名时间可能不准（签到取较晚、签退取较早的时间）。请核对考勤。",
             "The phone's clock was changed after the roster was downloaded. The later "
             "time was used for check-ins and the earlier time for check-outs. Check "
             "these times.",

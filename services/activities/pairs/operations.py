@@ -19,10 +19,10 @@ _TIME_AFTER_SHIFT = timedelta(days=7)
 
 
 class NothingToCheck(Conflict):
-    zh = "此人无须核对，或不在本场次的名单上。场次结束7天后不能再核对。"
+    zh = "不能核对此人的身份：她无须核对、不在本场名单上，或场次结束已超过7天。"
     en = (
-        "This person needs no check, or has no place on this shift. "
-        "Checks end 7 days after the shift."
+        "You cannot check this person's identity: she needs no check, is not on this shift, or "
+        "the shift ended over 7 days ago."
     )
 
 

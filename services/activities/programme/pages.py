@@ -275,8 +275,9 @@ def _confirmations(state: _Situation) -> list[Confirmation]:
                 f"{url}/picture/remove",
                 t("删除封面图片", "Remove picture"),
                 t(
-                    "图片将从本活动删除，不能恢复。复制或重复出的活动各有一份，请分别删除。",
-                    "This cannot be undone. Copies and other dates keep their own picture.",
+                    "图片将从本活动删除，不能恢复。由本活动复制或每周重复生成的活动仍保留图片，须分别删除。",
+                    "The picture cannot be restored. Copies of this activity and its other "
+                    "dates keep theirs, so remove those separately.",
                 ),
                 t("确认删除图片", "Remove picture"),
             ),

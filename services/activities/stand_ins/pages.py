@@ -95,12 +95,20 @@ def pages(context: Context) -> Pages:
     @allow("volunteer", provisional=True)
     def offer_place(sign_up_id: str) -> Any:
         operations.offer_place(sign_up_id, current(), context=context)
-        return done(f"/my/shifts/{sign_up_id}", "已开始找人替班。", "Your place is on offer.")
+        return done(
+            f"/my/shifts/{sign_up_id}",
+            "已开始找人替班，请把链接发给朋友。",
+            "Your place is on offer. Send the link to a friend.",
+        )
 
     @routes.post("/my/shifts/<string:sign_up_id>/keep")
     @allow("volunteer", provisional=True)
     def withdraw_offer(sign_up_id: str) -> Any:
         operations.withdraw_offer(sign_up_id, current().volunteer_id, context=context)
-        return done(f"/my/shifts/{sign_up_id}", "已撤回，名额仍是您的。", "You keep your place.")
+        return done(
+            f"/my/shifts/{sign_up_id}",
+            "已停止找人替班，名额仍是您的。",
+            "You keep your place and are no longer looking for a stand-in.",
+        )
 
     return routes

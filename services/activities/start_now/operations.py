@@ -30,18 +30,18 @@ _ROLE = "志愿者"
 class StartOutOfRange(Invalid):
     """Raised when the given start is in the future, on another day or too long ago."""
 
-    zh = "开始时间须在今天，不晚于现在，且不早于{hours}小时前。更早的服务请按补录办理。"
+    zh = "实际开始时间须是今天最近{hours}小时内的时间。更早开始的活动，请用“补录活动”。"
     en = (
-        "The start must be earlier today, at most {hours} hours ago. "
-        "Submit a back-entry for older work."
+        "The start must be earlier today, at most {hours} hours ago. For an earlier one, use Log "
+        "a past activity."
     )
 
 
 class AlreadyFinished(Invalid):
     """Raised when the given end has passed."""
 
-    zh = "最晚结束时间须晚于现在。已经结束的服务请按补录办理。"
-    en = "The end must be in the future. Submit a back-entry for work that is over."
+    zh = "最晚结束时间须晚于现在。已经结束的活动，请用“补录活动”。"
+    en = "The end must be in the future. For an activity that is over, use Log a past activity."
 
 
 @dataclass(frozen=True, slots=True)

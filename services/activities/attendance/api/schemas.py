@@ -49,8 +49,8 @@ class NobodyNamed(Invalid):
 class NothingCorrected(Invalid):
     """Raised when a correction does not either change the times or void the attendance."""
 
-    zh = "请填写更正后的时间，或作废（void），二者选一。"
-    en = "Either change the times or void the attendance."
+    zh = "请填写更正后的时间；如此人未参加，请改为作废（void）。两者只能选一项。"
+    en = "Enter the corrected times, or void the attendance, but not both."
 
 
 class Number(fields.Float):

@@ -74,7 +74,7 @@ class PairsUsed(Conflict):
 class OwnCode(Forbidden):
     """Raised when the organiser who displayed the check-in code tries to use it."""
 
-    zh = "您展示过本场次的签到码，不能自己扫码签到，请另一位负责人为您点名。"
+    zh = "您打开过本场次的签到码页面，不能自己扫码签到。请另一位负责人为您点名。"
     en = (
         "You displayed this shift's check-in code, so you cannot use it yourself. Ask "
         "another organiser to check you in by roll call."

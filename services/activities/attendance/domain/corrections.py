@@ -65,8 +65,11 @@ class NotOverYet(Conflict):
 class EnteredAfterwards(Conflict):
     """Raised for a back-entry, whose approval and evidence belong to the hours service."""
 
-    zh = "这段时间是补录的，请在“补录”中办理。"
-    en = "This attendance is a back-entry. Correct it under “Back-entries”."
+    zh = "这条考勤是事后补录的，不能在这里更正。请到“时长”中找到这条补录办理。"
+    en = (
+        "This attendance was entered afterwards and cannot be corrected here. Find its "
+        "back-entry under Hours."
+    )
 
 
 class ActivityVoided(Conflict):
@@ -84,7 +87,7 @@ class OverlapsAnother(Conflict):
 
 
 class NothingToConfirm(Conflict):
-    zh = "这条考勤不是志愿者本人登记的，或已有人核实，无需再核实。"
+    zh = "这条考勤无需核实：它由他人登记，或已经有人核实过。"
     en = "This attendance needs no confirmation: somebody else recorded or has confirmed it."
 
 

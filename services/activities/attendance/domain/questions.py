@@ -20,12 +20,12 @@ _NOT_ALL_ALONG: dict[Choice, dict[str, str]] = {
     "out": {"zh": "不是，后一场没参加。{}", "en": "No, I missed the later shift. {}"},
 }
 UNFINISHED_NOTICE = {
-    "zh": "还没有完成。请回答问题，否则可能少计时长。",
-    "en": "Not finished yet. Answer the question, or you may lose hours.",
+    "zh": "签到或签退还没有完成。请回答问题，否则可能少计时长。",
+    "en": "Not finished yet. Answer the question to check in or out, or you may lose hours.",
 }
 BACK_ENTRY_NOTICE = {
-    "zh": "中间有场次已过签退时间，请找负责人补录。",
-    "en": "Check-out has closed for a shift in between. Ask the organiser for a back-entry.",
+    "zh": "您中间参加的场次已过签退时间，请找负责人补录那一场的时长。",
+    "en": "Check-out has closed for a shift in between. Ask the organiser to add its hours.",
 }
 _STAYING_ON = {"zh": "您还继续服务吗？", "en": "Are you staying on?"}
 _ALL_ALONG = {"zh": "您一直在这里服务吗？", "en": "Have you been here all along?"}

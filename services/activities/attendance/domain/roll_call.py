@@ -111,7 +111,10 @@ def needs_write(
 class NothingToUndo(Conflict):
     """Raised when the last check-in or check-out is too old or was not made by an organiser."""
 
-    zh = "只能撤销{minutes}分钟内由负责人点名的最后一次签到或签退；其他情况请用更正。"
+    zh = (
+        "只能撤销负责人在{minutes}分钟内点名的最后一次签到或签退。"
+        "其他记录请到活动的报名名单中更正。"
+    )
     en = (
         "You can only undo the last check-in or check-out made by an organiser, within "
         "{minutes} minutes. Correct the attendance record instead."

@@ -14,13 +14,16 @@ class TooManyLines(Invalid):
 
 
 class ProofNeeded(Invalid):
-    zh = "请添加签到表的照片；没有签到表的，请说明依据。"
-    en = "Add a photo of the sheet. If there is none, say what these hours rest on."
+    zh = "请添加签到表的照片；没有签到表的，请说明是如何核实到场情况的。"
+    en = "Add a photo of the sign-in sheet. If there is none, say how you checked who came."
 
 
 class SoleReasonNeeded(Invalid):
-    zh = "没有其他妇联干部可以审核，请写一句说明，例如“已对照签到表核对”。"
-    en = "Nobody else can approve this, so give a reason, such as “Checked against the sheet”."
+    zh = "没有其他妇联干部可以审核这次补录，请写一句说明，例如“已对照签到表核对”。"
+    en = (
+        "Nobody else can approve these hours, so give a reason, such as “Checked against the "
+        "sheet”."
+    )
 
 
 class NoCommonOrganisation(Invalid):
@@ -44,7 +47,7 @@ class ShiftTooOld(Conflict):
 
 
 class EarnsNoHours(Conflict):
-    zh = "这个岗位不计服务时长。课程的到课情况请在出勤簿中登记。"
+    zh = "这个岗位不计服务时长。学员是否到课，请在活动的“出勤簿”中登记。"
     en = "This role earns no hours. Record a lesson on the course's attendance sheet."
 
 
@@ -54,8 +57,8 @@ class BackEntriesOff(Conflict):
 
 
 class OutsideShift(Invalid):
-    zh = "补录只计班次时间以内的部分，请填写{start}至{end}之间的时间。"
-    en = "A back-entry counts only within its shift. Enter a time from {start} to {end}."
+    zh = "补录的时间不能超出班次时间，请填写{start}至{end}之间的时间。"
+    en = "The times must be within the shift. Enter a time from {start} to {end}."
 
 
 class LeftTooEarly(Invalid):
@@ -69,7 +72,7 @@ class LongerThanADay(Invalid):
 
 
 class AlreadyRecorded(Conflict):
-    zh = "这一班已有此人的考勤，或已有人提交。"
+    zh = "此人在这一班已有考勤记录，或已有人提交补录，无需重复登记。"
     en = "This person's attendance at this shift is already recorded or submitted."
 
 
@@ -87,10 +90,13 @@ class NotPlanned(Invalid):
 
 
 class StandInIsListed(Invalid):
-    zh = "替班的人本来就在这一班，请改填别人，或改为“未到”。"
-    en = "The stand-in is on this shift herself. Name someone else, or mark an absence."
+    zh = "替班的人本来就排在这一班。请改填别人，或把没来的人记为“未到”。"
+    en = (
+        "The stand-in is already on this shift. Name someone else, or mark the missing person as "
+        "absent."
+    )
 
 
 class PersonUnclear(Invalid):
-    zh = "请选择这是哪一位。"
-    en = "Choose who this is."
+    zh = "无法确定这个姓名是哪位志愿者，请选择。"
+    en = "Choose which volunteer this name means."

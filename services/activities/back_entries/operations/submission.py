@@ -64,8 +64,8 @@ class NewActivity:
 class LinesRefused(Invalid):
     """Raised with the problem of every faulty line, by the line's key."""
 
-    zh = "有{count}条记录需要修改，其余标记都已保留。"
-    en = "Lines to correct: {count}. Your other marks are kept."
+    zh = "有{count}条记录需要修改，尚未提交。您填写的其他内容都已保留。"
+    en = "Lines to correct: {count}. Nothing is submitted yet, and your other entries are kept."
 
     def __init__(self, problems: Mapping[str, Problem]) -> None:
         super().__init__(count=len(problems))

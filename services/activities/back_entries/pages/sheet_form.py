@@ -65,7 +65,7 @@ class OneStandIn(Invalid):
 
 
 class AbsentWithTimes(Invalid):
-    zh = "没有勾选到场，却填写了时间。请勾选，或清除时间。"
+    zh = "此人未勾选到场，却填写了时间。到场的请勾选，没来的请清除时间。"
     en = "This person is unticked but has times. Tick her, or clear the times."
 
 
@@ -326,10 +326,11 @@ def describe_result(batch: SubmittedBatch) -> tuple[str, str]:
         return f"已登记{batch['absent']}人次未到。", f"Absences recorded: {batch['absent']}."
     if batch["decides_alone"]:
         return (
-            f"已登记{present}人次，时长随即计入。",
-            f"Recorded: {present}. The hours are credited now.",
+            f"已登记{present}人次，时长将自动计入。",
+            f"Attendances recorded: {present}. The hours are credited now.",
         )
     return (
         f"已提交{present}人次，妇联干部审核后计入时长。",
-        f"Submitted: {present}. The hours are credited once another coordinator approves them.",
+        f"Attendances submitted: {present}. The hours are credited once another coordinator "
+        "approves them.",
     )

@@ -136,7 +136,7 @@ class NoSuchBulletin(NotFound):
 class NothingToReport(Conflict):
     """Raised for an activity that is not over, was cancelled or is an unstaffed duty."""
 
-    zh = "“{title}”还没有结束、已取消或没有值班记录，不能写入简报。"
+    zh = "“{title}”还没有结束、已取消，或是没有考勤记录的值班，不能写入简报。"
     en = (
         "“{title}” cannot be in a bulletin: it is not over, was cancelled, or is a duty without "
         "attendance."
@@ -146,12 +146,12 @@ class NothingToReport(Conflict):
 class NotUnderIssuer(Invalid):
     """Raised when no organisation of the caller has all the chosen activities."""
 
-    zh = "所选活动不都属于编发单位或其下级，请分开编写。"
+    zh = "所选活动中，有的不属于编发单位及其下级。请取消勾选，另写一期简报。"
     en = "Not all of these activities belong to the issuing organisation. Write separate bulletins."
 
 
 class BulletinNumberTaken(Conflict):
-    zh = "{year}年第{number}期已被另一份简报使用，下一期是第{free}期。如要重用，请先删除那一份。"
+    zh = "{year}年第{number}期已被另一份简报使用。请改为第{free}期，或先删除那一份简报。"
     en = (
         "Another bulletin is No. {number} of {year}; the next number is {free}. To reuse the "
         "number, delete that bulletin first."
@@ -159,7 +159,7 @@ class BulletinNumberTaken(Conflict):
 
 
 class BulletinNotIssued(Conflict):
-    zh = "这份简报还没有编号，请先在简报页面点“下载 Word”。"
+    zh = "这份简报还没有期号。请在简报页面点“下载 Word”，系统会自动编号。"
     en = "This bulletin has no number yet. Issue it first."
 
 

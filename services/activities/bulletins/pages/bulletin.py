@@ -53,8 +53,8 @@ def pages(context: Context) -> Pages:
             return _show(view, form, context)
         url = f"{LIST_URL}/{bulletin_id}"
         if request.form.get("do") == "copy":  # a browser copies only in answer to a click
-            zh = "修改已保存，还没有复制。请再点一次“复制文字”。"
-            en = "Your changes are saved but not copied. Choose Copy text again."
+            zh = "修改已保存，但文字还没有复制。请再点一次“复制文字”。"
+            en = "Your changes are saved, but the text is not copied yet. Choose Copy text again."
             return done(url, zh, en, is_refusal=True)
         if not issue:
             return done(url, "已保存。", "Saved.")
@@ -77,7 +77,12 @@ def pages(context: Context) -> Pages:
             return _show(view, form, context)
         undo = Undo(f"/office/front/news/{form.result}/back")
         url = f"{LIST_URL}/{bulletin_id}"
-        return done(url, "已发布，首页会显示。", "Published on the home page.", undo=undo)
+        return done(
+            url,
+            "简报已作为新闻发布到首页。",
+            "The bulletin is published as news on the home page.",
+            undo=undo,
+        )
 
     @routes.post("/<string:bulletin_id>/delete")
     @allow("organiser")

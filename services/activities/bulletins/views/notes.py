@@ -10,7 +10,7 @@ from shared.language.english import agree
 
 _TEXTS = {
     "shelter": (
-        "活动在庇护所举办：不写地点和协办单位，不用原总结和照片。请确认标题和正文看不出地点。",
+        "活动在庇护所举办，为保密，简报未写地点和协办单位，也未使用活动总结和照片。请确认标题和正文不会泄露地点。",
         (
             "It was held at a shelter, so its place, co-hosts, summary and photos are left out. "
             "Check that the headline and text do not reveal the place."
@@ -35,8 +35,11 @@ _TEXTS = {
         "Some shifts are still to come. The bulletin reports what has happened so far.",
     ),
     "other_months": (
-        "跨月的活动只写本月的场次，不写整个活动的成果。",
-        "Only this month's shifts are reported, without the whole activity's results.",
+        "这项活动跨月举办，简报只写本月的场次，未写整个活动的成果。",
+        (
+            "This activity spans several months. The bulletin reports only this month's shifts, "
+            "without the overall results."
+        ),
     ),
     "no_attendance": (
         "还没有考勤记录，未写志愿者人数和时长。补录的考勤审核通过后会自动写入。",
@@ -56,9 +59,12 @@ _TEXTS = {
         "有照片没有说明，可在照片下方补写。",
         "A photo has no caption. Add one below the photo.",
     ),
-    "dropped": ("活动已作废或取消，未写入。", "It was voided or cancelled and is left out."),
+    "dropped": (
+        "活动已作废或取消，未写入简报。",
+        "The activity was voided or cancelled, so the bulletin leaves it out.",
+    ),
     "names": (
-        "文中未成年人、年龄不详或不公开姓名的人，已改为“一名志愿者”。",
+        "文中未成年人、年龄不详者和不愿公开姓名者的姓名，已改为“一名志愿者”。",
         (
             "Names of minors, of people of unknown age and of people left off shared lists are "
             "replaced."

@@ -61,8 +61,11 @@ class ArrivalMissing(Invalid):
 class TooLateToAdd(Conflict):
     """Raised when attendance would be added after check-out has closed."""
 
-    zh = "签退时间已过，未签到的人请按补录办理。"
-    en = "Check-out has closed. Submit a back-entry for anyone who did not check in."
+    zh = "签退时间已过，不能在这里添加到场的人。请先结束活动，再用“补录时长”登记。"
+    en = (
+        "Check-out has closed, so you cannot add attendance here. End the activity, then use "
+        "Record attendance."
+    )
 
 
 @dataclass(frozen=True, slots=True)

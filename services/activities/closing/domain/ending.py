@@ -29,8 +29,8 @@ class NotStarted(Conflict):
 class AlreadyEnded(Conflict):
     """Raised when somebody has ended these shifts already."""
 
-    zh = "已经结束，无需重复操作。"
-    en = "This has already been ended."
+    zh = "活动或场次已经结束，无需重复操作。"
+    en = "This activity or shift has already been ended."
 
 
 class EndOutsideShift(Invalid):
@@ -43,14 +43,14 @@ class EndOutsideShift(Invalid):
 class PreviewOutdated(Conflict):
     """Raised when attendance has changed since the preview that the caller saw."""
 
-    zh = "考勤刚有变动，尚未结束。请核对最新的时长后再结束。"
+    zh = "考勤刚有变动，因此活动尚未结束。请核对最新的时长，再点一次“结束并记录时长”。"
     en = "Attendance has just changed, so nothing was ended. Check the latest hours and try again."
 
 
 class TooManyToEnd(Conflict):
     """Raised when an ending would write more sign-ups than one transaction should."""
 
-    zh = "超过{maximum}人次，不能一次结束。场次结束后系统会自动签退，届时可直接结项。"
+    zh = "名单超过{maximum}人次，不能手动结束。场次结束后系统会自动签退，届时直接结项即可。"
     en = (
         "You cannot end more than {maximum} sign-ups at once. They are checked out automatically "
         "after their shift, and you can close the activity then."
@@ -60,13 +60,16 @@ class TooManyToEnd(Conflict):
 class NoEndingToUndo(Conflict):
     """Raised when the ending was too long ago. Its subclasses have the same problem type."""
 
-    zh = "只能在{hours}小时内撤销结束；此后请逐条更正考勤。"
-    en = "You can only undo an ending within {hours} hours. After that, correct the attendance."
+    zh = "结束活动后{hours}小时内才能撤销。如有错误，请逐条更正考勤。"
+    en = (
+        "You can undo ending an activity only within {hours} hours. Correct the attendance "
+        "records instead."
+    )
 
 
 class NotEndedByHand(NoEndingToUndo):
     problem_type = NoEndingToUndo.problem_type
-    zh = "该活动不是手动结束的，或结束已被撤销。"
+    zh = "无需撤销：没有人手动结束过该活动，或已经撤销过。"
     en = "Nobody ended this activity by hand, or the ending has already been undone."
 
 

@@ -42,17 +42,23 @@ MAX_LINES = 100
 _LATE_ROLL_CALL = timedelta(minutes=15)
 
 _ADJUSTMENTS = {
-    "outside": Bilingual("{0}不在场次时间内，不计时。", "{0} outside the shift does not count."),
+    "outside": Bilingual(
+        "有{0}在场次时间之外，不计入时长。", "{0} outside the shift does not count."
+    ),
     "overlap": Bilingual(
-        "{0}与另一次服务重叠，只计一次。", "{0} overlaps other service and counts only once."
+        "有{0}与此人的另一次服务重叠，不重复计入。",
+        "{0} overlaps other service and counts only once.",
     ),
     "short": Bilingual(
-        "按计时规则，在场不足{0}不计时。如时间有误，请修改。",
-        "The hour rules require at least {0}. Change the times if they are wrong.",
+        "在场不足{0}，按计时规则不计时长。如时间有误，请修改。",
+        "The hour rules require at least {0} of attendance. Change the times if they are wrong.",
     ),
     "rest": Bilingual("按计时规则扣除休息{0}。", "The hour rules deduct {0} for a break."),
-    "rounded": Bilingual("按计时规则以{0}为单位取整。", "The hour rules round to steps of {0}."),
-    "travel": Bilingual("含路途{0}。", "Includes {0} of travel."),
+    "rounded": Bilingual(
+        "时长已按计时规则以{0}为单位取整。",
+        "The time is rounded to steps of {0}, as the hour rules require.",
+    ),
+    "travel": Bilingual("已计入路途时间{0}。", "Includes {0} of travel."),
     "day_limit": Bilingual(
         "另有{0}超出每日上限，上级组织批准后计入。",
         "Another {0} is over the daily limit, and counts once the parent organisation approves it.",
@@ -101,7 +107,7 @@ def pages(context: Context) -> Pages:
         activity = get_managed_activity(activity_id, current(), store=context.store)
         edited = _count_edited(activity, context)
         undo_ending(activity_id, current(), context=context)
-        zh = "已撤销结束，考勤已恢复，这次记录的时长已冲销。"
+        zh = "已撤销结束。考勤恢复到结束前的状态，结束时记入的时长已扣回。"
         en = "Ending undone. Attendance is restored and its hours are reversed."
         if edited:
             zh += f"结束时为{edited}人修改的时间没有保留，如仍需要请重新填写。"
@@ -113,7 +119,10 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def refuse_retired_form(activity_id: str, attendance_id: str = "") -> Response:
         get_managed_activity(activity_id, current(), store=context.store)
-        zh, en = "页面已更新，请在这里重新操作。", "This page has changed. Please do that here."
+        zh, en = (
+            "刚才的操作未保存，因为页面已改版。请在本页重新操作。",
+            "Nothing was saved, because this page has changed. Please do it again here.",
+        )
         return done(_url(activity_id, "close"), zh, en, is_refusal=True)
 
     return routes

@@ -149,8 +149,8 @@ def _place_learner(row: SignUp, mode: PlacementMode, bookings: Bookings) -> Plac
 class NotAbsent(Conflict):
     """Raised when the learner was not absent from the lesson."""
 
-    zh = "只能更正缺席该课次的学员。"
-    en = "You can only do this for a learner who was absent from a lesson."
+    zh = "这位学员在这节课没有缺席记录，无需更正。"
+    en = "This learner is not marked absent from this lesson, so there is nothing to correct."
 
 
 def excuse_absence(sign_up_id: str, by: Identity, *, context: Context) -> SignUp:

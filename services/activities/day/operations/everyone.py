@@ -22,7 +22,10 @@ MAX_AT_ONCE = 500
 
 class TooManyAwaited(Conflict):
     zh = "未到的超过{limit}人，不能一次全部签到。请使用签到码或逐个点名。"
-    en = "More than {limit} people are awaited. Use the check-in code, or tick them one by one."
+    en = (
+        "More than {limit} people have yet to arrive. Use the check-in code, or tick them one by "
+        "one."
+    )
 
 
 @dataclass(frozen=True, slots=True)

@@ -273,7 +273,7 @@ def _describe_person(person: Person, day: Day) -> str:
     if person.is_caller and day.phase == "open" and person.state == "absent":
         parts.append(t("请另一位负责人为您签到", "another organiser must check you in"))
     if person.needs_check:
-        parts.append(t("与名单上的是同一人吗？", "Same person as on the office's list?"))
+        parts.append(t("与妇联名单上的是同一人吗？", "Same person as on the office's list?"))
     return " · ".join(filter(None, (*parts, person.remark, person.number)))
 
 

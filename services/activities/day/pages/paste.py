@@ -220,7 +220,10 @@ def _choose_badge(line: PastedLine) -> tuple[str, str] | None:
 
 def _word_question(line: PastedLine) -> str:
     if line.entry.withdraws:
-        return t("可能已表示不参加，仍要加入吗？", "This reads like a cancellation. Add anyway?")
+        return t(
+            "这一行像是说不参加了，仍要加入此人吗？",
+            "This line reads like a cancellation. Add this person anyway?",
+        )
     if line.entry.is_doubtful:
         return t(f"{line.entry.name}也参加吗？", f"Is {line.entry.name} coming too?")
     names = [person["name"] for person in line.outcome.candidates]
@@ -236,8 +239,8 @@ def _list_notes(line: PastedLine, obstacle: Refusal | None, context: Context) ->
     if count := count_companions(line.entry.remark):
         notes.append(
             t(
-                f"“+{count}”未登记，同行人员请每人另写一行。",
-                f"“+{count}” is not added. Enter each companion on their own line.",
+                f"“+{count}”未登记：同行的人请写出姓名，每人一行。",
+                f"“+{count}” is not added. Write each companion's name on a separate line.",
             )
         )
     if obstacle and line.entry.name:

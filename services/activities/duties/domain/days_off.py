@@ -17,7 +17,7 @@ MAX_CLOSURES = 200
 
 
 class ClosurePeriodInvalid(Invalid):
-    zh = "暂停须从今天或以后开始，最后一天不能早于第一天，一次最长{days}天。"
+    zh = "暂停的第一天须是今天或以后，最后一天不能早于第一天，一次最长暂停{days}天。"
     en = (
         "A closure must start today or later, cannot end before it starts, "
         "and lasts at most {days} days."

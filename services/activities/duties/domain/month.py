@@ -25,14 +25,14 @@ _HOLDING = ("accepted", "no_show")
 
 
 class OnLeave(Conflict):
-    zh = "这一天已请假。"
+    zh = "此人这一天已请假。"
     en = "On leave that day."
 
 
 class NotFreeThen(Conflict):
     """Raised for a clash. It names no other shift, whoever asks."""
 
-    zh = "这个时间已有安排。"
+    zh = "此人这个时间已有安排。"
     en = "Not free at that time."
 
 
@@ -52,8 +52,8 @@ class ChildAlone(Conflict):
 
 
 class ExchangeBlocked(Conflict):
-    zh = "对调的另一人不能排入，两人都暂不变动。"
-    en = "The other person of this swap cannot take her shift, so neither changes."
+    zh = "对调的另一人不能参加换到的班次，因此两人的班次都未改动。"
+    en = "The other person in this swap cannot take the new shift, so neither shift changes."
 
 
 @dataclass(slots=True)

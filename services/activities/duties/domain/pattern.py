@@ -27,7 +27,10 @@ class DutyTimesOverlap(Invalid):
 
 
 class DutyTimeUnlikely(Invalid):
-    zh = "{start}至{end}不是有效的一班：结束须晚于开始（跨夜的班须在中午后开始），最长{hours}小时。"
+    zh = (
+        "{start}至{end}不能作为一个班次：结束时间须晚于开始时间，每班最长{hours}小时；"
+        "跨夜的班须在中午以后开始。"
+    )
     en = (
         "{start} to {end} is not a valid shift. It must end after it starts, unless it starts "
         "after noon and runs overnight, and last at most {hours} hours."
@@ -50,8 +53,8 @@ class ChangeDayInvalid(Invalid):
 
 
 class ChangeAfterEnd(Invalid):
-    zh = "值班到{last}为止，这个日期以后没有班次。"
-    en = "The duty ends on {last}, so it has no shifts from that day."
+    zh = "这项值班到{last}结束，生效日期不能晚于这一天。"
+    en = "The duty ends on {last}, so the change cannot take effect later than that."
 
 
 def add_months(first: date, months: int) -> date:

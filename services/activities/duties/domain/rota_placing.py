@@ -48,8 +48,11 @@ _ABOUT_ONE_PERSON = re.compile("[换调替代顶假休缺改→]")
 
 
 class LeftThatShift(Conflict):
-    zh = "她已退出或被移出这一班。仍要排入的，请在月历中添加。"
-    en = "She gave up this shift or was taken off it. To put her back, add her in the month."
+    zh = "她已退出或被移出这一班。如仍要安排她，请在月历中点空位添加。"
+    en = (
+        "She gave up this shift or was taken off it. To put her back, select a free place in the "
+        "calendar."
+    )
 
 
 class Placement(NamedTuple):

@@ -32,7 +32,7 @@ class NoSuchRota(NotFound):
 
 
 class RotaMissing(Invalid):
-    zh = "请选择文件或粘贴值班表，二选一。"
+    zh = "请上传值班表文件，或粘贴值班表的文字，只选一种方式。"
     en = "Either choose a file or paste the rota."
 
 

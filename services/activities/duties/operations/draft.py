@@ -43,8 +43,11 @@ class NotInCell(Conflict):
 
 
 class TooLargeToFill(Conflict):
-    zh = "自动补齐最多处理{shifts}个缺人的班次。请先手动排一部分。"
-    en = "Automatic filling takes at most {shifts} short shifts. Fill some by hand first."
+    zh = "缺人的班次超过{shifts}个，无法自动补齐。请先手动排一部分。"
+    en = (
+        "More than {shifts} shifts are short of people, too many to fill automatically. Fill "
+        "some by hand first."
+    )
 
 
 class NotFilled(Conflict):

@@ -30,7 +30,7 @@ class CannotTakeShift(Conflict):
 
 
 class AlreadyOnShift(Conflict):
-    zh = "已在这一班。"
+    zh = "此人已在这一班。"
     en = "Already on this shift."
 
 

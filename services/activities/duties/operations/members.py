@@ -29,8 +29,8 @@ MAX_LEAVE_DAYS = 366
 
 
 class TooManyMembers(Conflict):
-    zh = "一项值班最多{limit}人。请按服务队或姓名添加。"
-    en = "A duty can have at most {limit} people. Add a team, or people by name."
+    zh = "一项值班最多有{limit}名值班人员。请只添加需要的服务队或人员。"
+    en = "A duty can have at most {limit} people. Add only the teams or people that you need."
 
 
 class NotAMember(NotFound):

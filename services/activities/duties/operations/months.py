@@ -30,7 +30,7 @@ _SERIES_FIELDS = ("title", "address", "organisation_id", "organisation_path", "p
 
 
 class MonthTooLarge(Conflict):
-    zh = "这个月超过{limit}人次，请改用花名册查看。"
+    zh = "这个月的排班超过{limit}人次，无法在月历中显示。请到“花名册”查看。"
     en = "This month has more than {limit} sign-ups. Use the roster instead."
 
 

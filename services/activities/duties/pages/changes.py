@@ -61,8 +61,9 @@ def closure_pages(context: Context) -> Pages:
             title=t("恢复值班", "Reopen the duty"),
             back=(url, duty["title"]),
             explanation=t(
-                "这段时间尚未开始的班次连同原来的人员一并恢复。",
-                "The period's shifts that have not started come back, with their people.",
+                "恢复后，这段时间内尚未开始的班次照常值班，原来排好的人员不变。",
+                "Shifts in this period that have not started will go ahead again, with the "
+                "people who were on them.",
             ),
             run=run,
             subject="".join(periods),
@@ -88,7 +89,7 @@ def ending_pages(context: Context) -> Pages:
             return done(url, zh, "The duty ends today. Later shifts are cancelled.")
 
         explanation = t(
-            "明天起的班次都将取消。以后在“修改值班”中推迟或删去结束日期，这些班次会连同人员一并恢复。",
+            "明天起的班次都将取消。如需恢复，请在“修改值班”中推迟或清空结束日期，原来排好的人员会一并恢复。",
             "All shifts from tomorrow are cancelled. "
             "They come back with their people if you remove the last day under Edit duty.",
         )
@@ -110,9 +111,9 @@ def ending_pages(context: Context) -> Pages:
             title=t("放弃未确认的改动", "Discard the draft"),
             back=(url, duty["title"]),
             explanation=t(
-                "在这个月所作的未确认改动都将删除，包括同事的。请假和已确认的固定班不变。",
-                "All unconfirmed changes made in this month are deleted, also your colleagues'. "
-                "Leave and confirmed standing places stay.",
+                "这个月尚未“确认并通知”的改动都将删除，包括同事作的改动。请假记录和已确认的固定班不受影响。",
+                "All of this month's unconfirmed changes are deleted, including your "
+                "colleagues'. Leave and confirmed standing places are kept.",
             ),
             run=run,
             subject=labels.month_name(first),

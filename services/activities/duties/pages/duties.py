@@ -71,8 +71,8 @@ def pages(context: Context) -> Pages:
             url = labels.month_url(form.result["_id"], _month_to_plan(form.result, context.today))
             return done(
                 url,
-                "值班已建立，班次会自动生成。",
-                "Duty created. Its shifts appear by themselves.",
+                "值班已建立，请在月历中安排人员。",
+                "Duty created. Now put people on its shifts.",
             )
         return _show_form(form, t("新建值班", "New duty"), None, organisations, context)
 

@@ -50,8 +50,9 @@ def read_change_day(answers: Mapping[str, Any], today: date) -> date:
     )
     if typed not in (None, chosen):
         message = t(
-            "填写的日期与上面的选择不一致。请改选，或清空日期。",
-            "This day is not the one that you chose above. Choose again, or clear it.",
+            "填写的日期与上面选择的生效时间不一致。请改选“从下面填写的日期起”，或清空日期。",
+            "This date differs from your choice above. Choose “From the day entered below”, "
+            "or clear the date.",
         )
         raise ValidationError({"from_day": [message]})
     return chosen

@@ -18,7 +18,10 @@ from shared.people.namesakes import Namesakes
 
 PREFIX = "/office/schedule/duties"
 _GAP_REASONS = {
-    Obstacle.AT_LIMIT: ("有空的{}人本月都已排满。", "Everyone free is at the monthly limit ({})."),
+    Obstacle.AT_LIMIT: (
+        "有空的{}人本月都已排满，达到每月次数上限。",
+        "Everyone free is at the monthly limit ({}).",
+    ),
     Obstacle.BUSY: (
         "能来的{}人这个时间已有安排。",
         "Everyone who could come has another shift ({}).",
@@ -130,7 +133,7 @@ def describe_days(period: Entry | Closure, today: date) -> str:
 
 def describe_gap(gap: Gap) -> str:
     if gap.reason is None:
-        return t("值班人员不够。", "The duty has nobody else.")
+        return t("值班人员不够，请添加人员。", "The duty has nobody else. Add more people.")
     return t(*_GAP_REASONS[gap.reason]).format(len(gap.obstacles[gap.reason]))
 
 

@@ -132,7 +132,11 @@ def _assign(edit: _Edit) -> Response:
     repeat = body.pop("repeat")
     seat = draft.SeatRequest(edit.duty_id, edit.first, by=current(), **body)
     draft.assign(seat, repeat, context=edit.context)
-    return edit.done("已排入，尚未通知。", "Added. Nobody is notified yet.", seat.shift_id)
+    return edit.done(
+        "已排入，尚未通知。排好后请点“确认并通知”。",
+        "Added. Nobody is notified yet: choose Confirm and notify when you are done.",
+        seat.shift_id,
+    )
 
 
 def _remove(edit: _Edit) -> Response:
@@ -140,7 +144,11 @@ def _remove(edit: _Edit) -> Response:
     onwards = body.pop("onwards")
     seat = draft.SeatRequest(edit.duty_id, edit.first, by=current(), **body)
     draft.unassign(seat, onwards=onwards, context=edit.context)
-    return edit.done("已移出，尚未通知。", "Removed. Nobody is notified yet.", seat.shift_id)
+    return edit.done(
+        "已移出，尚未通知。排好后请点“确认并通知”。",
+        "Removed. Nobody is notified yet: choose Confirm and notify when you are done.",
+        seat.shift_id,
+    )
 
 
 def _replace(edit: _Edit) -> Response:
@@ -148,7 +156,11 @@ def _replace(edit: _Edit) -> Response:
     replacement_id = body.pop("replacement_id")
     seat = draft.SeatRequest(edit.duty_id, edit.first, by=current(), **body)
     exchanges.replace_person(seat, replacement_id, context=edit.context)
-    return edit.done("已换人，尚未通知。", "Replaced. Nobody is notified yet.", seat.shift_id)
+    return edit.done(
+        "已换人，尚未通知。排好后请点“确认并通知”。",
+        "Replaced. Nobody is notified yet: choose Confirm and notify when you are done.",
+        seat.shift_id,
+    )
 
 
 def _swap(edit: _Edit) -> Response:
@@ -161,30 +173,47 @@ def _swap(edit: _Edit) -> Response:
     body = schema.load(values | {"other_volunteer_id": volunteer_id or None})
     swap(edit.duty_id, edit.first, body, edit.context)
     if volunteer_id:
-        return edit.done("已对调，尚未通知。", "Swapped. Nobody is notified yet.", shift_id)
-    return edit.done("已调班，尚未通知。", "Moved. Nobody is notified yet.", shift_id)
+        return edit.done(
+            "已对调，尚未通知。排好后请点“确认并通知”。",
+            "Swapped. Nobody is notified yet: choose Confirm and notify when you are done.",
+            shift_id,
+        )
+    return edit.done(
+        "已调班，尚未通知。排好后请点“确认并通知”。",
+        "Moved. Nobody is notified yet: choose Confirm and notify when you are done.",
+        shift_id,
+    )
 
 
 def _note_children(edit: _Edit) -> Response:
     count = edit.form.load(ChildrenAlongInput())["count"]
     row = set_children_along(edit.form.value("sign_up_id"), count, current(), context=edit.context)
-    return edit.done("已登记。", "Noted.", row["shift_id"])
+    return edit.done("已登记是否带孩子。", "Saved whether she brings a child.", row["shift_id"])
 
 
 def _copy(edit: _Edit) -> Response:
     added = draft.copy_last_month(edit.duty_id, edit.first, current(), context=edit.context)
     if not added:
-        zh, en = "上月没有可以沿用的安排。", "Nothing from last month fits the free places."
+        zh, en = (
+            "上月的排班没有可以沿用到本月空位的。请点“自动补齐”，或点空位安排。",
+            (
+                "Nothing from last month fits the free places. Choose Fill the gaps, or select a "
+                "free place."
+            ),
+        )
         return edit.done(zh, en, is_refusal=True)
-    return edit.done(f"已沿用{added}人次，请核对后确认。", f"Copied: {added}. Check and confirm.")
+    return edit.done(
+        f"已沿用上月的{added}人次，请核对后点“确认并通知”。",
+        f"Places copied from last month: {added}. Check them, then choose Confirm and notify.",
+    )
 
 
 def _fill(edit: _Edit) -> Response:
     result = draft.fill_gaps(edit.duty_id, edit.first, current(), context=edit.context)
-    zh, en = "没有可补排的人员。", "Nobody could be added."
+    zh, en = "值班人员中没有可补排的人。", "None of the duty's people could be added."
     if result.added:
-        zh = f"已建议{result.added}人次，请核对后确认。"
-        en = f"Places filled: {result.added}. Check and confirm them."
+        zh = f"已自动排入{result.added}人次，请核对后点“确认并通知”。"
+        en = f"Places filled: {result.added}. Check them, then choose Confirm and notify."
     if result.missing:
         zh += f"仍缺{result.missing}人次。"
         en += f" Places still open: {result.missing}."
@@ -201,7 +230,7 @@ def _confirm(edit: _Edit) -> Response:
     result = confirmation.confirm_month(
         edit.duty_id, edit.first, version, current(), context=edit.context
     )
-    zh, en = "已确认。", "Confirmed."
+    zh, en = "排班已确认。", "The rota is confirmed."
     if result and result.people:
         zh = f"已确认{result.people}人的安排。没有账号的人可能收不到通知，请把“值班表”发到群里。"
         en = (
@@ -209,8 +238,8 @@ def _confirm(edit: _Edit) -> Response:
             "those without an account, so share the duty sheet."
         )
     if result and result.left:
-        zh += f"另有{result.left}人次无法排入，仍留在表中。"
-        en += f" Not confirmed because of a problem: {result.left}."
+        zh += f"另有{result.left}人次无法排入，未予确认，请在月历中调整。"
+        en += f" Not confirmed because of a problem: {result.left}. Change them in the calendar."
     return edit.done(zh, en, is_refusal=bool(result and result.left))
 
 

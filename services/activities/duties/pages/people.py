@@ -115,8 +115,13 @@ def person_pages(context: Context) -> Pages:
         if form.sent and form.attempt(save):
             return done(url, "已保存。", "Saved.")
         if leave.sent and leave.attempt(record_leave):
-            zh = "已登记请假。请假期间已排的班次，须在当月点“确认并通知”，才会取消。"
-            en = "Leave recorded. Her shifts in it are cancelled once you press Confirm and notify."
+            zh = (
+                "已登记请假。如请假期间已排了她的班，请到该月的月历点“确认并通知”，这些班才会取消。"
+            )
+            en = (
+                "Leave recorded. To cancel her shifts during the leave, choose Confirm and "
+                "notify in that month."
+            )
             return done(url, zh, en)
         return show(
             "duties/person.html",
@@ -141,7 +146,9 @@ def person_pages(context: Context) -> Pages:
         url = _month_url(duty_id, context)
         members.remove_member(duty_id, volunteer_id, current(), context=context)
         return done(
-            url, "已移出值班人员，已确认的班次不变。", "Removed. Her confirmed shifts stay."
+            url,
+            "已将她移出值班人员。已确认的班次仍由她值班。",
+            "She is removed from the duty's people, but keeps her confirmed shifts.",
         )
 
     @routes.post("/<string:volunteer_id>/cancel-leave")
@@ -153,11 +160,11 @@ def person_pages(context: Context) -> Pages:
         zh = "已销假。"
         en = "The leave has been cancelled."
         if returned.drafted:
-            zh += f"因请假取消的{returned.drafted}个班次已重新排入，请确认并通知。"
+            zh += f"因请假取消的{returned.drafted}个班次已重新排给她，请点“确认并通知”。"
             en += f" Shifts drafted for her again: {returned.drafted}. Confirm them to notify her."
         if returned.covered:
-            zh += f"有{returned.covered}个班次已由别人顶上，未作改动。"
-            en += f" Shifts that stay with whoever covers them: {returned.covered}."
+            zh += f"有{returned.covered}个班次已由别人顶班，不再排给她。"
+            en += f" Shifts that someone else covers and keeps: {returned.covered}."
         return done(url, zh, en)
 
     return routes

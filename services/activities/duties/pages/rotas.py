@@ -43,7 +43,9 @@ def pages(context: Context) -> Pages:
 
         if form.sent and form.attempt(submit):
             return done(
-                url, "已读取值班表，尚未通知任何人。", "The rota is read. Nobody is notified yet."
+                url,
+                "已读取值班表，尚未通知任何人。请核对排入的结果。",
+                "The rota is imported, and nobody is notified yet. Check the result.",
             )
         return show(
             "duties/import.html",
@@ -94,21 +96,31 @@ def act(duty_id: str, first: date, form: Form, context: Context) -> Response:
         )
     if action == "rota_place":
         rotas.place_again(rota, context=context)
-        return done(url, "已排入，尚未通知。", "Added. Nobody is notified yet.")
+        return done(
+            url,
+            "已排入，尚未通知。排好后请点“确认并通知”。",
+            "Added. Nobody is notified yet: choose Confirm and notify when you are done.",
+        )
     if action == "rota_close":
         rotas.close_list(rota, context=context)
         return done(
             url,
-            "已关闭清单，仍可在“导入值班表”中撤销。",
-            "The list is closed. You can still undo it under Import a rota.",
+            "已关闭导入清单。如需撤销这次导入，请打开“导入值班表”。",
+            "The list is closed. To undo the import, open Import a rota.",
         )
     result = rotas.undo_rota(rota, context=context)
     zh = "已撤销这次导入。"
     en = "The import is undone."
     if result.notified:
-        zh += f"已通知的{len(result.notified)}人次已在草稿中改回，请点“确认并通知”。"
-        en += f" Confirmed changes that the draft takes back: {len(result.notified)}. Confirm it."
+        zh += f"其中{len(result.notified)}人次此前已通知本人，请点“确认并通知”，撤销才会生效。"
+        en += (
+            f" Changes that people were already notified of: {len(result.notified)}. Choose "
+            "Confirm and notify to take them back."
+        )
     if result.kept:
-        zh += f"已过去或已提交考勤的{len(result.kept)}人次保留，可在“考勤”中撤回或冲销。"
-        en += f" Past or submitted turns that stay: {len(result.kept)}. See Attendance."
+        zh += f"有{len(result.kept)}人次因班次已过或已提交考勤而保留，如需更正请打开“考勤”。"
+        en += (
+            f" Past or submitted shifts that are kept: {len(result.kept)}. Correct them under "
+            "Attendance."
+        )
     return done(url, zh, en)

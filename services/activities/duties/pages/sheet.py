@@ -55,8 +55,9 @@ def _show(duty_id: str, form: Form, context: Context) -> Response:
     if month.has_draft():
         warnings.append(
             t(
-                "还有未确认的调整，没有列入值班表。请先返回确认。",
-                "Some changes are still a draft and are not on this sheet. Confirm them first.",
+                "还有未确认的调整，没有列入值班表。请先返回月历，点“确认并通知”。",
+                "Some changes are still a draft and are not on this sheet. Go back and "
+                "choose Confirm and notify.",
             )
         )
     try:

@@ -43,34 +43,42 @@ _QUESTIONS = {
         "{1}处写着“{0}”，还算值班吗？", "“{0}” is written beside {1}. Does the turn count?"
     ),
     "replace": Bilingual(
-        "有的班已经排了别人，或排了表上请假的人。是否以这张表为准？",
-        "Some shifts have other people, or someone who is off on the rota. Follow the rota?",
+        "导入的值班表与月历不一致：有的班已排了别人，或排了表上请假的人。是否以导入的表为准？",
+        "The imported rota differs from the calendar: some shifts have other people, or "
+        "someone who is off. Follow the imported rota?",
     ),
 }
 _NOTES = {
     "no_day": Bilingual(
-        "没有找到对应的日期。需要排班的，请在月历中添加。",
-        "No day was found for these names. If they are on duty, add them in the month.",
+        "没有找到这些姓名对应的日期。如需排班，请在月历中添加。",
+        "No day was found for these names. If they are on duty, add them in the calendar.",
     ),
     "bad_day": Bilingual("没有这一天，请核对日期。", "There is no such day. Check the date."),
     "no_shift": Bilingual(
-        "本项值班当天没有这一班。可修改值班后再排入；建立值班以前的服务，请导入为以往时长。",
+        "这项值班当天没有这个班次。如需排入，请先“修改值班”；建立值班以前的服务，请用“导入历史时长”。",
         "The duty has no such shift that day. Edit the duty and place them again. "
         "Import service from before the duty began as earlier hours.",
     ),
     "off": Bilingual(
-        "请假、休息或由别人替班，不算值班。", "On leave, resting or replaced: no duty."
+        "表上写的是请假、休息或由别人替班，因此未排入。",
+        "Not placed: the rota shows leave, a rest day or a stand-in.",
     ),
     "unread": Bilingual(
-        "看不出这里指的是谁。需要排班或请假的，请在月历中修改。",
-        "It is unclear whom this means. Make the change in the month if one is needed.",
+        "无法确定这里指的是谁。如需排班或登记请假，请在月历中办理。",
+        "It is unclear whom this means. Add the shift or the leave in the calendar if needed.",
     ),
     "leader": Bilingual(
-        "带班、负责或备班的人，不在志愿者名单上，不算值班。",
-        "In charge or on standby, and not one of your volunteers: no duty.",
+        "表上写的是带班、负责或备班，且此人不在志愿者名单上，因此未排入。",
+        "Not placed: this person is in charge or on standby, and is not one of your volunteers.",
     ),
-    "note": Bilingual("写在说明或留言里，不算值班。", "Named in a note or a message: no duty."),
-    "signer": Bilingual("制表、审核或联系人，不算值班。", "A signature or a contact: no duty."),
+    "note": Bilingual(
+        "姓名只出现在说明或留言里，因此未排入。",
+        "Not placed: the name appears only in a note or a message.",
+    ),
+    "signer": Bilingual(
+        "此人是制表人、审核人或联系人，因此未排入。",
+        "Not placed: this is a signature or a contact.",
+    ),
 }
 _ANSWERS = {
     ("weekday", BY_DATE): Bilingual("以日期为准", "The date"),
@@ -214,7 +222,8 @@ class RotaWording:
             if issue.kind == "moved":
                 return t(f"已导入到{name}。", f"Imported into {name}.")
             return t(
-                f"这些是{name}的安排，如何处理？", f"These turns are in {name}. Where do they go?"
+                f"表上这些班次属于{name}，如何处理？",
+                f"These shifts are in {name}. What should happen to them?",
             )
         return _describe_heading(issue)
 

@@ -58,7 +58,7 @@ class DayMissing(Invalid):
 class TimesDiffer(Invalid):
     """Raised when a row's columns give conflicting dates or times."""
 
-    zh = "同一行各列的日期或时间不一致。"
+    zh = "这一行各列填写的日期或时间互相矛盾，请核对。"
     en = "The columns in this row have conflicting dates or times."
 
 
@@ -123,7 +123,7 @@ class PlacesMissing(Invalid):
 class RowsDiffer(Invalid):
     """Raised when an activity's rows disagree on a value that they must share."""
 
-    zh = "同一活动的各行在此列内容不一致。"
+    zh = "同一活动占多行时，这一列的内容须相同，请核对。"
     en = "This column must have the same value in every row of the activity."
 
 

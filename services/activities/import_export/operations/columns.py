@@ -67,8 +67,8 @@ def parse_time_cell(text: str, formats: Sequence[str] = ()) -> Moment | Yearless
     return Moment(clock=text)
 
 
-_MOVED = ("由“数据迁出”填写。", "Filled in by Move out.")
-_TOTAL_HELP = ("已结束的活动：合计数，只填一行。", "For past activities: the total, in one row.")
+_MOVED = ("“数据迁出”的文件带有此列，无需手填。", "Move out fills this in. You can leave it blank.")
+_TOTAL_HELP = ("已结束的活动填写合计数，只填一行。", "For past activities: the total, in one row.")
 COLUMNS = (
     Column(
         "external_id", "编号", "Id",
@@ -173,7 +173,7 @@ COLUMNS = (
     Column("money", "发放金额（元）", "Aid distributed (yuan)", *_TOTAL_HELP, example="500",
            unit=YUAN,
            also=("发放金额", "慰问金", "慰问金额", "发放资金", "发放慰问金", "Given (yuan)")),
-    Column("summary", "活动总结", "Closing summary", "已结束的活动。", "For past activities.",
+    Column("summary", "活动总结", "Closing summary", "仅已结束的活动填写。", "For past activities.",
            parse=text_up_to(5000), also=("总结", "活动小结", "活动成效", "活动效果")),
     Column("fewest_places", "岗位最少人数", "Fewest people in the role", *_MOVED,
            parse=parse_count, listed=False, unit=PEOPLE),

@@ -22,7 +22,7 @@ _EXPORTED_ITEM = re.compile(rf"({QUOTED}|[^×]{{1,30}})×(\d{{1,9}})(?:、|\Z)")
 class TotalRepeated(Invalid):
     """Raised when several rows have a figure, which could be either a total or a part."""
 
-    zh = "这是整个活动的合计数，请只填在该活动的其中一行。"
+    zh = "这一列是整个活动的合计数，请只填在该活动的其中一行。"
     en = "This is a total for the whole activity. Enter it in only one of its rows."
 
 

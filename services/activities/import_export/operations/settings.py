@@ -96,7 +96,10 @@ def _parse_questions(text: str, _formats: Sequence[str] = ()) -> list[Question]:
 
 def _column(name: str, parse: Parse | None = None, *words: str, **options: Any) -> Column:
     zh, en = words or (FIELDS_BY_NAME[name].zh, FIELDS_BY_NAME[name].en)
-    help_texts = ("由“数据迁出”填写。", "Filled in by Move out.")
+    help_texts = (
+        "“数据迁出”的文件带有此列，无需手填。",
+        "Move out fills this in. You can leave it blank.",
+    )
     options |= {"parse": parse} if parse else {}
     return Column(
         _PREFIX + name, f"设置-{zh}", f"Setting - {en}", *help_texts, listed=False, **options

@@ -56,7 +56,7 @@ def _find_obstacle(activity: Activity | None, by: Identity) -> str | None:
 class Drafts(_ActivityReverser):
     kind = DRAFT
     title = ("活动草稿", "Draft activities")
-    effect = ("删除草稿。", "The drafts are deleted.")
+    effect = ("导入的活动草稿将被删除。", "The imported drafts are deleted.")
 
     def revert(self, changes: Changes, undoing: Undoing) -> None:
         for key in list_record_ids(changes):
@@ -69,8 +69,8 @@ class ArchivedActivities(_ActivityReverser):
     kind = ARCHIVED
     title = ("归档的历史活动", "Archived activities")
     effect = (
-        "作废，不再列出，也不再计入统计。",
-        "They are voided, and leave all lists and figures.",
+        "这些活动将作废，不再列出，也不再计入统计。",
+        "These activities are voided, and no longer appear in lists or statistics.",
     )
     is_shared = True
 

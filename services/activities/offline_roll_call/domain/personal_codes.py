@@ -33,8 +33,8 @@ class PersonalCodeNotOurs(Invalid):
 class PersonalCodeOver(Conflict):
     """Raised when a personal code is presented on the wrong day."""
 
-    zh = "个人码仅当天有效，这是{day}的个人码。"
-    en = "Personal codes are valid for one day only. This one is for {day}."
+    zh = "这是{day}的个人码，已失效。请志愿者出示今天的个人码。"
+    en = "This personal code is for {day} and has expired. Ask the volunteer for today's code."
 
 
 @dataclass(frozen=True, slots=True)

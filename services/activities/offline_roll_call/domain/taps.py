@@ -20,8 +20,11 @@ MAX_CLOCK_DRIFT = timedelta(minutes=2)
 class TapBeforeRoster(Conflict):
     """Raised when a tap predates the roster download."""
 
-    zh = "点名时间早于名单保存到本机的时间，不能计入。"
-    en = "This time is before the roster was saved, so it cannot be recorded."
+    zh = "这条点名的时间早于下载名单的时间，不能计入。请检查手机的时间设置。"
+    en = (
+        "This time is before the list was saved on this phone, so it cannot be recorded. Check "
+        "the phone's clock."
+    )
 
 
 class TapAfterSending(Conflict):
@@ -34,17 +37,17 @@ class TapAfterSending(Conflict):
 class SentTooLate(Conflict):
     """Raised when taps arrive after the sync deadline."""
 
-    zh = "离线点名须在场次结束后{hours}小时内发送；已超过，请按补录办理。"
+    zh = "场次结束已超过{hours}小时，离线点名记录不能再发送。请用“补录时长”登记。"
     en = (
-        "Offline records must be sent within {hours} hours of the shift ending. Submit a "
-        "back-entry instead."
+        "The shift ended over {hours} hours ago, so offline records can no longer be sent. Use "
+        "Record attendance instead."
     )
 
 
 class LaterRecord(Conflict):
     """Raised when the sign-up already has attendance later than the tap."""
 
-    zh = "此人在该时间之后已有考勤记录，未改动；如有出入请更正该条考勤。"
+    zh = "此人已有更晚的考勤记录，这条离线点名未计入。如记录有误，请到报名名单中更正。"
     en = (
         "This volunteer already has a later attendance record, so nothing was changed. "
         "Correct that record if it is wrong."

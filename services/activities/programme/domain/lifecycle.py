@@ -58,8 +58,8 @@ class WrongStatus(Conflict):
 class WindowOver(Conflict):
     """Raised when publishing after the sign-up deadline."""
 
-    zh = "报名截止时间已过。"
-    en = "The sign-up deadline has passed."
+    zh = "报名截止时间已过，不能发布。请先修改“报名截止”时间。"
+    en = "The sign-up deadline has passed. Change it before you publish."
 
 
 class NotComplete(Invalid):
@@ -109,8 +109,8 @@ class NoShifts(Invalid):
 class InThePast(Conflict):
     """Raised when a shift's time is in the past."""
 
-    zh = "场次的开始时间已过。只能发布将来的活动；补录请使用补录功能。"
-    en = "This shift's start time has passed. Only future activities can be published."
+    zh = "场次的开始时间已过，请改为将来的时间。已经举办的活动，请用“补录活动”。"
+    en = "This shift's start time has passed. Choose a future time, or use Log a past activity."
 
 
 def check_publishable(activity: Activity, now: datetime) -> None:

@@ -39,8 +39,11 @@ class ShiftInUse(Conflict):
 class Fixed(Conflict):
     """Raised when an edit changes a field that is locked after publication."""
 
-    zh = "活动发布后不能修改此项。"
-    en = "This cannot be changed once the activity is published."
+    zh = "活动发布后，不能再修改报名方式、主办单位和岗位的计入类型。"
+    en = (
+        "The sign-up method, the host and what a role counts as cannot be changed once the "
+        "activity is published."
+    )
 
 
 class UnknownShift(Invalid):

@@ -40,8 +40,11 @@ from shared.storage.repeats import is_retry
 
 
 class DutyRepeatsItself(Conflict):
-    zh = "这是值班中的一天，以后的班次会自动生成。如需调整，请修改值班。"
-    en = "This is a day of a duty, whose later shifts appear by themselves. Edit the duty instead."
+    zh = "这是某项值班中的一天，无需设置每周重复。如需调整以后的班次，请用“修改值班”。"
+    en = (
+        "This is one day of a duty, which already repeats. To change its later shifts, use Edit "
+        "duty."
+    )
 
 
 @dataclass(frozen=True, slots=True)

@@ -54,7 +54,7 @@ def confirm_cancellation(
     """Serve the confirmation page of a cancellation. ``subject`` says which part is cancelled."""
     window = minutes(context.settings.take_back_minutes)
     explanation = t(
-        f"已签到的人计时到此为止。{window}内可以撤销。",
+        f"取消后，已签到的人按到现在为止的时间计入时长。{window}内可以撤销取消。",
         f"Anyone checked in is credited up to now. You can undo this within {window}.",
     )
     action = Confirmable(
@@ -160,7 +160,7 @@ def _add_management_routes(routes: Pages, context: Context) -> None:
         if not form.attempt(lambda: change_activity(message, context=context)):
             return applicants_pages.render_page(activity_id, form, context)
         url = f"/organise/{activity_id}"
-        return done(url, "现在由您负责。", "You are now the person in charge.")
+        return done(url, "本活动现在由您负责。", "You are now the person in charge.")
 
 
 def _add_picture_route(routes: Pages, context: Context) -> None:

@@ -76,7 +76,7 @@ def _redirect_after_save(weeks: list[WeekOutcome], before: Activity, zone: tzinf
             f"Updated: {en}. Affected volunteers will be notified.",
         )
         if dates := _format_dates([week for week in weeks if week.kept], zone):
-            zh += f"以下日期单独调整过的内容保持不变：{dates}。"
+            zh += f"以下日期曾单独修改过，那些修改仍然保留：{dates}。"
             en += f" Settings made for a single week were kept on: {dates}."
         if dates := _format_dates([week for week in weeks if week.refusal], zone):
             refusal = next(week.refusal for week in weeks if week.refusal)

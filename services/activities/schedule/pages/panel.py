@@ -138,7 +138,7 @@ def _explain_enough(missing: int, pending: int) -> str:
     if pending < _INVITATIONS_PER_PLACE * missing:
         return ""
     return t(
-        f"邀请的人数已够：还差{missing}人，{pending}人尚未答复。",
+        f"本岗位还差{missing}人，已有{pending}人收到邀请、尚未答复，暂时不必再邀请。",
         f"Enough people are invited: {pending} have yet to reply, and the role needs {missing}.",
     )
 

@@ -54,17 +54,17 @@ class ShiftBegun(Conflict):
 class ShiftOver(Conflict):
     """Raised when a volunteer is added after the shift has ended, which requires a back-entry."""
 
-    zh = "该场次已经结束。请用补录登记，并附上证明。"
-    en = "This shift has ended. Add a back-entry with evidence instead."
+    zh = "该场次已经结束。如需登记到场的人，请用“补录时长”。"
+    en = "This shift has ended. To add someone who came, use Record attendance."
 
 
 class NotActive(Forbidden):
     """Raised for volunteers who are suspended or have left."""
 
-    zh = "您的志愿者资格目前不可用，不能报名。请联系所属组织。"
+    zh = "您的志愿者账号目前不能报名，请联系所属组织。"
     en = "Your volunteer account is not active, so you cannot sign up. Ask your organisation."
     for_staff = (
-        "该志愿者的资格目前不可用，不能报名。",
+        "该志愿者的账号已停用或退出，不能报名。",
         "This volunteer's account is not active, so they cannot be signed up.",
     )
 
@@ -98,10 +98,10 @@ class AgeUnknown(Conflict):
 
 
 class QualificationMissing(Conflict):
-    zh = "此活动需要资格：{missing}。"
+    zh = "参加此活动需要资格：{missing}。"
     en = "To take part you must be qualified in: {missing}."
     for_staff = (
-        "此活动需要资格：{missing}。",
+        "参加此活动需要资格：{missing}。",
         "The volunteer must be qualified in: {missing}.",
     )
 

@@ -59,10 +59,10 @@ class GuardianNotAdult(Conflict):
 
 
 class TooManyNewChildren(Conflict):
-    zh = "每人最多自行登记{limit}个孩子，共可关联{total}个。请联系妇联干部补全或解除已有的关联。"
+    zh = "您最多可自行登记{limit}个孩子，账号下最多共{total}个。如需再登记，请联系妇联干部。"
     en = (
-        "You can add at most {limit} children yourself, and be linked to {total} in all. "
-        "Ask a coordinator to complete or unlink one."
+        "You can add at most {limit} children yourself, and have {total} linked to your account "
+        "in all. To add another, ask a coordinator."
     )
 
 
@@ -82,8 +82,8 @@ class FamilyTooLarge(Conflict):
 
 
 class CourseIsIndividual(Conflict):
-    zh = "课程须由学员逐人、逐期报名。"
-    en = "Learners sign up individually, for one course at a time."
+    zh = "培训课程须由学员本人单独报名，不能带孩子报名，也不能一次报多期。"
+    en = "Each learner signs up for a course alone, without children, and for one course at a time."
 
 
 class MemberRefused(Conflict):

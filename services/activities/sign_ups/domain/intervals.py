@@ -41,14 +41,10 @@ class NotCheckedIn(Conflict):
 class CheckOutForgotten(Conflict):
     """Raised when the check-out window has closed and the system has set the check-out time."""
 
-    zh = (
-        "签退时间已过，系统已按场次结束时间（不晚于您签到时的结束时间）为您签退并作标记；"
-        "如有出入请联系负责人更正。"
-    )
+    zh = "签退时间已过，系统已按场次结束时间为您自动签退。如与实际离开时间不符，请联系负责人更正。"
     en = (
-        "Check-out has closed. You were checked out automatically at the end of the "
-        "shift (no later than the end time when you checked in) and the record was "
-        "flagged. If that is wrong, ask the organiser for a correction."
+        "Check-out has closed. You were checked out automatically at the end of the shift. If "
+        "you left at another time, ask the organiser for a correction."
     )
 
 

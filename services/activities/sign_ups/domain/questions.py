@@ -48,8 +48,11 @@ class UnknownOption(Invalid):
 class NotAsked(Invalid):
     """Raised for an answer or emergency contact that the form does not ask for."""
 
-    zh = "填写的内容中有报名表未要求的项目，报名表可能已修改。请核对后重新提交。"
-    en = "You sent something the sign-up form does not ask for. It may have changed; check it."
+    zh = "报名表可能刚被修改，您填写的部分内容已不再需要。请核对后重新提交。"
+    en = (
+        "The sign-up form may have changed: it does not ask for something that you sent. Check "
+        "it and submit again."
+    )
 
 
 class DuplicateQuestion(Invalid):

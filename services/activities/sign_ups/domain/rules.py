@@ -47,14 +47,14 @@ class ShiftFull(Conflict):
 class NotLive(Conflict):
     """Raised when a sign-up is no longer pending, accepted or waitlisted."""
 
-    zh = "此报名已不在有效状态。"
-    en = "This sign-up is no longer active."
+    zh = "此报名已取消、未通过或已记为缺席，不能再操作。"
+    en = "This sign-up is no longer active: it was cancelled, declined or marked as a no-show."
 
 
 class HasAttendance(Conflict):
     """Raised when cancelling a sign-up after the volunteer has checked in."""
 
-    zh = "已经签到，不能取消报名；请使用签退。"
+    zh = "已经签到，不能取消报名。如需提前离开，请签退。"
     en = "A sign-up cannot be cancelled after check-in. Check out instead."
 
 

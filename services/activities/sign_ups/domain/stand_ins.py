@@ -32,7 +32,7 @@ class NotOfferable(Conflict):
 
 
 class FamilyStaysTogether(Conflict):
-    zh = "与家人一起报名的不能单独替班，请联系负责人。"
+    zh = "您是与家人一起报名的，不能单独找人替班。请联系负责人。"
     en = "A family that is signed up together cannot use stand-ins. Contact the organiser."
 
 
@@ -47,8 +47,11 @@ class OfferClosed(Conflict):
 
 
 class WaitlistGoesFirst(Conflict):
-    zh = "候补人员按顺序优先，您可从{time}起接替。"
-    en = "People on the waitlist have first claim, in order. You can take it from {time}."
+    zh = "这个名额先留给候补的人。如无人接替，您可从{time}起替班。"
+    en = (
+        "People on the waitlist have first claim. If none of them takes the place, you can from "
+        "{time}."
+    )
 
 
 def can_be_offered(row: SignUp, now: datetime) -> bool:

@@ -19,6 +19,10 @@ def pages(context: Context) -> Pages:
         get_managed_activity_by_shift(shift_id, current(), context.store)
         count = Form().load(ChildrenAlongInput())["count"]
         set_children_along(sign_up_id, count, current(), context=context)
-        return done(f"/onsite/{shift_id}#p-{sign_up_id}", "已登记。", "Noted.")
+        return done(
+            f"/onsite/{shift_id}#p-{sign_up_id}",
+            "已登记是否带孩子。",
+            "Saved whether she brings a child.",
+        )
 
     return routes

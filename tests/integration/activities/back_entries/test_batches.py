@@ -163,7 +163,14 @@ def test_every_faulty_line_is_named_and_nothing_is_stored(town):
     reply = refusal_of(lambda: town.submit(*lines))
 
     messages = {error["field"]: error["message"] for error in reply.data["errors"]}
-    expected = ("overlaps", "overlaps", "not over yet", "already", "not planned", "Choose who")
+    expected = (
+        "overlaps",
+        "overlaps",
+        "not over yet",
+        "already",
+        "not planned",
+        "Choose which volunteer",
+    )
     assert sorted(messages) == [f"lines.{number}" for number in range(1, 7)]
     for number, text in enumerate(expected, 1):
         assert text in messages[f"lines.{number}"]

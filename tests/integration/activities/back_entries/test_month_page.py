@@ -123,7 +123,7 @@ def test_faulty_lines_are_named_and_the_other_marks_are_kept(town):
 
     refused = form.submit(status=422)
 
-    expected = ("died on 2026-03-14", "is suspended", "on this shift herself", "09:00 to 11:30")
+    expected = ("died on 2026-03-14", "is suspended", "already on this shift", "09:00 to 11:30")
     assert len(errors(refused)) == 5
     for text, error in zip((*expected, "Enter a time"), errors(refused), strict=True):
         assert text in error
@@ -167,7 +167,7 @@ def test_a_withdrawn_batch_returns_to_the_form_with_its_marks(town):
     form[f"came.{absent}"].checked = False
     form[f"by.{replaced}"] = "赵兰"
     form[f"to.{replaced}"] = "11:00"
-    assert "Add a photo of the sheet" in errors(form.submit(status=422))[0]
+    assert "Add a photo of the sign-in sheet" in errors(form.submit(status=422))[0]
     form["reason"] = "签到表遗失"
     page = form.submit().follow()
     town.settle()

@@ -138,7 +138,7 @@ def test_a_retired_form_leads_to_the_page(day: ShiftScenario) -> None:
     page = open_page(day)
     fields = {"csrf": page.forms["end-form"]["csrf"].value, "people": day.sign_up_ids[0]}
     result = page.test_app.post(f"/organise/{day.activity_id}/check-out", fields).follow()
-    assert "页面已更新" in result.text
+    assert "页面已改版" in result.text
     assert day.row(0)["open"]
 
 

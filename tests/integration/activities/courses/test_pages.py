@@ -121,7 +121,7 @@ def test_lesson_pages_offer_no_hours_or_hour_corrections(course_run: CourseRun) 
             f"/c/attendances/{id_from(shift_id_of(course_run.activity), course_run.volunteer_id)}"
         )
     )
-    assert "学习不计服务时长" in out
+    assert "上课不计服务时长" in out
     assert "我的时长" not in out
     service.clock.now = service.from_now(days=2)
     absent = browser.get(

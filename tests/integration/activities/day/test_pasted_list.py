@@ -154,7 +154,7 @@ def test_a_misspelt_name_is_asked_once_and_the_answer_can_be_changed(
     second = service.put_volunteer(name="黄筱艳")
     later = ShiftScenario(service, people=0, hours=73, places=9)
     preview = paste(later, "黄晓燕")
-    assert (badges(preview), "按上次的选择" in main_text(preview)) == (["已找到"], True)
+    assert (badges(preview), "按您上次的选择" in main_text(preview)) == (["已找到"], True)
     form = preview.forms["rows"]
     assert [option[0] for option in form["who.0"].options] == ["", second, "new", "skip"]
     form["who.0"] = second
@@ -181,7 +181,7 @@ def test_sign_in_sheet_asks_about_a_misspelt_name_and_remembers(service: Activit
     form["who.0"] = listed
     form.submit()
     assert list(by_name(service)) == ["黄小燕"]
-    assert "按上次的选择" in main_text(preview())
+    assert "按您上次的选择" in main_text(preview())
 
 
 def test_names_and_phones_are_found_only_within_the_organisers_scope(

@@ -18,7 +18,7 @@ def press(page, action):
 def test_a_new_duty_is_filled_and_confirmed(service):
     service.put_volunteers(15)
     page = organiser_browser(service).get("/office/schedule/duties/new")
-    page.mustcontain("从今天起生成班次", "志愿者可以自己报名")
+    page.mustcontain("默认从今天开始值班", "志愿者可以自己报名")
     form = page.forms["duty"]
     form["title"], form["address"], form["organisation_id"] = "妇女之家值班", "东风村", TOWN
     form["weekdays"] = ["mon", "wed", "fri"]
@@ -118,7 +118,7 @@ def test_people_their_leave_and_gaps(service):
     person.forms["leave"]["first_day"] = "2026-12-14"
     text = main_text(person.forms["leave"].submit().follow())
 
-    assert "点“确认并通知”，才会取消" in text
+    assert "点“确认并通知”，这些班才会取消" in text
     assert "周一有空 · 12月14日请假" in text
     assert "14日无法补齐：能来的1人已请假。" in text
 

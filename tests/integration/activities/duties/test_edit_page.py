@@ -199,7 +199,7 @@ def test_new_times_from_next_month_leave_this_month_and_return_to_it(
 @pytest.mark.parametrize(
     ("values", "message"),
     [
-        ({"applies": "today", "from_day": "2026-12-09"}, "not the one that you chose"),
+        ({"applies": "today", "from_day": "2026-12-09"}, "differs from your choice above"),
         ({"applies": "other"}, "Enter the first day"),
         ({"applies": "other", "from_day": "2026-11-01"}, "today or later"),
     ],

@@ -66,16 +66,16 @@ def test_an_upload_is_drafted_resolved_and_undone_in_the_month(service):
         ["12月5日", "沈桂芳", ""],
     ]
     page = organiser_browser(service).get(duty.url).click("导入值班表")
-    assert "导入后可撤销" in main_text(page)
+    assert "导入可以撤销" in main_text(page)
     form = page.forms["rota"]
-    assert "二选一" in main_text(form.submit(status=422))
+    assert "只选一种方式" in main_text(form.submit(status=422))
     form["file"] = Upload("值班表.xlsx", write_xlsx(["日期", "上午", "下午"], rows, "12月"))
 
     page = form.submit().follow()
     assert duty.seats() == ["2 沈桂芳 drafted", "4 钱红 drafted"]
     assert "已加入值班人员：钱红" in main_text(page)
     assert "名单上没有“陶春美”，这是谁？ C3 陶春美 12月4日 下午" in main_text(page)
-    assert "当天没有这一班" in main_text(page)
+    assert "当天没有这个班次" in main_text(page)
     question = next(form for form in page.forms.values() if "value" in form.fields)
     question.submit("value", value=duty.people["陶春梅"]).follow()
     assert duty.seats() == ["2 沈桂芳 drafted", "4 钱红 drafted", "4pm 陶春梅 drafted"]

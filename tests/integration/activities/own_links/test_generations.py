@@ -74,7 +74,7 @@ def test_old_link_ends_and_its_owner_is_shown_the_new_one(service, signed_in):
     start(service, person, 7, revokes=False)
     assert fetch(service, old) == 404
     page = browser_for(service, person, language="en").get("/my/shifts/calendar")
-    assert "Your earlier link has ended" in main_text(page)
+    assert "your earlier link no longer works" in main_text(page)
     assert fetch(service, {"url": page.html.textarea.text}) == 200
     assert not get_link(service, signed_in(person, 7))["replaces_ended_link"]
 
@@ -142,7 +142,7 @@ def test_kiosk_code_and_personal_code_end(service):
     for code in (scenario.kiosk_code, codes.generate(person, service.context.today)):
         assert scenario.enter(code).json["type"].endswith("no-shift-at-kiosk")
     page = browser_for(service, person, language="en").get("/my/code")
-    assert "any printed card have ended" in main_text(page)
+    assert "any printed card no longer work" in main_text(page)
     page = form_posting_to(page, "/my/code/kiosk").submit().follow()
     assert scenario.enter(page.html.select_one(".kiosk-digits").text).status_code == 200
     new_code = codes.generate(person, service.context.today, generation)

@@ -89,7 +89,7 @@ def test_volunteer_removes_the_other_contact_and_an_undo_returns_it(story, merge
 @pytest.mark.parametrize("size", ["M", "L"])
 def test_volunteer_settles_merged_answers_and_an_undo_returns_the_others(story, merged, size):
     old, kept = merged
-    assert "档案合并后，此问题有多个回答：M；L。" in main_text(open_page(story, kept))
+    assert "对这个问题的回答不一致：M；L。" in main_text(open_page(story, kept))
     save(story, kept, {f"answers.{SIZE}": size, f"answers.{DIET}": "Shrimp"})
     story.merge(old, kept)  # the duplicate's state arrives again
     assert answers(story, kept) == [size, "Shrimp"]

@@ -207,4 +207,4 @@ def test_link_preview_has_the_title_time_and_address(service: ActivitiesService)
 
 def test_an_empty_list_mentions_shifts_that_the_office_arranged(service: ActivitiesService) -> None:
     page = browser_for(service, service.put_volunteer()).get("/my/shifts")
-    assert "妇联为您排的班" in main_text(page)
+    assert "注册前为您排的班" in main_text(page)

@@ -176,7 +176,7 @@ def test_early_offer_shows_only_to_the_waitlist_and_through_its_link(service):
     assert len(shift.offers(shift.waiting[0])) == 1
     assert len(shift.offers(friend, f"?offer_id={offer['offer_id']}")) == 1
     own = browser_for(service, shift.giver).get(f"/my/shifts/{shift.sign_up_id}")
-    assert "活动页也会显示" in main_text(own)
+    assert "活动页面也会公开" in main_text(own)
     service.clock.advance(minutes=15)
     page = browser_for(service, friend).get(offer["link"].removeprefix("http://kindhours.test"))
     page.forms["stand-in"].submit()

@@ -72,7 +72,7 @@ def test_an_earlier_start_is_credited_and_shown_as_entered_later(
     [activity] = service.store.activities.rows.find()
     assert (activity["starts_at"], activity["published_at"]) == (began, service.clock.now)
     page = end_page_with_one_tick(service, day_url)
-    assert f"{local(service):%H:%M} 录入" in main_text(page)
+    assert f"{local(service):%H:%M} 才录入系统" in main_text(page)
     assert "1人 · 1小时13分" in main_text(page)
     assert page.html.find(id="from-start")
     page.forms["end-form"].submit("do", value="end", status=303)
