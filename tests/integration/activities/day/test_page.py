@@ -30,6 +30,8 @@ def test_organiser_can_undo_a_check_in_and_a_check_out(service: ActivitiesServic
     sign_up_id, browser = scenario.sign_up_ids[0], staff_browser(service)
     page = tap(browser.get(onsite_path(scenario)), sign_up_id, "签到").follow()
     assert "已签到" in main_text(page)
+    assert page.html.select_one(".office-menu [aria-current]")["href"] == "/organise"
+    assert not browser.get(f"{onsite_path(scenario)}/screen").html.select(".office-frame")
     assert scenario.row()["open"]["by"] == "roll_call"
     page = tap(page, sign_up_id, "撤销").follow()
     assert scenario.row()["open"] is None

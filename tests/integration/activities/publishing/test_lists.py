@@ -7,7 +7,7 @@ import pytest
 from services.activities.publishing.pages import activity_lists
 from tests.integration.activities.browsers import organiser_browser
 from tests.integration.activities.harness import ActivitiesService
-from tests.integration.activities.samples import shift_fields
+from tests.integration.activities.samples import ORGANISER, OTHER, PATHS, shift_fields
 
 
 def titles(page: Any) -> list[str]:
@@ -33,6 +33,26 @@ def test_each_activity_is_listed_in_the_tab_of_its_stage(service: ActivitiesServ
     assert titles(browser.get("/organise?status=draft")) == ["草稿"]
     for url in ("/organise/past", "/organise/done?all=1&page=0"):
         assert titles(browser.get(url)) == ["已取消"]
+
+
+def test_the_list_opens_at_her_organisations_and_what_she_leads_elsewhere(
+    service: ActivitiesService,
+) -> None:
+    colleague = service.put_volunteer()
+    others = {"person_in_charge_id": colleague, "created_by": colleague}
+    elsewhere = {"organisation_id": OTHER, "organisation_path": PATHS[OTHER]}
+    changes = {
+        "本人的": {"person_in_charge_id": ORGANISER},
+        "同事的": others,
+        "在外单位负责的": elsewhere,
+        "外单位的": others | elsewhere,
+    }
+    for title, fields in changes.items():
+        key = service.publish_activity(title=title)["activity_id"]
+        service.store.database["activities"].update_one({"_id": key}, {"$set": fields})
+    browser = organiser_browser(service)
+    assert set(titles(browser.get("/organise"))) == {"本人的", "同事的", "在外单位负责的"}
+    assert set(titles(browser.get("/organise?all=0"))) == {"本人的", "在外单位负责的"}
 
 
 def test_search_by_pinyin_holds_on_the_next_page(

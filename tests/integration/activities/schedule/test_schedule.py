@@ -9,7 +9,7 @@ from urllib.parse import urlencode
 
 import pytest
 
-from services.activities.schedule import views
+from services.activities.schedule import operations, views
 from tests.integration.activities.browsers import (
     browser_for,
     form_posting_to,
@@ -42,6 +42,13 @@ def titles(response: Any) -> set[str]:
 
 def texts(page: Any, selector: str) -> list[str]:
     return [" ".join(element.get_text(" ").split()) for element in page.html.select(selector)]
+
+
+def axis_and_bar(page: Any) -> tuple[str, str, str, str]:
+    """Return the day's first and last hour, and the start and width of its first bar."""
+    ticks = texts(page, ".day-axis text")
+    bar = page.html.select_one(".shift-bar rect")
+    return ticks[0], ticks[-1], bar["x"], bar["width"]
 
 
 def local_day(service: ActivitiesService, hours: int = 49) -> Any:
@@ -139,19 +146,38 @@ def test_night_shift_appears_on_both_days_and_holidays_are_marked(
     service.publish_activity(shifts=[shift_fields(service, **times)])
     browser = organiser_browser(service, "en")
     page = browser.get(f"/office/schedule/day?date={day}")
-    assert texts(page, ".shift > *") == [
-        "22:00–06:00 next day",
+    assert texts(page, ".shift :is(b, .shift-hours, .staffing)") == [
         "重阳节敬老",
+        "22:00–06:00 next day",
         "0 joined, 1 needed 1 short",
     ]
+    assert axis_and_bar(page) == ("8:00", "24:00", "87.5%", "12.5%")
     page = browser.get(f"/office/schedule/day?date={day + timedelta(days=1)}")
     assert f"{day.day} {day:%b} 22:00–06:00" in texts(page, ".shift")[0]
+    assert axis_and_bar(page) == ("0:00", "18:00", "0.0%", "33.33%")
     for text, marks in (
         ("2026-10-01", ["Holiday"]),
         ("2026-10-10", ["Workday"]),
         ("2026-10-12", []),
     ):
         assert texts(browser.get(f"/office/schedule/day?date={text}"), "main .badge") == marks
+
+
+def test_the_day_names_the_accepted_people_and_logs_the_read(
+    service: ActivitiesService, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    activity = service.publish_activity(shifts=[shift_fields(service, places=2)])
+    for name in ("周兰", "白梅", "候补者"):
+        service.sign_up(shift_id_of(activity), service.put_volunteer(name=name))
+    browser = organiser_browser(service)
+    url = f"/office/schedule/day?date={local_day(service)}"
+    assert sorted(texts(browser.get(url), ".shift-names > span")) == ["周兰", "白梅"]
+    for limit in ("MAX_NAMES_PER_SHIFT", "MAX_DAY_NAMES"):
+        with monkeypatch.context() as patch:
+            patch.setattr(operations, limit, 1)
+            assert not texts(browser.get(url), ".shift-names")
+    [entry] = service.store.database["looks"].find()
+    assert (entry["filter"]["list"], entry["form"], entry["rows"]) == ("day_schedule", "page", 2)
 
 
 def test_organiser_accepts_invites_and_writes_and_returns_to_the_panel(
