@@ -23,13 +23,13 @@ from services.activities.publishing.pages import form as form_pages
 from shared.contracts.activity_fields import FIELDS_BY_NAME
 from shared.office.back_entry_links import PHOTOS_URL, RECORD_URL
 from shared.pages import Pages, done, show, t
-from shared.pages.words import clock, when
 from shared.sole_decisions.waivers import is_alone
 from shared.web import allow, current
 from shared.web.problems import language
 
 _LOOK_BACK = timedelta(days=62)
 _MAX_ACTIVITIES = 200
+_UNFOLDED_SHIFTS = 10
 
 
 def pages(context: Context) -> Pages:
@@ -222,14 +222,13 @@ def _choose_shift(context: Context) -> Response:
         if shift["cancelled"] is None and since <= shift["end"] <= now and list_service_roles(shift)
     ]
     shifts.sort(key=lambda pair: pair[0]["start"], reverse=True)
+    number = request.args.get("number", "")[:40]
     return show(
         "past_activities/choose_shift.html",
         title=t("补录时长", "Record attendance"),
         back=("/organise", t("活动", "Activities")),
         url=RECORD_URL,
-        number=request.args.get("number", "")[:40],
-        shifts=[
-            (shift["shift_id"], f"{when(shift['start'])}–{clock(shift['end'])} {title}")
-            for shift, title in shifts
-        ],
+        kept={"number": number} if number else {},
+        shifts=shifts,
+        shown=_UNFOLDED_SHIFTS,
     )

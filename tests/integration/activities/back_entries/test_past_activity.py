@@ -141,5 +141,5 @@ def test_the_chooser_lists_recent_shifts_of_an_activity_that_began_long_ago(town
 
     page = town.browser().get("/organise/held?shift_id=")
 
-    listed = [option["value"] for option in page.html.select("select[name=shift_id] option")]
-    assert listed == ["", activity["shifts"][1]["shift_id"]]
+    listed = [link["href"] for link in page.html.select("main .item-title")]
+    assert listed == [f"/organise/held?shift_id={activity['shifts'][1]['shift_id']}"]
