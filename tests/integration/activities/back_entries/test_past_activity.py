@@ -68,9 +68,7 @@ def test_pasted_names_are_shown_before_they_are_recorded(town):
 def test_the_retired_address_adds_one_person_to_a_past_shift(town):
     browser = town.browser()
     chooser = browser.get(f"/office/back-entries/new?number={town.lan.number}").follow()
-    choice = next(form for form in chooser.forms.values() if "shift_id" in form.fields)
-    choice["shift_id"] = town.shift_ids[13]
-    page = choice.submit()
+    page = browser.get(chooser.html.select_one(f"main a[href$='{town.shift_ids[13]}']")["href"])
 
     form = page.forms["sheet-form"]
     form[page.html.select_one("input[name^='from.']")["name"]] = "10:00"

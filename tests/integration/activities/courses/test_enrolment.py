@@ -100,7 +100,7 @@ def test_waitlist_covers_all_lessons(service: ActivitiesService) -> None:
 def test_page_has_one_button_for_all_lessons(service: ActivitiesService) -> None:
     course, volunteer_id = publish_course(service), service.put_volunteer()
     page = browser_for(service, volunteer_id).get(f"/activities/{course['activity_id']}")
-    assert "到课满60%即可结业" in main_text(page)
+    assert "参加至少60%的课次即可结业" in main_text(page)
     buttons = page.html.find_all("button", string="报名全部 3 节课")
     assert len(buttons) == 1
     assert "已通过" in main_text(form_posting_to(page, "/sign-up").submit().follow())

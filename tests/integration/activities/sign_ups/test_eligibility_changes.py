@@ -90,7 +90,7 @@ def test_the_waitlist_passes_over_a_volunteer_until_eligible_again(service, chan
     assert roster(service, activity)[second] == ("waitlisted", [mark])
     assert statuses(service, third) == ["accepted"]
     [message] = messages(service)
-    assert "cannot move up" in message
+    assert "will not get a place from the waitlist" in message
     withdraw_from_shift(service, activity, 0, third)
     page = browser_for(service, first).get(f"/activities/{activity['activity_id']}")
     assert "还有 1 个名额" in main_text(page)
@@ -146,7 +146,7 @@ def test_series_edit_preview_names_ineligible_volunteers_of_later_weeks(service)
     preview = form.submit("do", index=0)
     assert "赵无证" in main_text(preview)
     assert "缺少所需资格" in main_text(preview)
-    assert "保持不变：2026-11-30" in preview.forms["sheet"].submit("do", index=0).follow().text
+    assert "仍然保留：2026-11-30" in preview.forms["sheet"].submit("do", index=0).follow().text
 
 
 def test_accepting_moving_and_restoring_run_the_same_check(service):

@@ -75,7 +75,7 @@ def test_full_shift_offers_the_waitlist_and_shows_the_position(service: Activiti
     assert "候补 1 人" in main_text(page)
     assert "还有" not in main_text(page)
     sign_up_page = form_posting_to(page, "/sign-up").submit().follow()
-    assert "您排在第 2 位" in main_text(sign_up_page)
+    assert "您在候补名单中排在第 2 位" in main_text(sign_up_page)
     assert "第 2 位" in main_text(browser.get("/my/shifts"))
 
 
