@@ -5,11 +5,12 @@ identity_numbers, reason, and a purpose if ID numbers alone were released for a 
 """
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 from shared.context import Context
 from shared.exports.archive import ExportFile, ExportTable, write_archive
+from shared.exports.counts import RecordCounter
 from shared.parsing.identity_numbers import redact
 from shared.precedence import giving_way
 from shared.refusal import Invalid, NotFound
@@ -74,6 +75,8 @@ class Exporter:
     find_organisation: Callable[[str], Mapping[str, Any] | None]
     find_person: Callable[[str], Mapping[str, Any] | None]
     context: Context[Any, Any]
+    counters: Mapping[str, RecordCounter] = field(default_factory=dict)
+    """The kinds of record that Move in and Move out ask this service to count."""
 
     def run(
         self,

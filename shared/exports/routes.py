@@ -1,19 +1,23 @@
-"""The API route of a service's export, and its download and log for the Move out page."""
+"""The API route of a service's export, its download and log, and its counts of records."""
 
+import re
 from typing import Any
 
-from flask import Response, make_response, redirect
+from flask import Response, make_response, redirect, request
 from flask_smorest import Blueprint
 from marshmallow import fields
 
+from shared.exports.counts import word_count
 from shared.exports.exporter import Exporter
 from shared.pages import Form, Pages, fragment
+from shared.pages.rendering import empty_fragment
 from shared.web import allow, current, sends
 from shared.web.files import FileName, serve_file
 from shared.web.problems import language
 from shared.web.schemas import Id, Input, Text
 
 _CONTENTS = {"volunteers": "志愿者", "activities": "活动", "hours": "时长", "registers": "工作记录"}
+_PATH = re.compile("/([0-9a-f]+/)+")
 _ZIP = "application/zip"
 
 
@@ -51,7 +55,7 @@ def blueprint(exporter: Exporter, schema: type[MoveOutArgs] = MoveOutArgs) -> Bl
 
 
 def pages(exporter: Exporter) -> Pages:
-    """Build the download and the log fragment."""
+    """Build the download, and the fragments of Move in and Move out."""
     routes = Pages("exports", __name__, url_prefix=f"/{exporter.service}")
 
     @routes.route("/move-out.zip", methods=["GET", "POST"])
@@ -67,5 +71,20 @@ def pages(exporter: Exporter) -> Pages:
     @allow("coordinator")
     def show_log() -> Response:
         return fragment("exports/log.html", entries=exporter.list_recent(current()))
+
+    def show_count() -> Response:
+        """Count one ``kind`` of record under ``path``, or in all of the caller's organisations."""
+        paths = current().paths("coordinator")
+        if path := request.args.get("path"):
+            current().must_reach("coordinator", path)
+            paths = [path] if _PATH.fullmatch(path) else []
+        counter = exporter.counters.get(request.args.get("kind", ""))
+        if counter is None:
+            return empty_fragment()
+        text = word_count(counter.wording, counter.count(paths))
+        return fragment("exports/count.html", text=text)
+
+    if exporter.counters:
+        routes.get("/parts/record-count")(allow("coordinator")(show_count))
 
     return routes

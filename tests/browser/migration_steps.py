@@ -111,6 +111,7 @@ def move_in(office_page, url, chromium):
 def move_out(office_page, url, folder):
     """Export what ``move_in`` imported, with the page and with the command."""
     office_page.goto("/office/move-out")
+    office_page.click("#with-id-numbers summary")
     office_page.check("#f-identity_numbers")
     office_page.get_by_role("button", name="下载人员数据").click()
     expect(office_page.locator("#e-reason")).to_contain_text("须填写理由")

@@ -1,7 +1,7 @@
 """Read activities in bulk, for the import and the full data export."""
 
 from collections import Counter, defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import cast
 
 from services.activities.programme.domain.records import Activity
@@ -25,6 +25,12 @@ def iter_activities(database: Db, path: str) -> Iterator[Activity]:
     }
     rows = scan(database[activities.COLLECTION], query, {"outbox": 0}, order_by="starts_at")
     return cast(Iterator[Activity], rows)
+
+
+def count_activities(database: Db, paths: Sequence[str]) -> int:
+    """Count the dated activities that are not void."""
+    query = in_subtrees("organisation_path", paths) | {"voided": None, "starts_at": {"$ne": None}}
+    return database[activities.COLLECTION].count_documents(query)
 
 
 def index_imported(database: Db) -> dict[str, list[str]]:

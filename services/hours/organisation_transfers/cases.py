@@ -38,6 +38,7 @@ from shared.cases import (
     RolePolicy,
     Transition,
 )
+from shared.cases.layout import Cell
 from shared.conditions import Unmet, status_conditions
 from shared.contracts.hours_mergers import SuccessorChanged
 from shared.contracts.hours_people import TransferDecided as TransferDecidedEvent
@@ -254,17 +255,45 @@ def _must_reach_predecessor(record: Record, by: Identity, context: Any) -> None:
     by.must_reach("administrator", predecessor["path"])
 
 
+def _describe_extent(succession: Record) -> Cell:
+    if succession.get("hands_over"):
+        return Cell(t("人员、活动和数据", "People, activities and figures"))
+    return Cell(t("只代为出具证明", "Certificates only"))
+
+
 SUCCESSIONS = CaseType(
     "succession",
     ("机构合并承接", "Organisation mergers"),
     "custody",
     noun=("机构合并承接", "merger"),
     fields=(
-        *_ORGANISATION_FIELDS,
+        CaseField(
+            name="from_organisation_id",
+            zh="原组织",
+            en="old organisation",
+            kind="organisation",
+            stored_as="from_id",
+            hint=("被合并或撤销的村、社区或单位。", "The one that merges or closes."),
+        ),
+        CaseField(
+            name="to_organisation_id",
+            zh="承接组织",
+            en="successor",
+            kind="organisation",
+            stored_as="to_id",
+            hint=(
+                "今后由它为原组织的服务记录出具证明。",
+                "It issues the certificates for the old organisation's hours.",
+            ),
+        ),
         CaseField(
             name="reason",
             zh="理由",
             en="reason",
+            hint=(
+                "例如：根据区政府批复，两村合并。",
+                "For example: the county merged the villages.",
+            ),
             minimum=2,
             maximum=500,
             stored_as="decision.reason",
@@ -276,16 +305,30 @@ SUCCESSIONS = CaseType(
             kind="yes",
             required=False,
             blank=False,
+            hint=(
+                (
+                    "志愿者、服务队、下级组织、未开始的活动和本年数据转入承接组织。"
+                    "往年数据不变；干部的角色须重新授予。"
+                ),
+                (
+                    "Its volunteers, teams, sub-organisations, upcoming activities and this year's "
+                    "figures go to the successor. Earlier years stay. Assign staff roles again."
+                ),
+            ),
         ),
     ),
     states={"accepted": ("已承接", "In effect"), "revoked": ("已撤销", "Revoked")},
     layout=Layout(
         columns=(
             "from_organisation_id",
-            ListColumn("to_organisation_id", ("承接组织", "Successor")),
-            "reason",
+            ListColumn("to_organisation_id", note="reason"),
+            ListColumn("extent", ("承接内容", "Takes over"), value=_describe_extent),
             "at",
             "status",
+        ),
+        summary=(
+            "村（社区）合并后，在此把原组织的人员和记录交给承接组织。",
+            "When villages merge, hand the old one's people and records to its successor here.",
         ),
         heading=("from_organisation_id",),
         lead=("to_organisation_id", "reason"),
@@ -311,17 +354,7 @@ SUCCESSIONS = CaseType(
     discriminator={"kind": "succession"},
     organisation=OrganisationFields("to_id", "to_path"),
     description=(
-        (
-            "组织合并或撤销时，在此登记承接组织。承接组织为原组织的记录出具证明（民发〔2015〕"
-            "149号）。选择移交的，原组织停用，其志愿者、服务队、下级组织、未开始的活动和本年数"
-            "据转入承接组织；往年数据和人员权限不变。登记有误的可以撤销。"
-        ),
-        (
-            "Record which organisation takes over from one that merges or closes. The successor "
-            "certifies the old organisation's records. If you also hand over, the old "
-            "organisation closes, and its volunteers, teams, sub-organisations, upcoming "
-            "activities and this year's figures go to the successor. Earlier years and staff "
-            "roles stay as they are. A wrong entry can be revoked."
-        ),
+        "选择被合并的组织，以及接手它的组织。登记有误可以撤销。",
+        "Choose the organisation that merges, and the one that takes over. You can revoke this.",
     ),
 )

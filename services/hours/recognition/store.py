@@ -35,6 +35,7 @@ from shared.storage.format import Progress, rewrite
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import outbox_entry
 from shared.storage.rows import days_within, find_newest, indexes_by, unique_active_index
+from shared.storage.subtrees import in_subtrees
 
 HONOURS, EVALUATIONS = "honours", "evaluations"
 _BY_DAY = IndexModel([("organisation_id", ASCENDING), ("date", ASCENDING)], name="days")
@@ -90,6 +91,11 @@ class Records:
 
     def count(self, organisation_ids: Sequence[str], first: str, last: str) -> int:
         return self._rows.count_documents(valid_query(organisation_ids, first, last))
+
+    def count_within(self, paths: Sequence[str]) -> int:
+        """Count the unrevoked records of all years that these subtrees recorded."""
+        query = in_subtrees("organisation_path", paths) | {"revoked": None}
+        return self._rows.count_documents(query)
 
     def score_summary(self, organisation_ids: Sequence[str], first: str, last: str) -> Document:
         """Return the evaluations' {count, average}; the average is None if there are none."""

@@ -19,6 +19,8 @@ from services.volunteers.import_export.operations.volunteers import (
     CONSENT_DECLARED,
     VolunteerImporter,
 )
+from services.volunteers.import_export.store import count_records
+from services.volunteers.import_export.views import word_counts
 from services.volunteers.organisations import views as organisations_views
 from services.volunteers.organisations.pages import picker
 from shared.exports.routes import MoveOutPeopleArgs, download
@@ -89,7 +91,15 @@ def overview_pages(
     @routes.get("/move-in")
     @allow("coordinator")
     def move_in() -> Response:
-        return show("import_export/move_in.html", title=t("数据迁入", "Move in"))
+        counts = count_records(context.store.database, current().paths("coordinator"))
+        needs_hours = counts.volunteers > counts.staff and not counts.minutes
+        return show(
+            "import_export/move_in.html",
+            title=t("数据迁入", "Move in"),
+            counts=word_counts(counts),
+            next_import=earlier_hours_pages.UPLOAD_URL if needs_hours else PEOPLE_IMPORT[0],
+            is_administrator=current().has("administrator"),
+        )
 
     @routes.route("/move-out", methods=["GET", "POST"])
     @allow("coordinator")
@@ -101,6 +111,8 @@ def overview_pages(
         if form.sent and form.attempt(lambda: download(exporter, form.load(MoveOutPeopleArgs()))):
             archive: Response = form.result
             return archive
+        organisation = context.store.organisations.find(chosen)
+        paths = [organisation["path"]] if organisation else []
         return show(
             "import_export/move_out.html",
             title=t("数据迁出", "Move out"),
@@ -108,6 +120,8 @@ def overview_pages(
             form=form,
             options=options,
             chosen=chosen,
+            path=next(iter(paths), ""),
+            counts=word_counts(count_records(context.store.database, paths)),
             is_administrator=current().has("administrator"),
         )
 

@@ -12,6 +12,7 @@ number.
 
 import io
 import json
+import re
 import zlib
 from zipfile import ZipFile
 
@@ -37,6 +38,7 @@ from tests.integration.imports.lists import card, counts
 from tests.integration.shared.retries import die_before_response
 from tests.moments import START
 from tests.moving import IMPORTS, MOVING_ROUTES
+from tests.pages import open_browser
 from tests.unit.hours.attendances import attendance, attendance_event
 from tests.unit.volunteers.samples import registration_body
 
@@ -111,8 +113,10 @@ def balances(seeded):
     }
 
 
-def test_each_table_is_imported_once_and_reaches_the_registers(seeded):
+def test_each_table_is_imported_once_and_reaches_the_registers(seeded, bearer):
     """The imported hours of 5 March are an attendance, but add nothing to that day's head count."""
+    first_step = open_page(seeded, "volunteers", "/office/move-in").html.select("main .btn-primary")
+    assert [link["href"] for link in first_step] == ["/office/people/import-hours"]
     seeded.load("hours", HOURS)
     for kind, table in TABLES.items():
         seeded.load(kind, table)
@@ -148,6 +152,36 @@ def test_each_table_is_imported_once_and_reaches_the_registers(seeded):
     exported = seeded.export()
     for kind in TABLES:
         assert seeded.load(kind, exported[kind])["accepted"] == 0, kind
+    check_counts(seeded, bearer)
+
+
+def open_page(seeded, service, path, headers=None):
+    token = (headers or seeded.headers)["Authorization"].removeprefix("Bearer ")
+    return open_browser(seeded.apps[service], token, "en").get(path)
+
+
+def read_counts(seeded, path):
+    """Return the badges of a page, followed by those of the counts that it includes."""
+    page = open_page(seeded, "volunteers", path)
+    includes = re.findall(r'virtual="(/(\w+)/parts/record-count[^"]+)"', page.text)
+    pages = [page, *(open_page(seeded, service, url) for url, service in includes)]
+    return [badge.text for part in pages for badge in part.html.select(".badge-info")]
+
+
+def check_counts(seeded, bearer):
+    """Move in and Move out count what ``TABLES`` and ``HOURS`` hold, within the chosen scope."""
+    assert read_counts(seeded, "/office/move-in") == [
+        *("4 volunteers", "2 teams", "5 organisations", "1 holder", "132 h 57 min in all"),
+        *("3 activities", "1 training record", "1 honour", "1 venue"),
+    ]
+    town = seeded.database("volunteers")["organisations"].find_one({"name": "东镇"})
+    assert read_counts(seeded, f"/office/move-out?organisation_id={town['_id']}") == [
+        *("1 volunteer", "1 team", "2 organisations", "130 h 37 min in all", "1 venue"),
+    ]
+    county_count = f"/hours/parts/record-count?kind=honours&path=/{seeded.root}/"
+    assert "1 honour" in open_page(seeded, "hours", county_count).text
+    town_coordinator = bearer(id_from("town"), [("coordinator", town["path"])])
+    assert "honour" not in open_page(seeded, "hours", county_count, town_coordinator).text
 
 
 def test_an_export_without_id_numbers_gives_an_empty_installation_the_same_balances(seeded, bearer):

@@ -6,6 +6,7 @@ Past shifts are marked for import as archived activities, and future ones as dra
 from collections import Counter
 from collections.abc import Iterator
 from datetime import datetime, timedelta, tzinfo
+from functools import partial
 from itertools import islice
 
 from services.activities.context import Context
@@ -15,14 +16,21 @@ from services.activities.import_export.domain.rows import ARCHIVE
 from services.activities.import_export.operations.columns import COLUMNS
 from services.activities.import_export.operations.results import result_cells
 from services.activities.import_export.operations.settings import SettingCells
-from services.activities.import_export.store import Attendees, count_attendees, iter_activities
+from services.activities.import_export.store import (
+    Attendees,
+    count_activities,
+    count_attendees,
+    iter_activities,
+)
 from services.activities.programme.domain.held_dates import DAY_PART_LABELS, get_held_dates
 from services.activities.programme.domain.records import Activity, Role, Shift
 from shared.contracts.volunteer_fields import WEEKDAYS
 from shared.exports.archive import Cells, ExportFile, ExportTable, format_person, without
+from shared.exports.counts import RecordCounter
 from shared.exports.exporter import Exporter, ExportScope
 from shared.imports.columns import OWN_SOURCE
 from shared.imports.organisations import OrganisationNames
+from shared.pages import Bilingual
 from shared.spreadsheets import write_xlsx
 from shared.storage.mongo import Document
 from shared.web.problems import language
@@ -54,7 +62,11 @@ def build_exporter(context: Context) -> Exporter:
         yield ExportTable("activities", columns, _rows(scope.path, names, context), "external_id")
         yield from _duty_files(scope.path, names, context)
 
-    return Exporter("activities", files, store.copies.organisation, store.people.get, context)
+    wording = Bilingual("{:,}项活动", "{:,} [activity|activities]")
+    counters = {"activities": RecordCounter(wording, partial(count_activities, store.database))}
+    return Exporter(
+        "activities", files, store.copies.organisation, store.people.get, context, counters
+    )
 
 
 def _duty_files(path: str, names: _Names, context: Context) -> Iterator[ExportFile]:

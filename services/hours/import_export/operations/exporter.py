@@ -17,8 +17,10 @@ from services.hours.ledger.domain.merges import origin_of
 from services.hours.recognition.store import Records
 from shared.contracts.volunteer_fields import ERASED_NAME
 from shared.exports.archive import Cells, ExportTable, without
+from shared.exports.counts import RecordCounter
 from shared.exports.exporter import Exporter, ExportScope
 from shared.imports.columns import OWN_SOURCE, Column
+from shared.pages import Bilingual
 
 _PEOPLE_PER_QUERY = 200
 _HOURS_PER_FILE = 50_000
@@ -55,7 +57,15 @@ def build_exporter(context: Context) -> Exporter:
                 _records(records, scope, context),
             )
 
-    return Exporter("hours", tables, store.copies.organisation, store.copies.person, context)
+    trainings = Bilingual("{:,}条培训记录", "{:,} training record[s]")
+    honours = Bilingual("{:,}项荣誉", "{:,} honour[s]")
+    counters = {
+        "trainings": RecordCounter(trainings, store.trainings.count_within),
+        "honours": RecordCounter(honours, store.honours.count_within),
+    }
+    return Exporter(
+        "hours", tables, store.copies.organisation, store.copies.person, context, counters
+    )
 
 
 def _batches(scope: ExportScope, context: Context) -> Iterator[dict[str, Cells]]:

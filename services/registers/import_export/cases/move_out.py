@@ -7,6 +7,7 @@ no confidential case, and no value of a confidential indicator.
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from decimal import Decimal
+from functools import partial
 from typing import cast
 
 from services.registers.committee.cases.contacts import list_contacts
@@ -27,13 +28,16 @@ from services.registers.plans.cases.items import TASKS
 from services.registers.plans.views.document import Plan, plan_as_docx
 from services.registers.venues.cases.sheets import export_venues
 from services.registers.venues.cases.types import VENUE_TYPES
+from services.registers.venues.cases.venues import PLACES
 from shared.cases import SYSTEM, CaseField, CaseRepository, CaseType, CaseView
 from shared.cases.display import Names, format_state
 from shared.exports.archive import ExportFile, ExportTable
+from shared.exports.counts import RecordCounter
 from shared.exports.exporter import Exporter, ExportScope
-from shared.pages import t
+from shared.pages import Bilingual, t
 from shared.spreadsheets import write_xlsx
 from shared.storage.mongo import Document
+from shared.storage.subtrees import in_subtrees
 from shared.web import current
 from shared.web.problems import language
 
@@ -50,8 +54,20 @@ def build_exporter(context: Context) -> Exporter:
             yield from part()
         yield from move_out_files(scope.organisation_id, current(), context)
 
+    def count_open(case_type: CaseType, paths: Sequence[str]) -> int:
+        where = in_subtrees("organisation_path", paths) | {"status": "open"}
+        return CaseRepository(case_type, context).count(where, by=SYSTEM)
+
+    venues = Bilingual("{:,}个阵地", "{:,} venue[s]")
+    members = Bilingual("{:,}人在册", "{:,} on the roster")
+    counters = {
+        "venues": RecordCounter(venues, partial(count_open, PLACES)),
+        "committee": RecordCounter(members, partial(count_open, MEMBERS)),
+    }
     store = context.store
-    return Exporter("registers", files, store.copies.organisation, store.copies.person, context)
+    return Exporter(
+        "registers", files, store.copies.organisation, store.copies.person, context, counters
+    )
 
 
 def _workbook(name: str, headings: Sequence[str], rows: Iterable[Sequence[object]]) -> ExportFile:
