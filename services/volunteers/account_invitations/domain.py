@@ -19,7 +19,7 @@ Status = Literal["none", "open", "used", "withdrawn", "expired", "locked", "void
 
 
 class HasAccount(Conflict):
-    zh = "此人已开通账号。忘记密码的，可在登录页重设，或当面为其开具登录码。"
+    zh = "此人已有账号，无需邀请。她忘记密码的，可在登录页重设，或由您当面开具登录码。"
     en = (
         "This volunteer has an account. If she has forgotten her password, she can reset it, "
         "or you can issue a sign-in code in person."
@@ -27,7 +27,7 @@ class HasAccount(Conflict):
 
 
 class AdulthoodUnknown(Conflict):
-    zh = "此人年龄不明。请先确认其已成年，或补填出生日期。"
+    zh = "此人没有出生日期。请先确认她已成年，或补填出生日期，再发邀请。"
     en = "This volunteer's age is unknown. Confirm that she is an adult, or add her date of birth."
 
 
@@ -35,8 +35,8 @@ class CodeInPersonNeeded(Conflict):
     """Raised for a record that opens more than an ordinary adult's own shifts and hours."""
 
     zh = (
-        "未成年人、担任队长等职务的人，以及账号曾被使用过的人，不能用链接邀请。"
-        "请当面核对证件后开具登录码。"
+        "此人不能用链接邀请（未成年、担任队长等职务，或账号曾被使用过）。请当面核对证件，"
+        "再为她开具登录码。"
     )
     en = (
         "A link cannot invite a minor, someone with duties such as leading a team, or someone "
@@ -48,8 +48,8 @@ class AccountInvitationInvalid(Forbidden):
     """Raised alike for an unknown token and for any invitation that is not open."""
 
     zh = (
-        "此链接不完整、已使用或已失效。已设置密码的，请直接登录；"
-        "还没有设置过的，请立即告诉邀请您的妇联干部。"
+        "这个邀请链接不完整、已使用或已失效。如果您已设置密码，请直接登录；如果没有，"
+        "请立即告诉邀请您的妇联干部。"
     )
     en = (
         "This link is incomplete, used or no longer valid. If you have set your password, sign in. "
@@ -65,10 +65,14 @@ class PinWrong(Invalid):
 class AccountConfirmed(Conflict):
     """Raised when withdrawing a used invitation would lock out a volunteer who was confirmed."""
 
-    zh = "此账号已当面确认，邀请不能再撤回。如被他人使用，请为本人开具登录码。"
+    zh = (
+        "妇联干部已当面核对过她的身份，邀请不能再撤回。如账号被他人使用，请为她开具登录码，"
+        "重设密码。"
+    )
     en = (
-        "This account has been confirmed in person, so the invitation cannot be withdrawn. "
-        "If somebody else uses it, issue a sign-in code to the volunteer."
+        "A coordinator has checked this volunteer's ID, so the invitation cannot be withdrawn. "
+        "If somebody else uses her account, issue a sign-in code so that she can set a new "
+        "password."
     )
 
 

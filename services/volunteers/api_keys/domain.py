@@ -48,10 +48,10 @@ class TooManyKeys(Conflict):
 
 
 class KeyNameTaken(Conflict):
-    zh = "该组织已有同名的有效密钥，访问记录将无法区分。请换一个名称，或先撤销原密钥。"
+    zh = "该组织已有同名的密钥。请换一个名称，或先撤销原来的密钥。"
     en = (
-        "This organisation has an active key with this name, and logs could not tell the two "
-        "apart. Choose another name, or revoke that key first."
+        "This organisation has an active key with this name. Choose another name, or revoke "
+        "that key first."
     )
 
 

@@ -42,7 +42,7 @@ def pages(context: Context) -> Pages:
         if is_open is False or skip:
             return done(
                 URL,
-                "已保存。可随时在“设置 › 初始设置”中恢复。",
+                "已保存。以后需要时，可在“设置 › 初始设置”中找回。",
                 "Saved. You can change this under Settings › Getting started.",
             )
         return done(URL, "已恢复。", "Restored.")

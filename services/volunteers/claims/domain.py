@@ -69,12 +69,12 @@ class NoSuchClaim(NotFound):
 
 
 class ClaimNotPending(Conflict):
-    zh = "该认领申请已处理，或资料已有变化，不能再办理。"
-    en = "This claim has been decided, or the profiles have changed so that it no longer applies."
+    zh = "这份认领申请已有人处理，或相关档案已有变动。请刷新页面查看。"
+    en = "This claim has been decided, or the profiles have changed. Reload the page to see."
 
 
 class ClaimNotAccepted(Conflict):
-    zh = "该认领未生效，或已撤销。"
+    zh = "这份认领申请未曾通过，或已经撤销，无需再撤销。"
     en = "This claim was not accepted, or has already been undone."
 
 
@@ -84,15 +84,18 @@ class OwnClaim(Forbidden):
 
 
 class OwnCheck(Forbidden):
-    zh = "这条认领是您当面核对的，须由另一位妇联干部确认。"
-    en = "You checked this claim in person, so another coordinator has to accept it."
+    zh = "申请人的身份是您当面核对的，认领申请须由另一位妇联干部审核。"
+    en = "You checked the claimant's identity, so another coordinator has to accept the claim."
 
 
 class CheckNotOpen(Conflict):
     """Raised alike whether or not the profile is part of a pair."""
 
-    zh = "没有需要您核对的记录，或已经有人核对。请从当天的名单重新打开。"
-    en = "There is nothing for you to check, or it has been done. Start again from the day's list."
+    zh = "此人不需要再核对身份，或已由他人核对。请返回当天的名单查看。"
+    en = (
+        "This person's identity does not need checking, or someone has checked it. Go back to "
+        "the day's list."
+    )
 
 
 class NumberTailWrong(Invalid):

@@ -43,29 +43,38 @@ class MergeClosed(Conflict):
 
 
 class MergeHasRoles(Conflict):
-    zh = "{number}有管理角色或担任队长，角色不随合并转移。请改为保留这份档案，或先撤销其角色。"
+    zh = "档案{number}担任工作角色或队长，不能并入其他档案。请点“改为保留另一份”，或先撤销其职务。"
     en = (
-        "Volunteer {number} has a role or leads a team, and a merge never transfers roles. "
-        "Keep that profile instead, or remove its roles first."
+        "Profile {number} has a role or leads a team, so it cannot be merged away. Select “Keep "
+        "the other profile instead”, or remove its roles first."
     )
 
 
 class GuardianUnchecked(Conflict):
-    zh = "{number}的监护人是报名时自行填写的。请先在“管理监护人账号”中核实或解除关联，再合并。"
+    zh = (
+        "{number}的监护人是报名时自行填写的，还没有核实。"
+        "请先在其档案的“管理监护人账号”中核实或解除关联，再合并。"
+    )
     en = (
-        "The guardian of {number} named the child on a sign-up form. Check or remove that link "
-        "under “Manage guardian accounts” before merging."
+        "Nobody has checked the guardian of {number}, who named the child on a sign-up form. "
+        "Check or remove that link under “Manage guardian accounts” before merging."
     )
 
 
 class MergeLosesDocument(Conflict):
-    zh = "只有{number}登记了证件，请改为保留这份档案。"
-    en = "Only volunteer {number} has an ID document. Keep that profile instead."
+    zh = "只有档案{number}登记了证件，须保留这一份。请点“改为保留另一份”。"
+    en = (
+        "Only profile {number} has an ID document, so it must be kept. Select “Keep the other "
+        "profile instead”."
+    )
 
 
 class MergeLosesHours(Conflict):
-    zh = "{number}仅按姓名登记，身份尚未核实，不能计入时长。请改为保留另一份档案。"
-    en = "Volunteer {number} is known only by name and cannot hold hours. Keep the other profile."
+    zh = "档案{number}只登记了姓名，身份未核实，不能接收时长。请点“改为保留另一份”。"
+    en = (
+        "Profile {number} has only an unconfirmed name and cannot receive hours. Select “Keep "
+        "the other profile instead”."
+    )
 
 
 class DocumentsDiffer(Invalid):
@@ -74,10 +83,13 @@ class DocumentsDiffer(Invalid):
 
 
 class PhoneNotChecked(Invalid):
-    zh = "合并后，持有保留档案手机号的人可以看到两份档案的全部场次。请先向本人核实，再勾选此项。"
+    zh = (
+        "两份档案的手机号不同。合并后，用保留档案的手机号就能看到她今后的全部排班。"
+        "请先问清该号码是她本人的，再勾选此项。"
+    )
     en = (
-        "Whoever holds the kept profile's phone will see the shifts of both. "
-        "Ask the volunteer whether it is hers, then confirm this."
+        "The phone numbers differ. Whoever holds the kept profile's phone will see all her "
+        "coming shifts. Ask the volunteer whether it is hers, then tick this box."
     )
 
 

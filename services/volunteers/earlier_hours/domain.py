@@ -158,7 +158,7 @@ class OwnImportedHours(Forbidden):
 
 
 class ImportNotSubmitted(Conflict):
-    zh = "这份表格尚未提交审核：仍在处理、仅作了检查，或有错误未导入。"
+    zh = "这份表格还不能审核：它仍在处理中、只做了检查，或因有错误没有导入。请到导入页面查看。"
     en = (
         "This file has not been submitted for approval. It is still being processed, was only "
         "checked, or has errors."
@@ -178,7 +178,10 @@ class ImportDecided(Conflict):
 
 
 class ImportNotCredited(Conflict):
-    zh, en = "这次导入没有可冲销的时长。", "This import has no credited hours to reverse."
+    zh, en = (
+        "这次导入没有计入任何时长，无需撤销。",
+        "This import credited no hours, so there is nothing to undo.",
+    )
 
 
 class HoursMissing(Invalid):
@@ -186,12 +189,18 @@ class HoursMissing(Invalid):
 
 
 class TotalDiffers(Invalid):
-    zh = "与各分项之和（{hours:g} 小时）不一致。请核对，或不导入其中一列。"
-    en = "This is not the sum of the other columns ({hours:g} h). Correct it or leave a column out."
+    zh = "合计与本行各项时长之和（{hours:g} 小时）不一致。请改正数字，或不导入其中一列。"
+    en = (
+        "This total is not the sum of the row's other hours ({hours:g} h). Correct it or leave "
+        "a column out."
+    )
 
 
 class YearDiffers(Invalid):
-    zh, en = "年份与服务日期不一致。", "The year does not match the date."
+    zh, en = (
+        "“年份”与“服务日期”不是同一年，请改正其中一项。",
+        "The year does not match the service date. Correct one of them.",
+    )
 
 
 class DateImpossible(Invalid):

@@ -153,8 +153,10 @@ def _confirm_reversal(record: HoursImport, context: Context) -> Response:
         return summary._replace(sentences=[*summary.sentences, *_describe_carried(record)])
 
     explanation = t(
-        "本次计入的时长将全部冲销（包括后来的表格中因重复而跳过的行），相关服务证明随之失效。"
-        "之后可重新上传正确的表格。",
+        (
+            "这次导入的时长将全部撤销，列有这些时长的服务证明随之失效。"
+            "后来的表格中因重复而跳过的行也不再计入。之后可重新上传正确的表格。"
+        ),
         "All hours from this import will be reversed, including rows that later files repeated, "
         "and certificates that list them become invalid. You can then upload the correct file.",
     )
@@ -176,8 +178,8 @@ def _describe_carried(record: HoursImport) -> list[str]:
         return []
     length = minutes(carried)
     zh = (
-        f"收回结转的时间币{length}，表中的支出一并撤销。"
-        "此后已花掉的人，余额将为负数，补足后才能再用。"
+        f"随表导入的时间币{length}将收回，表中的支出记录一并撤销。已花掉这些时间币的人，"
+        "余额变为负数，补足后才能再兑换。"
     )
     en = (
         f"Time credits to be taken back: {length}. The file's spending is reversed too. Anybody "

@@ -10,7 +10,7 @@ MAX_PEOPLE = 100
 
 
 class OwnEntry(Forbidden):
-    zh = "不能确认本人的现场登记，请由另一位妇联干部确认。"
+    zh = "这是您自己的现场登记，请另一位妇联干部确认。"
     en = "You cannot confirm your own entry. Ask another coordinator."
 
 
@@ -29,10 +29,13 @@ class DocumentOnRecord(Conflict):
 class DocumentContradictsList(Invalid):
     """Raised when an ID number was probably typed into another person's row."""
 
-    zh = "号码中的出生日期或性别与名单不符。请核对是否填错了行；名单有误的，请在其资料中更正证件。"
+    zh = (
+        "身份证号中的出生日期或性别与此人的档案不符。请核对是否填错了行；如果是档案有误，"
+        "请打开档案，用“更正证件”填写。"
+    )
     en = (
-        "The date of birth or gender in this number differs from the list. Check the row. "
-        "If the list is wrong, update the ID document on the profile."
+        "The date of birth or gender in this ID number differs from the profile. Check the row. "
+        "If the profile is wrong, open it and use “Update ID document”."
     )
 
 

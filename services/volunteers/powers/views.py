@@ -96,7 +96,7 @@ def list_desk_factor_tasks(by: Identity, *, context: Context) -> list[Task]:
             f"{seat.organisation_id}:{seat.volunteer_id}",
             t(f"请{seat.name}开启两步验证", f"Ask {seat.name} to set up two-step verification"),
             place["name"],
-            t("开启前无法查看求助", "Until then this member cannot open help requests")
+            t("她开启两步验证后才能查看求助", "Until then this member cannot open help requests")
             if seat.organisation_id in open_ids
             else t("该权益岗目前无人能查看求助", "Nobody at this desk can open help requests"),
             href=DESK_FACTOR.href,

@@ -9,7 +9,10 @@ from shared.refusal import Conflict, Invalid
 class GrantorsAccount(Conflict):
     """Raised when the account shares a contact or an earlier identity with the grantor."""
 
-    zh = "该账号与授予人使用相同的手机号、邮箱或身份信息。请改用本人的，或请其他有权限的人授予。"
+    zh = (
+        "此账号与任命人的手机号、邮箱或身份信息相同，可能是同一人。请改填被任命人自己的信息，"
+        "或请其他系统管理员任命。"
+    )
     en = (
         "This account shares a phone, email address or identity with the person assigning the "
         "role. Use its owner's own details, or ask another administrator to assign the role."
@@ -19,10 +22,10 @@ class GrantorsAccount(Conflict):
 class GrantorControlsAccount(Conflict):
     """Raised when only the grantor can say who has the account's password."""
 
-    zh = "该账号由授予人经手开通，尚未确认是本人。请先当面确认，再授予角色。"
+    zh = "此账号是任命人帮助开通的。请先由另一位妇联干部当面核对本人身份，再授予角色。"
     en = (
-        "The person assigning the role gave access to this account, and its owner has not been "
-        "confirmed. Confirm the owner in person first."
+        "The person assigning the role set up this account's sign-in. Another coordinator must "
+        "first confirm its owner in person."
     )
 
 
@@ -37,8 +40,11 @@ class IdentityNumberMissing(IdentityNumberNeeded):
     """The same error for an account that exists already."""
 
     problem_type = IdentityNumberNeeded.problem_type
-    zh = "新任妇联干部须有证件号码。请先由妇联干部在其档案中补填。"
-    en = "A new coordinator needs an ID number. A coordinator must first add it to the profile."
+    zh = "担任妇联干部须登记证件号码。请先打开她的档案，在“更正证件”中补填。"
+    en = (
+        "A new coordinator needs an ID number. First add it on her profile, under “Update ID "
+        "document”."
+    )
 
 
 def check_other_person(person: Volunteer, grantor: Volunteer) -> None:

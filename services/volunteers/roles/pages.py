@@ -208,8 +208,11 @@ def _confirm_removal(person: Volunteer, next_url: str, context: Context) -> Resp
         return done(next_url, "角色已撤销。", "The role has been removed.")
     return done(
         f"/office/grants/{person['_id']}/powers{get_filter_query()}",
-        "角色已撤销。此人还持有以下权限，请视情况移交。",
-        "The role has been removed. Hand over what this person should no longer hold.",
+        "角色已撤销。她还担任以下职务，不再担任的请逐项移交。",
+        (
+            "The role has been removed. She still has the duties below: hand over any that she "
+            "is giving up."
+        ),
     )
 
 

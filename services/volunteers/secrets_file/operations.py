@@ -24,10 +24,10 @@ class SecretsNotReady(Conflict):
 
 
 class SecretsAlreadyStored(Conflict):
-    zh = "密钥已确认保存，不再提供下载。文件丢失的，请运维人员重新导出。"
+    zh = "已有人确认保存了密钥文件，不能再下载。如果文件丢失，请运维人员重新导出。"
     en = (
-        "The secrets are confirmed as stored, so the download has closed. If the file is lost, "
-        "ask whoever runs the server for a new copy."
+        "Someone has confirmed that the secrets file is stored, so it cannot be downloaded "
+        "again. If it is lost, ask whoever runs the server for a new copy."
     )
 
 

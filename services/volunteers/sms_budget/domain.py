@@ -15,10 +15,13 @@ TOTAL, COMMON = "", "common"
 class SharesAboveLimit(Invalid):
     """Raised when the fixed shares would leave somebody without any codes."""
 
-    zh = "各下级的份额合计{fixed}条，还须为其他人留出余量，而全站每天只有{total}条。"
+    zh = (
+        "分给下级组织的短信合计{fixed}条，全站每天只有{total}条，其他组织将无短信可用。"
+        "请减少分配的条数，或提高全站上限。"
+    )
     en = (
-        "The shares add up to {fixed} codes and must leave some for everybody else, "
-        "but the site's daily limit is {total}."
+        "The shares add up to {fixed} of the site's {total} codes a day, which leaves too few "
+        "for everybody else. Lower a share or raise the site's limit."
     )
 
 

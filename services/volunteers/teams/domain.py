@@ -34,15 +34,18 @@ class NotActive(Conflict):
 class Outsider(Conflict):
     """Raised when a volunteer from another organisation would join the team."""
 
-    zh = "该志愿者不属于本队所在的组织，您也无权管理该志愿者。"
-    en = "This volunteer belongs to an organisation that you do not manage."
+    zh = "该志愿者属于您管理范围以外的组织，您不能把她加入本队。"
+    en = (
+        "This volunteer belongs to an organisation that you do not manage, so you cannot add "
+        "her to this team."
+    )
 
 
 class LeaderStays(Conflict):
     """Raised when a leader would leave the team before another takes over."""
 
-    zh = "队长不能直接退出，请先更换队长。"
-    en = "A leader cannot leave the team. Appoint another leader first."
+    zh = "队长不能直接退出或被移出本队，请先取消其队长职务。"
+    en = "A leader cannot leave the team or be removed. Remove her as leader first."
 
 
 class TooManyLeaders(Invalid):

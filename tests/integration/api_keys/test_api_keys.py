@@ -406,7 +406,7 @@ def test_an_administrator_sees_a_key_once_and_is_reminded_before_it_expires(coun
     key = created.select_one("#api-key").text
     assert created.select('main a[href="/api/docs/"]')
     assert statuses(county, key) == {200}
-    assert "It cannot be shown again" in form.submit().text
+    assert "shown only when it is created" in form.submit().text
     [row] = county.call(chen, "GET grants/keys")["items"]
     assert row["permissions"] == list(api_keys.READ_ONLY)
     county.bus.settle()

@@ -76,7 +76,7 @@ def test_the_balance_opens_the_wallet_and_a_reversal_takes_it_back_after_spendin
     context.store.transaction(
         lambda session: post_time_credits([gift], store=context.store, session=session, at=clock())
     )
-    assert "收回结转的时间币70小时" in approver.get(f"{page.request.path}/reverse").text
+    assert "随表导入的时间币70小时将收回" in approver.get(f"{page.request.path}/reverse").text
     assert counts(services.upload(page.click("下载全部明细").body))[:2] == ("done", 0)
     assert services.apply(job, "reverse")["carried_minutes"] == 0
     assert services.balances() == [0, 0]

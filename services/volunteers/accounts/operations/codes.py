@@ -57,10 +57,10 @@ class SmsLimitReached(Conflict):
 class CodesHeld(Conflict):
     """Raised for every number while a restored copy is not confirmed as live."""
 
-    zh = "系统刚从备份恢复，系统管理员确认前无法发送验证码。请用密码登录，或联系村（社区）妇联。"
+    zh = "系统刚恢复数据，暂时不能发送验证码。请用密码登录，或联系村（社区）妇联。"
     en = (
-        "This site was restored from a backup and sends no codes until an administrator confirms "
-        "it. Use your password or contact your local women's federation."
+        "This site was just restored from a backup and cannot send codes yet. Use your password "
+        "or contact your local women's federation."
     )
 
 

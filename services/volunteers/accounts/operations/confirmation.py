@@ -14,63 +14,69 @@ from shared.sole_decisions.waivers import Waiver, decide_alone, waive
 from shared.storage.repeats import is_retry
 
 _SERVER_RESET = (
-    "无人可以确认的，请运维人员在服务器上重设密码。",
+    "如果没有人能确认，请运维人员在服务器上重设密码。",
     " If there is none, ask whoever runs the server to reset the password.",
 )
 _COLLEAGUE_FIRST = (
-    "该妇联干部自己的账号也待确认的，须先为其办理。",
-    " If that coordinator's own account awaits confirmation, deal with it first.",
+    "如果那位妇联干部自己的身份也待确认，请先为她确认。",
+    " If that coordinator's own identity awaits confirmation, confirm hers first.",
 )
 
 
 class IssuerVouches(Forbidden):
     """Raised when a coordinator tries to confirm a step that she took herself."""
 
-    zh = "此账号的登录码、号码修改或认领合并由您经办，须由另一位妇联干部当面确认。"
+    zh = (
+        "您为此账号开过登录码、改过号码，或办过认领、合并，所以不能由您确认。"
+        "请另一位妇联干部当面核对她的身份。"
+    )
     en = (
-        "You issued this account's code, entered its number or handed it over, so another "
-        "coordinator must confirm the volunteer's identity in person."
+        "You issued this account's code, changed its number, or accepted its claim or merge. "
+        "Another coordinator must therefore confirm the volunteer's identity in person."
     )
 
 
 class VouchesForHerself(Forbidden):
     """Raised when a coordinator tries to confirm their own account."""
 
-    zh = "不能为自己确认，请由另一位妇联干部办理。"
+    zh = "不能确认自己的身份，请另一位妇联干部为您确认。"
     en = "You cannot confirm your own identity. Ask another coordinator."
 
 
 class NothingToVouch(Conflict):
     """Raised when the account has no unconfirmed step."""
 
-    zh = "这位志愿者的密码无须确认，或已由他人确认。"
-    en = "This volunteer's password does not need confirming, or has already been confirmed."
+    zh = "这位志愿者不需要核对身份，或已由他人核对。"
+    en = "This volunteer's identity does not need confirming, or has already been confirmed."
 
 
 class EvidenceChanged(Conflict):
     """Raised when the account had a further step or reset after the coordinator looked at it."""
 
-    zh = "您打开页面后，此账号又重设了密码或有其他变动。请与本人重新核对后再确认。"
+    zh = "您打开本页后，此账号又有新的变动（如重设了密码）。请刷新页面，与本人重新核对后再确认。"
     en = (
-        "This account's password was reset, or something else changed, after you opened it. "
-        "Go through the steps with the volunteer again."
+        "This account changed after you opened the page, for example by a password reset. "
+        "Reload, and check the listed changes with the volunteer again."
     )
 
 
 class CheckNumberNeeded(Invalid):
     """Raised when a confirmation lacks the account's check number."""
 
-    zh = "此账号的密码设置过不止一次。请本人当场用密码登录，再填写其“我的资料”中的核对码。"
+    zh = "还需填写核对码。请她当着您的面用密码登录，打开“我的资料”，照着填写上面的6位核对码。"
     en = (
-        "This account's password was set more than once. Ask the volunteer to sign in with it, "
-        "then enter the check number from their profile."
+        "A check number is needed. Watch the volunteer sign in with her password, then enter "
+        "the six digits from her “My profile” page."
     )
 
 
 class CheckNumberWrong(Invalid):
     """Raised when the check number is not that of the present password."""
 
-    zh = "核对码不正确。本人无法用密码登录的，密码可能已被他人重设，请先让其重设密码。"
+    zh = (
+        "核对码不正确，请重新核对。如果她用自己的密码登录不了，密码可能已被他人改过，"
+        "请她先重设密码。"
+    )
     en = (
         "That check number is incorrect. If the volunteer cannot sign in with their password, "
         "somebody else may have reset it. Ask them to set a new one first."

@@ -46,15 +46,20 @@ class SignInCodeNeeded(Invalid):
 class IdEndingWrong(Invalid):
     """Raised when no account on the phone has an ID number with this ending."""
 
-    zh = "与登记的证件号码不符。请核对，或携带证件到所在的村（社区）妇联办理。"
-    en = "That does not match our records. Check it, or take your ID to your women's federation."
+    zh = "这6位与您登记的证件号码不符。请核对，或带证件到所在的村（社区）妇联办理。"
+    en = (
+        "These characters do not match your ID number. Check them, or take your ID to your "
+        "women's federation."
+    )
 
 
 class IdGuessesUsed(Invalid):
     """Raised after too many wrong endings for one phone in a day."""
 
-    zh = "填错次数过多。请明天再试，或携带证件到所在的村（社区）妇联办理。"
-    en = "Too many wrong tries. Try again tomorrow, or take your ID to your women's federation."
+    zh = "证件号码填错次数过多。请明天再试，或带证件到所在的村（社区）妇联办理。"
+    en = (
+        "Too many wrong ID numbers. Try again tomorrow, or take your ID to your women's federation."
+    )
 
 
 class FreshCodeNeeded(Forbidden):

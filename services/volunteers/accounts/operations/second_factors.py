@@ -30,15 +30,21 @@ class OneTimeCodeNeeded(Invalid):
 class OneTimeCodeWrong(Invalid):
     """Raised when a one-time code is incorrect, expired or already used."""
 
-    zh = "验证码不正确或已使用，请等待下一个验证码。"
-    en = "That code is incorrect or has already been used. Wait for the next code."
+    zh = "验证码不正确或已使用。请等验证器应用显示新的6位数字后再输入。"
+    en = (
+        "That code is incorrect or has already been used. Wait for your authenticator app to "
+        "show the next one."
+    )
 
 
 class NotForHerself(Forbidden):
     """Raised when a coordinator tries to use the staff reset on their own account."""
 
-    zh = "请另一位妇联干部为您办理，或在“我的资料”中凭密码关闭。"
-    en = "Ask another coordinator, or turn it off with your password in “My profile”."
+    zh = "不能在这里关闭自己的两步验证。请到“我的资料”中凭密码关闭，或请另一位妇联干部办理。"
+    en = (
+        "You cannot turn off your own two-step verification here. Use your password under “My "
+        "profile”, or ask another coordinator."
+    )
 
 
 class SecondFactorRequired(Forbidden):

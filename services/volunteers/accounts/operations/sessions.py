@@ -58,13 +58,13 @@ class PhoneProofNeeded(Invalid):
     """Raised for a correct password that was set aside when the phone was first proved."""
 
     zh = (
-        "这个密码是在验证手机号之前设置的。请先用短信验证码登录，再在菜单中点“用密码登录”，只需这一次。"
-        "收不到短信的，请联系所在的村（社区）妇联。"
+        "请先用短信验证码登录一次，证明手机号是您的，再在菜单中点“用密码登录”，"
+        "以后就能直接用这个密码。收不到短信的，请联系所在的村（社区）妇联。"
     )
     en = (
-        "This password was set before the phone number was verified. Just this once, sign in with "
-        "an SMS code, then choose “Sign in with password” in the menu. If you cannot get a code, "
-        "contact your local women's federation."
+        "First sign in once with an SMS code, to show that the phone is yours. Then choose "
+        "“Sign in with password” in the menu, and this password will work again. If you "
+        "cannot get a code, contact your local women's federation."
     )
 
 

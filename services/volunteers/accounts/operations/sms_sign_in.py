@@ -40,10 +40,12 @@ class MobileNeeded(Invalid):
 class CodeOpensNoAccount(Conflict):
     """Raised after a correct code if the phone's profiles are unclaimed or use a second factor."""
 
-    zh = "此号码不能用验证码登录。从未登录过的请先注册认领；开启两步验证的请用密码登录。"
+    zh = (
+        "此号码不能用短信验证码登录。如果您从未登录过，请先注册；如果开启了两步验证，请用密码登录。"
+    )
     en = (
-        "A code cannot sign this number in. If you have never signed in, register to claim your "
-        "record. If you use two-step verification, sign in with your password."
+        "You cannot sign in to this number with an SMS code. If you have never signed in, "
+        "register first. If you use two-step verification, sign in with your password."
     )
 
 

@@ -46,8 +46,11 @@ def _enter(tokens: SessionTokens, next_url: str, context: Context) -> Response:
     if person.get("set_aside") and proved_at and context.clock() - proved_at < _JUST_NOW:
         response = done(
             next_url,
-            "手机号已验证。此前设置的密码已暂停，可在“我的资料”中恢复。",
-            "Your phone is verified. The earlier password is paused; restore it under My profile.",
+            "手机号已验证。为防止冒用，原来的密码已暂停；如是您设置的，可在“我的资料”中恢复。",
+            (
+                "Your phone is verified. For safety, the earlier password is paused. If it is "
+                "yours, restore it under My profile."
+            ),
         )
     else:
         response = make_response(redirect(next_url, 303))

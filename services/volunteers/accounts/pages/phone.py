@@ -57,7 +57,11 @@ def pages(context: Context) -> Pages:
             phone_proofs.prove_phone(code, actor=actor, context=context)
 
         if send.sent and send.attempt(lambda: ask(context=context)):
-            return done(_url(next_url, is_sent=True), "验证码已提交发送。", "A code is on its way.")
+            return done(
+                _url(next_url, is_sent=True),
+                "验证码正在发送，请留意短信。",
+                "A code is on its way by SMS.",
+            )
         if form.sent and form.attempt(prove):
             return done(next_url, "手机号已验证。", "Your phone number is verified.")
         return show(

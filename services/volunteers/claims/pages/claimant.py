@@ -15,12 +15,18 @@ from shared.web import allow, current
 from shared.web.caller import client_network
 
 _REQUESTED = (
-    "如有可认领的记录，验证码将发到记录中的手机号。",
-    "If there is a record to claim, a code is on its way to the phone on file.",
+    "如果妇联有您以前的档案，验证码会发到档案中登记的手机号。",
+    (
+        "If the federation has an earlier profile of yours, a code is on its way to the phone "
+        "on file."
+    ),
 )
 _FORWARDED = (
-    "如有可认领的记录，妇联干部会看到您的申请。",
-    "If there is a record to claim, your coordinator will see your request.",
+    "已提交。如果妇联有您以前的档案，妇联干部会看到您的申请。",
+    (
+        "Sent. If the federation has an earlier profile of yours, your coordinator will see "
+        "your request."
+    ),
 )
 
 

@@ -72,7 +72,10 @@ def pages(context: Context) -> Pages:
     @allow("coordinator")
     def accept(claim_id: str) -> Response:
         act = partial(decisions.accept_claim, claim_id, actor=current(), context=context)
-        message = "已确认，记录归申请人所有。", "Accepted. The record is now the claimant's."
+        message = (
+            "已同意认领，这份档案的时长等记录已归申请人。",
+            "Claim accepted. The profile and its hours are now the claimant's.",
+        )
         return decide(claim_id, lambda form: act(**form.load(AcceptClaimInput())), *message)
 
     @routes.post("/<string:claim_id>/decline")

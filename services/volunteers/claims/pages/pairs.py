@@ -20,8 +20,8 @@ _NOTICES = {
         "Checked: the two profiles are now one. A coordinator can undo this.",
     ),
     "awaits_coordinator": (
-        "已记下当面核对，妇联干部在“今日”中确认后，两份档案合并。",
-        "Your check is recorded. The profiles are merged once a coordinator accepts it on Today.",
+        "已记下您的核对结果。妇联干部确认后，她的两份档案将合并。",
+        "Your answer is recorded. Her two profiles are merged once a coordinator accepts it.",
     ),
     "different": ("已记下不是同一人。", "Recorded: they are not the same person."),
     "unchecked": ("已撤回核对结果。", "Your answer is withdrawn."),

@@ -40,8 +40,8 @@ _LEAVE_LABEL = "暂不结转余额，只导入服务时长", "Leave the balance 
 
 
 class BalanceUnclear(Invalid):
-    zh = "此人的余额需要确认。"
-    en = "This volunteer's balance needs your decision."
+    zh = "此人的时间银行余额有疑问，请选择如何结转。"
+    en = "This volunteer's time bank balance is in doubt. Choose what to carry over."
 
 
 class Outcome(NamedTuple):

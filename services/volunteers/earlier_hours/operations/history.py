@@ -51,8 +51,11 @@ class RecordIdRepeated(Invalid):
 
 
 class MayBeImported(Invalid):
-    zh = "此人已导入的时长中可能已含这一行。请说明是否为同一批时长。"
-    en = "This volunteer's imported hours may include this row. Say whether they are the same."
+    zh = "这一行的时长可能以前已导入过。请选择是同一批时长，还是另外的时长。"
+    en = (
+        "This row's hours may have been imported before. Say whether they are the same hours or "
+        "additional ones."
+    )
 
 
 class EarlierImports:
@@ -354,7 +357,10 @@ class History:
             return amount.minutes
         if abs(earlier - amount.minutes) <= ROUNDING_MINUTES:
             return 0
-        zh = "有的人已导入过以前的时长，与表中的结转数不同。结转数是否包含已导入的部分？"
+        zh = (
+            "表中有“结转”（以前累计）的时长，而有的人以前已导入过时长。"
+            "表中的结转数是否包含已导入的部分？"
+        )
         en = (
             "Some people's earlier hours were imported, and differ from the balance brought "
             "forward. Does the balance include them?"

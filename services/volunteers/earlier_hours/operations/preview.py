@@ -34,29 +34,41 @@ _WARNINGS = {
         "The volunteer has recorded service in the same period, which may count twice.",
     ),
     "overlaps_imported": (
-        "此前已导入此人同一时期的其他时长。如本表是更正版，请先冲销原来的导入，再重新上传。",
         (
-            "Other hours for the same period were imported before. If this file corrects them, "
-            "reverse that import and then upload this file again."
+            "此人同一时期的时长以前已导入过，但数字不同。如果本表是更正版，请先撤销原来的导入，"
+            "再重新上传。"
+        ),
+        (
+            "Different hours for this volunteer and period were imported before. If this file "
+            "corrects them, undo that import and then upload this file again."
         ),
     ),
     "overlaps_file": (
-        "本表中此人既有总数又有同一时期的其他行，可能重复计算。",
-        "The file has both a total and other rows for this volunteer and period.",
+        "本表中此人同一时期既有合计，又有明细，两者都会计入。如有重复，请跳过其中一种。",
+        (
+            "The file has both a total and other rows for this volunteer and period, and both "
+            "will count. If they are the same hours, skip one."
+        ),
     ),
     "identical": (
         "与前面某一行完全相同，两行都将计入。",
         "Identical to an earlier row. Both will count.",
     ),
     "merged": (
-        "已合并的另一份档案在本表中有相同的一行，只计一次。",
-        "The file has the same row for a profile merged with this one. It will count once.",
+        "此人的两份档案已合并，本表为两份档案各列了相同的一行，只计一次。",
+        (
+            "The file has the same row under both of this volunteer's merged profiles. It will "
+            "count once."
+        ),
     ),
     "deceased": (
         "此人已登记去世，请核对时长是否为生前服务。",
         "The volunteer is recorded as deceased. Check that the hours are from before the death.",
     ),
-    "own": ("提交人本人的时长。", "The submitter's own hours."),
+    "own": (
+        "这些是上传表格的人自己的时长，审核时请留意。",
+        "These are the hours of the person who uploaded the file. Check them with care.",
+    ),
     "earlier_balance": (
         "此人第一个累计数大于当次时长，说明此前还有时长。那部分不在本表中，不会导入。",
         (
@@ -69,21 +81,24 @@ _WARNINGS = {
         "The running total does not agree with the hours of the rows.",
     ),
     "balance_differs": (
-        "结转数与本表中此人以前的时长不一致。只导入多出的部分，不注明日期。",
+        "表中的结转数（以前累计）与此人前面各行之和不一致。只导入多出的部分，且不记日期。",
         (
-            "The balance brought forward differs from the earlier hours in this file. Only its "
-            "excess is imported, undated."
+            "The hours brought forward differ from this volunteer's earlier rows. Only the "
+            "excess is imported, without a date."
         ),
     ),
     "spans_years": (
-        "这个合计跨了年份，无法分到各年，将不注明日期。",
-        "This total spans several years and cannot be divided, so it is imported undated.",
+        "这个合计包含多个年份，会计入总时长，但不计入任何一年的统计。",
+        (
+            "This total spans several years. It counts towards the volunteer's hours, but in no "
+            "year's figures."
+        ),
     ),
     "unused_hours": (
-        "这些列像是时长，但不会导入：{}。如应导入，请更改其含义。",
+        "这些列像是时长，但不会导入：{}。如需导入，请在表格中该列的上方选择它的含义。",
         (
-            "These columns look like hours but are not imported: {}. Give them a meaning if they "
-            "should be."
+            "These columns look like hours but are not imported: {}. To import one, choose its "
+            "meaning above the column."
         ),
     ),
     "total_row_differs": (
@@ -91,12 +106,15 @@ _WARNINGS = {
         "A total is not the sum of the rows that were read: {}. Look for hidden or skipped rows.",
     ),
     "added": (
-        "这些行的人将添加为资料不全的志愿者。即使时长被驳回，其资料也会保留。",
-        "These people get incomplete profiles, which stay even if the hours are rejected.",
+        "这些人还不在系统中，将为她们新建档案。即使时长被驳回，档案也会保留。",
+        (
+            "These people are not registered, so profiles are created for them. The profiles "
+            "stay even if the hours are rejected."
+        ),
     ),
     "corrected": (
-        "表中后面有冲减，这些存入按减去后的时长导入。",
-        "A later row corrects these deposits, so they are imported less that correction.",
+        "表中后面的行更正（扣减）了这几笔存入，按扣减后的时长导入。",
+        "A later row reduces these deposits, so the reduced hours are imported.",
     ),
     "figures_differ": (
         "存入减去支出不等于表中的余额。服务时长照常导入，余额暂不结转；改正后再次上传即可结转。",
@@ -120,20 +138,29 @@ _WARNINGS = {
         ),
     ),
     "second_balance": (
-        "此人在本表中已有一个余额，这一个不结转。",
-        "The file already has a balance for this volunteer. This one is not carried over.",
+        "此人在本表中有不止一个余额，这一行的余额不会转为时间币。",
+        (
+            "The file has more than one balance for this volunteer. This row's does not become "
+            "time credits."
+        ),
     ),
     "balance_exists": (
-        "此人已结转过余额，与本表接不上。本表的余额暂不结转。",
-        "An earlier balance was carried over, and stays: this file does not continue it.",
+        "此人以前导入过余额，与本表的数字对不上。时间币保持不变，本表的余额暂不导入。",
+        (
+            "A balance was imported for this volunteer before, and this file does not follow on "
+            "from it. Her time credits stay as they are."
+        ),
     ),
     "overspent": (
         "支出多于存入，可能缺少以前的存入。余额暂不结转。",
         "More was spent than deposited, so deposits may be missing. No balance is carried over.",
     ),
     "overdrawn": (
-        "余额为负数。此人补足后才能使用时间币。",
-        "The balance is negative. The volunteer can spend time credits once it is covered.",
+        "此人的余额为负数。今后所得的时间币先用于抵扣，抵完才能兑换。",
+        (
+            "This volunteer's balance is negative. She can spend time credits once she has "
+            "earned it back."
+        ),
     ),
     "unlisted_opening": (
         "余额中含有本表之前存入的部分。余额全部结转，但那部分服务时长不在本表中，不会导入。",
@@ -143,8 +170,8 @@ _WARNINGS = {
         ),
     ),
     "points_left_out": (
-        "积分不是时长，不结转：{}。",
-        "Points are not hours, and are not carried over: {}.",
+        "这些列是积分而不是时长，不会导入：{}。",
+        "These columns hold points rather than hours, and are not imported: {}.",
     ),
     "year_unknown": (
         "月份或日期没有年份，这些时长将不注明日期。如知道年份，请为所有行填写“年份”。",

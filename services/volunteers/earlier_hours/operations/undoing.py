@@ -12,8 +12,9 @@ from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 _EFFECT_ZH = (
-    "已计入的时长全部冲销，并通知本人。尚未审核的不再计入。证明中列有这些时长的，证明失效。"
-    "随之发放的时间币收回，已花掉的，余额变为负数。后来的表格中有相同的行，须再导入一次才计入。"
+    "这次导入的时长全部撤销，并通知志愿者；列有这些时长的证明随之失效。"
+    "随时长发放的时间币收回，已花掉的人余额变为负数。后来导入的表格如有相同的行，"
+    "须把那份表格再导入一次才会计入。"
 )
 _EFFECT_EN = (
     "Credited hours are reversed, and the volunteers are told. Pending ones are dropped. "

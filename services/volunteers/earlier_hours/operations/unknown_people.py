@@ -32,17 +32,25 @@ from shared.storage.names import normalise_name
 
 QUESTION = Question(
     UNKNOWN_PEOPLE,
-    "表中有的人还不在系统中。是否全部添加？只是姓名写错的，请先逐个选择。",
-    "Some people in the file are not registered. Add them all? First answer for those whose name "
-    "is only misspelt.",
+    (
+        "表中有的人还不在系统中，是否全部添加为志愿者？如果只是姓名写错了，"
+        "请先为这些行选择正确的人。"
+    ),
+    (
+        "Some people in the file are not registered. Add them all as volunteers? If a name is "
+        "only misspelt, first select the right person for that row."
+    ),
     [ADD_OPTION],
 )
 _SAME = "same"
 
 
 class RegisteredElsewhere(Invalid):
-    zh = "此人已在所选组织之外登记，不能再添加。请跳过，或由上级组织导入。"
-    en = "This person is registered outside the selected organisation. Skip them, or import above."
+    zh = "此人已在其他组织登记，不能重复添加。请跳过这一行，或请上级妇联导入。"
+    en = (
+        "This person is registered in another organisation. Skip the row, or ask the federation "
+        "above yours to import it."
+    )
 
 
 class NewcomerUnclear(Invalid):

@@ -24,8 +24,8 @@ _MAX_NAMES_SHOWN = 30
 
 
 class NoSuchTeam(Invalid):
-    zh = "所选组织内没有该服务队，或有多支同名服务队。"
-    en = "The selected organisation has no team with this name, or has more than one."
+    zh = "找不到这支服务队，或有多支同名。请核对队名和所选组织。"
+    en = "No team has this name, or several do. Check the name and the selected organisation."
 
 
 class Membership(NamedTuple):

@@ -97,10 +97,13 @@ class TeamUnclear(Invalid):
 class TeamRenamed(Invalid):
     """Raised for a name that may mean the successor's team or the merged organisation's."""
 
-    zh = "并入的同名服务队已更名为{names}。如指该队，请改填现名；如指另一支，请填写所属组织的名称。"
+    zh = (
+        "组织合并后，同名的服务队已改名为{names}。如果指这支队，请改填新名称；如果指另一支，"
+        "请填写它的所属组织。"
+    )
     en = (
-        "After a merger, a team of this name became {names}. Enter that name for it, or the "
-        "organisation's name for the other team."
+        "After a merger, a team of this name was renamed {names}. If you mean that team, enter "
+        "its new name. If you mean the other one, enter its organisation."
     )
 
 

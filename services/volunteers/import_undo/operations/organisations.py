@@ -23,7 +23,10 @@ from shared.storage.references import find_referenced
 class AddedOrganisations(Reverser):
     kind = domain.ORGANISATION
     title = ("新建的组织", "Organisations created")
-    effect = ("从组织机构和各项统计中删除。", "They are deleted, also from all figures.")
+    effect = (
+        "这些组织将被删除，不再计入统计。",
+        "These organisations are deleted and leave all figures.",
+    )
     is_shared = True
 
     def __init__(self, context: Context) -> None:

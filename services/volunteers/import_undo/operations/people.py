@@ -42,8 +42,11 @@ class AddedPeople(Reverser):
     kind = domain.PERSON
     title = ("新增的志愿者", "Volunteers added")
     effect = (
-        "删除档案，不再计入人数。手机号和证件号码可以重新登记。",
-        "Their profiles are deleted and count nowhere. Their phone and ID numbers are free again.",
+        "这些志愿者的档案将被删除，不再计入人数。她们以后可以重新登记。",
+        (
+            "These volunteers' profiles are deleted and leave all figures. They can be "
+            "registered again."
+        ),
     )
     is_shared = True
 

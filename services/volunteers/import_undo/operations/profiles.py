@@ -75,7 +75,10 @@ class _ProfileReverser(Reverser):
 class CompletedProfiles(_ProfileReverser):
     kind = domain.DETAILS
     title = ("补充了资料的志愿者", "Existing profiles that gained details")
-    effect = ("补充的内容改回导入前的样子。", "These details return to what they were before.")
+    effect = (
+        "这次导入补充的资料将恢复为导入前的内容。",
+        "The details that this import added return to what they were before.",
+    )
 
     def _find_obstacle(
         self, person: Volunteer, change: RecordChange, undoing: Undoing
@@ -126,8 +129,14 @@ class Qualifications(_ProfileReverser):
     kind = domain.QUALIFICATION
     title = ("登记或延长的资格", "Qualifications added or extended")
     effect = (
-        "删除资格，或改回原来的有效期。需要该资格的报名将标为不符合条件。",
-        "Each is removed or gets its earlier expiry. Sign-ups that need it are marked ineligible.",
+        (
+            "新增的资格将被删除，延长的改回原有效期。因此不再具备资格的人，"
+            "其报名会标为“不符合条件”。"
+        ),
+        (
+            "New qualifications are removed, and extended ones get their earlier expiry. "
+            "Sign-ups that need them are marked ineligible."
+        ),
     )
 
     def _find_obstacle(

@@ -32,7 +32,10 @@ class _TeamReverser(Reverser):
 class AddedTeams(_TeamReverser):
     kind = domain.TEAM
     title = ("新建的服务队", "Teams created")
-    effect = ("从服务队名单和各项统计中删除。", "They are deleted, also from all figures.")
+    effect = (
+        "这些服务队将被删除，不再计入统计。",
+        "These teams are deleted and leave all figures.",
+    )
     is_shared = True
 
     def judge(self, changes: Changes, undoing: Undoing) -> list[str | None]:
@@ -98,7 +101,10 @@ def _find_obstacle(team: Team | None, change: RecordChange, by: Identity) -> str
 class TeamDates(_TeamReverser):
     kind = domain.TEAM_DATE
     title = ("补填的服务队成立日期", "Founding dates of existing teams")
-    effect = ("改回未填写。", "They become unknown again.")
+    effect = (
+        "这次导入补填的成立日期将被清空。",
+        "The founding dates that this import added are cleared.",
+    )
 
     def judge(self, changes: Changes, undoing: Undoing) -> list[str | None]:
         teams = self._lookups.teams(list_record_ids(changes), undoing.session)
@@ -127,8 +133,11 @@ class Memberships(_TeamReverser):
     kind = domain.MEMBERSHIP
     title = ("已有志愿者加入服务队或任队长", "Existing volunteers added to teams or made leaders")
     effect = (
-        "退出服务队或不再任队长。已报名仅限该队的活动的，报名将标为不符合条件。",
-        "They leave the team or its leadership. Sign-ups that need the team are marked ineligible.",
+        "这些人将退出服务队或不再担任队长。她们已报名的仅限本队的活动，会标为“不符合条件”。",
+        (
+            "These people leave the team or stop leading it. Their sign-ups for the team's own "
+            "activities are marked ineligible."
+        ),
     )
 
     def judge(self, changes: Changes, undoing: Undoing) -> list[str | None]:

@@ -54,10 +54,13 @@ class NameUnclear(Invalid):
 class LevelUnclear(Invalid):
     """Raised when a name suggests a different level from its indent."""
 
-    zh = "名称与所在层级不符。请检查缩进；如确实如此，请单独添加并选择层级。"
+    zh = (
+        "从名称看，它不像这一级的组织（如镇排在了村的下面）。请检查行首的空格；如确实无误，"
+        "请单独添加并选择层级。"
+    )
     en = (
-        "The name suggests a different level. Check the indent, or add it separately and "
-        "select its level."
+        "The name does not fit this level, like a town under a village. Check the indent, or "
+        "add it separately and select its level."
     )
 
 

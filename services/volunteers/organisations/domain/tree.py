@@ -28,7 +28,10 @@ _AREA = re.compile(r"\d{6}|\d{9}|\d{12}")
 class LevelMisplaced(Invalid):
     """Raised when a level is not allowed under the chosen parent."""
 
-    zh = "该层级不能设在所选上级之下：顺序为 市、区县、镇街、村（社区）、网格；单位之下只能是单位。"
+    zh = (
+        "所选层级不能设在这个上级下面。层级从高到低是：市、区县、镇街、村（社区）、网格；"
+        "“单位”的下级只能是“单位”。"
+    )
     en = (
         "This level is not allowed under the selected parent. The order is city, "
         "county, town, village, grid. A unit can only contain other units."

@@ -36,8 +36,11 @@ class Qualification(QualificationExpiry):
 class ExpiryUnmatched(Invalid):
     """Raised when an expiry date is repeated or belongs to no attested qualification."""
 
-    zh = "“{name}”不在已认定的资格中，或填写了多个有效期。"
-    en = "“{name}” is not an attested qualification, or has more than one expiry date."
+    zh = "无法保存“{name}”的有效期：请先添加这项资格，且每项资格只填一个有效期。"
+    en = (
+        "The expiry of “{name}” cannot be saved. Add the qualification first, and give it only "
+        "one date."
+    )
 
 
 def list_qualifications(person: Volunteer) -> list[Qualification]:
@@ -130,8 +133,8 @@ def replace_attested(
 
 
 class OwnGuardianLink(Forbidden):
-    zh = "不能确认自己的监护关系，请由另一位妇联干部办理。"
-    en = "You cannot confirm your own guardian link. Ask another coordinator."
+    zh = "不能把自己关联为孩子的监护人，请另一位妇联干部办理。"
+    en = "You cannot link yourself as a child's guardian. Ask another coordinator."
 
 
 class NotAChild(Conflict):

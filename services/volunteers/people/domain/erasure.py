@@ -97,8 +97,8 @@ class OwnDeletionNeedsPassword(Forbidden):
 class UseSurvivingRecord(Conflict):
     """Raised for a duplicate that was merged into another record."""
 
-    zh = "该记录已合并，请在保留的记录上办理。"
-    en = "This record was merged into another. Use the record that was kept."
+    zh = "这份档案已并入另一份，请打开保留的档案办理。"
+    en = "This profile was merged into another. Open the profile that was kept."
 
 
 class NoDownload(NotFound):

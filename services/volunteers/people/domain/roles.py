@@ -45,8 +45,11 @@ class OwnRole(Forbidden):
 class RanksAbove(Forbidden):
     """Raised when the target account has a role that the caller could not revoke."""
 
-    zh = "对方的权限不低于您，您不能操作此账号。"
-    en = "You cannot edit this account because it has roles that you cannot manage."
+    zh = "对方担任的角色不归您管理，您不能修改此账号。请联系上级的系统管理员。"
+    en = (
+        "This account has a role that you cannot manage, so you cannot change it. Ask an "
+        "administrator above you."
+    )
 
 
 class RoleHolderTooYoung(Invalid):
@@ -63,14 +66,17 @@ class RoleHolderTooYoung(Invalid):
 class LastAdministrator(Conflict):
     """Raised when the root organisation would be left without an administrator."""
 
-    zh = "这是最高层级的最后一位系统管理员，请先任命接任者。"
+    zh = "这是最上级组织唯一的系统管理员。请先任命另一位系统管理员，再办理。"
     en = "This is the only top-level administrator. Appoint another one first."
 
 
 class TooManyRoles(Conflict):
     """Raised when another role would make the access token too large."""
 
-    zh = "该用户的角色数量已达上限。请在这些组织共同的上级授予一个角色。"
+    zh = (
+        "此人担任的角色太多，不能再增加。如需她管理多个组织，"
+        "请改为在它们共同的上级组织授予一个角色。"
+    )
     en = (
         "This person has reached the limit on roles. Assign a single role in the parent "
         "organisation instead."

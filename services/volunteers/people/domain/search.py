@@ -28,8 +28,11 @@ class Period(NamedTuple):
 class RangeReversed(Invalid):
     """Raised when a filter's upper bound is below its lower bound."""
 
-    zh = "范围的终点不能小于起点。"
-    en = "The end of the range cannot be before its start."
+    zh = "结束日期不能早于开始日期，最大值不能小于最小值。请改正后再查询。"
+    en = (
+        "The end date cannot be before the start, nor a maximum below its minimum. Correct it "
+        "and search again."
+    )
 
 
 class PeriodUnclear(Invalid):

@@ -98,8 +98,11 @@ class TooManyWords(Invalid):
 class StandingUnfit(Conflict):
     """Raised when the volunteer's current status does not allow the transition."""
 
-    zh = "该志愿者当前状态不能执行此操作。"
-    en = "This action is not available for the volunteer's current status."
+    zh = "该志愿者目前的状态（正常、已停用或已退出）不能办理此项，请刷新页面查看。"
+    en = (
+        "This cannot be done in the volunteer's current status (active, suspended or left). "
+        "Reload the page to see it."
+    )
 
 
 class AlreadyMerged(Conflict):

@@ -48,12 +48,15 @@ from shared.web.schemas import Id, Input, Text
 RefusalRenderer = Callable[[str, Form], Response]
 
 _CONFIRMED = (
-    "已确认。请志愿者刷新页面后点“继续”。",
-    "Confirmed. Ask the volunteer to reload their page and choose Continue.",
+    "已确认她的身份。请她刷新自己手机上的页面，再点“继续”。",
+    "Identity confirmed. Ask the volunteer to reload her page and choose Continue.",
 )
 _PARTLY_CONFIRMED = (
-    "已确认。其中由您经办的事项，还须另一位妇联干部确认。",
-    "Confirmed, except for your own part, which another coordinator must confirm.",
+    "已记下您的确认。由您自己经办的那几项，还须另一位妇联干部当面确认。",
+    (
+        "Your confirmation is recorded. Another coordinator must still confirm the changes that "
+        "you made yourself."
+    ),
 )
 
 

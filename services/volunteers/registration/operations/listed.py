@@ -48,7 +48,7 @@ class DeletedOnRequest(Invalid):
 class MayBeDeleted(Invalid):
     """Raised when a row agrees with the little that a list once said of a deleted account."""
 
-    zh = "该组织曾有同名的人注销账号。如是同一人，不能再导入，请跳过该行。"
+    zh = "该组织曾有同名的人注销了账号。已注销的人不能再导入：如是同一人，请跳过这一行。"
     en = "Someone of this name and organisation deleted their account. If it is them, skip the row."
 
 

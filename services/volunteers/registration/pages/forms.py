@@ -126,8 +126,14 @@ def pages(context: Context, claim: Callable[[Registration], Response]) -> Pages:
         if picker.submit_unless_search(form, lambda: _enter(form)):
             return done(
                 f"/office/people/{form.result['_id']}",
-                f"已登记 {form.result['name']}。需要登录时，请为其开具登录码。",
-                f"{form.result['name']} has been added. Issue a code if they need to sign in.",
+                (
+                    f"已登记 {form.result['name']}。如果她想自己登录，"
+                    "请在“账号与角色”中邀请她或开具登录码。"
+                ),
+                (
+                    f"{form.result['name']} has been added. If she wants to sign in, invite her "
+                    "or issue a code under “Account and roles”."
+                ),
             )
         paths = current().paths("coordinator")
         return _render_page(

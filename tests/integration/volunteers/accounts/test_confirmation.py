@@ -111,7 +111,7 @@ def test_guessing_the_check_number_is_throttled(service):
 
 @pytest.mark.parametrize(
     ("language", "stale", "wrong"),
-    [("zh", "您打开页面后", "核对码不正确"), ("en", "after you opened it", "number is incorrect")],
+    [("zh", "您打开本页后", "核对码不正确"), ("en", "after you opened the", "number is incorrect")],
 )
 def test_page_from_before_a_reset_is_refused_and_then_asks_for_the_number(
     service, language, stale, wrong

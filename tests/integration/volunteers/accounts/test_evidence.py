@@ -117,7 +117,7 @@ def test_reset_by_phone_opens_roles_only_after_a_confirmation_in_person(service)
     colleague = browser_as(service, "organiser")
     assert "当面确认陈秀英的账号" not in colleague.get("/volunteers/parts/office").text
     record = colleague.get(f"/office/people/{person['_id']}?tab=account")
-    record.mustcontain("须由系统管理员当面确认", no=["确认本人身份", "/sign-in-code", "/suspend"])
+    record.mustcontain("请系统管理员当面核对", no=["确认本人身份", "/sign-in-code", "/suspend"])
     browser = open_browser(service.app, headers["Authorization"].partition(" ")[2])
     browser.get("/me").mustcontain("系统管理员", "东区", no=["卸任", "角色变更记录", "服务器"])
     browser.get("/office/people", status=403).mustcontain("/volunteers/parts/confirmation")
@@ -169,7 +169,7 @@ def test_volunteer_without_powers_is_not_asked_to_confirm_a_reset(service):
     person = service.person("volunteer")
     reset(service, person["phone"])
     token = service.sign_in(person["phone"], NEW_PASSWORD)["Authorization"].partition(" ")[2]
-    assert "当面确认" not in open_browser(service.app, token).get("/me").text
+    assert "当面" not in open_browser(service.app, token).get("/me").text
     assert "王小芳" not in browser_as(service, "coordinator").get("/volunteers/parts/office").text
 
 

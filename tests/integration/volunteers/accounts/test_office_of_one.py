@@ -77,7 +77,7 @@ def test_reason_does_not_help_while_a_colleague_exists_or_has_just_been_removed(
 def test_administrator_cannot_take_over_her_only_colleagues_account(service):
     appoint(service, "stranger", "西区")
     record = f"/office/people/{service.person('stranger')['_id']}?tab=account"
-    browser_as(service, "root").get(record).mustcontain("改由运维人员在服务器上重设密码")
+    browser_as(service, "root").get(record).mustcontain("改请运维人员在服务器上重设密码")
     refused = service.call("POST", make_provisional(service, "stranger"), "root", json=REASON)
     assert refused.status_code == 403
     person, root = service.person("stranger"), Identity(service.person("root")["_id"], "")

@@ -166,7 +166,7 @@ def test_pages_explain_the_provisional_state_and_let_staff_vouch(
 ) -> None:
     headers = take_over(service, "volunteer", "coordinator")
     browser = open_browser(service.app, headers["Authorization"].partition(" ")[2])
-    assert "由另一位妇联干部（非经办人）当面确认" in browser.get("/me").text
+    assert "还须请另一位妇联干部当面核对身份" in browser.get("/me").text
     form = browser.get("/me/leave").forms[0]
     form.submit(status=403).mustcontain(
         "请另一位妇联干部当面确认是您本人",
@@ -179,7 +179,7 @@ def test_pages_explain_the_provisional_state_and_let_staff_vouch(
     refused = form_posting_to(issuer.get(f"{url}?tab=account"), f"{url}/vouch").submit(
         expect_errors=True
     )
-    assert "须由另一位妇联干部当面确认" in refused.text
+    assert "所以不能由您确认" in refused.text
     assert "当面确认王小芳的账号" in second.get("/volunteers/parts/office").text
     assert "王小芳" in second.get("/office/people?provisional=true").text
     done = form_posting_to(second.get(f"{url}?tab=account"), f"{url}/vouch").submit().follow()

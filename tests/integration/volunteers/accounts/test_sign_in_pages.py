@@ -55,8 +55,8 @@ def test_sign_in_before_a_check_in_explains_expired_codes(
     service: VolunteersService,
 ) -> None:
     browser = open_browser(service.app)
-    assert "如已更换，请再扫一次" in browser.get("/sign-in?next=/c/0123456789").text
-    assert "如已更换，请再扫一次" not in browser.get("/sign-in?next=/my/shifts").text
+    assert "二维码已过期，请重新扫码" in browser.get("/sign-in?next=/c/0123456789").text
+    assert "二维码已过期，请重新扫码" not in browser.get("/sign-in?next=/my/shifts").text
 
 
 def test_sign_in_keeps_the_language_and_the_header_names_the_user(

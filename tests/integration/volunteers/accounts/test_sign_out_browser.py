@@ -52,7 +52,7 @@ def stored_keys(page: Page) -> set[str]:
 
 
 def test_sign_out_clears_synced_rosters_and_keeps_unsynced_ones(phone: Page) -> None:
-    warning = phone.get_by_text("尚未同步")
+    warning = phone.get_by_text("点名的记录没有上传")
     expect(warning).to_be_hidden()
     store_offline(phone, [name for name in OFFLINE_DATA if UNSENT not in name])
     expect(warning).to_be_hidden()

@@ -288,7 +288,7 @@ def test_compare_merge_and_undo_in_the_pages(service):
     search = browser.get(f"/office/people/{duplicate['_id']}/merge", {"q": "王小芳"}, status="*")
     assert service.person("volunteer")["number"] in search.text
     page = browser.get("/office/people/duplicates").click("Compare")
-    assert "Keep that profile instead" in page.click("Keep the other profile").text
+    assert "Select “Keep the other profile instead”" in page.click("Keep the other profile").text
     page = submit(page, "/merge").click("History").click(duplicate["number"])
     assert "This profile was merged" in page.text
     assert "Separated from" in submit(page, "/unmerge").click("History").text

@@ -46,7 +46,7 @@ def test_volunteer_who_accepted_the_current_version_is_not_asked(
 ) -> None:
     browser, target = sign_in(service.app, service.person("volunteer")["phone"], "/me")
     assert target == "/me"
-    assert "无需再次操作" in browser.get("/me/consent").text
+    assert "无需再次确认" in browser.get("/me/consent").text
 
 
 def test_sign_in_asks_for_consent_to_the_new_version(

@@ -228,7 +228,7 @@ def test_issuing_a_code_for_a_higher_rank_is_refused_with_the_reason(
     csrf = page.html.select_one("meta[name=csrf]")["content"]
     refused = browser.post(f"{url}/sign-in-code", {"csrf": csrf}, expect_errors=True)
     assert refused.status_int == 403
-    assert "对方的权限不低于您" in refused.text
+    assert "对方担任的角色不归您管理" in refused.text
     assert "<code>" not in refused.text
 
 

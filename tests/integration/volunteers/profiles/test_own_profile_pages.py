@@ -139,12 +139,12 @@ def test_the_last_administrator_is_told_why_she_cannot_leave(service: Volunteers
     form = form_with(browser_as(service, "root").get("/me/leave"), "reason")
     refused = form.submit(expect_errors=True)
     assert refused.status_int == 409
-    assert "请先任命接任者" in refused.text
+    assert "请先任命另一位系统管理员" in refused.text
 
 
 def test_access_log_page_lists_a_coordinators_view(service: VolunteersService) -> None:
     person = service.person("volunteer")
-    assert "暂无访问记录" in browser_as(service, "volunteer").get("/me/accesses").text
+    assert "还没有工作人员查看" in browser_as(service, "volunteer").get("/me/accesses").text
     browser_as(service, "coordinator").get(f"/office/people/{person['_id']}")
     page = browser_as(service, "volunteer").get("/me/accesses")
     assert "陈秀英" in page.text

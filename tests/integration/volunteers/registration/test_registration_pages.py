@@ -267,7 +267,7 @@ def test_enter_key_submits_the_form_unless_the_organisation_search_text_changed(
 
 def test_page_is_available_in_english(shared_service: VolunteersService) -> None:
     page = open_browser(shared_service.app, language="en").get("/register")
-    assert "As shown on the ID document." in page.text
+    assert "The name as shown on the ID document." in page.text
 
 
 def test_volunteer_from_a_towns_activity_chooses_among_its_villages_first(

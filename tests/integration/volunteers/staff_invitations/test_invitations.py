@@ -75,7 +75,7 @@ def test_inviter_cannot_become_her_own_second_person(service):
     assert [*field_errors(filled_form(service, invitation).submit(status=422))] == [
         "identity.number"
     ]
-    assert "确认一人只有一个账号" in open_link(browser_as(service, None, "zh"), invitation).text
+    assert "确保一人只有一个账号" in open_link(browser_as(service, None, "zh"), invitation).text
     own_number = {"identity.number": card(sequence=401)}
     filled_form(service, invitation, **own_number).submit(status=409)
     assert statuses(service) == ["open"]

@@ -68,7 +68,7 @@ class AdjustmentUnclear(Invalid):
 
 
 class NothingToCancel(Invalid):
-    zh = "这一行冲减的时长，多于此人在本表中此前存入的时长。请核对数字，或补上被冲减的那一笔。"
+    zh = "这一行扣减的时长，比此人在本表前面存入的还多。请核对数字，或补上被扣减的那一笔存入。"
     en = (
         "This row cancels more than her earlier rows deposit. Check it, or add the missing deposit."
     )

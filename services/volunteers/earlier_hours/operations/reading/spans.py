@@ -24,7 +24,10 @@ class EndBeforeStart(Invalid):
 
 
 class SpansOverlap(Invalid):
-    zh, en = "这一行的几个时段有重叠。", "The times in this row overlap."
+    zh, en = (
+        "这一行的几个时段互相重叠，请核对起止时间。",
+        "The times in this row overlap. Check their starts and ends.",
+    )
 
 
 def sum_spans(spans: Sequence[Span], row: ParsedRow, field: str) -> int:
