@@ -81,6 +81,6 @@ def test_role_is_granted_by_choosing_among_namesakes(service: VolunteersService)
 def test_the_access_audit_states_the_retention_period(service: VolunteersService) -> None:
     browser = browser_as(service, "administrator")
     url = f"/office/grants/{service.person('coordinator')['_id']}/uses"
-    assert f"近{service.settings.accesses_days}天没有访问记录" in browser.get(url).text
+    assert f"近{service.settings.accesses_days}天没有查看或修改" in browser.get(url).text
     service.call("GET", f"/volunteers/{service.person('volunteer')['_id']}", "coordinator")
     assert f"保留{service.settings.accesses_days}天" in browser.get(url).text
