@@ -83,4 +83,4 @@ def test_the_access_audit_states_the_retention_period(service: VolunteersService
     url = f"/office/grants/{service.person('coordinator')['_id']}/uses"
     assert f"近{service.settings.accesses_days}天没有查看或修改" in browser.get(url).text
     service.call("GET", f"/volunteers/{service.person('volunteer')['_id']}", "coordinator")
-    assert f"保留{service.settings.accesses_days}天" in browser.get(url).text
+    assert f"近{service.settings.accesses_days}天查看或修改过哪些" in browser.get(url).text
