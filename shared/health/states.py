@@ -25,7 +25,9 @@ class State:
 _GREEN = Bilingual("正常", "Healthy")
 _YELLOW = Bilingual("注意", "Warning")
 _RED = Bilingual("故障", "Error")
-HEALTHY = State("success", _GREEN, Bilingual("运行正常。", "Working normally."))
+HEALTHY = State(
+    "success", _GREEN, Bilingual("运行正常，无需处理。", "Working normally, with nothing to do.")
+)
 WORKING = State(
     "secondary",
     Bilingual("处理中", "In progress"),
