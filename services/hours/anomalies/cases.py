@@ -99,7 +99,7 @@ FINDINGS = CaseType(
     not_found_error=NoSuchFinding,
     wrong_state_error=FindingSettled,
     description=(
-        "系统发现了这些可疑的时长记录，请逐条核实。",
+        "系统发现可疑的时长记录时，请在此核实。",
         "Unusual records of hours that a coordinator should check.",
     ),
 )

@@ -199,8 +199,8 @@ TRANSFERS: CaseType = CaseType(
     discriminator={"kind": "transfer"},
     organisation=OrganisationFields("to_id", "to_path"),
     description=(
-        "这些志愿者申请把以往的服务记录转入您的组织。同意后，由您的组织为其出具证明。",
-        "These volunteers have asked your organisation to certify hours recorded by another.",
+        "志愿者可申请把以往的服务记录转入您的组织。您同意后，由您的组织为其出具证明。",
+        "Volunteers can ask your organisation to certify hours recorded by another.",
     ),
     not_found_error=NoSuchTransfer,
     wrong_state_error=TransferDecided,

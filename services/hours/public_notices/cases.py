@@ -198,7 +198,7 @@ OBJECTIONS: CaseType = CaseType(
     on_create=_open_objection,
     detail_rows=_entry_details,
     description=(
-        "这些时长在公示期内被人提出异议，请核实后处理。提出人的姓名不会公开。",
+        "有人对公示中的时长提出异议时，请在此核实处理。提出人的姓名不会公开。",
         "Disputed hours are on hold until you decide. The objector's name is not shown.",
     ),
     not_found_error=NoSuchObjection,
