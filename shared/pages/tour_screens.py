@@ -71,7 +71,8 @@ def _enter_screen() -> Response | None:
     page_language = _admit_visitor() if screen else None
     if not (screen and page_language):
         return None
-    is_page = request.accept_mimetypes.best == "text/html" and "/parts/" not in request.path
+    is_navigation = request.headers.get("Accept", "").startswith("text/html")
+    is_page = is_navigation and "/parts/" not in request.path
     if is_page and _PARAMETER not in request.args:  # its own links will need it as their Referer
         return make_response(redirect(screen_url(safe_local_url(request.full_path), screen), 307))
     g.screen = screen

@@ -1,7 +1,5 @@
 """Lead from the guided tour's closing cards to the months of the example's duty."""
 
-from datetime import timedelta
-
 from flask import Response, make_response, redirect
 
 from services.activities.context import Context
@@ -28,7 +26,7 @@ def pages(context: Context) -> Pages:
             return make_response(redirect(labels.PREFIX, 303))
         [duty] = duties
         if job == "rota":
-            first = add_months((context.today + timedelta(days=1)).replace(day=1), 1)
+            first = add_months(context.today.replace(day=1), 1)
             return make_response(redirect(labels.month_url(duty["_id"], first), 303))
         waiting = context.store.overview.list_awaiting(paths, context.clock(), _MAX_WAITING)
         starts = [

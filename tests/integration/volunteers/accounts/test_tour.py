@@ -29,6 +29,7 @@ from tests.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD
 
 LOCAL = {"HTTP_HOST": "127.0.0.1:8080", "REMOTE_ADDR": "127.0.0.1", "HTTP_X_DIRECT_LOOPBACK": "1"}
+CHROME = "text/html,application/xml;q=0.9,*/*;q=0.8,application/signed-exchange;v=b3;q=0.7"
 ROLES = ("administrator", "coordinator", "organiser", "volunteer")
 
 
@@ -136,7 +137,7 @@ def test_each_screen_has_its_own_account_and_the_visitor_keeps_hers(service, tou
         assert page.headers["Content-Security-Policy"].endswith("frame-ancestors 'self'")
     browser.get("/about?lang=en&size=large&tour_screen=volunteer")
     assert {name: value for name, value in browser.cookies.items() if "tour" not in name} == own
-    link = {"Referer": "http://127.0.0.1:8080/about?tour_screen=volunteer", "Accept": "text/html"}
+    link = {"Referer": "http://127.0.0.1:8080/about?tour_screen=volunteer", "Accept": CHROME}
     assert browser.get("/me", headers=link).location.endswith("/me?tour_screen=volunteer")
     tab = browser.get("/me", headers=link | {"Sec-Fetch-Dest": "document"}).maybe_follow()
     assert service.person("coordinator")["name"] in tab.html.main.text
