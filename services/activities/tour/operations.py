@@ -50,6 +50,7 @@ def begin_visit(
         if activity["status"] == "published" and visit.started - published_at < _ABANDONED_AFTER:
             return published_at
         _end(activity, script, by, context)
+        _free_people(activity, context)
     return visit.started
 
 
@@ -113,3 +114,9 @@ def _end(activity: Activity, script: Script, by: Identity, context: Context) -> 
         cancel_activity(CancelActivity(activity["_id"], script.leaving_reason, by), context=context)
     else:
         void_activity(VoidActivity(activity["_id"], script.leaving_reason, by), context=context)
+
+
+def _free_people(activity: Activity, context: Context) -> None:
+    """Release an ended tour's booked times at once. An absent person's last to the planned end."""
+    rows = list_expected([activity["shifts"][0]["shift_id"]], context)
+    context.store.people.remove_busy_times((row["volunteer_id"], row["_id"]) for row in rows)

@@ -194,7 +194,7 @@ def test_the_example_is_complete_and_has_no_duplicates_although_workers_are_kill
     check_first_visit(run_file["url"], report_year=2025)
     assert "earns her first star" in take_tour(run_file["url"], folder / "clock.json", "en")
     assert "此前已获得第一颗星" in take_tour(run_file["url"], folder / "clock.json", "zh")
-    check_leaving_and_cards(run_file["url"])
+    check_leaving_and_cards(run_file["url"], folder / "clock.json")
     assert offers_tour(run_file["url"])
     for header in ("X-Forwarded-For", "X-Real-IP", "X-Forwarded-Proto", "Forwarded", "Via"):
         assert not offers_tour(run_file["url"], **{header: "127.0.0.1", "X-Direct-Loopback": "1"})

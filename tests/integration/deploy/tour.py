@@ -92,7 +92,7 @@ def take_tour(url, clock_file, language):
     return star
 
 
-def check_leaving_and_cards(url):
+def check_leaving_and_cards(url, clock_file):
     """A second browser joins the tour, leaving it leaves no task, and each card opens its job."""
     first = Tourist(url, "en")
     second = Tourist(url, "en")
@@ -101,9 +101,14 @@ def check_leaving_and_cards(url):
     second.submit(".tour-offer form")
     second.take_step("check_in")
     first.take_step("check_in")  # its button was for the step that the other has taken
+    _skip_a_minute(clock_file)
     first.submit(".stage-exits form")
     second.open(second.path)
     assert second.state == "stopped"
+    second.submit("#stage-lead form")  # she was marked absent, and can be added again
+    second.take_step("sign_up")
+    second.take_step("check_in")
+    second.submit(".stage-exits form")
     first.switch_to("organiser")
     first.reload_until_whole()
     assert "donated books" not in first.page.main.text
