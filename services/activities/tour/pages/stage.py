@@ -31,8 +31,8 @@ class Scene(NamedTuple):
 
 
 _SCENES: dict[Stage, Scene] = {
-    "start": Scene(1, "organiser", "organiser", _SUBMIT),
-    "sign_up": Scene(2, "organiser", "organiser", _SUBMIT),
+    "start": Scene(1, "organiser", "organiser", "#start-form .btn-primary"),
+    "sign_up": Scene(2, "organiser", "organiser", "#rows .btn-primary"),
     "check_in": Scene(3, "volunteer", "volunteer", f".hero .btn-light, {_SUBMIT}"),
     "check_out": Scene(3, "organiser", "volunteer", f".hero .btn-light, {_SUBMIT}"),
     "crediting": Scene(4, "volunteer", ""),
