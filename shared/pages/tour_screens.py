@@ -20,7 +20,7 @@ from shared.pages.return_urls import safe_local_url
 from shared.pages.tour import current_tour
 from shared.security.tokens import NotSignedIn
 from shared.web.access import authenticate_token
-from shared.web.origin import is_own
+from shared.web.origin import is_navigation, is_own
 from shared.web.problems import language
 
 SCREENS = ("organiser", "volunteer")
@@ -71,8 +71,7 @@ def _enter_screen() -> Response | None:
     page_language = _admit_visitor() if screen else None
     if not (screen and page_language):
         return None
-    is_navigation = request.headers.get("Accept", "").startswith("text/html")
-    is_page = is_navigation and "/parts/" not in request.path
+    is_page = is_navigation() and "/parts/" not in request.path
     if is_page and _PARAMETER not in request.args:  # its own links will need it as their Referer
         return make_response(redirect(screen_url(safe_local_url(request.full_path), screen), 307))
     g.screen = screen

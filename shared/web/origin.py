@@ -16,6 +16,15 @@ def is_own(url: str) -> bool:
         return False
 
 
+def is_navigation() -> bool:
+    """Check that a browser asks for a page, rather than for a picture or for data.
+
+    Werkzeug's ``accept_mimetypes.best`` would not do: Chromium's "text/html,…,
+    application/signed-exchange;v=b3;q=0.7" makes it the last type, which is the most specific.
+    """
+    return request.headers.get("Accept", "").startswith("text/html")
+
+
 def make_redirect_relative(response: Response) -> Response:
     """Take the host out of the router's own redirects, such as the one that adds a slash."""
     if response.status_code == 308 and request.routing_exception:

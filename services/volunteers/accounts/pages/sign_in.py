@@ -47,7 +47,7 @@ from shared.security.auth import Identity
 from shared.security.tokens import NotSignedIn
 from shared.web import allow, current_or_none, idempotency, problems
 from shared.web.caller import client_network
-from shared.web.origin import is_own
+from shared.web.origin import is_navigation, is_own
 from shared.web.staff_limits import get_purpose, is_unrecorded_action
 
 _CODE_FIELDS = ("phone", "code", "id_ending")
@@ -233,7 +233,7 @@ def renewal_pages(context: Context) -> Pages:
             tokens = _refresh_tokens(get(RENEWAL) or "", purpose, context)
         except NotSignedIn as refusal:
             return _refuse_renewal(refusal, next_url, purpose)
-        is_page_view = request.method == "GET" and request.accept_mimetypes.best == "text/html"
+        is_page_view = request.method == "GET" and is_navigation()
         if is_page_view and not only_records_action:
             next_url = consent.with_consent_prompt(next_url, tokens.volunteer_id, context)
         return cookies.set_tokens(make_response(redirect(next_url, 307)), tokens, context.settings)

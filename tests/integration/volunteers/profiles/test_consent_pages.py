@@ -21,7 +21,7 @@ from tests.pages import open_browser
 from tests.unit.volunteers.samples import PASSWORD, registration_body
 
 CHANGES = {"zh": "新增：志愿者保险公司为理赔查看姓名。", "en": "New: the insurer sees names."}
-HTML = {"Accept": "text/html,application/xhtml+xml;q=0.9,*/*;q=0.8"}
+HTML = {"Accept": "text/html,*/*;q=0.8,application/signed-exchange;v=b3;q=0.7"}  # as in Chromium
 GUARDIAN = {"name": "王大", "relation": "father", "phone": "13911110000", "accompanies": True}
 
 
