@@ -25,7 +25,7 @@ LOCK_PERIOD = timedelta(days=35)
 
 Stage = Literal["kept", "held", "proposed", "locked", "destroyed"]
 STAGES: dict[str, Words] = {
-    "due": ("保管期满，待决定是否销毁", "Due for review"),
+    "due": ("保管期满，待审定是否销毁", "Due for review"),
     "proposed": ("待第二人批准销毁", "Awaiting a second approval"),
     "locked": ("已封存，待销毁", "Locked, to be destroyed"),
     "held": ("依法保全", "On legal hold"),

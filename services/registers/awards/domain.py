@@ -97,7 +97,7 @@ class NominationsClosed(Conflict):
     """Raised when nominating outside a round's nomination period."""
 
     zh = "该评选现在不接受推荐（推荐时间：{first}至{last}）。"
-    en = "This round is not accepting nominations. Its period is {first} to {last}."
+    en = "This round accepts nominations only from {first} to {last}."
 
 
 class OutsideRound(Invalid):

@@ -23,8 +23,8 @@ MAX_AT_ONCE = 500
 class TooManyAwaited(Conflict):
     zh = "未到的超过{limit}人，不能一次全部签到。请使用签到码或逐个点名。"
     en = (
-        "More than {limit} people have yet to arrive. Use the check-in code, or tick them one by "
-        "one."
+        "More than {limit} people have yet to arrive, which is too many to check in at once. "
+        "Use the check-in code, or tick them one by one."
     )
 
 

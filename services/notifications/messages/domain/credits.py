@@ -6,6 +6,8 @@ from typing import Any
 
 from services.notifications.messages.domain.formatting import MessageTemplate
 from shared.contracts.event import Event
+from shared.contracts.hours import HoursCorrected
+from shared.contracts.hours_imports import EarlierHoursCredited, EarlierHoursReversed
 from shared.language.stored_texts import localise
 
 CREDIT_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
@@ -99,11 +101,7 @@ CREDIT_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
     },
 }
 
-_ADJUSTMENTS = (
-    "hours.hours_corrected",
-    "hours.earlier_hours_credited",
-    "hours.earlier_hours_reversed",
-)
+_ADJUSTMENTS = (HoursCorrected.type, EarlierHoursCredited.type, EarlierHoursReversed.type)
 _TOTAL = re.compile(r"，计 \d+ 分钟|, \d+ minutes? credited")
 
 
@@ -127,7 +125,8 @@ def credit_placeholders(data: Mapping[str, Any], language: str) -> dict[str, str
 
     "09:00–17:00 走访，计 480 分钟" becomes "09:00–17:00 走访。" beside a total of 8小时.
     """
-    is_reversal = not data["minutes"] and data["journal_id"].endswith((*"13579",))
+    # An attendance's journals are numbered credit, reversal, credit…, so "…-001" is a reversal.
+    is_reversal = not data["minutes"] and data["journal_id"][-1] in "13579"
     if is_reversal and "minutes_before" in data:  # its explanation is only the total and the reason
         return {"explanation": ""}
     explanation = _TOTAL.sub("", data["explanation"][language], count=1).rstrip("。.")

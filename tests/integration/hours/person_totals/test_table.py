@@ -139,7 +139,7 @@ def test_protected_people_are_counted_but_named_on_nothing_that_leaves(town):
     assert [row.select("td")[1].text for row in paper.select(".row-line")] == names
     assert [row[1] for row in town.workbook()["镇"][3:10]] == names
     assert "4人不列姓名" in paper.select_one(".notes").text
-    assert "有1人年龄不明" in paper.select_one("[data-reminder]").text
+    assert "有1人未登记年龄" in paper.select_one("[data-reminder]").text
     table = town.read()
     assert pick(table["items"][3:], "name", "number", "volunteer_id") == [("志愿者", "", "")] * 4
     assert table["total"]["minutes"] == 7 * 148

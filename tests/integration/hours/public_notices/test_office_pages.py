@@ -31,7 +31,7 @@ def test_a_coordinator_sees_the_current_notice_of_her_organisations_only(
     page = office_site.open().get("/office/objections")
     entries, held, _ = (figure.text for figure in page.html.select("#on-notice .stat-value > span"))
     assert (entries, held) == ("2", "1")
-    assert len(page.click("View public notice").html.select("tbody tr")) == 2
+    assert len(page.click("View public notice").html.select("#lines li")) == 2
     stranger = office_site.open(grants=[("coordinator", f"/{ELSEWHERE}/")])
     assert "No hours are on public notice" in stranger.get("/office/objections").text
 

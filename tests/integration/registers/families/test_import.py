@@ -338,7 +338,7 @@ def test_situations_in_prose_take_one_answer_and_the_review_states_the_rest(vill
         "李浩,楼美华,母亲,单亲，非低保\n孙悦,章小燕,母女,母亲患乳腺癌\n"
     )
     page, families = accept(village, review(village, table))
-    page.mustcontain("委托监护人：屠彩娟", "按成年人登记：楼美华", "→ 30天")
+    page.mustcontain("委托监护人：屠彩娟", "按成年人登记：楼美华", "默认为：30天")
     assert {name: (f["types"], f["guardian"], f["needs"]) for name, f in families.items()} == {
         "王梓涵": (["left_behind"], "屠彩娟", "留守，父母在广东"),
         "李浩": (["single_parent"], "", "单亲，非低保"),

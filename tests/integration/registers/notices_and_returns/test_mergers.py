@@ -4,6 +4,8 @@ In a story, "Hill=10" answers or enters a value, "Hill>Lake" merges, "Hill<East"
 East (which revokes its merger), "East!" passes the notice on, and "Lake" sends its prefilled form.
 """
 
+import re
+
 import pytest
 
 YEAR = {"first": "2026-01-01", "last": "2026-12-31"}
@@ -170,7 +172,8 @@ def test_old_town_answers_for_a_village_that_merged_after_the_year_asked_about(c
     county.merge(
         "Hill", "River", former_parents=[{"parent_id": county.ids["East"], "last_year": 2026}]
     )
-    county.browser("River").get(f"/desk/{county.return_of('River')}").mustcontain("Leave out Hill")
+    page = county.browser("River").get(f"/desk/{county.return_of('River')}")
+    assert re.search(r"Leave out \d+ from Hill", page.text)
     play(county, "River,East")
     assert county.ok("County", notice)["totals"]["consoled"] == county.figure("consoled") == 5
 

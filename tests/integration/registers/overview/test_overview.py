@@ -90,8 +90,8 @@ def test_report_table_rounds_hours_only_after_adding_the_minutes(deliver, app, v
     second["data"]["organisation_id"], second["data"]["organisation_path"] = other, place["path"]
     deliver([first, second])
     page = visitor(app, "0" * 24, [("coordinator", TOWN_PATH)]).get("/desk/report/2026")
-    rows = [row.select("td")[-1].text.split() for row in page.html.select("tbody tr")]
-    assert rows == [["2.0"], ["2.0"]]
+    month, organisation = (row.select("td") for row in page.html.select("tbody tr"))
+    assert month[0].text.strip() == organisation[-1].text.strip() == "2.0"
 
 
 def test_leap_day_is_compared_with_the_end_of_february(deliver, measures, clock):
@@ -134,7 +134,7 @@ def test_page_names_a_stopped_service_and_shows_the_rest(app, visitor, deliver):
     ]
     assert html.select_one(".stat a")["href"].startswith("/office/reports?")
     assert [row.text.strip() for row in html.select("#organisations tbody th")] == ["village"]
-    assert "Too early" in html.select_one("#retention").text
+    assert "Newcomers from Mar on are not counted yet" in html.select_one("#retention").text
 
 
 def test_download_leaves_months_without_a_figure_empty(app, visitor, deliver):
