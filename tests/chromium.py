@@ -21,7 +21,10 @@ _UNUSED_FEATURES = (
 _ARGUMENTS = (
     "--disable-dev-shm-usage",
     *("--disable-gpu", "--disable-software-rasterizer"),  # draw directly, without an emulated GPU
-    "--in-process-gpu",
+    # Fewer processes and threads pass fewer messages, which saves a fifth of Chromium's time.
+    *("--in-process-gpu", "--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface"),
+    *("--disable-threaded-compositing", "--disable-threaded-animation"),
+    *("--disable-checker-imaging", "--num-raster-threads=1"),
     "--window-size=100,100",  # of a context without a viewport; see tests/browser/tabs.py
     # A page is gone before optimising its scripts, or collecting their garbage, would pay off.
     "--js-flags=--no-turbofan --no-maglev --single-threaded-gc --min-semi-space-size=16",
