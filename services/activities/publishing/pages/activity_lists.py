@@ -127,7 +127,7 @@ def _render(tab: _Tab, context: Context) -> Response:
     leading = () if chosen or page else tab.leading
     shows_all = bool(paths) and args.get("all") != "0"
     if shows_all:
-        elsewhere = context.store.schedule.paths_led_elsewhere(caller.holder_id or "", paths)
+        elsewhere = caller.holder_id and queries.leads_elsewhere(caller.holder_id, paths)
         owner = queries.office_filter(paths, caller.holder_id if elsewhere else None)
     listing = _load(owner, query, leading, page, context)
     counted = add_counts(listing.rows, context.store, now).values()

@@ -120,6 +120,11 @@ class OrganiserQueries:
         subtrees = in_subtrees("organisation_path", paths)
         return {"$or": [subtrees, led_by(leader_id)]} if leader_id else subtrees
 
+    def leads_elsewhere(self, person_id: str, paths: Sequence[str]) -> bool:
+        """Check whether the person is in charge of an activity outside these subtrees."""
+        led = self._activities.distinct("organisation_path", {"person_in_charge_id": person_id})
+        return any(not path.startswith(tuple(paths)) for path in led)
+
     def list_in_charge(self, volunteer_id: str, paths: Sequence[str], limit: int) -> list[Activity]:
         """Return the person's drafts and published activities in these subtrees, soonest first."""
         editable = {"person_in_charge_id": volunteer_id, "status": {"$in": ["draft", "published"]}}

@@ -9,8 +9,13 @@ from services.activities.attendance.operations.proofs import get_check_in_codes
 from services.activities.context import Context
 from services.activities.programme.domain.records import required
 from services.activities.sign_ups.domain.roster_rows import valid_intervals
+from services.activities.tour.operations.progress import (
+    Progress,
+    Stage,
+    are_all_credited,
+    tour_progress,
+)
 from services.activities.tour.pages.script import find_visit
-from services.activities.tour.views import Progress, Stage, are_all_credited, tour_progress
 from shared.pages import Pages, cookies, show, t
 from shared.pages.tour import require_tour
 from shared.pages.tour_routes import TourPages

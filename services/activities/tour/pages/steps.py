@@ -5,9 +5,9 @@ from flask import Response, abort, make_response, redirect, request
 from services.activities.context import Context
 from services.activities.day.operations.day_list import get_day
 from services.activities.day.pages.paste import preview_list
-from services.activities.tour import operations
+from services.activities.tour.operations.progress import propose_end, tour_progress
+from services.activities.tour.operations.steps import begin_visit, build_list, end_visit
 from services.activities.tour.pages.script import build_script, build_visit, find_visit
-from services.activities.tour.views import propose_end, tour_progress
 from shared.json_types import JsonDict
 from shared.pages import Pages, cookies, done, zone
 from shared.pages.tour import STARTED_COOKIE, current_tour, require_tour
@@ -27,9 +27,7 @@ def pages(context: Context) -> Pages:
         tour = require_tour()
         script = build_script(tour, current())
         visit = build_visit(tour, context.clock())
-        started = operations.begin_visit(
-            visit, find_visit(tour), script, current(), context=context
-        )
+        started = begin_visit(visit, find_visit(tour), script, current(), context=context)
         leave_screen()
         response = make_response(redirect(STAGE_PATH, 303))
         cookies.put(response, STARTED_COOKIE, str(int(started.timestamp() * 1000)))
@@ -48,7 +46,7 @@ def pages(context: Context) -> Pages:
             if progress.stage == request.form.get("stage") and not progress.wait_seconds:
                 script = build_script(tour, caller)
                 try:
-                    operations.take_step(progress, visit, script, caller, context=context)
+                    take_step(progress, visit, script, caller, context=context)
                 except Refusal as refusal:
                     return done(STAGE_PATH, refusal.text("zh"), refusal.text("en"), is_refusal=True)
         return make_response(redirect(STAGE_PATH, 303))
@@ -61,7 +59,7 @@ def pages(context: Context) -> Pages:
         visit = find_visit(tour)
         caller = current_or_none()
         if visit and caller:
-            operations.end_visit(visit, build_script(tour, caller), caller, context=context)
+            end_visit(visit, build_script(tour, caller), caller, context=context)
         leave_screen()
         return make_response(redirect("/session/tour/end", 307))
 
@@ -72,7 +70,7 @@ def pages(context: Context) -> Pages:
         tour = require_tour()
         visit = find_visit(tour) or abort(404)
         script = build_script(tour, current())
-        message = operations.build_list(shift_id, visit, script, current())
+        message = build_list(shift_id, visit, script, current())
         return preview_list(get_day(shift_id, current(), context=context), message, context)
 
     return routes

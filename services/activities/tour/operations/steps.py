@@ -15,7 +15,13 @@ from services.activities.programme.domain.records import Activity, required
 from services.activities.publishing.operations.cancellation import CancelActivity, cancel_activity
 from services.activities.sign_ups.domain.rules import has_attendance
 from services.activities.start_now.operations import StartActivity, start_activity
-from services.activities.tour.views import Progress, Visit, propose_end, tour_progress, whole_minute
+from services.activities.tour.operations.progress import (
+    Progress,
+    Visit,
+    propose_end,
+    tour_progress,
+    whole_minute,
+)
 from services.activities.voiding.operations import VoidActivity, void_activity
 from shared.security.auth import Identity
 

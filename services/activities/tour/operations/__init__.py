@@ -1,0 +1,1 @@
+"""The guided tour's steps, and how far a visitor has come."""
