@@ -35,7 +35,7 @@ def pages(context: Context) -> Pages:
 
     @routes.post(f"{STAGE_PATH}/next")
     @allow("public")
-    def take_step() -> Response:
+    def advance_tour() -> Response:
         """Take the step, unless it was taken by hand, by a second tap or in another browser."""
         tour = require_tour()
         visit = find_visit(tour)
