@@ -6,7 +6,7 @@ from services.activities.context import Context
 from services.activities.day.operations.day_list import get_day
 from services.activities.day.pages.paste import preview_list
 from services.activities.tour.operations.progress import propose_end, tour_progress
-from services.activities.tour.operations.steps import begin_visit, build_list, end_visit
+from services.activities.tour.operations.steps import begin_visit, build_list, end_visit, take_step
 from services.activities.tour.pages.script import build_script, build_visit, find_visit
 from shared.json_types import JsonDict
 from shared.pages import Pages, cookies, done, zone
