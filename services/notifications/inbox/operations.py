@@ -18,7 +18,6 @@ from services.notifications.channels.operations.queue import is_alert, queue_ale
 from services.notifications.channels.operations.send_wechat import queue_for_wechat
 from services.notifications.context import Context
 from services.notifications.messages.domain.builders import Message, build_message
-from services.notifications.messages.domain.credits import is_empty_adjustment
 from services.notifications.store import Store
 from shared.contracts.envelope import Event
 from shared.observability.logs import logger
@@ -39,7 +38,6 @@ def notify_volunteers(
     """
     if alerts := [event for event in events if is_alert(event)]:
         queue_alerts(alerts, context=context, by=by)
-    events = [event for event in events if not is_empty_adjustment(event)]
     messages = [build_message(event, context.zone) for event in events if not is_alert(event)]
     people = context.store.people.look_up(message.volunteer_id for message in messages)
     closed = _select_closed(events, people)

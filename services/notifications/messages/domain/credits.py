@@ -5,9 +5,6 @@ from collections.abc import Mapping
 from typing import Any
 
 from services.notifications.messages.domain.formatting import MessageTemplate
-from shared.contracts.event import Event
-from shared.contracts.hours import HoursCorrected
-from shared.contracts.hours_imports import EarlierHoursCredited, EarlierHoursReversed
 from shared.language.stored_texts import localise
 
 CREDIT_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
@@ -99,25 +96,41 @@ CREDIT_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
             "Contact a coordinator if this is wrong.",
         ),
     },
+    "earlier_hours_credited.nothing": {
+        "zh": MessageTemplate(
+            "以往的记录已导入，服务时长不变",
+            "妇联已从「{source}」导入您以往的记录，服务时长没有变化。如有出入，请联系妇联干部。",
+        ),
+        "en": MessageTemplate(
+            "Earlier record added, hours unchanged",
+            "Your record from “{source}” was added. It does not change your hours. "
+            "Contact a coordinator if this is wrong.",
+        ),
+    },
+    "earlier_hours_reversed.nothing": {
+        "zh": MessageTemplate(
+            "导入的记录已取消，服务时长不变",
+            "此前从「{source}」为您导入的记录已取消，服务时长没有变化。{because}如有疑问，请联系妇联干部。",
+        ),
+        "en": MessageTemplate(
+            "Earlier record removed, hours unchanged",
+            "Your record from “{source}” was removed. That does not change your hours.{because} "
+            "Contact a coordinator if this is wrong.",
+        ),
+    },
 }
 
-_ADJUSTMENTS = (HoursCorrected.type, EarlierHoursCredited.type, EarlierHoursReversed.type)
+_KINDS = ("hours_credited", "hours_corrected", "earlier_hours_credited", "earlier_hours_reversed")
 _TOTAL = re.compile(r"，计 \d+ 分钟|, \d+ minutes? credited")
 
 
-def is_empty_adjustment(event: Event) -> bool:
-    """Return whether an event moves no time at all, as when a credit of 0 minutes is reversed."""
-    data = event["data"]
-    return event["type"] in _ADJUSTMENTS and not (data["minutes"] or data.get("minutes_before"))
-
-
 def credit_variant(kind: str, data: Mapping[str, Any]) -> str:
-    """Return the template variant for a credit or correction, or "" for any other event."""
-    if kind not in ("hours_credited", "hours_corrected"):
+    """Return the template variant for an event that moves no time or leaves none, or else ""."""
+    if kind not in _KINDS:
         return ""
-    if not data["minutes"]:
-        return "nothing"
-    return "unchanged" if data["minutes"] == data.get("minutes_before") else ""
+    if data["minutes"] == data.get("minutes_before"):
+        return "unchanged"
+    return "" if data["minutes"] else "nothing"
 
 
 def credit_placeholders(data: Mapping[str, Any], language: str) -> dict[str, str]:

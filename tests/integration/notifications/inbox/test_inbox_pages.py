@@ -56,9 +56,14 @@ def test_every_message_kind_has_a_label_and_a_link() -> None:
     assert all(related_link(kind, everything) for kind in KINDS)
 
 
-def test_inbox_stays_empty_after_a_reversal_of_no_time(browser: Any, notify: Any) -> None:
-    notify(event(hours.HoursCorrected, volunteer_id=ME, minutes=0, minutes_before=0))
+def test_a_reversal_of_no_time_says_that_her_hours_are_unchanged(browser: Any, notify: Any) -> None:
     notify(event(hours_imports.EarlierHoursReversed, volunteer_id=ME, minutes=0))
+    page = browser.get("/messages")
+    assert "导入的记录已取消，服务时长不变" in page.text
+    assert "0分钟" not in page.text
+
+
+def test_empty_inbox_shows_an_empty_state(browser: Any) -> None:
     page = browser.get("/messages")
     assert "暂无消息" in page.text
     assert "没有未读消息" in browser.get("/messages?unread=true").text
