@@ -1,11 +1,25 @@
 """Small pieces of HTML for templates."""
 
 import re
+from collections.abc import Sequence
+from typing import NamedTuple
+from unicodedata import east_asian_width
 
 from markupsafe import Markup, escape
 
 _UNBROKEN = re.compile(r"[\u4e00-\u9fff]\d{4}-\d{4,}|\d\d:\d\d–\d\d:\d\d")
 _SEARCH_FIELD = re.compile(r'<div class="search-field">.*?</div>', re.DOTALL)
+_FIRST_SENTENCE = re.compile(r"([^<“]+?)(。|\.(?= |$))")
+_MAX_HEADLINE_WIDTH = 60
+_MIN_OPTIONS_IN_COLUMNS = 6
+_OPTION_COLUMNS = ((5, "options options-tiny"), (14, "options options-short"), (36, "options"))
+
+
+class Headed(NamedTuple):
+    """A text under its headline, either of which may be empty."""
+
+    headline: str
+    rest: str
 
 
 def attributes(**values: object) -> Markup:
@@ -27,6 +41,31 @@ def unbroken_numbers(text: str) -> Markup:
     """Escape a text and keep each case number (家2026-0002) and time range on one line."""
     html = _UNBROKEN.sub(r'<span class="text-nowrap">\g<0></span>', str(escape(text)))
     return Markup(html)  # noqa: S704 - escaped
+
+
+def _width(text: str) -> int:
+    """Return a text's width in Latin letters; a Chinese character is as wide as two."""
+    return sum(2 if east_asian_width(character) in "WF" else 1 for character in text)
+
+
+def split_headline(text: object, title: str = "") -> Headed:
+    """Head a text with ``title``, or else with its own first sentence if that is short.
+
+    "暂无消息。通知会显示在这里。" has the headline "暂无消息。".
+    """
+    html = escape(text).strip()
+    sentence = _FIRST_SENTENCE.match(html)
+    if title or not sentence or _width(sentence[1]) > _MAX_HEADLINE_WIDTH:
+        return Headed(title, html)
+    return Headed(html[: sentence.end()], html[sentence.end() :])
+
+
+def option_columns(options: Sequence[Sequence[object]]) -> str:
+    """Return the classes that set a long list of (value, label) options in columns."""
+    if len(options) < _MIN_OPTIONS_IN_COLUMNS:
+        return ""
+    widest = max(_width(str(option[1])) for option in options)
+    return next((classes for width, classes in _OPTION_COLUMNS if widest <= width), "")
 
 
 def split_search_fields(filters: Markup) -> tuple[Markup, Markup]:

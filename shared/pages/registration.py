@@ -15,7 +15,13 @@ from shared.pages.example_texts import translate_lines
 from shared.pages.figure_definitions import DEFINITIONS
 from shared.pages.gathering import gather
 from shared.pages.icons import icon
-from shared.pages.markup import attributes, split_search_fields, unbroken_numbers
+from shared.pages.markup import (
+    attributes,
+    option_columns,
+    split_headline,
+    split_search_fields,
+    unbroken_numbers,
+)
 from shared.pages.routes import Pages, on_unrouted_error
 from shared.pages.template_cache import TemplateCache
 from shared.pages.tour_screens import install_screens
@@ -29,6 +35,8 @@ _HERE = Path(__file__).parent
 _TEMPLATE_HELPERS = {
     "as_columns": tables.as_columns,
     "attributes": attributes,
+    "option_columns": option_columns,
+    "split_headline": split_headline,
     "split_search_fields": split_search_fields,
     "unbroken_numbers": unbroken_numbers,
     "readable_phone": readable_phone,

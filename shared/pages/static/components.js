@@ -153,6 +153,21 @@
     fold();
   });
 
+  /* A file field speaks the page's language, not the browser's. A script that sets its files fires "input". */
+  all(".file-field").forEach(function (field) {
+    var input = field.querySelector("input");
+    function update() {
+      var names = Array.prototype.map.call(input.files, function (file) { return file.name; }).join(", ");
+      field.setAttribute("data-text", names || field.getAttribute("data-prompt"));
+      field.classList.toggle("has-file", names !== "");
+    }
+    /* The page's own listener may upload the files and empty the field. */
+    input.addEventListener("change", function () { window.setTimeout(update, 0); });
+    input.addEventListener("input", update);
+    window.addEventListener("pageshow", update);
+    update();
+  });
+
   /* A confirmation may open below the screen's edge, or behind the bottom menu. */
   all(".ask-once > summary").forEach(function (summary) {
     summary.addEventListener("click", function () {

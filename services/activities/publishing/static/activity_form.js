@@ -44,6 +44,7 @@
       if (!kept || !kept.file || kept.token !== window.sessionStorage.getItem("picture-token")) { return; }
       transfer.items.add(kept.file);
       input.files = transfer.files;
+      input.dispatchEvent(new Event("input"));
       notes.forEach(function (note) { note.hidden = input.files.length > 0; });
     };
   }
