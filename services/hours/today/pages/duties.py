@@ -1,13 +1,15 @@
 """The tasks that have a legal deadline."""
 
 from collections.abc import Iterator, Sequence
+from datetime import datetime
+from functools import partial
 
 from services.hours.context import Context
 from services.hours.deadlines.domain import APPROVE, CHECK, CLOSE, DECIDE, LONG_DAY, OBJECTION, Duty
 from services.hours.today.pages import kinds
 from shared.language.english import agree
-from shared.office.tasks import Action, Task
-from shared.pages import Bilingual, t
+from shared.office.tasks import SOON, Action, Task
+from shared.pages import Bilingual, now, t, zone
 from shared.pages.words import day, minutes, on_day
 from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
@@ -53,8 +55,14 @@ def build_duty_tasks(duties: Sequence[Duty], by: Identity, context: Context) -> 
             actions = [Action(t("核查", "Check"), href)] if duty.kind == CHECK else None
         else:
             details, actions = [t("等待其他同事办理", "Waiting for a colleague")], ()
-        details += [unit, _overdue_note(duty) if duty.late else None]
-        yield kind.task(duty.about, title, *details, href=href, actions=actions, due=duty.due)
+        build = partial(kind.task, duty.about, title, *details, unit, href=href, actions=actions)
+        if _has_just_arrived_late(duty):
+            filed = day(duty.record["filed_at"])
+            note = t(f"{filed}提交时已过法定期限", f"submitted {filed}, after the legal deadline")
+            yield build(note, urgency="soon")
+        else:
+            note = t("已超过法定期限", "past the legal deadline") if duty.late else ""
+            yield build(note, due=duty.due)
 
 
 def _can_decide(duty: Duty, by: Identity, context: Context) -> bool:
@@ -91,11 +99,15 @@ def _subject(duty: Duty, name: str) -> str:
     return t(f"{name}申请更正时长", f"{name} asks for a correction")
 
 
-def _overdue_note(duty: Duty) -> str:
-    days = abs(duty.left)
-    if not days:
-        return t("已超过法定期限", "past the legal deadline")
-    return t(f"已超期{days}个工作日", agree(f"{days} working day[s] overdue", days))
+def _has_just_arrived_late(duty: Duty) -> bool:
+    """Check for a back-entry that was submitted after its deadline, within the last week.
+
+    December's sheet, submitted on 2 January, is not the approver's overdue work until 9 January.
+    """
+    if duty.kind != APPROVE:
+        return False
+    filed_at: datetime = duty.record["filed_at"]
+    return filed_at.astimezone(zone()).date() > duty.due and now() < filed_at + SOON
 
 
 def _href(duty: Duty) -> str:

@@ -89,9 +89,20 @@ def test_a_task_becomes_overdue_after_ten_working_days(office_site: OfficeSite) 
     assert not titles(office_site.open().get("/office/hours?kind=overdue"))
     office_site.service.clock.now = at("18:00", 17)
     page = office_site.open().get("/office/hours?kind=overdue")
-    page.mustcontain("Back-entry for 王秀英", "2 days late", "2 working days overdue")
+    page.mustcontain(
+        "Back-entry for 王秀英", "2 days late", "past the legal deadline", no="days overdue"
+    )
     assert "2 tasks are overdue" in office_site.open().get("/hours/parts/late").text
     assert office_site.visitor(office_site.api.application).get("/hours/parts/late").text == ""
+
+
+def test_a_back_entry_submitted_late_is_not_overdue_for_a_week(office_site: OfficeSite) -> None:
+    office_site.service.clock.now = at("18:00", 17)
+    office_site.file_with_proof()
+    page = office_site.open().get("/office/hours?kind=back_entry")
+    page.mustcontain("after the legal deadline", no="days late")
+    office_site.service.clock.now = at("18:00", 24)
+    office_site.open().get("/office/hours?kind=back_entry").mustcontain("9 days late")
 
 
 def test_an_open_anomaly_is_a_task(office_site: OfficeSite) -> None:
