@@ -44,6 +44,8 @@ _GLUED_REMARK = re.compile(
     rf"([{HAN}]{{2,3}}?)(报名|参加|请假|取消|[晚迟]到.*|[上下]午.*|全天|带.+|不[去来].*|来不了.*)"
 )
 _WITHDRAWAL = re.compile("请假|取消|退出|不[去来参]|[去来]不了|参加不了|cancel", re.IGNORECASE)
+_SYLLABLE = "(?:[zcs]h|[bpmfdtnlgkhjqxrzcsyw])[aeiouv]{1,3}(?:ng?)?"
+_PINYIN_NAME = re.compile(rf"{_SYLLABLE} (?!late$){_SYLLABLE}(?: ?{_SYLLABLE})?", re.IGNORECASE)
 _HEADING = re.compile(r"(?:时间|地点|地址|集合|日期|要求|注意|内容|联系人|负责人|名额|人数).{0,4}:")
 
 
@@ -212,6 +214,8 @@ class _LineReader:
             else:
                 entry.name = word
         first = entries[0]
+        if not first.name:
+            _take_pinyin_name(first)
         if not first.name and first.remarks:
             first.name = next(filter(is_form_of_address, first.remarks), first.remarks[0])
             first.remarks.remove(first.name)
@@ -269,6 +273,16 @@ def _join_spaced_names(words: list[str]) -> list[str]:
         else:
             joined.append(word)
     return joined
+
+
+def _take_pinyin_name(entry: Entry) -> None:
+    """Keep a name without capitals whole: "wang xiaomei", but not "lily cancel"."""
+    for count in (3, 2):
+        name = " ".join(entry.remarks[:count])
+        if _PINYIN_NAME.fullmatch(name) and name in entry.line:
+            entry.name = name
+            del entry.remarks[:count]
+            return
 
 
 def _note_joined_names(entries: list[Entry], line: str) -> None:

@@ -117,6 +117,9 @@ def _read_form(day: Day) -> AddPastedList:
     """
     form = request.form
     text = form.get("text") or form.get("people", "")  # the field's name in earlier releases
+    is_edited = request.args.get("preview") == "edited"
+    if is_edited:
+        text = form.get("edited_text", "")
     is_single = "\n" not in text.strip()
     is_open = day.phase == "open"
     usual = ("here" if is_open else "phone") if is_single else "group"
@@ -129,6 +132,7 @@ def _read_form(day: Day) -> AddPastedList:
         choices={
             index: Choice(form.get(f"who.{index}", ""), form.get(f"role.{index}") or None)
             for index in range(MAX_PEOPLE)
+            if not is_edited  # the answers were about other lines
         },
         adults="adults" in form,
         here=is_open and ("here" in form if "word" in form else is_single or day.has_started),

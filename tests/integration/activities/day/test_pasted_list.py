@@ -118,6 +118,12 @@ def test_a_list_is_checked_in_by_default_once_the_shift_has_begun(
     form = paste(scenario, text).forms["rows"]
     assert form["here"].checked
     form["here"] = False
+    form["edited_text"] = "1. 孙兰\n2. 赵小红"
+    form["who.0"] = "skip"
+    edited = form.submit_fields()
+    form = form.response.goto(f"{form.action}?preview=edited", "post", params=edited).forms["rows"]
+    assert not form["here"].checked
+    assert form["text"].value.startswith("1. 孙兰")
     form.submit()
     assert [row["open"] for row in service.sign_ups()] == [None, None]
 

@@ -185,3 +185,18 @@ def test_noise_loses_no_name_and_raises_nothing() -> None:
 @pytest.mark.parametrize("word", ["孙阿婆", "小李", "王姐", "周六", "收到", "后勤组", "lifang"])
 def test_word_is_not_taken_for_a_full_name(word: str) -> None:
     assert not is_full_name(word)
+
+
+@pytest.mark.parametrize(
+    ("line", "name", "remark"),
+    [
+        ("1.wang xiaomei", "wang xiaomei", ""),
+        ("2. Wang xiao mei 晚到", "Wang xiao mei", "晚到"),
+        ("3. li na cancel", "li na", "cancel"),
+        ("4. lily cancel", "lily", "cancel"),
+        ("5. wang late", "wang", "late"),
+    ],
+)
+def test_a_name_in_pinyin_stays_whole(line: str, name: str, remark: str) -> None:
+    [entry] = read_group_note(line, [], [], limit=9, field_name="text").entries
+    assert (entry.name, entry.remark) == (name, remark)
