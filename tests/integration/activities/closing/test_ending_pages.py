@@ -117,6 +117,7 @@ def test_reduced_and_held_hours_name_their_reason(day: ShiftScenario) -> None:
     assert "以30分钟为单位取整" in main_text(page)
     for shown in (page, end(page).follow()):
         assert HOLD_LABELS["unconfirmed"].zh in main_text(shown)
+        assert "的时长暂缓计入：此人是" in shown.html.select_one(".held-reason").text
         assert CONFIRM_URL not in shown.text
     form = form_posting_to(open_page(day, "coordinator"), CONFIRM_URL)
     assert form["volunteer_id"].value == day.people[0]

@@ -31,6 +31,7 @@ def test_statement_shows_balance_months_star_and_entries(site: VolunteerSite) ->
     assert "再服务 97小时32分 即可达到一星级" in page.text
     assert page.html.select_one(".meter rect")["width"] == "2.5%"
     assert "公示至" in page.text
+    assert "09:02–11:47" in page.html.select_one("#lines .item").text  # not the shift's times
     assert [column.text for column in page.html.select("#months svg text")] == ["2.5"]
     assert last_month(page) == ["2026年5月", "2小时28分"]
     assert "09:02 签到、11:47 签退，计 148 分钟" in page.click(href=f"/hours/{line}").text
