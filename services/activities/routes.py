@@ -89,6 +89,7 @@ from services.activities.store import Store
 from services.activities.today import pages as today_pages
 from services.activities.today.views import list_tasks
 from services.activities.tour.pages import code as tour_code
+from services.activities.tour.pages import events as tour_events
 from services.activities.tour.pages import jobs as tour_jobs
 from services.activities.tour.pages import stage as tour_stage
 from services.activities.tour.pages import steps as tour_steps
@@ -100,7 +101,7 @@ from shared.annual_archives import routes as archives
 from shared.annual_archives.service import Archives
 from shared.exports import routes as exports
 from shared.health.pages import pages as health_pages
-from shared.office import search_routes, tour_events
+from shared.office import search_routes
 from shared.office.task_routes import task_api, task_pages
 from shared.pages import Bilingual, Pages
 
@@ -232,7 +233,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         tour_steps.pages(context),
         tour_jobs.pages(context),
         tour_code.pages(context),
-        tour_events.part_pages("activities"),
+        tour_events.pages(context),
         dashboard.dashboard_pages(context),
         dashboard.screen_pages(context),
         day.pages(context),

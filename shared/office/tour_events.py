@@ -23,6 +23,13 @@ from shared.storage import outbox
 from shared.web import allow
 
 TOPIC = "tour-events"
+_SERVICE_LABELS = {
+    "volunteers": Bilingual("志愿者", "volunteers"),
+    "activities": Bilingual("活动", "activities"),
+    "hours": Bilingual("时长", "hours"),
+    "notifications": Bilingual("消息", "notifications"),
+    "registers": Bilingual("台账", "registers"),
+}
 _LABELS = {
     activities.ActivityChanged.type: Bilingual("活动已变更", "The activity changed"),
     activities.ActivityCancelled.type: Bilingual("活动已取消", "The activity was cancelled"),
@@ -84,7 +91,8 @@ def list_published(subject: Subject) -> list[Event]:
     ]
 
 
-def _list_event_lines(subject: Subject) -> list[Line]:
+def list_event_lines(subject: Subject) -> list[Line]:
+    """Return a line for each of the subject's events that this service has published."""
     lines: list[Line] = []
     for event in list_published(subject):
         text = str(_LABELS[event["type"]])
@@ -101,7 +109,7 @@ def _describe_change(changes: list[str]) -> str:
 
 
 def part_pages(
-    service: str, list_lines: Callable[[Subject], list[Line]] = _list_event_lines
+    service: str, list_lines: Callable[[Subject], list[Line]] = list_event_lines
 ) -> TourPages:
     """Build a service's part of the strip, by default from its published events."""
     routes = TourPages("tour_events_part", __name__, url_prefix=f"/{service}/parts")
@@ -124,15 +132,20 @@ def gathered_pages() -> TourPages:
         rows = [
             {
                 **line,
-                "service": service,
+                "service": _SERVICE_LABELS[service],
                 "at": datetime.fromisoformat(line["time"]).astimezone(zone()),
-                "consumers": _list_consumers(line["type"]),
+                "consumers": [
+                    _SERVICE_LABELS[name]
+                    for name in _list_consumers(line["type"])
+                    if name != service
+                ],
             }
             for service, lines in contributions.items()
             for line in lines
         ]
         rows.sort(key=itemgetter("at"))
-        return fragment("tour_events/strip.html", rows=rows[::-1], missing=missing)
+        silent = [_SERVICE_LABELS[service] for service in missing]
+        return fragment("tour_events/strip.html", rows=rows[::-1], missing=silent)
 
     return routes
 

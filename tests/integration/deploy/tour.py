@@ -74,9 +74,14 @@ def take_tour(url, clock_file, language):
     """Follow the tour to its cards, and return the sentence about the volunteer's star."""
     tourist = Tourist(url, language)
     tourist.submit(".tour-offer form")
+    assert not tourist.look_at("organiser").select("[name=people]")
     for state in ("sign_up", "check_in", "check_out"):
         tourist.take_step(state)
     assert len(tourist.look_at("organiser").select(".day-row[data-state=here]")) == 4
+    checked_in = {"en": "She checked in", "zh": "她已签到"}[language]
+    tourist.reload_until(
+        lambda: checked_in in tourist.page.select_one("#stage-events").text, "her line"
+    )
     _skip_a_minute(clock_file)
     tourist.take_step("credited")
     title = {"en": "Carry in the donated books", "zh": "帮忙搬运捐赠图书"}[language]
@@ -99,6 +104,7 @@ def check_leaving_and_cards(url, clock_file):
     first.submit(".tour-offer form")
     first.take_step("sign_up")
     second.submit(".tour-offer form")
+    assert "Another browser" in second.page.select_one(".notice").text
     second.take_step("check_in")
     first.take_step("check_in")  # its button was for the step that the other has taken
     _skip_a_minute(clock_file)

@@ -29,7 +29,14 @@ def pages(context: Context) -> Pages:
         visit = build_visit(tour, context.clock())
         started = begin_visit(visit, find_visit(tour), script, current(), context=context)
         leave_screen()
-        response = make_response(redirect(STAGE_PATH, 303))
+        if started == visit.started:
+            response = make_response(redirect(STAGE_PATH, 303))
+        else:
+            response = done(
+                STAGE_PATH,
+                "另一个浏览器已经开始导览，您已加入其中，两边的进度相同。",
+                "Another browser had already started the tour. You have joined it at its step.",
+            )
         cookies.put(response, STARTED_COOKIE, str(int(started.timestamp() * 1000)))
         return response
 

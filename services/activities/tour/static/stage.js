@@ -18,12 +18,16 @@
     page.adoptedStyleSheets = [sheet];
   }
   /* Replacing the location adds no entry to the history, so Back does not step through the frames. */
-  function open(frame) { frame.contentWindow.location.replace(frame.dataset.url || "about:blank"); }
+  function open(frame) {
+    frame.classList.toggle("loading", Boolean(frame.dataset.url));
+    frame.contentWindow.location.replace(frame.dataset.url || "about:blank");
+  }
 
   function onLoad(frame) {
     var page = frame.contentDocument;
     /* nginx's error pages refuse to be framed, as during a restart. */
     if (!page) { window.setTimeout(function () { if (!frame.contentDocument) { open(frame); } }, 2 * POLL_MS); return; }
+    frame.classList.toggle("loading", Boolean(frame.dataset.url) && page.URL === "about:blank");
     page.querySelectorAll("a[href^=http]").forEach(function (link) {
       if (link.origin !== window.location.origin) { link.target = "_blank"; }
     });
