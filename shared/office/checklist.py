@@ -139,6 +139,7 @@ def pages() -> Pages:
             settled=sum(row.state in ("done", "skipped") for row in rows),
             action=f"{URL}?then={query['then']}",
             is_open=checklist["is_open"],
+            is_on_today=is_on_today,
         )
 
     return routes

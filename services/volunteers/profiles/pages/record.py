@@ -98,7 +98,7 @@ class Record:
     tab: str
     tabs: list[Link]
     badges: list[Badge]
-    subtitle: str
+    organisation_path: str  # the names, from the top down
     can: Offers
     is_deleted: bool
     is_deceased: bool
@@ -135,14 +135,14 @@ def build_record(volunteer: Volunteer, tab: str, reader_id: str, context: Contex
     ]
     if tab == "history" and not is_deleted:
         history = _list_changes(person) + history + _list_merges(volunteer, context)
-    merges, number = volunteer.get("merge_history"), person["number"]
+    merges = volunteer.get("merge_history")
     return Record(
         href=href,
         person=person,
         tab=tab,
         tabs=[Link(f"{href}?tab={key}", str(_TABS[key]), key == tab) for key in keys],
         badges=_list_badges(volunteer, person, context),
-        subtitle=f"{names['organisation']} · {t('编号', 'no.')} {number}",
+        organisation_path=names["organisation"],
         can=_list_offers(volunteer, person, reader_id, context),
         is_deleted=is_deleted,
         is_deceased=bool(volunteer.get("closed")),
