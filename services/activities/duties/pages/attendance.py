@@ -78,6 +78,8 @@ def pages(context: Context) -> Pages:
             back=(labels.attendance_url(duty_id, first), month.title),
             month=month,
             month_name=labels.month_name(first),
+            previous_url=labels.sign_in_sheet_url(duty_id, pattern.add_months(first, -1)),
+            next_url=labels.sign_in_sheet_url(duty_id, pattern.add_months(first, 1)),
             host=context.store.copies.known_organisation(month.duty["organisation_id"])["name"],
             shifts=shifts,
         )

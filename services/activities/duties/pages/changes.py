@@ -57,16 +57,17 @@ def closure_pages(context: Context) -> Pages:
             for closure in duty.get("closures", ())
             if closure["closure_id"] == closure_id
         ]
+        days = "".join(periods)
         action = Confirmable(
             title=t("恢复值班", "Reopen the duty"),
             back=(url, duty["title"]),
             explanation=t(
-                "恢复后，这段时间内尚未开始的班次照常值班，原来排好的人员不变。",
-                "Shifts in this period that have not started will go ahead again, with the "
+                f"{days}尚未开始的班次照常值班，原来排好的人员不变。",
+                "The closed shifts that have not started will go ahead again, with the "
                 "people who were on them.",
             ),
             run=run,
-            subject="".join(periods),
+            subject=t(f"暂停日期：{days}", f"Closed: {days}"),
             style="primary",
         )
         return confirm(action, context)

@@ -36,7 +36,7 @@ class _Names(NamedTuple):
     next: Bilingual
 
 
-_NAMES = {
+SPAN_NAMES = {
     "day": _Names(
         Bilingual("日", "Day"),
         Bilingual("前一天", "Previous day"),
@@ -130,11 +130,11 @@ def _render(span: Span, caller: Identity, context: Context) -> Response:
     }
     return show(
         "schedule/schedule.html",
-        title=str(_NAMES[span].title),
+        title=str(SPAN_NAMES[span].title),
         status=lookup.status,
         lookup=lookup,
         selection=selection,
-        names=_NAMES[span],
+        names=SPAN_NAMES[span],
         tab_queries=tab_queries,
         board=board,
         panel=build_panel(lookup.result, role_id, selection, caller, context) if is_open else None,

@@ -9,12 +9,14 @@ from flask import Response, request
 from services.activities.context import Context
 from services.activities.schedule.domain import ScheduledShift
 from services.activities.schedule.operations import read_duty_names
+from services.activities.schedule.pages.board import SPAN_NAMES
 from services.activities.schedule.pages.cards import build_cards
 from services.activities.schedule.pages.grid import Day, build_days
 from services.activities.schedule.pages.scope import load_scope
 from services.activities.schedule.pages.selection import PATHS, Selection, Span, read_selection
 from services.activities.schedule.views import MAX_SHIFTS, list_shifts
 from shared.pages import Pages, show, t
+from shared.pages.words import weekday_name
 from shared.refusal import Conflict
 from shared.security.auth import Identity
 from shared.web import allow, current
@@ -51,7 +53,10 @@ def pages(context: Context) -> Pages:
             title=t("值班表", "Duty sheet"),
             back=(selection.url(), selection.label()),
             selection=selection,
+            names=SPAN_NAMES[span],
             sheet=_build_sheet(selection, current(), context),
+            weekday_name=weekday_name,
+            today=context.today,
             printed_at=context.clock(),
         )
 

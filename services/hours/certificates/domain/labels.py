@@ -175,7 +175,7 @@ PAGE_LABELS: dict[str, dict[str, str]] = {
         "revoked_more": "出具单位已于 {since} 撤销这份证明。",
         "unknown": "查无此证明",
         "unknown_more": "编号或查验码有误，或该证明系伪造。请核对证明上的编号和查验码。",
-        "ask": "输入编号和查验码",
+        "ask": "编号印在证明的上方，查验码印在二维码旁。也可直接扫描二维码。",
         "number": "证明编号",
         "code_label": "查验码",
         "check": "查验",
@@ -216,7 +216,7 @@ PAGE_LABELS: dict[str, dict[str, str]] = {
             "The number or code is incorrect, or the certificate is not genuine. Check "
             "both against the printed certificate."
         ),
-        "ask": "Enter number and code",
+        "ask": "The number is at the top of the certificate, and the code is by its QR code.",
         "number": "Certificate number",
         "code_label": "Verification code",
         "check": "Verify",

@@ -90,7 +90,7 @@ def _describe_notice(days: int) -> str:
 
 def _signed(change: int) -> str:
     if not change:
-        return t("不计", "Not counted")
+        return t("不计入", "Not counted")
     return f"{'+' if change > 0 else '−'}{minutes(abs(change))}"
 
 

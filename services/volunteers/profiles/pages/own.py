@@ -24,12 +24,13 @@ from services.volunteers.profiles.api import OwnFields, StandingInput
 from services.volunteers.profiles.operations import change_details
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.records.pages import labels as labels_pages
-from shared.contracts.volunteer_fields import FIELDS
+from shared.contracts.volunteer_fields import DAY_PARTS, FIELDS, WEEKDAYS
 from shared.json_types import JsonDict
 from shared.pages import EditForm, Form, Pages, done, fragment, show, t
 from shared.pages.cookies import LANGUAGE, put
 from shared.pages.return_urls import quote_local_url
 from shared.parsing.cells import join_list
+from shared.parsing.phones import readable_phone
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 from shared.web.schemas import CursorArgs, Id, Input
@@ -156,9 +157,11 @@ def _add_contact_route(
     def edit_contact_details() -> Response:
         """Edit phone, email, language, skills, service types and area of residence."""
         lock_for_edit(current().volunteer_id)
-        form = EditForm(
-            to_form_values(load_profile()), record=context.store.people.get(current().volunteer_id)
-        )
+        values = to_form_values(load_profile())
+        # Without its +86, a number would be read as one of the installation's region.
+        if values.get("phone") and context.settings.phone_region == "CN":
+            values["phone"] = readable_phone(values["phone"])
+        form = EditForm(values, record=context.store.people.get(current().volunteer_id))
         phone_before = context.store.people.get(current().volunteer_id)["phone"]
         schema = ContactPage(partial=() if "phone" in form.first else ("phone",))
         if form.sent and form.attempt(lambda: _save_profile(form, schema, context)):
@@ -264,6 +267,8 @@ def availability_pages(context: Context) -> Pages:
             back=(profile_url, person["name"]),
             form=form,
             slots=labels_pages.options(labels.SLOTS),
+            weekdays=list(WEEKDAYS.values()),
+            day_parts=list(DAY_PARTS.values()),
         )
 
     @routes.route("/me/availability", methods=["GET", "POST"])

@@ -67,7 +67,9 @@ def test_an_administrator_names_a_successor(office_site: OfficeSite) -> None:
 def test_a_volunteer_requests_the_return_of_a_record(office_site: OfficeSite) -> None:
     office_site.credit_attendance()
     way = {"from_id": TOWN, "to_id": COUNTY}
-    file(TRANSFERS, way, by=Identity(VOLUNTEER, "Vaaa"), context=office_site.service.context)
+    row = file(TRANSFERS, way, by=Identity(VOLUNTEER, "Vaaa"), context=office_site.service.context)
+    page = office_site.open().get(f"/office/transfers/{row['_id']}")
+    assert "that the old organisation holds: 2 h 28 min" in page.text
     office_site.service.database["custody"].update_one({}, {"$set": {"status": "accepted"}})
     page = submit(
         find_form(office_site.open(VOLUNTEER).get("/hours/transfer"), "to_organisation_id")

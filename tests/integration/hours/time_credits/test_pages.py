@@ -72,6 +72,10 @@ def test_amount_can_be_entered_in_hours(site: VolunteerSite) -> None:
     fill(site.service, **{f"volunteer__{VOLUNTEER}": 100})
     page = site.open().get("/hours/currency/transfer")
     assert page.html.select_one("#f-minutes")["type"] == "text"
+    assert "最多1小时50分。" in page.text
+    for amount, shown in (("1小时50分", "1小时50分"), ("2 hours", "2小时"), ("30 min", "30分钟")):
+        page = submit_gift(site, "transfer", number=NUMBERS[OTHER], minutes=amount)
+        assert page.html.select_one(".duration").text == shown
 
 
 @pytest.mark.system
@@ -112,4 +116,4 @@ def test_only_the_leader_donates_from_the_team_wallet(site: VolunteerSite) -> No
 def test_wallet_page_is_available_in_english(site: VolunteerSite) -> None:
     fill(site.service, **{f"volunteer__{VOLUNTEER}": 100})
     page = site.open(language="en").get("/hours/currency?lang=en")
-    assert "Earned" in page.text
+    assert "Balance" in page.text
