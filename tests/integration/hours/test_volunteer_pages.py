@@ -69,7 +69,8 @@ def test_application_is_refused_when_stars_are_automatic(site: VolunteerSite) ->
 def test_honours_page_lists_honours_trainings_and_evaluations(honoured: VolunteerSite) -> None:
     page = honoured.open().get("/honours")
     assert "年度优秀志愿者" in page.text
-    assert [heading.text for heading in page.html.select("main h2")] == ["荣誉"]
+    headings = [heading.text for heading in page.html.select("main h2")]
+    assert headings == ["荣誉", "服务评价", "搬家或换了单位？"]
     only = honoured.open().get("/honours?kind=trainings")
     assert "年度优秀志愿者" not in only.text
     assert "年度优秀志愿者" not in honoured.open(OTHER).get("/honours").text
