@@ -18,17 +18,10 @@ _UNUSED_FEATURES = (
     "SpareRendererForSitePerProcess",  # a process in reserve for each context
     "PaintHolding",  # the previous page's picture during a navigation
 )
-_FEATURES = (
-    "NetworkServiceInProcess2",
-    *("CDPScreenshotNewSurface", "SkipListAccountsWithoutGaiaCookies"),  # Playwright's own
-)
 _ARGUMENTS = (
     "--disable-dev-shm-usage",
     *("--disable-gpu", "--disable-software-rasterizer"),  # draw directly, without an emulated GPU
-    # Fewer processes and threads pass fewer messages, which saves a fifth of Chromium's time.
-    *("--in-process-gpu", f"--enable-features={','.join(_FEATURES)}"),
-    *("--disable-threaded-compositing", "--disable-threaded-animation"),
-    *("--disable-checker-imaging", "--num-raster-threads=1"),
+    "--in-process-gpu",
     "--window-size=100,100",  # of a context without a viewport; see tests/browser/tabs.py
     # A page is gone before optimising its scripts, or collecting their garbage, would pay off.
     "--js-flags=--no-turbofan --no-maglev --single-threaded-gc --min-semi-space-size=16",
