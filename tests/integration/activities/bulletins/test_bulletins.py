@@ -303,12 +303,12 @@ def test_photo_of_childrens_activity_reaches_the_news_only_when_chosen_twice(ser
 
     call(service, "PATCH", bulletin, body={"photo_ids": [photo_id]})
     news_id = call(service, "PUT", bulletin, "/news", {"photo_id": photo_id}).json["news_id"]
-    assert browser_for(service).get(f"/news/{news_id}").html.select("article img")
+    assert browser_for(service).get(f"/news/{news_id}").html.select("article img:not(.picture)")
     page = cadres_browser(service).get(f"/organise/bulletins/{bulletin['bulletin_id']}")
     publish(page.forms["bulletin"]).follow()
     [item] = service.store.news.list_latest(9)
     assert f"{item['title']}\n\n{item['text']}" == page.html.select_one("[data-copy]")["data-copy"]
-    assert not browser_for(service).get(f"/news/{news_id}").html.select("article img")
+    assert not browser_for(service).get(f"/news/{news_id}").html.select("article img:not(.picture)")
     assert not call(service, "GET", bulletin).json["issued"]
 
 

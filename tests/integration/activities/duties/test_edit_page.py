@@ -142,7 +142,7 @@ def test_a_sign_up_since_the_question_is_asked_about_again(service: ActivitiesSe
 
     page = accept(page)
 
-    assert "has changed. Check it again. 3 sign-ups" in question(page)
+    assert "have changed. Check them again. 3 sign-ups" in question(page)
     assert "王芳 (1)" in question(page)
     assert stored(service) == before
     assert accept(page).status_code == 303
