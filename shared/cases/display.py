@@ -148,6 +148,10 @@ class AccessRow(NamedTuple):
     at: datetime
     reason: str
 
+    @property
+    def day(self) -> date:
+        return _local_day(self.at)
+
 
 class TimelineItem(NamedTuple):
     """A line of a timeline. Those from the case's own history have an ``entry``."""

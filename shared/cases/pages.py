@@ -1,6 +1,7 @@
 """Generate a case type's pages: its list, its forms and the page of one case."""
 
 from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import replace
 from functools import partial, reduce
 from typing import Any, NamedTuple
 
@@ -8,11 +9,13 @@ from flask import Response, request
 from marshmallow import Schema
 
 from shared.cases import schemas
+from shared.cases.action_pages import CaseSummary, describe_effect, summarise
 from shared.cases.case_type import CaseType, PageAction
 from shared.cases.context import CaseContext
 from shared.cases.custom_fields import CUSTOM_VALUES, FormSettings
 from shared.cases.display import (
     CaseDisplay,
+    TimelineItem,
     access_rows,
     format_state,
     format_title,
@@ -37,6 +40,7 @@ from shared.fields import Words
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.example_texts import stored_phrase
 from shared.pages.navigation import locate
+from shared.refusal import Refusal
 from shared.storage import paging
 from shared.web import allow, current
 from shared.web.problems import language
@@ -251,6 +255,7 @@ class CasePages:
             "symbol": self._symbol,
             "case_type": case_type,
             "summary": t(*(case_type.layout.summary or case_type.description)),
+            "empty_title": self._empty_title(),
             "is_filtered": is_filtered,
             "is_unused": is_unused,
             "all_url": f"{self.url}?state={ALL_STATES}",
@@ -374,7 +379,17 @@ class CasePages:
             url = self.case_url(case) if form.result.access else self.url
             return done(url, "已修改。", "Changes saved.")
         title = t(*case_type.label("修改", "Edit"))
-        return self.show_form(form, title, fields, key, form_groups=case_type.layout.form_groups)
+        return self.show_form(
+            form,
+            title,
+            fields,
+            key,
+            description=t(
+                "修改后，办理记录中仍可查到原来的内容。", "The history keeps the earlier values."
+            ),
+            form_groups=case_type.layout.form_groups,
+            has_summary=False,
+        )
 
     def transition_page(self, key: str, transition: Transition) -> Response:
         """Show and handle a transition's form. A refusal keeps the text, even if access is lost."""
@@ -396,7 +411,14 @@ class CasePages:
         if transition.conditions:
             unmet = self.cases.unmet_by_transition(key, by=current()).get(transition.name, [])
         return self.show_form(
-            form, title, transition.inputs, key, submit_label=title, unmet_conditions=unmet
+            form,
+            title,
+            transition.inputs,
+            key,
+            submit_label=title,
+            unmet_conditions=unmet,
+            description=t(*transition.description),
+            effect=describe_effect(self.case_type, transition),
         )
 
     def correction_page(self, key: str, sequence: int) -> Response:
@@ -415,7 +437,16 @@ class CasePages:
             "更正将作为新的一条加入办理记录，原来的内容仍会保留。",
             "Your correction is added to the history, and the original entry stays there.",
         )
-        return self.show_form(form, title, [CORRECTION], key, description=description)
+        hint = ("请写明哪里有误，以及正确的内容。", "Say what is wrong, and what is right.")
+        return self.show_form(
+            form,
+            title,
+            [replace(CORRECTION, hint=hint)],
+            key,
+            description=description,
+            submit_label=t("保存更正", "Save correction"),
+            corrected=self._corrected_item(key, sequence),
+        )
 
     def access_request_page(self, key: str) -> Response:
         form, title = Form(), t("说明理由并查看", "Open with a reason")
@@ -470,6 +501,7 @@ class CasePages:
     ) -> Response:
         """Render ``form_template`` for the case ``key``, or for a new case."""
         groups: Sequence[FormGroup] = variables.pop("form_groups", ())
+        has_summary = variables.pop("has_summary", bool(key))
         controls, folds = fold_controls(form, self.forms.controls(fields), groups)
         return show(
             self.form_template,
@@ -478,12 +510,42 @@ class CasePages:
             back=self._back_link(key),
             case_type=self.case_type,
             is_new=not key,
+            record_summary=self._summary(key) if has_summary else None,
             form=form,
             controls=controls,
             folds=folds,
             has_files=any(field.kind == "file" for field in fields),
             **variables,
         )
+
+    def _summary(self, key: str) -> CaseSummary | None:
+        """Read the case as its own page does, with the same access and the same log entry."""
+        try:
+            case = self.cases.get(key, by=current())
+        except Refusal:  # a refused form keeps its text even after access is lost
+            return None
+        url = self.case_url(case)
+        display = CaseDisplay(self.case_type, case, (), url, self.context, self._link_labels(case))
+        return summarise(self.case_type, case, display, self.context)
+
+    def _corrected_item(self, key: str, sequence: int) -> TimelineItem | None:
+        try:
+            entry = self.cases.history_entry(key, sequence, by=current())
+        except Refusal:
+            return None
+        case = self.cases.find_one({self.case_type.url_field: key}, by=current())
+        if not (entry and case):
+            return None
+        display = CaseDisplay(self.case_type, case, [entry], self.case_url(case), self.context)
+        [item] = display.timeline(is_first_page=True, is_last_page=False)
+        return item
+
+    def _empty_title(self) -> str:
+        noun = self.case_type.label()[0]
+        plural = self.case_type.title[1].lower()
+        if self._policy.conceals_cases:  # there may be cases that the user must not know of
+            return t(f"暂无可查看的{noun}", f"No {plural} to show")
+        return t(f"还没有{noun}", f"No {plural} yet")
 
     def _link_labels(self, case: CaseView) -> dict[str, str]:
         labels: dict[str, str] = {}

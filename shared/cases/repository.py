@@ -20,7 +20,14 @@ from shared.cases.policy import Access
 from shared.cases.principals import Principal, actor_id
 from shared.cases.refusals import ActionNotAllowed, CaseLocked, FieldMissing
 from shared.cases.retention import RetentionPage, RetentionStatus
-from shared.cases.storage import FILES, ORDERS, CaseStorage, Order, without_encrypted_values
+from shared.cases.storage import (
+    FILES,
+    HISTORY_LENGTH,
+    ORDERS,
+    CaseStorage,
+    Order,
+    without_encrypted_values,
+)
 from shared.cases.transitions import Transition
 from shared.cases.views import (
     AccessLogPage,
@@ -198,6 +205,18 @@ class CaseRepository:
             [{"sequence": row.sequence} for row in entries], limit
         )
         return {"items": items, "next_cursor": next_cursor}
+
+    def history_entry(self, case_id: str, sequence: int, *, by: Principal) -> HistoryEntry | None:
+        """Return one entry as ``history`` would, to a reader of the content, and log that."""
+        authoriser = self._authoriser(by)
+        document, access = authoriser.load_readable(case_id, Access.READ_ONLY)
+        if not 0 < sequence <= document.get(HISTORY_LENGTH, 0):
+            return None
+        [stored] = authoriser.storage.history(document["_id"], 1, before=sequence + 1)
+        entry = self._mask_entry(stored, access)
+        self._hide_unreadable_links([entry.values], by)
+        self._log(authoriser, document, "history")
+        return entry
 
     def attachment(self, case_id: str, attachment_id: str, *, by: Principal) -> File:
         authoriser = self._authoriser(by)

@@ -88,6 +88,10 @@ class Transition:
     """Whether the transition reopens a closed case and clears its closing summary."""
     saved_message: tuple[str, str] | None = None
     """A confirmation message in Chinese and English that replaces "Record saved"."""
+    description: tuple[str, str] = ("", "")
+    """Tells the user, above the form, when to take this step or what to write."""
+    warning: tuple[str, str] | None = None
+    """States a permanent effect other than a final state."""
 
     @property
     def route_name(self) -> str:
@@ -117,6 +121,10 @@ NOTE = Transition(
     "添加记录",
     "Add note",
     inputs=(CaseField(name="text", zh="记录内容", en="note", minimum=1, maximum=5000),),
+    description=(
+        "记下新了解到的情况，或与有关人员联系的经过。",
+        "Write down what you have learnt, or whom you contacted.",
+    ),
 )
 ATTACH = Transition(
     "attach",
@@ -125,6 +133,10 @@ ATTACH = Transition(
     inputs=(
         CaseField(name="file", zh="文件", en="file", kind="file"),
         CaseField(name="text", zh="说明", en="description", required=False),
+    ),
+    description=(
+        "上传与这条记录有关的文件或照片。",
+        "Upload a document or photo that belongs with this record.",
     ),
 )
 

@@ -531,7 +531,13 @@ NOMINATIONS: CaseType = CaseType(
             when=lambda record: bool(record["service_ids"]),
         ),
         Transition(
-            "reject", "不予入选", "Reject", target="rejected", sources=PENDING, inputs=(REASON,)
+            "reject",
+            "不予入选",
+            "Reject",
+            target="rejected",
+            sources=PENDING,
+            inputs=(REASON,),
+            description=("请写明不予入选的理由。", "Say why this nomination is rejected."),
         ),
         Transition(
             "withdraw_consent",
@@ -543,6 +549,10 @@ NOMINATIONS: CaseType = CaseType(
             access=Access.METADATA,
             inputs=(replace(REASON, required=False, minimum=0),),
             on_apply=_withdraw_consent,
+            description=(
+                "被推荐对象不再同意公开姓名和事迹的，在此撤回。",
+                "Use this if the nominee withdraws consent to publishing her name and deeds.",
+            ),
         ),
         Transition(
             "withdraw",
@@ -553,6 +563,10 @@ NOMINATIONS: CaseType = CaseType(
             role="volunteer",
             access=Access.METADATA,
             inputs=(REASON,),
+            description=(
+                "请写明不再参加本次评选的理由。",
+                "Say why this nomination leaves the round.",
+            ),
         ),
         Transition(
             "revoke",
@@ -581,6 +595,7 @@ NOMINATIONS: CaseType = CaseType(
                 ),
             ),
             on_apply=_erase,
+            warning=("删除的个人信息不能恢复。", "Erased personal data cannot be restored."),
         ),
         Transition(
             "restart_notice",

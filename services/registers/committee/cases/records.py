@@ -169,6 +169,10 @@ TERMS = CaseType(
             "End without a new term",
             target="done",
             inputs=(CaseField(name="day", zh="结束日期", en="end date", kind="date"),),
+            description=(
+                "本届任期结束，且没有新一届的，请填写结束日期。",
+                "If this term ends and no new one follows, enter its last day.",
+            ),
         ),
         _VOID,
         Transition(
@@ -461,6 +465,10 @@ MEMBERS = CaseType(
                 CaseField(name="day", zh="卸免日期", en="date of leaving", kind="date"),
                 CaseField(name="reason", zh="原因", en="reason", minimum=2, maximum=200),
             ),
+            description=(
+                "记下她不再担任执委或代表的日期和原因。",
+                "Record when and why she left office.",
+            ),
         ),
         _VOID,
         reopen_transition(sources=("left", "void"), role="coordinator"),
@@ -477,19 +485,14 @@ MEMBERS = CaseType(
                     en="request",
                     minimum=2,
                     maximum=100,
-                    hint=(
-                        (
-                            "例如：本人5月4日来电申请。将删除她在各届的姓名、资料和履职内容，"
-                            "不能恢复。"
-                        ),
-                        (
-                            "For example, her call on 4 May. This erases her name, details and "
-                            "the text of her duties in all terms, and cannot be undone."
-                        ),
-                    ),
+                    hint=("例如：本人5月4日来电申请。", "For example, her call on 4 May."),
                 ),
             ),
             on_apply=_erase,
+            warning=(
+                "将删除她在各届的姓名、资料和履职内容，不能恢复。",
+                "This erases her name, details and duty texts in all terms. It cannot be undone.",
+            ),
         ),
     ),
     links={"term_id": CaseLink(TERMS, TERMS_URL)},

@@ -251,7 +251,17 @@ FAMILIES = CaseType(
     ),
     states={"open": ("帮扶中", "Supported"), "closed": ("已结案", "Closed")},
     transitions=(
-        Transition("close", "结案", "Close record", target="closed", inputs=(REASON,)),
+        Transition(
+            "close",
+            "结案",
+            "Close record",
+            target="closed",
+            inputs=(REASON,),
+            description=(
+                "这个家庭不再需要关爱帮扶的，请写明理由。",
+                "Say why this family needs no further care.",
+            ),
+        ),
         reopen_transition(sources=("closed",), role="coordinator"),
     ),
     deadlines=(NEXT_VISIT,),
@@ -465,6 +475,7 @@ PAIRINGS = CaseType(
             target="ended",
             on_apply=_set_closing_day,
             inputs=(replace(REASON, required=False, minimum=0),),
+            description=("请写明结束结对的理由。", "Say why the pairing ends."),
         ),
         Transition(
             "confirm_merged",

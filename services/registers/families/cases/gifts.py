@@ -323,6 +323,10 @@ GIFTS = CaseType(
             inputs=(DAY,),
             conditions=_gift_conditions,
             on_apply=_hand_over,
+            description=(
+                "慰问金或物品交到领取人手中后，在此确认。",
+                "Confirm this once the recipient has the cash or goods.",
+            ),
         ),
         Transition(
             "stop_repeat",

@@ -34,7 +34,17 @@ from shared.security.auth import Identity
 CHILD_RETENTION = Retention(
     involves_child=lambda record: any(map(record.get, ("has_children", "_may_involve_child")))
 )
-VOID = Transition("void", "作废", "Void", target="void", inputs=(REASON,))
+VOID = Transition(
+    "void",
+    "作废",
+    "Void",
+    target="void",
+    inputs=(REASON,),
+    description=(
+        "请写明作废的理由，如重复登记或登记错误。",
+        "Say why this record is void, for example a duplicate or a mistake.",
+    ),
+)
 DAY = CaseField(
     name="day",
     zh="日期",

@@ -252,6 +252,10 @@ CORRECT = Transition(
     stored_as="corrected",
     inputs=(*TIMES, OUTCOME, REASON),
     on_apply=_correct,
+    description=(
+        "按实际情况填写走访的起止时间，并写明更正的理由。",
+        "Enter when the visit really began and ended, and why you correct it.",
+    ),
 )
 WITHHOLD = Transition(
     "withhold",

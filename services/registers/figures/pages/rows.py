@@ -106,6 +106,8 @@ class ListedRow(NamedTuple):
     day: str
     amount: str
     details: list[str]
+    people: str = ""
+    time: str = ""
 
 
 def pages(context: Context) -> Pages:
@@ -131,7 +133,7 @@ def pages(context: Context) -> Pages:
         meaning = _HOW_COMBINED.get(indicator.kind, meaning) if indicator else meaning
         return show(
             "figures/figure.html",
-            title=_title(definition, indicator),
+            title=t(*label) if label != _TOTAL[0] else _title(definition, indicator),
             value=format_number(page["value"] if page["has_value"] else None)
             + (t("小时", "") if args["take"] == "sum:minutes" else ""),
             label=t(*label),
@@ -235,13 +237,7 @@ def _entry_row(row: dict[str, Any], indicator: Indicator, *, has_lower: bool) ->
 
 
 def _record_row(row: dict[str, Any]) -> ListedRow:
-    amounts = []
-    if people := row.get("people"):
-        amounts.append(t(f"{people}人次", agree(f"{people} [person|people]", people)))
-    if row.get("minutes"):
-        amounts.append(minutes(row["minutes"]))
-    if row.get("fen"):
-        amounts.append(t("{:,.2f}元", "{:,.2f} yuan").format(row["fen"] / 100))
+    people = row.get("people")
     goods = [f"{name} {quantity}" for name, quantity in row.get("goods", {}).items()]
     untitled = (
         t("导入的时长", "Imported hours")
@@ -253,8 +249,10 @@ def _record_row(row: dict[str, Any]) -> ListedRow:
         row.get("title") or untitled,
         _href(row),
         day,
-        " · ".join(amounts),
+        t("{:,.2f}元", "{:,.2f} yuan").format(row["fen"] / 100) if row.get("fen") else "",
         [row["organisation"], *goods],
+        t(f"{people}人次", agree(f"{people} [person|people]", people)) if people else "",
+        minutes(row["minutes"]) if row.get("minutes") else "",
     )
 
 

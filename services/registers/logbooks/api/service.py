@@ -47,6 +47,8 @@ def _activity_rows(scope: FigureScope) -> list[Row]:
             row |= {"people": item.get("people", 0), "yuan": _yuan(item.get("fen", 0))}
             goods = (f"{name}{number}" for name, number in item.get("goods", {}).items())
             row["goods"] = t("、", ", ").join(goods)
+            spaced = (f"{name} {number}" for name, number in item.get("goods", {}).items())
+            row["goods_on_page"] = t("、", ", ").join(spaced)
     return [*rows.values()]
 
 

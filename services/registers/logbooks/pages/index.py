@@ -142,6 +142,11 @@ def index_page(context: Context) -> Response:
     )
 
 
+def entry_url(name: str) -> str:
+    """Return the page on which the user records what a register lists, or "" for none."""
+    return _DESCRIPTIONS[name].entry_url if current().has("coordinator") else ""
+
+
 def _built_in_entry(name: str, scope: FigureScope, query: dict[str, str]) -> _Entry:
     """Offer a register with records for download, and an empty one's first step."""
     register = REGISTERS[name]

@@ -18,10 +18,10 @@ from services.registers.logbooks.api.catalogue import (
     register_of,
     register_rows,
 )
-from services.registers.logbooks.api.definition import MAX_ROWS, NUMBER, Register
+from services.registers.logbooks.api.definition import MAX_ROWS, NUMBER, Register, Row
 from services.registers.logbooks.domain import Column, NoHeadings, match_headings
 from services.registers.logbooks.operations import delete_layout
-from services.registers.logbooks.pages.index import HREF, index_page
+from services.registers.logbooks.pages.index import HREF, entry_url, index_page
 from services.registers.replicas.pages import selected_organisation
 from shared.documents.tables import SOURCES, Table
 from shared.imports.headings import normalise_heading
@@ -96,6 +96,7 @@ def _register_page(context: Context, name: str) -> Response:
         rows = [definition.export_row(row) for row in rows]
     else:
         heads = _page_headings(definition, heads)
+        rows = [_page_row(row) for row in rows]
     halves = ("", t("上半年", ", 1st half"), t("下半年", ", 2nd half"))
     when = t(f"{year}年", f" {year}") + halves[args["half"] or 0]
     table = Table(
@@ -123,6 +124,8 @@ def _register_page(context: Context, name: str) -> Response:
         BackLink(HREF, t("台账", "Registers")),
         "logbooks/register.html",
         register=name,
+        period=when.strip(),
+        entry_url=entry_url(name),
         title_column=next(
             (index for index, head in enumerate(heads) if head["column"] in _TITLE_COLUMNS), -1
         ),
@@ -137,6 +140,11 @@ def _register_page(context: Context, name: str) -> Response:
         form=Form({**args, "year": year, "organisation_id": home["_id"]}, name="period"),
         about=_notice(heads, definition.is_truncated(rows)),
     )
+
+
+def _page_row(row: Row) -> Row:
+    """Separate goods from their quantities, which exports run together."""
+    return {**row, "goods": row["goods_on_page"]} if "goods_on_page" in row else row
 
 
 def _year_options(selected: int, this_year: int) -> list[tuple[int, int]]:

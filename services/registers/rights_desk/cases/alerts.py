@@ -439,6 +439,10 @@ ESCALATION = (
         guard=_check_superior,
         inputs=(REASON,),
         on_apply=_take_charge,
+        description=(
+            "请写明由您所在的权益岗接手的理由。",
+            "Say why your desk is taking this over.",
+        ),
     ),
     Transition(
         "escalate", "超时未确认，升级提醒", "Not acknowledged in time: escalated", role="system"

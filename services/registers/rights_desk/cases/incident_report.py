@@ -5,6 +5,7 @@ its title names no person or place.
 """
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from datetime import datetime
 
 from services.registers.context import Context
@@ -25,7 +26,7 @@ from shared.security.auth import Identity
 from shared.web.problems import language
 
 REPORT_INPUTS = (
-    REASON,
+    replace(REASON, hint=("例如：报送上级妇联。", "For example, to send to the federation above.")),
     CaseField(
         name="next_steps",
         zh="下一步工作",

@@ -265,6 +265,10 @@ INCIDENTS = CaseType(
             sources=_UNFINISHED,
             inputs=_text_input("态度及表达方式", "position, and how it was made known"),
             on_apply=_set_progress,
+            description=(
+                "写明妇联对此事的态度，以及向谁、以什么方式表达。",
+                "State the federation's position, and how and to whom it was given.",
+            ),
         ),
         Transition(
             "act",
@@ -273,6 +277,10 @@ INCIDENTS = CaseType(
             target="acting",
             sources=_UNFINISHED,
             inputs=_text_input("采取的行动", "action taken"),
+            description=(
+                "写明妇联做了什么，如看望当事人、联系有关部门。",
+                "Say what the federation did, such as a visit or a call to an agency.",
+            ),
         ),
         Transition(
             "close",
@@ -282,6 +290,10 @@ INCIDENTS = CaseType(
             sources=("acting",),
             inputs=_text_input("处理结果", "outcome"),
             on_apply=lambda change: check_can_close(change.record),
+            description=(
+                "写明事件的处理结果和当事人的现状。",
+                "Say how the incident ended, and how those affected are doing.",
+            ),
         ),
         *ESCALATION,
         *desk_transitions(_STATES),
@@ -297,6 +309,7 @@ INCIDENTS = CaseType(
             reopens=True,
             inputs=(REASON,),
             on_apply=_set_progress,
+            description=("请写明需要继续办理的理由。", "Say why this needs further work."),
         ),
     ),
     deadlines=(

@@ -225,6 +225,10 @@ DESK_MEMBERS = CaseType(
                     name="hours", zh="值班时间", en="staffed hours", required=False, maximum=100
                 ),
             ),
+            description=(
+                "填写求助人可以拨打的电话和有人接听的时间。",
+                "Enter the number that people can call, and when it is answered.",
+            ),
         ),
         Transition(
             "make_head",
@@ -259,6 +263,10 @@ DESK_MEMBERS = CaseType(
                         ),
                     ),
                 ),
+            ),
+            description=(
+                "这位成员不再在权益岗工作的，请写明原因。",
+                "Say why this member is leaving the desk.",
             ),
         ),
     ),

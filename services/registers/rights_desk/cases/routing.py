@@ -353,6 +353,10 @@ HAND_OVER = (
             REASON,
         ),
         on_apply=_offer,
+        description=(
+            "此事应由其他单位办理的，请选择接收单位并写明理由。",
+            "If another desk should handle this, choose it and say why.",
+        ),
     ),
     Transition(
         "take_over",
@@ -370,6 +374,7 @@ HAND_OVER = (
         when=_is_offered,
         inputs=(REASON,),
         on_apply=_end_offer,
+        description=("请写明本单位不能接收的理由。", "Say why your desk cannot take this on."),
     ),
     Transition(
         "withdraw_hand_over",
@@ -406,6 +411,10 @@ def desk_transitions(states: Iterable[str]) -> tuple[Transition, ...]:
                 BASIS,
             ),
             on_apply=_invite,
+            description=(
+                "请律师、社工等协助办理。协办人在期限内可以查看这条记录。",
+                "Ask a lawyer or social worker to help. They can read this record until the date.",
+            ),
         ),
         Transition(
             "end_invitation",
@@ -415,6 +424,10 @@ def desk_transitions(states: Iterable[str]) -> tuple[Transition, ...]:
             when=lambda record: bool(record.get("advisers")),
             inputs=(_ADVISER,),
             on_apply=_end_invitation,
+            description=(
+                "选择不再参与办理的协办人。",
+                "Choose the adviser who has finished helping.",
+            ),
         ),
         Transition(
             "exclude",
@@ -424,18 +437,17 @@ def desk_transitions(states: Iterable[str]) -> tuple[Transition, ...]:
             inputs=(
                 replace(_EXCLUDED_PERSON, required=False, blank=None),
                 replace(_EXCLUDED_ORGANISATION, required=False, blank=None),
-                replace(
-                    REASON,
-                    hint=(
-                        "回避人员将看不到这条记录，也不会收到通知。保存后不能撤销。",
-                        (
-                            "Those excluded cannot see this record, and are not told. Once "
-                            "saved, this is permanent."
-                        ),
-                    ),
-                ),
+                REASON,
+            ),
+            warning=(
+                "回避人员将看不到这条记录，也不会收到通知。保存后不能撤销。",
+                "Those excluded cannot see this record, and are not told. This is permanent.",
             ),
             on_apply=_exclude,
+            description=(
+                "填写不应知道此事的人员或组织，并写明理由。",
+                "Name the person or organisation that must not know of this, and say why.",
+            ),
         ),
         Transition(
             "recuse",
@@ -444,16 +456,16 @@ def desk_transitions(states: Iterable[str]) -> tuple[Transition, ...]:
             sources=always,
             role="volunteer",
             access=Access.METADATA,
-            inputs=(
-                replace(
-                    REASON,
-                    hint=(
-                        "回避后，您不能再查看这条记录，且不能撤销。",
-                        "You will never be able to open this record again.",
-                    ),
-                ),
+            inputs=(REASON,),
+            warning=(
+                "回避后，您不能再查看这条记录，且不能撤销。",
+                "You will never be able to open this record again.",
             ),
             on_apply=_recuse,
+            description=(
+                "您与当事人是亲友，或与此事有利害关系的，请写明理由并回避。",
+                "If you know those involved or have an interest, say why and stand aside.",
+            ),
         ),
         Transition(
             "inherit",

@@ -253,7 +253,8 @@ PLACES = CaseType(
             ),
             FormGroup(("地图位置", "Map position"), ("point", "map", "radius")),
             FormGroup(
-                ("示范级别和建设标准", "Model level and standard"), ("level", "until", *STANDARD)
+                ("示范级别和建设标准", "Recognition as a model venue"),
+                ("level", "until", *STANDARD),
             ),
         ),
     ),

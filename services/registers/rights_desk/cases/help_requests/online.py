@@ -78,20 +78,14 @@ REVOKE_RECEIPT = Transition(
     "Disable receipt",
     sources=tuple(STATES),
     when=lambda record: record["by"] == "public" and not record.get("revoke_receipt"),
-    inputs=(
-        replace(
-            REASON,
-            hint=(
-                (
-                    "求助人的查询码被别人知道时，请停用。停用后任何人都不能再用它查看回复，"
-                    "且不能恢复。"
-                ),
-                (
-                    "Do this if someone else has the person's receipt number. Nobody can read "
-                    "replies with it again."
-                ),
-            ),
-        ),
+    inputs=(REASON,),
+    description=(
+        "求助人的查询码被别人知道时，请停用。",
+        "Do this if someone else has the person's receipt number.",
+    ),
+    warning=(
+        "停用后任何人都不能再用这个查询码查看回复，且不能恢复。",
+        "Nobody can read replies with this receipt again. This cannot be undone.",
     ),
 )
 ADDITION_DEADLINE = Deadline(

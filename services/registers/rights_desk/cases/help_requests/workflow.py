@@ -206,6 +206,10 @@ _SAFETY = (
             CaseField(name="reference", zh="接报回执编号", en="police reference", required=False),
         ),
         on_apply=_check_report_time,
+        description=(
+            "向公安机关报案后，在此记下报案的时间和接报单位。",
+            "After you report to the police, record when and to which station.",
+        ),
     ),
     Transition(
         "safety_plan",
@@ -251,6 +255,10 @@ _SAFETY = (
             ),
             _text_input("安全的回访时间和方式", "when and how to follow up safely"),
         ),
+        description=(
+            "记下已告知当事人的求助途径，以及当事人的决定。",
+            "Record the options that you explained, and what the person decided.",
+        ),
     ),
 )
 _HANDLING = (
@@ -265,6 +273,10 @@ _HANDLING = (
             optional_day(name="day", zh="受理告知日期", en="date accepted and acknowledged"),
         ),
         on_apply=_accept,
+        description=(
+            "确认由本权益岗办理这条求助。",
+            "Confirm that your desk will handle this request.",
+        ),
     ),
     Transition(
         "answer_now",
@@ -300,6 +312,10 @@ _HANDLING = (
         sources=_IN_PROGRESS,
         inputs=(_OUTCOME, _text_input("办理情况", "action taken")),
         on_apply=_record_help,
+        description=(
+            "写明为求助人做了什么，目前进展如何。",
+            "Say what you did for the person, and where things stand.",
+        ),
     ),
     Transition(
         "refer",
@@ -309,6 +325,10 @@ _HANDLING = (
         sources=_IN_PROGRESS,
         inputs=(_BODY, BASIS, _text_input("转办事项", "matter referred")),
         on_apply=_refer,
+        description=(
+            "写明转给哪个部门，请对方办理什么。",
+            "Say which agency takes this on, and what you ask it to do.",
+        ),
     ),
     Transition(
         "referral_reply",
@@ -329,6 +349,7 @@ _HANDLING = (
         stored_as="answer",
         inputs=(_OUTCOME, _text_input("处理意见", "answer"), _ANSWER_DAY),
         on_apply=_answer,
+        description=("记下给求助人的答复。", "Record the answer that the person was given."),
     ),
     Transition(
         "follow_up",
@@ -354,6 +375,10 @@ _HANDLING = (
             CaseField(name="text", zh="回访情况", en="notes", required=False, maximum=5000),
         ),
         on_apply=lambda change: check_can_close(change.record),
+        description=(
+            "回访求助人后，记下问题是否解决。",
+            "After you follow up, record whether the problem was solved.",
+        ),
     ),
 )
 _PETITIONS = (
@@ -429,6 +454,10 @@ _CORRECTIONS = (
         when=lambda record: not record.get("police_required"),
         inputs=(REASON,),
         on_apply=lambda change: change.record.update(police_required=True),
+        description=(
+            "请写明此事必须向公安机关报案的理由。",
+            "Say why this must be reported to the police.",
+        ),
     ),
     Transition(
         "cancel_police_report",
@@ -438,6 +467,10 @@ _CORRECTIONS = (
         barred={"reportable_cleared_by": OwnCase, "require_police_report.by": OwnCase},
         inputs=(REASON,),
         on_apply=lambda change: change.record.update(police_required=False),
+        description=(
+            "请写明核实的情况，以及无需报案的理由。",
+            "Say what you checked, and why no police report is required.",
+        ),
     ),
     Transition(
         "mark_spam",
@@ -448,6 +481,10 @@ _CORRECTIONS = (
         when=lambda record: record["by"] == "public",
         inputs=(replace(REASON, required=False, minimum=0),),
         on_apply=_mark_spam,
+        description=(
+            "只用于广告等与求助无关的留言。",
+            "Use this only for advertising and other messages that ask for no help.",
+        ),
     ),
     Transition(
         "void",
@@ -465,6 +502,7 @@ _CORRECTIONS = (
             ),
         ),
         on_apply=_check_no_report_due,
+        description=("请写明作废的理由。", "Say why this record is void."),
     ),
     Transition(
         "reopen",
