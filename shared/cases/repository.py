@@ -15,14 +15,13 @@ from shared.cases.case_type import CaseType
 from shared.cases.changes import CaseChange, Hook
 from shared.cases.context import CaseContext, Filter, Record
 from shared.cases.facts import FactTotal
-from shared.cases.indexes import LOOKUPS
+from shared.cases.indexes import HISTORY_LENGTH, LOOKUPS
 from shared.cases.policy import Access
 from shared.cases.principals import Principal, actor_id
 from shared.cases.refusals import ActionNotAllowed, CaseLocked, FieldMissing
 from shared.cases.retention import RetentionPage, RetentionStatus
 from shared.cases.storage import (
     FILES,
-    HISTORY_LENGTH,
     ORDERS,
     CaseStorage,
     Order,

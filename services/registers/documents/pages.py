@@ -43,8 +43,8 @@ def sheet_cells(
             style = "quantities"
         elif 0 < len(text) <= 4:  # a name or a state
             style = "short"
-        is_labelled = not is_total or (text and (style == "number" or position))
-        if position == title_column and style != "number":
+        is_labelled = not is_total or (text and (style == "number" or position > 1))
+        if position == (0 if is_total else title_column) and style != "number":
             style, is_labelled = f"{style} sheet-title", False
         elif not is_total and head in _ROW_NUMBER_HEADS:
             style += " row-number"

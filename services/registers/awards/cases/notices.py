@@ -167,6 +167,10 @@ OBJECTIONS = CaseType(
         "upheld": ("成立", "Upheld"),
     },
     layout=Layout(
+        summary=(
+            "公示期间收到的异议在此核查，并对被推荐人保密。",
+            "Look into objections made during a public notice. Nominees never see them.",
+        ),
         columns=(
             "number",
             ListColumn("nomination_id", ("推荐对象", "Nominee")),

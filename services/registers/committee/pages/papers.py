@@ -7,6 +7,7 @@ from services.registers.committee.cases.records import MEMBERS
 from services.registers.committee.cases.rosters import YearlyRecord
 from services.registers.committee.views import village_names
 from services.registers.context import Context
+from services.registers.documents.pages import is_download
 from shared.cases import Record
 from shared.documents.tables import Cell, Table, format_number
 from shared.pages import t
@@ -89,10 +90,16 @@ def yearly_table(record: YearlyRecord, context: Context) -> Table:
         [number, duty["day"], t(*domain.DUTY_KINDS[duty["kind"]]), duty["text"]]
         for number, duty in enumerate(record.duties, 1)
     ]
+    placeholder: list[Cell] = [
+        None,
+        None,
+        None,
+        t("本年度没有履职记录。", "No duties were recorded."),
+    ]
     return Table(
         t(f"{name}{year}年度履职记录", f"{name}: record of duties in {year}"),
         [t("序号", "No."), t("日期", "Date"), t("类别", "Type"), t("履职内容", "What she did")],
-        rows or [[None, None, None, t("本年度没有履职记录。", "No duties were recorded.")]],
+        rows or ([placeholder] if is_download() else []),
         "".join(note + t("。", ". ") for note in notes if note).strip(),
         total=[t("合计", "Total"), None, None, summary]
         if (summary := summarise_year(record))

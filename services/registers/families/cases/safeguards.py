@@ -357,6 +357,10 @@ PAUSES = CaseType(
     links=_LINKS,
     list_fields=("volunteer_id", "organisation_id"),
     layout=Layout(
+        summary=(
+            "志愿者被举报后，权益岗可在此暂停其走访。",
+            "After an allegation, the rights desk can pause a volunteer's visits here.",
+        ),
         columns=("volunteer_id", "organisation_id", "at", "status"),
         heading=("volunteer_id",),
         lead=("reason",),

@@ -100,18 +100,32 @@ _DESCRIPTIONS = {
         entry_url="/desk/committee",
     ),
     "families": _Description(
-        "house-door", ("困难类型、需求和救助情况", "Hardships, needs and aid received")
+        "house-door",
+        ("困难类型、需求和救助情况", "Hardships, needs and aid received"),
+        entry_url="/desk/families",
     ),
     "children": _Description(
-        "backpack", ("监护、就学和身体情况", "Guardians, schooling and health")
+        "backpack",
+        ("监护、就学和身体情况", "Guardians, schooling and health"),
+        entry_url="/desk/families",
     ),
     "pairings": _Description(
-        "link-45deg", ("结对双方和最近见面日期", "Who visits whom, and when they last met")
+        "link-45deg",
+        ("结对双方和最近见面日期", "Who visits whom, and when they last met"),
+        entry_url="/desk/pairings",
     ),
-    "visits": _Description("door-open", ("走访日期、走访人和结果", "Dates, visitors and outcomes")),
-    "gifts": _Description("gift", ("慰问金、物品和领取人", "Cash, goods and recipients")),
+    "visits": _Description(
+        "door-open",
+        ("走访日期、走访人和结果", "Dates, visitors and outcomes"),
+        entry_url="/desk/visits/due",
+    ),
+    "gifts": _Description(
+        "gift", ("慰问金、物品和领取人", "Cash, goods and recipients"), entry_url="/desk/gifts"
+    ),
     "distribution": _Description(
-        "pen", ("发放时供领取人签字", "For recipients to sign at the handover")
+        "pen",
+        ("发放时供领取人签字", "For recipients to sign at the handover"),
+        entry_url="/desk/gifts",
     ),
 }
 

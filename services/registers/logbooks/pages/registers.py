@@ -35,6 +35,7 @@ from shared.web.problems import language
 from shared.web.schemas import Input, QueryNumber, Text
 
 _TITLE_COLUMNS = ("title", "name", "family", "recipient")
+_MAX_NARROW_COLUMNS = 10
 
 
 class RegisterArgs(Input):
@@ -118,13 +119,15 @@ def _register_page(context: Context, name: str) -> Response:
     summed = [index for index, head in enumerate(heads) if head["column"] in definition.summed]
     if not definition.is_truncated(rows):
         table = table.with_total(summed, language())
+    subject = zh_title.removesuffix("台账").removesuffix("记录").removesuffix("表")
     return table_response(
         table.with_signatures(home["name"], language()),
         f"{name}-{year}",
         BackLink(HREF, t("台账", "Registers")),
         "logbooks/register.html",
         register=name,
-        period=when.strip(),
+        empty_title=t(f"{when}还没有{subject}记录", f"No records for{when}"),
+        blank_columns=[] if selected else _blank_columns(table),
         entry_url=entry_url(name),
         title_column=next(
             (index for index, head in enumerate(heads) if head["column"] in _TITLE_COLUMNS), -1
@@ -140,6 +143,17 @@ def _register_page(context: Context, name: str) -> Response:
         form=Form({**args, "year": year, "organisation_id": home["_id"]}, name="period"),
         about=_notice(heads, definition.is_truncated(rows)),
     )
+
+
+def _blank_columns(table: Table) -> list[int]:
+    """List the columns without a value, which a wide register shows only on paper."""
+    if len(table.heads) <= _MAX_NARROW_COLUMNS:
+        return []
+    return [
+        index
+        for index in range(len(table.heads))
+        if index != table.signature_column and all(row[index] in ("", None) for row in table.rows)
+    ]
 
 
 def _page_row(row: Row) -> Row:

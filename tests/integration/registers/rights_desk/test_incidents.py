@@ -11,6 +11,7 @@ event) since the last call, and ``city.wait(minutes)`` advances the clock and ru
 """
 
 import io
+from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import nullcontext
 from dataclasses import replace
@@ -216,6 +217,37 @@ def test_closing_needs_a_police_report_and_the_export_omits_internal_notes(city,
     assert not any(private in text for private in ("内部意见", "某某某", "director"))
     assert "报送" in [entry["reason"] for entry in cases.access_log(key, by=city.town)["items"]]
     assert not city.stores(MARKER)
+
+
+def test_an_action_page_shows_only_what_the_record_shows_and_logs_the_read(app, city, visitor):
+    key = report(city)
+    city.incidents.apply(key, "note", {"text": "内部意见"}, by=city.town)
+    url = f"/desk/incidents/{key}"
+    member = visitor(app, *credentials(city.town))
+
+    def logged():
+        entries = city.incidents.access_log(key, by=city.town)["items"]
+        return Counter(entry["action"] for entry in entries)
+
+    before = logged()
+    page = member.get(f"{url}/recuse")
+    assert MARKER in page.html.find(id="record-summary").text
+    assert "不能撤销" in page.html.find(id="effect").text
+    assert logged() - before == {"view": 1}
+    [note] = city.incidents.history(key, by=city.town, transitions=["note"])["items"]
+    before = logged()
+    page = member.get(f"{url}/history/{note.sequence}")
+    assert "内部意见" in page.html.find(id="corrected").text
+    assert (logged() - before)["history"] == 1
+    # A refused POST shows the form again, even to someone who may not read the record.
+    for outsider in (city.director, city.city):
+        browser = visitor(app, *credentials(outsider))
+        form = browser.get("/desk/incidents/new").html.find("input", attrs={"name": "csrf"})
+        for path in ("recuse", f"history/{note.sequence}"):
+            refused = browser.post(f"{url}/{path}", {"csrf": form["value"]}, expect_errors=True)
+            assert 'name="command"' in refused.text
+            assert MARKER not in refused.text
+            assert "内部意见" not in refused.text
 
 
 def test_the_written_report_is_prose_that_adds_no_fact_and_has_no_name_in_its_title(city, api):
