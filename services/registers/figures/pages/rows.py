@@ -21,7 +21,6 @@ from services.registers.figures.views.entries import format_value
 from services.registers.figures.views.figures import FigureScope
 from shared.cases.display import format_day
 from shared.documents.tables import format_number
-from shared.language.english import agree
 from shared.pages import Bilingual, Pages, show, t
 from shared.pages.figure_definitions import DEFINITIONS, Definition
 from shared.pages.form_data import form_to_json
@@ -251,7 +250,7 @@ def _record_row(row: dict[str, Any]) -> ListedRow:
         day,
         t("{:,.2f}元", "{:,.2f} yuan").format(row["fen"] / 100) if row.get("fen") else "",
         [row["organisation"], *goods],
-        t(f"{people}人次", agree(f"{people} [person|people]", people)) if people else "",
+        f"{people:,}" if people else "",
         minutes(row["minutes"]) if row.get("minutes") else "",
     )
 

@@ -89,8 +89,12 @@ def test_register_shows_its_records_on_the_page_in_word_and_in_excel(
     page = listed.click(REGISTERS[name].title[0])
     [row] = page.html.select("tbody tr")
     cells = [cell.text for cell in row.select("td")]
-    money = {"500": "500.00", "50000": "50,000.00"}  # formatted on the page only
-    assert [text for text in expected if money.get(text, text) not in cells] == []
+    on_page = {
+        "宣传册800": "宣传册 800",
+        "500": "500.00",
+        "50000": "50,000.00",
+    }  # formatted on the page only
+    assert [text for text in expected if on_page.get(text, text) not in cells] == []
     document = Document(io.BytesIO(page.click("Word").body))
     assert document.tables[0].rows[1].cells[1].text == cells[1]
     for file in (page.click("Excel"), browser.get(entry.select_one(".btn")["href"])):
