@@ -53,7 +53,8 @@ _LESSON = "minutes in a class hour"
 
 
 class LessonLengthUnknown(Invalid):
-    zh, en = "请先确定一学时是多少分钟。", "Say how many minutes a class hour has."
+    zh = "请先确定一学时是多少分钟。"
+    en = "Say how many minutes a class hour has."
 
 
 class _RecordImporter(BaseImporter):
@@ -73,7 +74,8 @@ class _RecordImporter(BaseImporter):
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry | None:
         """Build a record. Raises AboutOneself, DateImpossible, RecordDiffers and as ``find``."""
-        values, context = rows[0].values, self._context
+        values = rows[0].values
+        context = self._context
         people = context.store.copies.kept["people"].rows
         self._people = self._people or PeopleOfImport(
             Directory(people, [job["organisation_path"]], context.today, include_former=True), job
@@ -164,11 +166,13 @@ class _RecordImporter(BaseImporter):
 
     def _is_left_out(self, record: Document, row: ParsedRow) -> bool:
         """Apply the user's answer if a stored record may be the same. Raises RecordDiffers."""
-        named_id, content = record["volunteer_id"], content_of(record)
+        named_id = record["volunteer_id"]
+        content = content_of(record)
         if named_id not in self._loaded_ids:
             self._loaded_ids.add(named_id)
             self._stored |= self._load_records({named_id})
-        stored, key = self._stored[named_id, content.title], f"differs: {row.reference}"
+        stored = self._stored[named_id, content.title]
+        key = f"differs: {row.reference}"
         if is_stored(content, stored):  # no later row of the file is that record
             stored[:] = [old for old in stored if content_of(old) != content]
             return False
@@ -260,7 +264,8 @@ class TrainingImporter(_RecordImporter):
 
 def import_records(*, context: Context) -> None:
     """Run all pending imports of honours and training records, and their undos."""
-    database, importers = context.store.database, [HonourImporter, TrainingImporter]
+    database = context.store.database
+    importers = [HonourImporter, TrainingImporter]
     has_jobs = bool(pending_names(database, [importer.name for importer in importers]))
     run_pending(importers, context, database, context.clock)
     if has_jobs:

@@ -143,10 +143,12 @@ def _add_commands(routes: Pages, context: Context) -> None:
     @allow("administrator")
     def send_test(endpoint_id: str) -> Response:
         delivery = manage.send_test(endpoint_id, by=current(), context=context)
-        href, result = f"{PAGE}/{endpoint_id}", _describe_attempt(delivery["attempts"][-1])
+        href = f"{PAGE}/{endpoint_id}"
+        result = _describe_attempt(delivery["attempts"][-1])
         if delivery["state"] == "delivered":
             return done(href, "测试事件已送达。", "The test was delivered.")
-        zh, en = f"测试失败：{result.zh}。", f"The test failed: {result.en}."
+        zh = f"测试失败：{result.zh}。"
+        en = f"The test failed: {result.en}."
         return done(href, zh, en, is_refusal=True)
 
     @routes.post("/<string:endpoint_id>/pause")
@@ -155,10 +157,8 @@ def _add_commands(routes: Pages, context: Context) -> None:
         href = f"{PAGE}/{endpoint_id}"
         if manage.pause_endpoint(endpoint_id, by=current(), context=context).was_paused:
             return done(href, "该接收地址此前已暂停。", "This endpoint was already paused.")
-        zh, en = (
-            "已暂停推送。暂停期间的变动将在恢复后补发。",
-            "Paused. New events wait until you resume.",
-        )
+        zh = "已暂停推送。暂停期间的变动将在恢复后补发。"
+        en = "Paused. New events wait until you resume."
         return done(href, zh, en, undo=Undo(f"{href}/resume"))
 
     @routes.post("/<string:endpoint_id>/resume")

@@ -58,20 +58,20 @@ _BY_LABEL = {
 
 
 class InTheFuture(Invalid):
-    zh, en = "日期不能晚于今天。", "The date cannot be after today."
+    zh = "日期不能晚于今天。"
+    en = "The date cannot be after today."
 
 
 class EndsBeforeStart(Invalid):
-    zh, en = "日期须晚于{day}。", "Enter a date after {day}."
+    zh = "日期须晚于{day}。"
+    en = "Enter a date after {day}."
 
 
 class OutsideOffice(Invalid):
     """Raised when a date lies outside the term or the member's time in office."""
 
-    zh, en = (
-        "这个日期不在任期内，请核对日期或任职时间。",
-        "This date is outside the period of office. Check both.",
-    )
+    zh = "这个日期不在任期内，请核对日期或任职时间。"
+    en = "This date is outside the period of office. Check both."
 
 
 class TermsOverlap(Conflict):
@@ -91,7 +91,8 @@ class TermInUse(Conflict):
 
 
 class TermVoid(Conflict):
-    zh, en = "该届已作废。", "This term has been voided."
+    zh = "该届已作废。"
+    en = "This term has been voided."
 
 
 class OrganisationEnded(Conflict):
@@ -100,7 +101,8 @@ class OrganisationEnded(Conflict):
 
 
 class PostMissing(Invalid):
-    zh, en = "请选择职务，或勾选妇女代表。", "Choose a post, or tick Delegate."
+    zh = "请选择职务，或勾选妇女代表。"
+    en = "Choose a post, or tick Delegate."
 
 
 class PostUnknown(Invalid):
@@ -131,10 +133,8 @@ class VillageNotBelow(Invalid):
 
 
 class MemberOutOfOffice(Conflict):
-    zh, en = (
-        "这位执委或代表已不在任，不能再修改她联系的志愿者。",
-        "This member is no longer in office, so her list of volunteers cannot be changed.",
-    )
+    zh = "这位执委或代表已不在任，不能再修改她联系的志愿者。"
+    en = "This member is no longer in office, so her list of volunteers cannot be changed."
 
 
 class ContactOutOfReach(Invalid):
@@ -146,14 +146,13 @@ class ContactOutOfReach(Invalid):
 
 
 class OwnContact(Invalid):
-    zh, en = (
-        "执委或代表不能联系自己，请从名单中删去她本人。",
-        "A member cannot be her own contact. Remove her name from the list.",
-    )
+    zh = "执委或代表不能联系自己，请从名单中删去她本人。"
+    en = "A member cannot be her own contact. Remove her name from the list."
 
 
 class TooManyContacts(Invalid):
-    zh, en = "每人最多联系{limit}名志愿者。", "A member can have up to {limit} volunteers."
+    zh = "每人最多联系{limit}名志愿者。"
+    en = "A member can have up to {limit} volunteers."
 
 
 class Seat(NamedTuple):

@@ -55,10 +55,8 @@ class NotAMonitoredValue(Invalid):
 
 
 class TargetAgainstDirection(Invalid):
-    zh, en = (
-        "目标值“{text}”与所选的“方向”相反，请修改其中一项。",
-        "The target “{text}” contradicts the chosen direction. Change one of them.",
-    )
+    zh = "目标值“{text}”与所选的“方向”相反，请修改其中一项。"
+    en = "The target “{text}” contradicts the chosen direction. Change one of them."
 
 
 class PercentageImplausible(Invalid):
@@ -80,7 +78,8 @@ class YearOutsidePlan(Invalid):
 
 
 class AlreadyMonitored(Conflict):
-    zh, en = "该规划的这一领域已有“{name}”。", "This area of the plan already has “{name}”."
+    zh = "该规划的这一领域已有“{name}”。"
+    en = "This area of the plan already has “{name}”."
 
 
 class TooManyMonitored(Invalid):
@@ -94,10 +93,8 @@ class SourceUnusable(Invalid):
 
 
 class SourceUnitDiffers(Invalid):
-    zh, en = (
-        "所选统计指标的单位是“{unit}”，请把计量单位也填成这个单位。",
-        "The chosen indicator is measured in “{unit}”. Enter the same unit here.",
-    )
+    zh = "所选统计指标的单位是“{unit}”，请把计量单位也填成这个单位。"
+    en = "The chosen indicator is measured in “{unit}”. Enter the same unit here."
 
 
 class ValuesComeFromSource(Invalid):

@@ -12,7 +12,8 @@ Status = Literal["pending", "approving", "approved", "rejected", "reversing", "r
 
 YEARS = range(1990, 2060)
 UNDATED, YEAR, MONTH, DAY = 0, 4, 7, 10  # the length of a period's text
-_OWN, _ENCLOSING = 1, 2
+_OWN = 1
+_ENCLOSING = 2
 _POSSIBLE_HOURS = {DAY: 24, MONTH: 31 * 24, YEAR: 366 * 24, UNDATED: 100_000}
 PLAUSIBLE_HOURS = {DAY: 12, MONTH: 250, YEAR: 1_500, UNDATED: 5_000}
 
@@ -171,21 +172,18 @@ class NothingToApprove(Conflict):
 
 
 class ImportDecided(Conflict):
-    zh, en = (
-        "这次导入已处理，请刷新查看。",
-        "This import has already been decided. Refresh the page.",
-    )
+    zh = "这次导入已处理，请刷新查看。"
+    en = "This import has already been decided. Refresh the page."
 
 
 class ImportNotCredited(Conflict):
-    zh, en = (
-        "这次导入没有计入任何时长，无需撤销。",
-        "This import credited no hours, so there is nothing to undo.",
-    )
+    zh = "这次导入没有计入任何时长，无需撤销。"
+    en = "This import credited no hours, so there is nothing to undo."
 
 
 class HoursMissing(Invalid):
-    zh, en = "请填写时长；没有时长的填 0。", "Enter the hours, or 0 if there are none."
+    zh = "请填写时长；没有时长的填 0。"
+    en = "Enter the hours, or 0 if there are none."
 
 
 class TotalDiffers(Invalid):
@@ -197,10 +195,8 @@ class TotalDiffers(Invalid):
 
 
 class YearDiffers(Invalid):
-    zh, en = (
-        "“年份”与“服务日期”不是同一年，请改正其中一项。",
-        "The year does not match the service date. Correct one of them.",
-    )
+    zh = "“年份”与“服务日期”不是同一年，请改正其中一项。"
+    en = "The year does not match the service date. Correct one of them."
 
 
 class DateImpossible(Invalid):
@@ -214,7 +210,8 @@ class RowsOutsideLifetime(Conflict):
 
 
 class RowsOfSuspended(Conflict):
-    zh, en = "以下志愿者已被停用：{numbers}。", "These volunteers are suspended: {numbers}."
+    zh = "以下志愿者已被停用：{numbers}。"
+    en = "These volunteers are suspended: {numbers}."
 
 
 class RowsOfDeceased(Conflict):

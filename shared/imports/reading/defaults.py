@@ -29,7 +29,9 @@ _SET_APART = re.compile(
     "外出|[候替]补|[后储预]备|[拟待原未不非暂停]|[往上历]届|历任|受助|儿童|老人"
 )
 _OTHER_MEANING = re.compile("邮|[短编工卡学]号|(?:服务|活动|值班)地|籍贯|娘家|出生地")
-_MAX_VALUES, _MAX_NOTES, _MAX_MENTIONED = 500, 50, 40
+_MAX_VALUES = 500
+_MAX_NOTES = 50
+_MAX_MENTIONED = 40
 
 
 def propose_home(layout: Layout, places: KnownPlaces) -> None:
@@ -45,7 +47,8 @@ def propose_home(layout: Layout, places: KnownPlaces) -> None:
     if layout.answers.get(key := f"place of {digest(caption)}") in labels:
         layout.home = "" if layout.answers[key] == root["_id"] else layout.answers[key]
     elif named[1:]:
-        zh, en = f"“{caption[:40]}”导入哪个组织？", f"Which organisation is “{caption[:40]}” for?"
+        zh = f"“{caption[:40]}”导入哪个组织？"
+        en = f"Which organisation is “{caption[:40]}” for?"
         (layout.ask if layout.is_on_page else layout.propose)(ask_to_choose(key, zh, en, labels))
     else:
         (own, name), (off, on) = labels.values(), (Choices(answers={key: at}) for at in labels)
@@ -64,8 +67,10 @@ def review_defaults(
         layout.offers += _settle_other_places(layout, rows, columns, places)
     subjects = layout.headings_of("name") or layout.headings_of("title")
     for column in (c for c in columns if c.default or c.looks_like):
-        name, needed = column.name, layout.headings_of(*column.default_with)
-        sources, is_place = layout.headings_of(name), name in _PLACES
+        name = column.name
+        needed = layout.headings_of(*column.default_with)
+        sources = layout.headings_of(name)
+        is_place = name in _PLACES
         concerned = (row for h in needed for row in rows if row.cells[h.name])
         lacking = (
             row
@@ -99,7 +104,8 @@ def _settle_other_places(
     layout: Layout, rows: Sequence[Row], columns: Sequence[Column], places: KnownPlaces
 ) -> Iterator[Tick]:
     """Ask about the rows that name another place than their caption, and move them if told to."""
-    headings, find = layout.headings_of("address") + layout.headings_of(""), cache(places.matches)
+    headings = layout.headings_of("address") + layout.headings_of("")
+    find = cache(places.matches)
     groups: dict[tuple[str, str], tuple[str, list[Row]]] = {}
     for row in rows:
         caption = row.stated.get("organisation", "")
@@ -139,7 +145,8 @@ def _list_rivals(
     """
     is_personal = bool(column.default_with) or column.name == "relation"
     for heading in filter(layout.sample, layout.headings_of(column.name)):
-        name, texts = heading.name, layout.texts(heading)
+        name = heading.name
+        texts = layout.texts(heading)
         is_settled = name in (column.zh, column.en, *layout.choices.blanks) or all(texts)
         is_settled |= is_personal
         if texts[0] and not (is_settled or any(a and a == b for a, b in pairwise(texts))):
@@ -190,7 +197,8 @@ def _offer_corrections(layout: Layout, columns: Sequence[Column]) -> Iterator[Ti
                     unit = column.unit and min(units_in_heading(other, column), default=column.unit)
                     worded = replace(layout, units={other.name: unit})
                     zh, en, on, off, *_ = offer_column(worded, other, column, text)
-                    zh, en = f"{zh}，不用“{used.label}”", f"{en}, instead of “{used.label}”"
+                    zh = f"{zh}，不用“{used.label}”"
+                    en = f"{en}, instead of “{used.label}”"
                     yield Tick(zh, en, on | Choices({used.name: ""}), off, is_on=False)
 
 
@@ -259,7 +267,8 @@ def _offer_rows(
     layout: Layout, text: str, rows: Sequence[Row], columns: Sequence[Column]
 ) -> Iterator[Tick]:
     if (key := f"note {digest(layout.key, text)}") not in layout.answers:
-        skips, quoted = {row.reference: SKIP for row in rows}, mask_numbers(text)[:200]
+        skips = {row.reference: SKIP for row in rows}
+        quoted = mask_numbers(text)[:200]
         who_zh, who_en = name_some(rows, lambda row: name_row(row, columns))
         quoted = quoted.removeprefix(f"{who_zh} · ")
         is_likely = judge_text(text, find_subject(columns)) <= Verdict.UNCLEAR

@@ -64,7 +64,8 @@ class SeveralNames(Invalid):
 
 
 class NameWithRemark(Invalid):
-    zh, en = "姓名后面带有备注，请确认此人的姓名。", "A remark follows this name. Confirm the name."
+    zh = "姓名后面带有备注，请确认此人的姓名。"
+    en = "A remark follows this name. Confirm the name."
 
 
 def split_names(text: str) -> list[str]:
@@ -163,7 +164,8 @@ class _NameColumn:
         """Propose the phone beside a name as hers, unless the row gives another."""
         if not self._takes_phones:
             return row
-        fields, key = row.field_map, self._phone_key
+        fields = row.field_map
+        key = self._phone_key
         name, phone = split_phone(fields.replace("name", row.cells[self._heading]))
         if not phone or fields.text("phone", row.cells) not in ("", phone):
             return row
@@ -171,7 +173,8 @@ class _NameColumn:
             self._map_with_phone = replace(fields, stated=fields.stated | {"phone"})
             if key not in self._layout.choices.confirmed:
                 shown = f"{name} {mask_secret(phone)} → "
-                on, off = Choices(confirmed={key: "phone"}), Choices(answers={key: SKIP})
+                on = Choices(confirmed={key: "phone"})
+                off = Choices(answers={key: SKIP})
                 tick = Tick(f"{shown}姓名和电话", f"{shown}name and phone", on, off)
                 self._layout.offers.append(tick)
         row.cells, row.stated = row.cells | {self._heading: name}, {**row.stated, "phone": phone}
@@ -185,11 +188,10 @@ class _NameColumn:
     def _split(self, row: Row, names: Sequence[str]) -> Iterator[Row]:
         """Yield a row per name. If no look-up will test the names, ask once before."""
         if not (self._column.identifies or (key := "several names") in self._layout.answers):
-            listed, option = " + ".join(names[:5]), answer(key, "split", "是，分别导入", "Yes")
-            zh, en = (
-                f"{listed}：一格中的几个姓名各是一人吗？",
-                f"{listed}: is each name one person?",
-            )
+            listed = " + ".join(names[:5])
+            option = answer(key, "split", "是，分别导入", "Yes")
+            zh = f"{listed}：一格中的几个姓名各是一人吗？"
+            en = f"{listed}: is each name one person?"
             error = SeveralNames(field=self._column.name)
             row.doubt(error.asking(Question(key, zh, en, [option])), (self._heading,))
             yield row
@@ -223,7 +225,8 @@ class _NameColumn:
         return self._ask(row, NameWithRemark, name)
 
     def _ask(self, row: Row, error: type[Invalid], name: str = "") -> Row:
-        text, field = self._text(row), self._column.name
+        text = self._text(row)
+        field = self._column.name
         options = [Option(name, name, self._replacing({text: name}))] * bool(name)
         options.append(Option("跳过该行", "Skip the row", Choices(rows={row.reference: SKIP})))
         is_void = name and judge_text(text.partition(name)[2], self._subject) >= Verdict.DOUBTFUL

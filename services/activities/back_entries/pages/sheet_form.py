@@ -331,6 +331,8 @@ def describe_result(batch: SubmittedBatch) -> tuple[str, str]:
         )
     return (
         f"已提交{present}人次，妇联干部审核后计入时长。",
-        f"Attendances submitted: {present}. The hours are credited once another coordinator "
-        "approves them.",
+        (
+            f"Attendances submitted: {present}. The hours are credited once another coordinator "
+            "approves them."
+        ),
     )

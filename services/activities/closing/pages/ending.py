@@ -119,10 +119,8 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def refuse_retired_form(activity_id: str, attendance_id: str = "") -> Response:
         get_managed_activity(activity_id, current(), store=context.store)
-        zh, en = (
-            "刚才的操作未保存，因为页面已改版。请在本页重新操作。",
-            "Nothing was saved, because this page has changed. Please do it again here.",
-        )
+        zh = "刚才的操作未保存，因为页面已改版。请在本页重新操作。"
+        en = "Nothing was saved, because this page has changed. Please do it again here."
         return done(_url(activity_id, "close"), zh, en, is_refusal=True)
 
     return routes
@@ -159,7 +157,8 @@ def _save_photos(activity_id: str, context: Context) -> Refusal | None:
 
 
 def _confirm(activity_id: str, photo_error: Refusal | None) -> Response:
-    zh, en = "已结束。", "Ended."
+    zh = "已结束。"
+    en = "Ended."
     if photo_error:
         zh += f"有照片未能添加：{photo_error.text('zh')}"
         en += f" A photo was not added: {photo_error.text('en')}"
@@ -202,7 +201,8 @@ def _is_ticked_on_entry(plan: Plan) -> bool:
 
     Such a tick records when the list was typed, so the preview starts from the stated start.
     """
-    activity, entered = plan.activity, plan.activity["published_at"]
+    activity = plan.activity
+    entered = plan.activity["published_at"]
     if not (entered and _is_started_at_once(activity)):
         return False
     entry_delay = entered - required(activity["starts_at"])
@@ -235,7 +235,8 @@ def _plan_unedited(
 
 
 def _show(template: str, activity: Activity, form: Form, **values: Any) -> Response:
-    key, shift_id = activity["_id"], _shift_id()
+    key = activity["_id"]
+    shift_id = _shift_id()
     is_known = shift_id in {shift["shift_id"] for shift in activity["shifts"]}
     return show(
         template,
@@ -254,9 +255,11 @@ def _show_preview(
     plan: Plan, form: Form, message: EndActivity | None, previewed: str, context: Context
 ) -> Response:
     """Render the plan. ``previewed`` identifies the submitted edits, if it includes them."""
-    activity, scope = plan.activity, plan.scope
+    activity = plan.activity
+    scope = plan.scope
     hours = load_hours(activity, plan.outcomes, scope.at, context)
-    rows, sign_ups = _build_rows(hours), {row.before["_id"]: row.before for row in plan.outcomes}
+    rows = _build_rows(hours)
+    sign_ups = {row.before["_id"]: row.before for row in plan.outcomes}
     for row in rows:
         remarks = answers_to(REMARK_ID, sign_ups[row.line.sign_up_id])
         row.notes.extend(t("备注：", "Remark: ") + remark["answer"] for remark in remarks)
@@ -291,7 +294,8 @@ def _show_preview(
 
 
 def _is_started_at_once(activity: Activity) -> bool:
-    entered, start = activity["published_at"], activity["starts_at"]
+    entered = activity["published_at"]
+    start = activity["starts_at"]
     return bool(entered and start and start <= entered and not activity.get("series"))
 
 
@@ -331,7 +335,8 @@ def _show_hours(activity: Activity, form: Form, context: Context) -> Response:
     stored = list_expected([shift["shift_id"] for shift in shifts], context)
     hours = load_hours(activity, [Outcome(row, row) for row in stored], None, context)
     ending = lifecycle.undoable_ending(activity, now)
-    caller, path = current(), activity["organisation_path"]
+    caller = current()
+    path = activity["organisation_path"]
     is_shown = ending and (
         ending["closed"] or any(shift["shift_id"] in ending["planned_ends"] for shift in shifts)
     )
@@ -382,7 +387,8 @@ def _notes(line: Line) -> list[str]:
         notes.append(
             t("忘记签退，请核对离开时间。", "Missed the check-out. Check the leaving time.")
         )
-    arrived, left = line.check_in_at, line.check_out_at
+    arrived = line.check_in_at
+    left = line.check_out_at
     if arrived and left and not _minutes_between(arrived, left):
         notes.append(
             t(

@@ -194,12 +194,10 @@ def _note_children(edit: _Edit) -> Response:
 def _copy(edit: _Edit) -> Response:
     added = draft.copy_last_month(edit.duty_id, edit.first, current(), context=edit.context)
     if not added:
-        zh, en = (
-            "上月的排班没有可以沿用到本月空位的。请点“自动补齐”，或点空位安排。",
-            (
-                "Nothing from last month fits the free places. Choose Fill the gaps, or select a "
-                "free place."
-            ),
+        zh = "上月的排班没有可以沿用到本月空位的。请点“自动补齐”，或点空位安排。"
+        en = (
+            "Nothing from last month fits the free places. Choose Fill the gaps, or select a "
+            "free place."
         )
         return edit.done(zh, en, is_refusal=True)
     return edit.done(
@@ -210,7 +208,8 @@ def _copy(edit: _Edit) -> Response:
 
 def _fill(edit: _Edit) -> Response:
     result = draft.fill_gaps(edit.duty_id, edit.first, current(), context=edit.context)
-    zh, en = "值班人员中没有可补排的人。", "None of the duty's people could be added."
+    zh = "值班人员中没有可补排的人。"
+    en = "None of the duty's people could be added."
     if result.added:
         zh = f"已自动排入{result.added}人次，请核对后点“确认并通知”。"
         en = f"Places filled: {result.added}. Check them, then choose Confirm and notify."
@@ -230,7 +229,8 @@ def _confirm(edit: _Edit) -> Response:
     result = confirmation.confirm_month(
         edit.duty_id, edit.first, version, current(), context=edit.context
     )
-    zh, en = "排班已确认。", "The rota is confirmed."
+    zh = "排班已确认。"
+    en = "The rota is confirmed."
     if result and result.people:
         zh = f"已确认{result.people}人的安排。没有账号的人可能收不到通知，请把“值班表”发到群里。"
         en = (

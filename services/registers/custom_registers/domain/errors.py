@@ -4,7 +4,8 @@ from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 
 
 class NoSuchRegisterColumn(NotFound):
-    zh, en = "没有这一列，可能已被删除。", "There is no such column. It may have been deleted."
+    zh = "没有这一列，可能已被删除。"
+    en = "There is no such column. It may have been deleted."
 
 
 class TooManyRegisters(Conflict):
@@ -23,7 +24,8 @@ class RegisterFull(Conflict):
 
 
 class RegisterRowEmpty(Invalid):
-    zh, en = "请至少填写一项。", "Fill in at least one column."
+    zh = "请至少填写一项。"
+    en = "Fill in at least one column."
 
 
 class RegisterNameTaken(Invalid):
@@ -58,10 +60,8 @@ class RegisterColumnNeeded(Invalid):
 
 
 class RegisterColumnShown(Conflict):
-    zh, en = (
-        "请先在台账设置中移除这一列，然后才能永久删除。",
-        "Remove the column in the register's settings before you delete it for good.",
-    )
+    zh = "请先在台账设置中移除这一列，然后才能永久删除。"
+    en = "Remove the column in the register's settings before you delete it for good."
 
 
 class RegisterColumnCounted(Conflict):
@@ -89,7 +89,8 @@ class CountingDateTwice(Invalid):
 
 
 class CountingDateOutOfRange(Invalid):
-    zh, en = "请填写{first}至今天的日期。", "Enter a date from {first} to today."
+    zh = "请填写{first}至今天的日期。"
+    en = "Enter a date from {first} to today."
 
 
 class RegisterStillNamesPeople(Invalid):
@@ -114,7 +115,8 @@ class RegisterTakesNoPhones(Invalid):
 
 
 class NotARegisterChoice(Invalid):
-    zh, en = "请选择：{choices}。", "Choose one of these: {choices}."
+    zh = "请选择：{choices}。"
+    en = "Choose one of these: {choices}."
 
 
 class RegisterRetired(Conflict):

@@ -84,10 +84,8 @@ class HouseholdSizeDiffers(Invalid):
 
 
 class AdultAmongChildren(Invalid):
-    zh, en = (
-        "表格标题写的是儿童名单，这一行却是成年人，请核对。",
-        "The title lists children, but this is an adult.",
-    )
+    zh = "表格标题写的是儿童名单，这一行却是成年人，请核对。"
+    en = "The title lists children, but this is an adult."
 
 
 class FamilyListedTwice(Conflict):
@@ -134,7 +132,8 @@ class FamilyImporter(RegisterImporter):
         Raises DuplicateFamily only if the uploader may read the existing record.
         """
         self._households.check(rows[0])
-        family, today = build_family(rows, self._context.today), self._context.today
+        family = build_family(rows, self._context.today)
+        today = self._context.today
         self._check_size(rows, 1 + len(family["members"]))
         place = family.pop("organisation", None)
         ranked = sorted(rows, key=lambda row: not row.values["address"])  # it may set ``home``
@@ -212,7 +211,8 @@ class FamilyImporter(RegisterImporter):
         self._filing = filing = self._filing or Filing(job["by"], self._context)
         if not (own := filing.own_organisation(listed)):
             return family, listed, False
-        above, choice = filed_above(family, listed, own), row.answers.get(FILING)
+        above = filed_above(family, listed, own)
+        choice = row.answers.get(FILING)
         was_entered = any(self._was_entered(item, job["by"]) for item in (family, above))
         if was_entered or choice == LISTED or not filing.is_vacant(listed):
             return family, listed, was_entered
@@ -251,7 +251,8 @@ class FamilyImporter(RegisterImporter):
 
         Only the row of a local coordinator is also compared with what other people entered.
         """
-        families, context = self._families, self._context
+        families = self._families
+        context = self._context
         if self._was_entered(family, uploader_id):
             return True
         if not is_local_coordinator(uploader_id, family["organisation_id"], context):
@@ -299,7 +300,8 @@ class FamilyImporter(RegisterImporter):
 
 def _check_has_child(family: Document, row: ParsedRow, today: date) -> None:
     """Ask about a lone adult under a title about children, unless the table lists households."""
-    key, born = "adults among children", family["birth_date"]
+    key = "adults among children"
+    born = family["birth_date"]
     is_adult = born and today.year - int(born[:4]) > _OLDEST_STUDENT and not family["members"]
     is_stated = "types" in row.captioned and CHILD_TYPES.issuperset(family["types"])
     if is_adult and is_stated and "户主" not in str(row.findings):
@@ -360,7 +362,8 @@ _CLOSED_FAMILIES = replace(FAMILIES, on_create=_create_closed)
 
 
 def _ask_about_repeat(rows: Sequence[ParsedRow], earlier: Place) -> Question:
-    place, skipped = rows[0].place, {row.reference: SKIP for row in rows}
+    place = rows[0].place
+    skipped = {row.reference: SKIP for row in rows}
     return Question(
         f"repeat in {rows[0].reference}",
         f"{place:zh}与{earlier:zh}是同一户吗？如仅为同名，请在表中补填出生年份或注明区别。",

@@ -10,7 +10,10 @@ from shared.imports.questions import Question, answer
 from shared.refusal import Invalid
 
 Span = tuple[Moment | None, Moment | None]
-_NEXT_DAY, _AFTERNOON, _ONCE, _ADD = "next day", "afternoon", "once", "add"
+_NEXT_DAY = "next day"
+_AFTERNOON = "afternoon"
+_ONCE = "once"
+_ADD = "add"
 
 
 class HalfSpan(Invalid):
@@ -24,10 +27,8 @@ class EndBeforeStart(Invalid):
 
 
 class SpansOverlap(Invalid):
-    zh, en = (
-        "这一行的几个时段互相重叠，请核对起止时间。",
-        "The times in this row overlap. Check their starts and ends.",
-    )
+    zh = "这一行的几个时段互相重叠，请核对起止时间。"
+    en = "The times in this row overlap. Check their starts and ends."
 
 
 def sum_spans(spans: Sequence[Span], row: ParsedRow, field: str) -> int:
@@ -71,7 +72,8 @@ def _locate(span: Span, row: ParsedRow, field: str) -> tuple[int, int]:
 
 def _delay_end(start: Moment, end: Moment, row: ParsedRow, field: str) -> int:
     """Return how much later an end that precedes its start is meant, or ask."""
-    key, options = f"end of {start}-{end}", []
+    key = f"end of {start}-{end}"
+    options = []
     for value, delay, zh, en in (
         (_AFTERNOON, DAY_MINUTES // 2, "当天下午或晚上", "Later that day"),
         (_NEXT_DAY, DAY_MINUTES, "次日", "The next day"),
@@ -81,7 +83,8 @@ def _delay_end(start: Moment, end: Moment, row: ParsedRow, field: str) -> int:
             if row.answers.get(key) == value:
                 return delay
             options.append(answer(key, value, f"{zh} → {hours:g} 小时", f"{en} → {hours:g} h"))
-    zh, en = f"{start}–{end} 是什么时候结束的？", f"When does {start}–{end} end?"
+    zh = f"{start}–{end} 是什么时候结束的？"
+    en = f"When does {start}–{end} end?"
     is_night = len(options) == 1 and end.minute < DAY_MINUTES // 2
     group = ("都是跨夜的，次日结束", "All of these end the next day") if is_night else None
     raise EndBeforeStart(field=field).asking(Question(key, zh, en, options, group=group))
