@@ -510,7 +510,7 @@ class CasePages:
             back=self._back_link(key),
             case_type=self.case_type,
             is_new=not key,
-            record_summary=self._summary(key) if has_summary else None,
+            record_summary=self._read_summary(key) if has_summary else None,
             form=form,
             controls=controls,
             folds=folds,
@@ -518,7 +518,7 @@ class CasePages:
             **variables,
         )
 
-    def _summary(self, key: str) -> CaseSummary | None:
+    def _read_summary(self, key: str) -> CaseSummary | None:
         """Read the case as its own page does, with the same access and the same log entry."""
         try:
             case = self.cases.get(key, by=current())

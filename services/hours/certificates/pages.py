@@ -140,7 +140,7 @@ def volunteer_pages(context: Context) -> Pages:
             back=(VOLUNTEER_HREF, t("我的证明", "My certificates")),
             form=form,
             activities=activities,
-            days=activities and [date.fromisoformat(first), date.fromisoformat(last)],
+            days=[date.fromisoformat(first), date.fromisoformat(last)] if activities else [],
             periods=_period_choices((first, last), context),
             all_of_them=len(activities) > _MAX_CHOICES,
         )

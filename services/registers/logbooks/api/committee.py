@@ -60,5 +60,5 @@ COMMITTEE = Register(
     ),
     _rows,
     summed=tuple(domain.DUTY_KINDS),
-    count=_count,
+    count_records=_count,
 )

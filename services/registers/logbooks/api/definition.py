@@ -31,7 +31,7 @@ class Register(NamedTuple):
     """The columns that the total row adds up."""
     unmasked_rows: Callable[[FigureScope, str], list[Row]] | None = None
     """For a register of confidential records: returns the rows in full, and logs the reason."""
-    count: Callable[[FigureScope], float | None] | None = None
+    count_records: Callable[[FigureScope], float | None] | None = None
     """Counts the records without reading them. A confidential register has no count."""
 
     def heading(self, *, export: bool) -> Words:

@@ -147,7 +147,7 @@ def _register(
         partial(_rows, kind, bool(use)),
         partial(_custom_columns, kind),
         summed=("yuan", "own_yuan", *(use or ())),
-        count=partial(_count, kind),
+        count_records=partial(_count, kind),
     )
 
 

@@ -111,7 +111,7 @@ ACTIVITIES = Register(
     ),
     _activity_rows,
     summed=("sessions", "volunteers", "people", "yuan"),
-    count=lambda scope: scope.compute(_SESSIONS),
+    count_records=lambda scope: scope.compute(_SESSIONS),
 )
 COURSES = Register(
     ("培训台账", "Courses"),
@@ -123,7 +123,7 @@ COURSES = Register(
     ),
     _course_rows,
     summed=("learners",),
-    count=lambda scope: scope.compute(_COURSES),
+    count_records=lambda scope: scope.compute(_COURSES),
 )
 
 
@@ -172,7 +172,7 @@ TEAMS = Register(
         ),
     ),
     _team_rows,
-    count=lambda scope: scope.compute(_TEAMS),
+    count_records=lambda scope: scope.compute(_TEAMS),
 )
 HONOURS = Register(
     ("荣誉台账", "Honours"),
@@ -187,5 +187,5 @@ HONOURS = Register(
         UNIT,
     ),
     _honour_rows,
-    count=lambda scope: scope.compute(_HONOURS),
+    count_records=lambda scope: scope.compute(_HONOURS),
 )

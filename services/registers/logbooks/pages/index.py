@@ -46,13 +46,13 @@ class _Link(NamedTuple):
 
 
 class _Entry(NamedTuple):
-    """A line of the list. ``count`` is its text, such as "12 sessions", or "" for none."""
+    """A line of the list. ``amount`` is its count as text, such as "12 sessions", or "" for none."""
 
     title: str
     href: str
     symbol: str
     details: list[str]
-    count: str = ""
+    amount: str = ""
     action: _Link | None = None
     is_retired: bool = False
 
@@ -167,16 +167,16 @@ def _built_in_entry(name: str, scope: FigureScope, query: dict[str, str]) -> _En
     description = _DESCRIPTIONS[name]
     href = f"{HREF}/{name}?{urlencode(query)}".removesuffix("?")
     entry = _Entry(t(*register.title), href, description.symbol, [t(*description.contents)])
-    if not register.count:
+    if not register.count_records:
         return entry._replace(action=_Link(href, t("查看", "View"), "eye"))
-    count = int(register.count(scope) or 0)
+    count = int(register.count_records(scope) or 0)
     action = None
     if count:
         file_url = f"{HREF}/{name}?{urlencode(query | {'format': 'xlsx'})}"
         action = _Link(file_url, "Excel", "download")
     elif scope.by.has("coordinator"):
         action = _Link(description.entry_url, t("登记", "Add"), "plus-lg")
-    return entry._replace(count=_format_count(count, description.unit), action=action)
+    return entry._replace(amount=_format_count(count, description.unit), action=action)
 
 
 def _custom_entries(context: Context) -> list[_Entry]:
