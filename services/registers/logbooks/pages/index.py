@@ -46,7 +46,7 @@ class _Link(NamedTuple):
 
 
 class _Entry(NamedTuple):
-    """A line of the list. ``amount`` is its count as text, such as "12 sessions", or "" for none."""
+    """A line of the list. ``amount`` is a text such as "12 sessions", or ""."""
 
     title: str
     href: str
