@@ -199,5 +199,5 @@ def test_a_clash_is_drafted_as_a_problem_and_never_confirmed(service, duty):
     duty.assign(2, mei, "weekly")
     duty.act("confirm", {})
 
-    assert duty.shifts()[2]["people"][0]["problem"] == "这个时间已有安排。"
+    assert duty.shifts()[2]["people"][0]["problem"] == "此人这个时间已有安排。"
     assert duty.days_of(mei, "confirmed") == [9, 16, 23, 30]

@@ -68,7 +68,7 @@ def test_team_fragment_shows_activities_and_missing_qualifications(
     piece = f"/activities/parts/teams/{TEAM}"
     browser = browser_for(service, service.put_volunteer(), [("coordinator", PATHS[COUNTY])])
     text = browser.get(piece).html.get_text()
-    assert "需要“急救证”，2 名成员中有 1 人还没有" in text
+    assert "要求“急救证”资格，2 名成员中有 1 人还没有" in text
     assert "下一期培训：急救班" in text
     assert "急救点值守" in text
     other = browser_for(service, service.put_volunteer(), [("coordinator", PATHS[OTHER])])
