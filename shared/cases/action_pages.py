@@ -24,6 +24,7 @@ class CaseSummary(NamedTuple):
     subtitle: str
     lead: Sequence[FieldRow]
     details: Sequence[FieldRow]
+    cautions: Sequence[FieldRow]
 
 
 class Effect(NamedTuple):
@@ -36,12 +37,16 @@ def summarise(
 ) -> CaseSummary:
     """Shorten what ``display`` gives the case's page. Masked values are left out."""
     state = Cell(format_state(case_type, case, context), stage_tone(case_type, case, context))
+    cautions = display.cautions()
+    lead = [row for row in display.lead() if row not in cautions]
+    details = [row for row in display.details() if row not in cautions]
     return CaseSummary(
         heading=display.heading() or format_title(case_type, case),
         badges=[state, *display.badges()],
         subtitle=display.subtitle(),
-        lead=_excerpts(display.lead())[:_LEAD_ROWS],
-        details=[*_excerpts(display.details())[:_DETAIL_ROWS], *display.filing()],
+        lead=_excerpts(lead)[:_LEAD_ROWS],
+        details=[*_excerpts(details)[:_DETAIL_ROWS], *display.filing()],
+        cautions=_excerpts(cautions),
     )
 
 

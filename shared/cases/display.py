@@ -405,6 +405,9 @@ class CaseDisplay:
         rows = self._pick(self._layout.lead)
         return rows and rows + [row for row in self._unplaced() if len(row.text) > _SIDE_LENGTH]
 
+    def cautions(self) -> list[FieldRow]:
+        return self._pick(self._layout.cautions)
+
     def details(self) -> list[FieldRow]:
         """Return the values that the header and the lead do not show."""
         lead = self.lead()

@@ -101,6 +101,8 @@ class Layout:
     timeline: Callable[[Record, Identity, Any], Sequence[TimelineEvent]] | None = None
     """Returns events to merge with the case's history."""
     form_groups: tuple[FormGroup, ...] = ()
+    cautions: tuple[str, ...] = ()
+    """The fields to know before acting. An action's page shows them on every screen size."""
 
     @property
     def list_columns(self) -> list[ListColumn]:
@@ -117,5 +119,6 @@ class Layout:
     def field_names(self) -> Iterator[str]:
         """Yield the fields that the page of a case and its forms name."""
         yield from (*self.heading, *self.badges, *self.subtitle, *self.lead, *self.omitted)
+        yield from self.cautions
         for group in self.form_groups:
             yield from group.fields

@@ -125,7 +125,10 @@ def test_a_request_does_not_close_over_an_unread_addition(app, browser, city, vi
     city.requests.apply(key, "safety_plan", plan, by=city.county)
     city.requests.apply(key, "answer", {"outcome": "advice", "text": "Done"}, by=city.county)
     desk, page = visitor(app, *credentials(city.county), language="en"), f"/desk/requests/{key}"
-    form = desk.get(f"{page}/follow_up").forms[0]
+    follow_up = desk.get(f"{page}/follow_up")
+    shown_on_phones = follow_up.html.select("#record-summary .case-lead > :first-child")
+    assert any("Do not make contact" in row.text for row in shown_on_phones)
+    form = follow_up.forms[0]
     form["satisfaction"] = "satisfied"
     form.submit(status=409).mustcontain("sent an addition")
     assert "I want to die" in desk.get(page).html.select_one("#additions.alert-danger").text

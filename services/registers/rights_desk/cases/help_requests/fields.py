@@ -125,6 +125,7 @@ LAYOUT = Layout(
     # A new request has the latest deadline, but nobody has judged its danger yet.
     rank=lambda case: 0 if case["status"] == "open" else by_urgency(case),
     lead=("story", "dangers", "wants", "keep_from", "contact_note", "conclusion"),
+    cautions=("safe_contact", "contact_note"),
     # The questions about danger and who must not know are never folded.
     form_groups=(
         FormGroup(
