@@ -357,7 +357,7 @@ _HOURS = Section(
                 MenuPage(
                     "/office/shop",
                     "凭码领取",
-                    "Reward collection",
+                    "Collection",
                     "organiser",
                     once_used=_once("rewards"),
                 ),

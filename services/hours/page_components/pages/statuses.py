@@ -24,7 +24,7 @@ BADGES = {
     "open": Badge(Bilingual("待处理", "Pending"), "warning"),
     "dismissed": Badge(Bilingual("已排除", "Dismissed")),
     "frozen": Badge(Bilingual("已冻结", "Frozen"), "danger"),
-    "reserved": Badge(Bilingual("待领取", "Ready to collect"), "warning"),
+    "reserved": Badge(Bilingual("待领取", "Ready"), "warning"),
     "handed_over": Badge(Bilingual("已领取", "Collected"), "success"),
     "given_back": Badge(Bilingual("已退回", "Refunded")),
 }

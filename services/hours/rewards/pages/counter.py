@@ -122,7 +122,7 @@ def _show_counter(typed_code: str, form: Form, context: OfficeContext) -> Respon
         )
     return show(
         "rewards/counter.html",
-        title=t("凭码领取", "Reward collection"),
+        title=t("凭码领取", "Collection"),
         code=code,
         waiting=waiting,
         organisation=dict(units).get(key, "").strip(),

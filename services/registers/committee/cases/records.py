@@ -504,8 +504,8 @@ MEMBERS = CaseType(
     on_edit=_keep_merged_link,
     on_save=_save_member,
     description=(
-        "只有姓名和职务必填，其余可以不填。",
-        "Only the name and post are required.",
+        "届次和姓名必填；请再选择职务，或勾选“妇女代表”。",
+        "Enter the term and name, then choose a post or tick Delegate.",
     ),
 )
 

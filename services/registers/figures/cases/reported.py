@@ -289,7 +289,7 @@ REPORTED = CaseType(
         omitted=("fact",),
         form_groups=(
             FormGroup(
-                ("口径不同或含下级时", "If it counts differently or includes those below"),
+                ("口径不同或含下级时", "Counting method and lower organisations"),
                 ("meaning", "is_total", "first"),
             ),
         ),

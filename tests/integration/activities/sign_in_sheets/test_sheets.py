@@ -158,7 +158,13 @@ def test_organiser_prints_and_enters_the_sheet_on_the_pages(scenario: ShiftScena
     assert not any(row["intervals"] for row in service.sign_ups())
     result_page = preview.forms["sheet"].submit()
     assert "已录入 3 人" in main_text(result_page), main_text(result_page)
+    assert "已录入" in result_page.html.select_one(".item .badge").text
     assert sum(bool(row["intervals"]) for row in service.sign_ups()) == 3
+    form = result_page.forms["sheet"]
+    form.fields["signed"][0].checked = True
+    complete = main_text(form.submit())
+    assert "名单上的人都已录入" in complete
+    assert "勾选" not in complete
 
 
 def test_page_downloads_the_sheet_as_pdf(scenario: ShiftScenario) -> None:
