@@ -141,7 +141,7 @@ def check_access_log(page: Page, office: SampleOffice, person: Plain) -> None:
     """Check the record, both consents and the coordinator's entry in the access log."""
     choose_from_menu(page, "/me")
     expect(page.locator("main .fact-rows").first).to_contain_text(person["number"])
-    expect(page.locator("#consents .details > div")).to_have_count(2)
+    expect(page.locator("#consents .details").first.locator("> div")).to_have_count(2)
     page.locator("main a[href='/me/accesses']").click()
     expect(page.locator("main .item").first).to_contain_text(office.coordinator.name)
     assert page_checks.layout(page) == []
