@@ -36,7 +36,8 @@ _INCLUDE = re.compile(r'(?<=<!--# include virtual=")[^"]*')
 
 def install_screens(app: Flask) -> None:
     """Add the hooks to an example's application, and nothing to any other."""
-    if app.extensions["kindhours"].settings.tour_file:
+    kernel = app.extensions.get("kindhours")  # an application that only compiles pages has none
+    if kernel and kernel.settings.tour_file:
         app.before_request(_enter_screen)
         app.after_request(_finish_response)
 

@@ -63,7 +63,7 @@ def test_invalid_row_blocks_the_import_and_is_reported(
         (4, "数量", "13", "It is spoiled."),
         (5, "数量", "many", "This value was not recognised. Enter a whole number, 0 or more."),
         (6, "", "", "This row duplicates row 2."),
-        (7, "", "", "This row has more cells than the header."),
+        (7, "", "", "This row has more cells than the header. Check it for a stray comma."),
     ]
     assert job["ignored"] == ["note"]
     assert fruit.rows.count_documents({}) == 0
