@@ -192,12 +192,22 @@ def test_the_example_is_complete_and_has_no_duplicates_although_workers_are_kill
         assert people == len(county.RESIDENTS) + len(ACCOUNTS) + 2  # county.FORMER
     run_file = json.loads((folder / "run.json").read_text())
     check_first_visit(run_file["url"], report_year=2025)
+
+
+def test_only_a_local_visitor_can_take_repeat_and_leave_the_tour(folder: Path) -> None:
+    run_file = json.loads((folder / "run.json").read_text())
     assert "earns her first star" in take_tour(run_file["url"], folder / "clock.json", "en")
     assert "此前已获得第一颗星" in take_tour(run_file["url"], folder / "clock.json", "zh")
     check_leaving_and_cards(run_file["url"], folder / "clock.json")
     assert offers_tour(run_file["url"])
     for header in ("X-Forwarded-For", "X-Real-IP", "X-Forwarded-Proto", "Forwarded", "Via"):
         assert not offers_tour(run_file["url"], **{header: "127.0.0.1", "X-Direct-Loopback": "1"})
+
+
+def test_the_example_verifies_after_the_tours_and_is_not_removed_while_it_runs(
+    folder: Path,
+) -> None:
+    run_file = json.loads((folder / "run.json").read_text())
     databases = open_databases(run_file["mongo_uri"])
     with databases.hours.client:
         verdict, _ = verify_when_idle(databases, run_file["amqp_uri"], Evidence())
