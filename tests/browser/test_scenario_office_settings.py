@@ -55,7 +55,7 @@ def test_rules_are_tried_proposed_confirmed_and_withdrawn(
         page.locator("#f-from").fill(far_ahead(office, profile).isoformat())
         page.locator("[id='f-values.step']").fill("10")
         if not profile.script:
-            page.locator("#example button").click()
+            page.locator("#preview button").click()
         expect(page.locator("#example .credited")).to_contain_text("40")  # 2 h 45 min, rounded down
         page.locator("main form .btn-primary").click()
         expect_confirmation(page)
