@@ -163,7 +163,6 @@ class RowPages(CasePages):
         return replace(field, kind="text") if is_line else field
 
     def step_page(self, key: str, name: str) -> Response:
-        self.cases.get(key, by=current())  # the form names the row, which is a read
         return self.transition_page(key, self.case_type.transition(name))
 
     def export(self, kind: str) -> Response:
