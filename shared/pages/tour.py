@@ -5,6 +5,7 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 from flask import abort, current_app, g, request
+from flask.sansio.app import App
 
 from shared.pages import cookies
 from shared.pages.tour_accounts import TourAccount, TourKiosk, read_accounts, read_kiosk
@@ -26,6 +27,12 @@ class Tour:
     started: int | None
     kiosk: TourKiosk | None
     screen: str | None = None
+
+
+def is_tour_configured(app: App) -> bool:
+    """Return whether this is an example's application. The template compiler's has no settings."""
+    kernel = app.extensions.get("kindhours")
+    return bool(kernel and kernel.settings.tour_file)
 
 
 def current_tour() -> Tour | None:

@@ -5,7 +5,7 @@ from typing import Any
 from flask.sansio.app import App
 
 from shared.pages.routes import Pages
-from shared.pages.tour import require_tour
+from shared.pages.tour import is_tour_configured, require_tour
 
 
 class TourPages(Pages):
@@ -16,7 +16,7 @@ class TourPages(Pages):
         self.before_request(_require_tour)
 
     def register(self, app: App, options: dict[str, Any]) -> None:
-        if app.extensions["kindhours"].settings.tour_file:
+        if is_tour_configured(app):
             super().register(app, options)
 
 

@@ -17,7 +17,7 @@ from werkzeug.datastructures import ImmutableMultiDict
 
 from shared.pages import cookies
 from shared.pages.return_urls import safe_local_url
-from shared.pages.tour import current_tour
+from shared.pages.tour import current_tour, is_tour_configured
 from shared.security.tokens import NotSignedIn
 from shared.web.access import authenticate_token
 from shared.web.origin import is_navigation, is_own
@@ -36,8 +36,7 @@ _INCLUDE = re.compile(r'(?<=<!--# include virtual=")[^"]*')
 
 def install_screens(app: Flask) -> None:
     """Add the hooks to an example's application, and nothing to any other."""
-    kernel = app.extensions.get("kindhours")  # an application that only compiles pages has none
-    if kernel and kernel.settings.tour_file:
+    if is_tour_configured(app):
         app.before_request(_enter_screen)
         app.after_request(_finish_response)
 

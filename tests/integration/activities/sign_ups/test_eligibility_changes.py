@@ -90,7 +90,7 @@ def test_the_waitlist_passes_over_a_volunteer_until_eligible_again(service, chan
     assert roster(service, activity)[second] == ("waitlisted", [mark])
     assert statuses(service, third) == ["accepted"]
     [message] = messages(service)
-    assert "will not get a place from the waitlist" in message
+    assert "cannot move up until you meet them" in message
     withdraw_from_shift(service, activity, 0, third)
     page = browser_for(service, first).get(f"/activities/{activity['activity_id']}")
     assert "还有 1 个名额" in main_text(page)

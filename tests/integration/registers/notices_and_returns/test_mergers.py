@@ -4,8 +4,6 @@ In a story, "Hill=10" answers or enters a value, "Hill>Lake" merges, "Hill<East"
 East (which revokes its merger), "East!" passes the notice on, and "Lake" sends its prefilled form.
 """
 
-import re
-
 import pytest
 
 YEAR = {"first": "2026-01-01", "last": "2026-12-31"}
@@ -173,7 +171,7 @@ def test_old_town_answers_for_a_village_that_merged_after_the_year_asked_about(c
         "Hill", "River", former_parents=[{"parent_id": county.ids["East"], "last_year": 2026}]
     )
     page = county.browser("River").get(f"/desk/{county.return_of('River')}")
-    assert re.search(r"Leave out \d+ from Hill", page.text)
+    page.mustcontain("The figures of Hill are counted separately")
     play(county, "River,East")
     assert county.ok("County", notice)["totals"]["consoled"] == county.figure("consoled") == 5
 
