@@ -37,7 +37,8 @@ def unpack(name: str, target: Path, lock: Path = LOCK) -> None:
 
 def fetch(url: str) -> bytes:
     """Return the content at ``url``, which may include credentials, or exit with the reason."""
-    parts, address = urlsplit(url), mirrors.without_password(url)
+    parts = urlsplit(url)
+    address = mirrors.without_password(url)
     request = Request(address, headers={"User-Agent": "kindhours"})  # noqa: S310
     if parts.username:
         credentials = unquote(f"{parts.username}:{parts.password or ''}").encode()
@@ -55,7 +56,8 @@ def fetch(url: str) -> bytes:
 
 def _address(name: str, locked: str) -> str:
     """Return the address of a locked file on the configured mirror, if there is one."""
-    index, file_name = mirrors.python_index(), locked.rpartition("/")[2]
+    index = mirrors.python_index()
+    file_name = locked.rpartition("/")[2]
     if index == mirrors.PYPI:
         return locked
     if not index.startswith(("http://", "https://", "file://")):

@@ -96,7 +96,8 @@ def parse_first_office(office: str) -> InitialData:
     values = _parse("FIRST_OFFICE", office, _OFFICE_KEYS)
     if values["level"] not in LEVELS:
         raise BadSetting("FIRST_OFFICE: level must be city, county, town or village")
-    federation, identity = values["federation"], values["identity"]
+    federation = values["federation"]
+    identity = values["identity"]
     born = str(parse_document("resident_card", identity).birth_date())
     account = Account("administrator", values["name"], born, values["phone"], federation, identity)
     return InitialData(
@@ -134,15 +135,18 @@ def _refusals_as_bad_settings(office: str) -> Iterator[None]:
 
 
 def service_context() -> Context:
-    general, own = settings.read("volunteers"), own_settings.read()
+    general = settings.read("volunteers")
+    own = own_settings.read()
     return Context.from_settings(general, Store(connect(general), own), own)
 
 
 def check(office: str) -> None:
     """Validate FIRST_OFFICE without contacting the database. Raises BadSetting."""
     with _refusals_as_bad_settings(office):
-        initial, context = parse_first_office(office), service_context()
-        name, level = initial.tree["name"], initial.tree["level"]
+        initial = parse_first_office(office)
+        context = service_context()
+        name = initial.tree["name"]
+        level = initial.tree["level"]
         code = parse_area_code(level, initial.tree["code"], is_district)
         root = new_node(new_id(), name, level, code, None, context.clock())
         build_first_person(_person(initial.accounts[0], None, initial), {name: root}, context)
@@ -173,7 +177,8 @@ def create_initial_accounts(passwords_json: str, office: str = "") -> str:
     with _refusals_as_bad_settings(office):
         initial = parse_first_office(office)
         roles = [account.role for account in initial.accounts]
-        passwords, context = _parse("FIRST_PASSWORDS", passwords_json, roles), service_context()
+        passwords = _parse("FIRST_PASSWORDS", passwords_json, roles)
+        context = service_context()
         if not office and _has_real_administrator(context):
             print("This installation has its own administrator: nobody was added.", file=sys.stderr)
             return "[]"

@@ -14,7 +14,8 @@ OFF = dict.fromkeys(
     ("SECURITY_BASELINE", "STAFF_IDLE_MINUTES", "ADMIN_NETWORKS", "LOG_RETENTION_DAYS"), ""
 )
 """The environment in which scripts fill an example: their staff have no authenticator."""
-_IDLE_MINUTES, _LOG_DAYS = 30, 366
+_IDLE_MINUTES = 30
+_LOG_DAYS = 366
 
 
 @dataclass(frozen=True, slots=True)

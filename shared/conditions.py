@@ -23,22 +23,26 @@ class Unmet(NamedTuple):
 
 class VolunteerSuspended(Forbidden):
     problem_type = "not-active"
-    zh, en = "志愿者{number}已被停用。", "Volunteer {number} is suspended."
+    zh = "志愿者{number}已被停用。"
+    en = "Volunteer {number} is suspended."
 
 
 class VolunteerLeft(Forbidden):
     problem_type = "not-active"
-    zh, en = "志愿者{number}已退出。", "Volunteer {number} has left."
+    zh = "志愿者{number}已退出。"
+    en = "Volunteer {number} has left."
 
 
 class VolunteerDeceased(Forbidden):
     problem_type = "not-active"
-    zh, en = "志愿者{number}已登记去世。", "Volunteer {number} is recorded as deceased."
+    zh = "志愿者{number}已登记去世。"
+    en = "Volunteer {number} is recorded as deceased."
 
 
 class VolunteerErased(Forbidden):
     problem_type = "not-active"
-    zh, en = "志愿者{number}的账号已注销。", "The account of volunteer {number} was deleted."
+    zh = "志愿者{number}的账号已注销。"
+    en = "The account of volunteer {number} was deleted."
 
 
 class DatedAfterDeath(Conflict):

@@ -226,7 +226,8 @@ def _merge_window(covered: list[tuple[int, int]], start: int, end: int) -> int:
     overlapping = covered[first:last]
     overlap = sum(max(0, min(end, stop) - max(start, begin)) for begin, stop in overlapping)
     if overlapping:
-        start, end = min(start, overlapping[0][0]), max(end, overlapping[-1][1])
+        start = min(start, overlapping[0][0])
+        end = max(end, overlapping[-1][1])
     del covered[first:last]
     insort(covered, (start, end))
     return overlap

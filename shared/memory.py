@@ -48,4 +48,5 @@ class MemorySweeper:
         if self._was_busy and not is_busy:
             gc.collect()
         release_free_memory()
-        self._used, self._was_busy = self._cpu_seconds(), is_busy
+        self._used = self._cpu_seconds()
+        self._was_busy = is_busy

@@ -13,7 +13,8 @@ from contextlib import ExitStack, contextmanager
 from shared.garbage_collection import collect_rarely
 
 _SWITCH_SECONDS = 0.0002  # only meanwhile, because frequent switches would slow a rush
-_lock, _usual_settings = threading.Lock(), ExitStack()
+_lock = threading.Lock()
+_usual_settings = ExitStack()
 _running: set[object] = set()
 
 

@@ -39,7 +39,8 @@ def print_questions(questions: Questions, language: str) -> None:
 
 def ask_questions(questions: Questions, language: str) -> Choices:
     """Ask each question, and return the answers. A group can be confirmed at once."""
-    answers, confirmed = Choices(), dict[str, bool]()
+    answers = Choices()
+    confirmed = dict[str, bool]()
     for question in questions:
         label = question["group"][language != "zh"] if question.get("group") else ""
         if label and label not in confirmed:

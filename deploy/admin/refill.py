@@ -122,7 +122,8 @@ def lagging_handlers(database_of: Callable[[str], Db], at: datetime) -> set[str]
     lagging = set[str]()
     for service in SERVICES:
         database = database_of(service)
-        seen, beats = bus_store.load_snapshot(database), list(database[kernel.HEARTBEATS].find())
+        seen = bus_store.load_snapshot(database)
+        beats = list(database[kernel.HEARTBEATS].find())
         if seen is None or seen["trouble"] or at - seen["at"] > UNRESPONSIVE_AFTER:
             lagging |= {handler for handler in SUBSCRIPTIONS if handler.startswith(f"{service}.")}
             continue

@@ -75,7 +75,8 @@ class Bucket:
 
     def __init__(self, settings: S3Settings) -> None:
         self.address = settings.address
-        self._bucket, self._prefix = settings.bucket, settings.prefix
+        self._bucket = settings.bucket
+        self._prefix = settings.prefix
         url = urlsplit(settings.endpoint)
         self._client = Minio(
             url.netloc,
@@ -118,7 +119,9 @@ class Bucket:
 
     def store(self, file: Path) -> None:
         """Upload the file in parts, then download it and compare."""
-        size, key, digest = file.stat().st_size, self._prefix + file.name, hashlib.sha256()
+        size = file.stat().st_size
+        key = self._prefix + file.name
+        digest = hashlib.sha256()
         part_size = max(PART_BYTES, size // _MAX_PARTS + 1)
         with _explained(), file.open("rb") as original:
             self._client.put_object(

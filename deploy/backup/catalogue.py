@@ -55,7 +55,8 @@ class Catalogue:
 
     def prune(self, place: Place, now: datetime) -> None:
         """Delete expired files, except the newest good ones. ``now`` must be trusted."""
-        entries, good_count = self.entries(place), 0
+        entries = self.entries(place)
+        good_count = 0
         for entry in entries[::-1]:
             if entry["written_at"] is None or entry["written_at"] > now.timestamp():
                 entry["written_at"] = now.timestamp()

@@ -64,7 +64,8 @@ def examine(database: Db, now: datetime) -> tuple[Status, Bilingual] | None:
 
 
 def _judge(state: BackupStatus, now: datetime) -> tuple[Status, list[Bilingual]]:
-    last, attempts = state.get("last"), state.get("attempts", 0)
+    last = state.get("last")
+    attempts = state.get("attempts", 0)
     age = now - (last["at"] if last else state["since"])
     if failure := state.get("failure"):
         cause = Bilingual(*failure)
@@ -98,7 +99,8 @@ def _describe_last(state: BackupStatus, now: datetime) -> Bilingual:
     if not (last := state.get("last")):
         return Bilingual("尚无备份。", "There is no backup yet.")
     zone = ZoneInfo(os.environ.get("TIMEZONE") or DEFAULT_TIMEZONE)
-    at, size = f"{last['at'].astimezone(zone):%Y-%m-%d %H:%M}", decimal(last["size"])
+    at = f"{last['at'].astimezone(zone):%Y-%m-%d %H:%M}"
+    size = decimal(last["size"])
     hours = max(0, (now - last["at"]) // timedelta(hours=1))
     if hours >= 48:
         age = Bilingual(f"{hours // 24} 天前", f"{hours // 24} days ago")

@@ -68,7 +68,8 @@ def decrypt_blocks(
     state = sodium.crypto_secretstream_xchacha20poly1305_state()
     header = _read(source, sodium.crypto_secretstream_xchacha20poly1305_HEADERBYTES)
     sodium.crypto_secretstream_xchacha20poly1305_init_pull(state, header, key)
-    number, tag = 0, _MORE
+    number = 0
+    tag = _MORE
     while tag != _LAST:
         number += 1
         length = int.from_bytes(_read(source, _LENGTH_BYTES), "big")

@@ -26,7 +26,8 @@ from shared.storage import cache_version, kernel, leases, outbox
 from shared.storage.format import Format
 from shared.storage.mongo import Db, estimate_count
 
-_FORMAT, _RESTORE_MARKER = "format", "restore"
+_FORMAT = "format"
+_RESTORE_MARKER = "restore"
 _SYSTEM_COLLECTIONS = {
     _FORMAT,
     cache_version.COLLECTION,
@@ -117,12 +118,14 @@ def load(
         f"{collection['database']}.{collection['name']}": collection["indexes"]
         for collection in manifest.collections
     }
-    done, builds = 0, []
+    done = 0
+    builds = []
     with _pool(1) as inserter, _pool(_INDEX_BUILDS) as indexer:
         for name, batches in groupby(parts, lambda part: part.of):
             inserted: Future[None] | None = None
             for part in batches:
-                previous, inserted = inserted, inserter.submit(_insert, client, part)
+                previous = inserted
+                inserted = inserter.submit(_insert, client, part)
                 if previous:
                     previous.result()
                 done += len(part.data)

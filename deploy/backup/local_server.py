@@ -6,14 +6,16 @@ from pymongo import MongoClient
 from deploy.backup.contents import Document
 
 _MIB = 2**20
-_CACHE_MIB, _SORT_MIB = (256, 2048), (200, 1024)
+_CACHE_MIB = (256, 2048)
+_SORT_MIB = (200, 1024)
 """The usual and the largest size of the cache, and of the memory for each index build."""
 
 
 def prepare_for_loading(mongo_uri: str) -> None:
     """Use up to half of the free memory. Otherwise the same index pages are written many times."""
     free = psutil.virtual_memory().available // _MIB
-    cache, sort = _within(free // 4, *_CACHE_MIB), _within(free // 8, *_SORT_MIB)
+    cache = _within(free // 4, *_CACHE_MIB)
+    sort = _within(free // 8, *_SORT_MIB)
     eviction = "eviction_target=80,eviction_dirty_target=40,eviction_updates_target=20"
     with MongoClient[Document](mongo_uri, appname="restore") as client:
         client.admin.command(

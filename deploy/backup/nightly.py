@@ -99,7 +99,8 @@ class NightlyBackup:
                 copied_to = state.get("copied_to", [])
                 if force or not last:
                     self._prune(catalogue, folder)  # makes room
-                    last, copied_to = self._write(catalogue, folder), []
+                    last = self._write(catalogue, folder)
+                    copied_to = []
                     status.record_backup(self.database, last)
             except AlreadyRunning:
                 raise
@@ -127,7 +128,8 @@ class NightlyBackup:
     def _write(self, catalogue: Catalogue, folder: Folder) -> LastBackup:
         if "BACKUP_KEYS" not in self.secrets:
             raise BackupFailed(_NO_KEY)
-        keys, now = secret_store.get_keys("BACKUP_KEYS", self.secrets), self.clock()
+        keys = secret_store.get_keys("BACKUP_KEYS", self.secrets)
+        now = self.clock()
         earlier = catalogue.entries(folder)
         with folder.open_partial() as file:
             require_space(folder.path, earlier[-1]["size"] if earlier else 0)
@@ -146,7 +148,9 @@ class NightlyBackup:
         return last
 
     def _copy_and_prune(self, catalogue: Catalogue, last: LastBackup, done: list[str]) -> None:
-        copied_to, failures, is_on_same_disk = [], [], False
+        copied_to = []
+        failures = []
+        is_on_same_disk = False
         for place in self._copy_places():
             try:
                 place.require_available(was_used=bool(catalogue.entries(place)))
@@ -158,10 +162,8 @@ class NightlyBackup:
                 is_on_same_disk |= isinstance(place, CopyFolder) and place.is_on_server_disk()
             except Exception as error:
                 cause = explain(error, place.address)
-                zh, en = (
-                    f"异地副本（{place.address}）出错：",
-                    f"The copy at {place.address} failed.",
-                )
+                zh = f"异地副本（{place.address}）出错："
+                en = f"The copy at {place.address} failed."
                 failures.append(Bilingual(zh + cause.zh, f"{en} {cause.en}"))
         try:
             self._prune(catalogue, Folder(self.settings.folder))
@@ -174,7 +176,8 @@ class NightlyBackup:
             self.database, copied_to, failures, is_copy_on_same_disk=is_on_same_disk
         )
         if failures:
-            zh, en = "".join(text.zh for text in failures), " ".join(text.en for text in failures)
+            zh = "".join(text.zh for text in failures)
+            en = " ".join(text.en for text in failures)
             raise BackupFailed(Bilingual(zh, f"{last['name']} was written. {en}"))
 
     def _is_held(self) -> bool:
@@ -211,7 +214,8 @@ class NightlyBackup:
 
 def run(*, force: bool) -> Path:
     """Run with the operator's settings. Raises AlreadyRunning, BackupFailed and BadSettings."""
-    settings, secrets = backup_settings.read(os.environ), secret_store.load_secrets()
+    settings = backup_settings.read(os.environ)
+    secrets = secret_store.load_secrets()
     with (
         interruptible("interrupted: no partial backup was kept"),
         MongoClient[Document](get_endpoints().mongo_uri, appname="backup") as client,

@@ -33,7 +33,8 @@ def wait_until_drained(
         if waiting or bus.check_outboxes(databases):
             idle_since = time.monotonic()
         if waiting < lowest or not waiting:
-            lowest, progressed_at = waiting, time.monotonic()
+            lowest = waiting
+            progressed_at = time.monotonic()
         if time.monotonic() - progressed_at > patience:
             raise QueuesStalled
         peak = max(peak, waiting)

@@ -16,7 +16,8 @@ from deploy.keys import secret_store
 from deploy.local.service_environment import ROOT
 from shared.storage.mongo import Db
 
-_FIRST_RETRY, _LONGEST_RETRY = timedelta(minutes=2), timedelta(hours=2)
+_FIRST_RETRY = timedelta(minutes=2)
+_LONGEST_RETRY = timedelta(hours=2)
 _MAX_SECONDS = 6 * 3600
 
 

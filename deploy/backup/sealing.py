@@ -52,7 +52,8 @@ def unseal(content: bytes, backup: Header) -> dict[str, str]:
     for line in _LINE.findall(content):
         with suppress(CryptoError, ValueError):
             sealed = b64decode(line)
-            salt, encrypted = sealed[: argon2id.SALTBYTES], sealed[argon2id.SALTBYTES :]
+            salt = sealed[: argon2id.SALTBYTES]
+            encrypted = sealed[argon2id.SALTBYTES :]
             secrets = json.loads(_box(backup.fingerprint, salt).decrypt(encrypted))
             private, public = token_pair()
             return {**secrets, "TOKEN_PRIVATE_KEY": private, "TOKEN_PUBLIC_KEY": public}

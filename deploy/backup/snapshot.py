@@ -19,7 +19,8 @@ from shared.storage.format import COLLECTION, FIRST, Unfit
 Client = MongoClient[Document]
 _WINDOW = "minSnapshotHistoryWindowInSeconds"
 _DEFAULT_WINDOW = 300
-_TOO_OLD, _UNAVAILABLE = 239, 246
+_TOO_OLD = 239
+_UNAVAILABLE = 246
 
 
 class SnapshotExpired(Exception):

@@ -27,7 +27,8 @@ def write(
     """Write a backup; return its manifest and document count. Raises SnapshotExpired, Unfit."""
     with open_snapshot(client, DATABASES) as snapshot:
         size = sum(int(client[name].command("dbStats")["dataSize"]) for name in DATABASES)
-        now, formats = system_clock(), snapshot.formats()
+        now = system_clock()
+        formats = snapshot.formats()
         manifest = Manifest(now, snapshot.collections, size, dict(secrets), formats)
         writer = EncryptingWriter(out, keys)
         writer.write(contents.encode_manifest(manifest))

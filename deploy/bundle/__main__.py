@@ -28,7 +28,8 @@ def build(clone: Path, output: Path, processor: str) -> Path:
     require_space(output, RELEASE_BYTES)
     output.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory(dir=output.resolve()) as scratch:
-        folder, partial = Path(scratch, name), Path(scratch, archive.name)
+        folder = Path(scratch, name)
+        partial = Path(scratch, archive.name)
         folder.mkdir()
         release = assemble(clone, folder, "python", processor=processor)
         write_description(folder, release)

@@ -50,7 +50,9 @@ async def solve(
 
 async def _solve_programs(processor: str) -> dict[str, list[rattler.RepoDataRecord]]:
     """Leave out a server only if the channel lacks it and a setting replaces it."""
-    gateway, solutions, problems = rattler.Gateway(), {}, []
+    gateway = rattler.Gateway()
+    solutions = {}
+    problems = []
     for name, version in {"python": _PYTHON, **programs.VERSIONS}.items():
         try:
             solutions[f"{name}-{version}"] = await solve(
@@ -102,7 +104,8 @@ def _metadata(record: rattler.RepoDataRecord) -> dict[str, object]:
 def _download(record: rattler.RepoDataRecord) -> Path:
     if not record.sha256:
         raise ValueError(f"the channel lists no SHA-256 checksum for {record.file_name}")
-    file, expected = programs.user_cache() / "downloads" / record.file_name, record.sha256.hex()
+    file = programs.user_cache() / "downloads" / record.file_name
+    expected = record.sha256.hex()
     if file.exists() and hashlib.sha256(file.read_bytes()).hexdigest() == expected:
         return file
     content = bootstrap.fetch(record.url)

@@ -77,7 +77,8 @@ def place_release(
     Everybody may read the result, and only its owner may change it. Raises ReleaseError, leaving
     nothing behind.
     """
-    source, destination = source.resolve(), destination.resolve()
+    source = source.resolve()
+    destination = destination.resolve()
     version_of(source)
     if destination.exists() and any(destination.iterdir()):
         raise ReleaseError(f"{destination} already exists")

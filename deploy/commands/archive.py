@@ -67,12 +67,15 @@ def command(
 
 def _wait(client: Client, path: str) -> JsonDict:
     """Show progress until the package is ready, and return it."""
-    package, seen, deadline = client.json("GET", path), None, 0.0
+    package = client.json("GET", path)
+    seen = None
+    deadline = 0.0
     with Progress(console=Console(stderr=True)) as progress:
         task = progress.add_task(f"archiving {package['kind']}", total=None)
         while package["state"] == "building":
             if package["done"] != seen:
-                seen, deadline = package["done"], time.monotonic() + _STALLED_SECONDS
+                seen = package["done"]
+                deadline = time.monotonic() + _STALLED_SECONDS
             elif time.monotonic() > deadline:
                 raise click.ClickException("no progress: check that the workers are running")
             progress.update(task, completed=package["done"], total=package["total"] or None)

@@ -37,7 +37,8 @@ def command(context: click.Context) -> None:
 )
 def confirm(time: datetime) -> None:
     """Confirm that the server's time is right, so that held jobs resume."""
-    confirmed, now = time.replace(tzinfo=office_zone()), system_clock()
+    confirmed = time.replace(tzinfo=office_zone())
+    now = system_clock()
     try:
         confirm_clock(confirmed, "", now=now, database=database_of("hours"))
     except ClockDiffers:

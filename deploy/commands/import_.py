@@ -149,7 +149,8 @@ def _import_with_answers(
 ) -> dict[str, Any]:
     """Upload the file, and again after each round of answers on a terminal. Return the last job."""
     while True:
-        refusal, job = None, {}
+        refusal = None
+        job = {}
         try:
             job = client.run_import(kind, file, mapping, form)
         except QuestionsOpen as error:
@@ -368,10 +369,12 @@ class Client:
 
     def _poll(self, path: str, field: str, *running: str) -> Iterator[dict[str, Any]]:
         """Yield a record until it stops running. Gives up after a minute without a change."""
-        seen, deadline = None, 0.0
+        seen = None
+        deadline = 0.0
         while (record := self.json("GET", path))[field] in running:
             if record != seen:
-                seen, deadline = record, time.monotonic() + _TIMEOUT_SECONDS
+                seen = record
+                deadline = time.monotonic() + _TIMEOUT_SECONDS
             elif time.monotonic() > deadline:
                 raise click.ClickException(
                     f"{record['id']} has stalled: check that the worker is running"

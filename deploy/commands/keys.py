@@ -30,7 +30,8 @@ def command(context: click.Context) -> None:
     """
     if context.invoked_subcommand is not None:
         return
-    secrets, uses = secret_store.load_secrets(), count_key_usage(database_of)
+    secrets = secret_store.load_secrets()
+    uses = count_key_usage(database_of)
     table = Table("key", "setting", "versions", "records", "")
     for key, setting in SETTINGS.items():
         cells = (
@@ -57,7 +58,8 @@ def rotate(key: str) -> None:
 
     Prints what to do next and, if the secrets are in an .env file, the lines to change.
     """
-    secrets, setting = secret_store.load_secrets(), SETTINGS[key]
+    secrets = secret_store.load_secrets()
+    setting = SETTINGS[key]
     if setting not in secrets:
         raise click.ClickException(f"{setting} is not set")
     if is_rotating(key, secrets):
@@ -89,7 +91,8 @@ def rotate(key: str) -> None:
 def renew() -> None:
     """Re-encrypt records with the newest keys. Safe to rerun."""
     secret_store.require_services_restarted()
-    secrets, done = secret_store.load_secrets(), 0
+    secrets = secret_store.load_secrets()
+    done = 0
     uses = count_key_usage(database_of)
     keys = {
         name: secret_store.get_keys(name, secrets)

@@ -73,7 +73,8 @@ def _run_checks(checks: Iterable[LedgerCheck], console: Console) -> int:
     with _progress_bars(console) as bars:
         for name, total, check in checks:
             task = bars.add_task(name, total=total)
-            started, before = time.monotonic(), faults
+            started = time.monotonic()
+            before = faults
             for fault in check(partial(bars.advance, task)):
                 faults += 1
                 if faults <= _MAX_LINES:

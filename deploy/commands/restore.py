@@ -241,7 +241,8 @@ def _restore_external(
     manifest: Manifest, parts: Iterator[DocumentBatch], console: Console, *, defer: bool, live: bool
 ) -> bool:
     """Restore into external servers; the operator stops and starts the services."""
-    mongo_uri, amqp_uri = os.environ["MONGO_URI"], os.environ["AMQP_URI"]
+    mongo_uri = os.environ["MONGO_URI"]
+    amqp_uri = os.environ["AMQP_URI"]
     _load_databases(mongo_uri, amqp_uri, manifest, parts, console)
     click.get_current_context().invoke(migrate.command)
     console.print("all data is restored: start the services now")

@@ -144,7 +144,8 @@ def submit_back_entry(organiser: User, shift: JsonDict, volunteer_id: str) -> Js
 
 def attach_proof(organiser: User, back_entry: JsonDict) -> JsonDict:
     """Attach a placeholder picture to a back-entry and return the back-entry's new state."""
-    back_entry_id, picture = back_entry["back_entry_id"], io.BytesIO()
+    back_entry_id = back_entry["back_entry_id"]
+    picture = io.BytesIO()
     _draw_sign_in_sheet(Random(back_entry_id)).save(picture, "PNG")
     file = ("现场照片.png", picture.getvalue(), "image/png")
     return organiser.upload(f"back-entries/{back_entry_id}/proof", file)

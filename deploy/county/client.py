@@ -119,8 +119,11 @@ class Client:
             request_headers["Idempotency-Key"] = id_from("demo", key)
         data = body if isinstance(body, bytes) else None
         if body is not None and data is None:
-            data, request_headers["Content-Type"] = json.dumps(body).encode(), "application/json"
-        began, pause, tries = time.monotonic(), 0.1, 0
+            data = json.dumps(body).encode()
+            request_headers["Content-Type"] = "application/json"
+        began = time.monotonic()
+        pause = 0.1
+        tries = 0
         while True:
             tries += 1
             response, error = self._send_once(method, path, data, request_headers)

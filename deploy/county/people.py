@@ -30,7 +30,8 @@ _SKILLS = (
     "急救", "心理疏导", "法律咨询", "摄影", "书法", "广场舞", "烹饪", "电脑维修", "手语", "驾驶",
 )  # fmt: skip
 _KINDS = ("助老", "关爱儿童", "环境保护", "大型活动", "文化体育", "法律援助", "防汛抗旱")
-_GUARDIAN_AGE, _MIN_AGE = 14, 8
+_GUARDIAN_AGE = 14
+_MIN_AGE = 8
 
 
 class NameGenerator:
@@ -96,17 +97,20 @@ def make_people(
     of ``today``.
     """
     random = Random(seed)
-    names, people = NameGenerator(random), []
+    names = NameGenerator(random)
+    people = []
     used_numbers: set[str] = set()
     for index in range(count):
         sex = "female" if random.random() < 0.78 else "male"
         age = _age(random)
         birth_date = today - timedelta(days=int(age * 365.25))
-        name, number = names.next(sex), ""
+        name = names.next(sex)
+        number = ""
         while not number or number in used_numbers:
             number = identity_number(random.choice(districts), birth_date, sex, random)
         used_numbers.add(number)
-        phone, password = phone_of(index), f"rehearsal-kite-{random.randrange(10**8):08d}"
+        phone = phone_of(index)
+        password = f"rehearsal-kite-{random.randrange(10**8):08d}"
         profile = build_profile(name, sex, birth_date, number, districts[0]) | {
             "language": "en" if random.random() < 0.01 else "zh",
             "skills": random.sample(_SKILLS, random.randrange(3)),

@@ -37,10 +37,12 @@ class County:
         threads: int,
         patience: float = 60,
     ) -> None:
-        self.clock, self.today = clock, today
+        self.clock = clock
+        self.today = today
         self.client = Client(stack.url, connections=threads, patience=patience)
         self.api = Api(self.client, clock.now)
-        self.databases, self.amqp_uri = open_databases(stack.run.mongo_uri), stack.run.amqp_uri
+        self.databases = open_databases(stack.run.mongo_uri)
+        self.amqp_uri = stack.run.amqp_uri
         self.users = {
             account.role: User(self.api, account.phone, account.password) for account in accounts
         }

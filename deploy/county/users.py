@@ -42,7 +42,9 @@ class User:
     """
 
     def __init__(self, api: Api, phone: str, password: str) -> None:
-        self.api, self.phone, self.password = api, phone, password
+        self.api = api
+        self.phone = phone
+        self.password = password
         self.volunteer_id = ""  # known after registration or sign-in
         self._token = self._refresh_token = ""
         self._valid_until = _NEVER
@@ -94,7 +96,8 @@ class User:
 
     def use_token(self, token: str, expires_at: datetime) -> None:
         """Send this access token until shortly before it expires."""
-        self._token, self._valid_until = token, expires_at - _EXPIRY_MARGIN
+        self._token = token
+        self._valid_until = expires_at - _EXPIRY_MARGIN
 
     def expire_token(self) -> None:
         """Force a token refresh, so that the next request carries a newly granted role."""

@@ -16,8 +16,11 @@ from deploy.demo.rewards_and_certificates import count_superseded
 from deploy.demo.state import DemoActivity, DemoCounty
 from shared.json_types import JsonDict
 
-_MAX_CORRECTED, _MAX_VOIDED, _MAX_REVERSED = 20, 3, 3
-_BACK_ENTRIES, _CORRECTIONS = 3, 2
+_MAX_CORRECTED = 20
+_MAX_VOIDED = 3
+_MAX_REVERSED = 3
+_BACK_ENTRIES = 3
+_CORRECTIONS = 2
 
 
 def close_season(county: DemoCounty) -> None:
@@ -173,7 +176,8 @@ def reverse_credits(county: DemoCounty) -> None:
     )
 
     def reverse(volunteer: User, credit: JsonDict) -> None:
-        path, body = f"journals/{credit['journal_id']}/reverse", {"reason": "重复登记的活动"}
+        path = f"journals/{credit['journal_id']}/reverse"
+        body = {"reason": "重复登记的活动"}
         county.log.send_twice(path, partial(county.coordinator.post, path, body))
         county.log.reversed_ids.add(credit["attendance_id"])
         count_superseded(county, volunteer.volunteer_id)

@@ -15,7 +15,9 @@ from deploy.county.waiting import wait_for
 from deploy.demo.state import DemoCounty
 from shared.json_types import JsonDict
 
-_CORRECTIONS, _CHECKED_IN, _SIGNED_UP = 2, 7, 16
+_CORRECTIONS = 2
+_CHECKED_IN = 7
+_SIGNED_UP = 16
 # Title, kind, place, what to bring; days ahead, hour, hours.
 _UPCOMING = (
     ("环湖清洁日", "环境保护", "东湖公园南门", "手套、饮用水", 1, 8.5, 2.5),
@@ -38,7 +40,8 @@ class LiveDay(NamedTuple):
 
 def create_live_day(county: DemoCounty) -> LiveDay:
     """Create an ordinary morning's activities, sign-ups, check-ins and correction requests."""
-    organiser, others = county.organisers[-1], county.participants
+    organiser = county.organisers[-1]
+    others = county.participants
     _close_activities(county)
     volunteer = max(others, key=lambda user: int(user.get("hours/me")["minutes"]))
     others.remove(volunteer)

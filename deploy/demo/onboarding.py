@@ -13,7 +13,9 @@ from deploy.demo.programme import QUALIFICATION
 from deploy.demo.state import Branch, DemoCounty, Volunteer
 from shared.time.births import is_too_young_for_staff
 
-_COUNTY, _WORKPLACE, _CODE = "溪南县妇联", "溪南县人民医院妇委会", "330624"
+_COUNTY = "溪南县妇联"
+_WORKPLACE = "溪南县人民医院妇委会"
+_CODE = "330624"
 _DISTRICTS = (_CODE, "330602", "330603", "330604", "330681", "330683")
 _TOWNS = (
     "双溪", "白石", "青山", "兰口", "柳岸", "石桥",
@@ -58,7 +60,8 @@ def register_all(county: DemoCounty) -> None:
 
 def _register(county: DemoCounty, person: FakePerson) -> Volunteer:
     turn, branch = divmod(person.index, len(county.branches))
-    volunteer, homes = Volunteer(county.api, person, branch), county.branches[branch].homes
+    volunteer = Volunteer(county.api, person, branch)
+    homes = county.branches[branch].homes
     register = partial(actions.register, volunteer, person.profile, homes[turn % len(homes)])
     if person.index % _DUPLICATE_EVERY == 0:
         county.log.send_twice(f"register {person.index}", lambda: register()["number"])

@@ -33,7 +33,10 @@ class PlannedActivity:
     """The ratio of sign-ups to places."""
 
 
-_MORNING, _AFTERNOON, _EVENING, _DAY = (9.0, 2.5), (14.0, 3.0), (19.0, 2.0), (8.5, 8.0)
+_MORNING = (9.0, 2.5)
+_AFTERNOON = (14.0, 3.0)
+_EVENING = (19.0, 2.0)
+_DAY = (8.5, 8.0)
 _CAMP = tuple((24.0 * day + 8.5, 8.0) for day in range(14))
 
 PROGRAMME: tuple[PlannedActivity, ...] = (

@@ -93,7 +93,8 @@ class Phases:
 
     def _print_progress(self, name: str) -> None:
         """Outside a terminal, print a phase's progress whenever its count has doubled."""
-        count, printed = self.counts.get(name, 0), self._printed.get(name, 0)
+        count = self.counts.get(name, 0)
+        printed = self._printed.get(name, 0)
         if not self.console.is_terminal and count > 2 * printed:
             self._printed[name] = count
             self.console.print(f"{name}  {count:,}  {self.seconds[name]:.1f} s", highlight=False)

@@ -108,7 +108,8 @@ def _show_inbox(county: DemoCounty, console: Console) -> None:
     volunteer = county.by_id.get(recipient["_id"]) if recipient else None
     if volunteer is None:
         return
-    inbox, name = volunteer.get("messages?limit=5"), volunteer.person.profile["name"]
+    inbox = volunteer.get("messages?limit=5")
+    name = volunteer.person.profile["name"]
     table = Table(title=f"消息 · messages of {name}", show_header=False, title_justify="left")
     for _ in ("at", "title", "body"):
         table.add_column(overflow="fold")
@@ -175,7 +176,8 @@ def measure_memory(stack: Stack) -> list[JsonDict]:
     for name in stack.names:
         for number, process in enumerate(_process_tree(stack.process(name).pid)):
             try:
-                sizes, times = process.memory_full_info(), process.cpu_times()
+                sizes = process.memory_full_info()
+                times = process.cpu_times()
             except psutil.Error:  # the process has exited
                 continue
             part = f"{name}/{process.name()}" if number else name

@@ -11,7 +11,9 @@ from deploy.county.waiting import LONG_TIMEOUT_SECONDS, wait_for
 from deploy.demo.state import DemoCounty, Volunteer
 from shared.json_types import JsonDict
 
-_BUYERS, _HOLDERS, _PRICE = 3, 3, 30
+_BUYERS = 3
+_HOLDERS = 3
+_PRICE = 30
 _NOTICE = timedelta(days=21)
 
 
@@ -63,7 +65,8 @@ def redeem(county: DemoCounty) -> None:
         path = f"reservations/{reservation['reservation_id']}/hand-over"
         county.coordinator.post(path, {"code": reservation["code"]})
     for reservation, buyer in zip(reservations[:1], buyers, strict=False):
-        before, path = _balance(buyer), f"reservations/{reservation['reservation_id']}/give-back"
+        before = _balance(buyer)
+        path = f"reservations/{reservation['reservation_id']}/give-back"
         buyer.post(path, {})
         county.log.compare(path, before + _PRICE, _balance(buyer))
 

@@ -14,9 +14,12 @@ from deploy.demo.programme import LAUNCH, POINT
 from deploy.demo.state import DemoActivity, DemoCounty, Volunteer
 from shared.json_types import JsonDict
 
-_IN, _OUT = "签到 check in", "签退 check out"
-_LAUNCH_IN, _LAUNCH_OUT = "启动仪式签到 launch, in", "启动仪式签退 launch, out"
-_ROLL_IN, _ROLL_OUT = "点名到场 roll call, in", "点名离场 roll call, out"
+_IN = "签到 check in"
+_OUT = "签退 check out"
+_LAUNCH_IN = "启动仪式签到 launch, in"
+_LAUNCH_OUT = "启动仪式签退 launch, out"
+_ROLL_IN = "点名到场 roll call, in"
+_ROLL_OUT = "点名离场 roll call, out"
 _BATCH_SIZE = 200  # rows per roll-call request
 _MAX_SCANS = 4
 _MINUTE = timedelta(minutes=1)
@@ -26,7 +29,8 @@ class CodeBoard:
     """The organiser's screen, which caches the check-in code until it rotates."""
 
     def __init__(self, organiser: User, shift_id: str) -> None:
-        self._organiser, self._path = organiser, f"shifts/{shift_id}/code"
+        self._organiser = organiser
+        self._path = f"shifts/{shift_id}/code"
         self._lock = threading.Lock()
         self._code: JsonDict = {}
         self._until = 0.0
@@ -66,7 +70,9 @@ class ShiftSimulation:
     """A simulated shift in progress, with the accepted volunteers who are ``present``."""
 
     def __init__(self, county: DemoCounty, activity: DemoActivity, shift: JsonDict) -> None:
-        self.county, self.activity, self.shift = county, activity, shift
+        self.county = county
+        self.activity = activity
+        self.shift = shift
         self.start, self.end = actions.times_of(shift)
         self.board = CodeBoard(activity.organiser, shift["shift_id"])
         attendees = map(self._make_attendee, activity.roster(shift, "accepted"))
@@ -141,7 +147,8 @@ class ShiftSimulation:
 
     def _make_attendee(self, row: JsonDict) -> Attendee:
         """Choose a behaviour that is deterministic for the volunteer and activity."""
-        volunteer, scenario = self.county.by_id[row["volunteer_id"]], self.activity.planned.scenario
+        volunteer = self.county.by_id[row["volunteer_id"]]
+        scenario = self.activity.planned.scenario
         rng = Random(f"{self.activity.planned.title} {volunteer.person.index}")
         method = "digits" if rng.random() < 0.12 else "qr"
         if scenario == "location" and rng.random() < 0.6:
@@ -191,7 +198,8 @@ def _run_launch_event(simulation: ShiftSimulation) -> None:
 
 
 def _run_with_codes(simulation: ShiftSimulation) -> None:
-    present, leaving = simulation.present, simulation.checking_out
+    present = simulation.present
+    leaving = simulation.checking_out
     simulation.check_in(_IN, [attendee for attendee in present if not attendee.late])
     simulation.advance_to(simulation.start + 20 * _MINUTE)
     simulation.check_in(_IN, [attendee for attendee in present if attendee.late])

@@ -17,7 +17,8 @@ from deploy.demo.programme import (
 from deploy.demo.state import DemoActivity, DemoCounty, Volunteer
 from shared.json_types import JsonDict
 
-_DUPLICATE_EVERY, _CANCEL_EVERY = 30, 25
+_DUPLICATE_EVERY = 30
+_CANCEL_EVERY = 25
 _ROLE_FIELDS = ("role_id", "name", "places")
 
 
@@ -82,7 +83,8 @@ def _plan_sign_ups(county: DemoCounty, activity: DemoActivity) -> list[PlannedSi
 
 def _sign_up(county: DemoCounty, sign_up: PlannedSignUp) -> None:
     """Submit a sign-up. Rejections for age, team or qualification are expected."""
-    path, volunteer = f"shifts/{sign_up.shift_id}/sign-ups", sign_up.volunteer
+    path = f"shifts/{sign_up.shift_id}/sign-ups"
+    volunteer = sign_up.volunteer
     send = partial(volunteer.send, "POST", path, {"role_id": sign_up.role_id})
     if sign_up.is_sent_twice:
         county.log.send_twice(f"{path} {volunteer.volunteer_id}", lambda: send().data)

@@ -32,7 +32,8 @@ class Volunteer(User):
 
     def __init__(self, api: Api, person: FakePerson, branch: int) -> None:
         super().__init__(api, person.phone, person.password)
-        self.person, self.branch = person, branch
+        self.person = person
+        self.branch = branch
 
 
 class Branch(NamedTuple):
@@ -125,7 +126,8 @@ class DemoCounty(County):
         today = midnight(clock.now().astimezone(_ZONE))
         super().__init__(stack, accounts, clock, today, threads=_THREADS, patience=patience)
         self.size, self.random, self.first_day = size, Random(size), self.at(1)
-        self.phases, self.log = Phases(console, self.pool), ResponseLog()
+        self.phases = Phases(console, self.pool)
+        self.log = ResponseLog()
         self.organisation_id = ""
         self.branches: list[Branch] = []
         self.volunteers: list[Volunteer] = []

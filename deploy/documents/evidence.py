@@ -12,7 +12,8 @@ from functools import cache
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-LAW, SECURITY = "docs/develop/law.md", "docs/operate/security.md"
+LAW = "docs/develop/law.md"
+SECURITY = "docs/operate/security.md"
 
 _TEST = re.compile(r"`(?:tests/)?([\w/]+\.py)::(\w+)`")
 _PATH = re.compile(r"`([\w/.]+)`")
@@ -85,7 +86,8 @@ def _function_names(path: Path) -> set[str]:
 
 
 def _differences(listed: Iterable[str], expected: Iterable[str]) -> Iterator[str]:
-    actual, wanted = Counter(listed), Counter(expected)
+    actual = Counter(listed)
+    wanted = Counter(expected)
     yield from (f"{item}: has no row" for item in sorted(wanted - actual))
     yield from (f"{item}: is unknown or listed twice" for item in sorted(actual - wanted))
 

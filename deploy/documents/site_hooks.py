@@ -142,7 +142,9 @@ def _section(index: str) -> NavItems:
 
 def _loosen_lists(markdown: str) -> Iterator[str]:
     """Yield the lines with the blank lines and indents that Python-Markdown's lists need."""
-    in_code, extra_indent, previous = False, "", ""
+    in_code = False
+    extra_indent = ""
+    previous = ""
     for line in markdown.splitlines():
         if not in_code and (marker := _LIST_ITEM.match(line)):
             if previous and (not extra_indent or previous.startswith(" ")):

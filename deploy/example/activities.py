@@ -18,8 +18,10 @@ from deploy.example.state import ExampleCounty
 from shared.ids import id_from
 from shared.json_types import JsonDict
 
-_LESSONS, _CHECKED_IN = 3, 4
-_NOTICE_DAYS, _INTAKE_MONTHS = 10, 4
+_LESSONS = 3
+_CHECKED_IN = 4
+_NOTICE_DAYS = 10
+_INTAKE_MONTHS = 4
 
 
 class Rota:
@@ -47,12 +49,14 @@ def simulate_early_history(example: ExampleCounty, on_progress: Callable[[dateti
 
 def _open_season(example: ExampleCounty, months: Sequence[EarlyActivity]) -> Timeline:
     """Register a few months' newcomers, publish and fill the activities, and schedule them."""
-    timeline, first = Timeline(), months[0].event
+    timeline = Timeline()
+    first = months[0].event
     names = {name for month in months for name in month.names}
     register_residents(example, names, until=example.at(first.day - _NOTICE_DAYS, first.hour))
     activities = example.map(lambda month: _publish(example, month.event), months)
     for month, activity in zip(months, activities, strict=True):
-        event, [shift] = month.event, activity["shifts"]
+        event = month.event
+        [shift] = activity["shifts"]
         people = _fill(example, event, shift, month.names)
         _schedule_shift(example, timeline, event, shift, people[event.absent :])
         _schedule_results(example, timeline, event, activity)
@@ -107,7 +111,8 @@ def _schedule_shift(
 
 def _wait_for_credits(example: ExampleCounty, shift: JsonDict, people: int) -> None:
     """Wait for the shift's hours to be credited, so that they are dated before the clock moves."""
-    journals, query = example.databases.hours["journals"], {"shift_id": shift["shift_id"]}
+    journals = example.databases.hours["journals"]
+    query = {"shift_id": shift["shift_id"]}
     wait_for(lambda: journals.count_documents(query) >= people, "the hours of a shift")
 
 
@@ -143,7 +148,8 @@ def _schedule_course(example: ExampleCounty, timeline: Timeline, rota: Rota) -> 
     people = _sign_up(example, activity["shifts"][0], ["volunteer", *rota.take(event)])
     for lesson, shift in enumerate(activity["shifts"]):
         roll_call = partial(actions.roll_call, _organiser(example, event), shift, keyed=False)
-        present, (start, end) = people[: len(people) - lesson], actions.times_of(shift)
+        present = people[: len(people) - lesson]
+        (start, end) = actions.times_of(shift)
         ids = [id_from(shift["shift_id"], key) for key in present]
         timeline.at(start, partial(roll_call, "in", ids))
         timeline.at(end - timedelta(minutes=1), partial(roll_call, "out", ids))

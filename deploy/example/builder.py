@@ -37,7 +37,8 @@ from deploy.example.workshops import list_workshops
 from deploy.local.banner import SignIn
 from deploy.local.stack import Stack
 
-_MORNING, _EVENING = 8, 20
+_MORNING = 8
+_EVENING = 20
 _STEPS = 7
 ProgressCallback = Callable[[str], None]
 

@@ -25,7 +25,8 @@ _HOUR = 16
 
 def elect_committee(example: ExampleCounty, timeline: Timeline) -> None:
     """Create the committee, and schedule its members' duties."""
-    office, day = example.coordinator, example.at(programme.FIRST_DAY)
+    office = example.coordinator
+    day = example.at(programme.FIRST_DAY)
     term = {"organisation_id": example.county_id, "ordinal": 5}
     term |= {"starts": f"{day.year - 2}-06-18", "ends": f"{day.year + 3}-06-17"}
     term_id = office.post("committee-terms", term)["committee_term_id"]

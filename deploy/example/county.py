@@ -7,7 +7,10 @@ four initial accounts come from ``deploy/first_people.py``.
 from typing import NamedTuple
 
 DISTRICT = "330603"
-COUNTY, TOWN, STONE, WILLOW = "柯桥区妇联", "青禾镇妇联", "白石镇妇联", "柳岸镇妇联"
+COUNTY = "柯桥区妇联"
+TOWN = "青禾镇妇联"
+STONE = "白石镇妇联"
+WILLOW = "柳岸镇妇联"
 HOSPITAL = "柯桥区人民医院妇委会"
 CADRE = "叶淑芬"
 """The only cadre of ``WILLOW``. Her volunteers have no accounts: she enters everything for them."""
@@ -46,7 +49,8 @@ class Resident(NamedTuple):
     home: str
 
 
-_F, _M = "female", "male"
+_F = "female"
+_M = "male"
 REGULARS = (
     # The Saturday children's club volunteers, together with 王小梅.
     Resident("沈玉兰", _F, "1962-04-17", "桥头村妇联"),

@@ -31,12 +31,16 @@ def first_day(today: date) -> date:
 
 def early_activities(today: date) -> list[EarlyActivity]:
     """Return the activities in order. Each has newcomers, and those who served longest ago."""
-    days, arrivals = _activity_days(today), _order_of_arrival()
-    activities, joined, regulars = [], 0, list[str]()
+    days = _activity_days(today)
+    arrivals = _order_of_arrival()
+    activities = []
+    joined = 0
+    regulars = list[str]()
     for index, day in enumerate(days):
         event = programme.MONTHLY[day.month - 1]
         members = _FOUNDERS + (len(arrivals) - _FOUNDERS) * index // (len(days) - 1)
-        newcomers, joined = arrivals[joined:members], members
+        newcomers = arrivals[joined:members]
+        joined = members
         wanted = event.sign_ups + (day.year - days[0].year) * _YEARLY_GROWTH
         available = [name for name in regulars if name != county.ORGANISERS[event.unit]]
         returning = available[: max(wanted - len(newcomers), 0)]
@@ -55,7 +59,8 @@ def early_activities(today: date) -> list[EarlyActivity]:
 
 def _activity_days(today: date) -> list[date]:
     """Return each month's first Sunday after the 1st, up to the start of the programme."""
-    days, second = list[date](), first_day(today).replace(day=2)
+    days = list[date]()
+    second = first_day(today).replace(day=2)
     while True:
         sunday = second + timedelta(days=(SUNDAY - second.weekday()) % 7)
         if (sunday - today).days >= programme.FIRST_DAY:

@@ -10,7 +10,8 @@ from deploy.example.state import ExampleCounty
 from shared.json_types import JsonDict
 
 _ADULT_AGE = 18
-_OFFICE_HOUR, _VISITING_HOUR = 10, 15
+_OFFICE_HOUR = 10
+_VISITING_HOUR = 15
 _SCREENED_DAYS_BEFORE = 6
 
 
@@ -97,8 +98,10 @@ def schedule_families(example: ExampleCounty, timeline: Timeline) -> None:
 
 def _add_family(example: ExampleCounty, family: Family) -> None:
     """Add a family after a first visit, and pair it. A child's helper is screened first."""
-    post, scope = example.coordinator.post, {"organisation_id": example.county_id}
-    index, is_child = FAMILIES.index(family), family.age < _ADULT_AGE
+    post = example.coordinator.post
+    scope = {"organisation_id": example.county_id}
+    index = FAMILIES.index(family)
+    is_child = family.age < _ADULT_AGE
     body = {
         "name": family.name,
         "sex": "female",

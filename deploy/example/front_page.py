@@ -41,7 +41,8 @@ NEWS = (
 
 def write(context: Context) -> str:
     """Create the news items and return the ID of the last."""
-    root, news_id = context.store.copies.root() or {"path": "/"}, ""
+    root = context.store.copies.root() or {"path": "/"}
+    news_id = ""
     office = Identity("example", "", (Grant("coordinator", root["path"]),))
     for days, title, text in NEWS:
         at = context.clock() - timedelta(days=days)

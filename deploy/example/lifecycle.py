@@ -41,7 +41,9 @@ class ExampleLifecycle:
         at: datetime | None = None,
     ) -> None:
         self._language = language or choose_language(os.environ)
-        self._folder, self._wanted, self._at = folder, wanted, at
+        self._folder = folder
+        self._wanted = wanted
+        self._at = at
         self._builder: ExampleBuilder | None = None
 
     @property
@@ -53,7 +55,8 @@ class ExampleLifecycle:
         """Discard obsolete data before the servers start; return the example's settings."""
         if self._at:
             RehearsalClock(self._folder / CLOCK_FILE, self._at)
-        manifest, removed = manifest_file.read(self._folder), saved_records.is_pending(self._folder)
+        manifest = manifest_file.read(self._folder)
+        removed = saved_records.is_pending(self._folder)
         if removed or (manifest and not manifest.made):
             for folder in (self._folder / name for name in _SERVERS):
                 if folder.exists():

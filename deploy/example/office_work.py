@@ -81,7 +81,8 @@ def _request_corrections(example: ExampleCounty, shift: JsonDict) -> None:
 
 def _add_office_records(example: ExampleCounty) -> None:
     """Add rewards, signatories, an unconfirmed rule change and a transfer request."""
-    county_id, day = example.county_id, example.today.date()
+    county_id = example.county_id
+    day = example.today.date()
     for offer in county.OFFERS:
         example.coordinator.post("offers", {"organisation_id": county_id, **offer})
     example.coordinator.put(f"certificates/issuers/{county_id}", county.SIGNATORIES)

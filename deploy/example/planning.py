@@ -17,7 +17,9 @@ from deploy.example.state import ExampleCounty
 from deploy.example.talks import EVENTS_BY_KIND, TALK_KIND, TALKS, log_talk
 from services.registers.figures.domain.classes import is_class
 
-_CARE, _RIGHTS, _FAMILY = "关爱“一老一小”", "妇女权益与发展", "家庭文明建设"
+_CARE = "关爱“一老一小”"
+_RIGHTS = "妇女权益与发展"
+_FAMILY = "家庭文明建设"
 _ITEMS = {  # title, chapter and weight, by the kind of activity that counts towards the item
     "关爱儿童": ("困境儿童关爱行动", _CARE, 20),
     "助老": ("邻里助老服务", _CARE, 15),
@@ -58,7 +60,8 @@ _NEXT_YEARS_TEXT = {  # each paragraph, and the kind of its item
 }
 _PLANNED_AHEAD = timedelta(days=60)
 _MAX_GROWTH = 2  # a few days of January say little about the pace of a quarter
-_PROJECT, _PROJECT_KIND = "暖心银龄项目", "助老"
+_PROJECT = "暖心银龄项目"
+_PROJECT_KIND = "助老"
 _CALL = {
     "title": "巾帼公益创投",
     "yuan": 200_000,
@@ -187,7 +190,8 @@ def create_items(example: ExampleCounty, year: int) -> None:
 def _wait_for_links(example: ExampleCounty) -> None:
     """Wait until activities can be linked to the plan items, projects and venues."""
     ids = [*{*example.plan_items.values(), *example.projects.values(), *example.places.values()}]
-    replicas, query = example.databases.activities["cases"], {"_id": {"$in": ids}}
+    replicas = example.databases.activities["cases"]
+    query = {"_id": {"$in": ids}}
     wait_for(lambda: replicas.count_documents(query) == len(ids), "the replicas of the plan")
 
 
@@ -223,7 +227,8 @@ def create_plan(example: ExampleCounty) -> None:
 
 def write_next_years_plan(example: ExampleCounty) -> None:
     """Save the text of next year's plan, and put each existing item beside its paragraph."""
-    office, year = example.coordinator, example.today.year + 1
+    office = example.coordinator
+    year = example.today.year + 1
     body = {"organisation_id": example.county_id, "year": year, "text": "\n".join(_NEXT_YEARS_TEXT)}
     draft = office.post("plans/drafts", body)
     office.post(f"plans/drafts/{draft['draft_id']}/save", {"year": year})

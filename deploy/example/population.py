@@ -25,7 +25,8 @@ _WITH_PASSWORD = (*county.ORGANISERS.values(), "沈玉兰")
 
 def found_county(example: ExampleCounty) -> None:
     """Create the organisations and their organisers."""
-    users, ids = example.users, example.organisations
+    users = example.users
+    ids = example.organisations
     _set_contact(example)
     example.map(User.token, users.values())
     for role in FIRST_ROLES:
@@ -95,11 +96,13 @@ def _wait_for_people(example: ExampleCounty, *services: str) -> None:
 
 def form_teams(example: ExampleCounty) -> None:
     """Register the remaining residents and create the teams."""
-    users, ids = example.users, example.organisations
+    users = example.users
+    ids = example.organisations
     register_residents(example, [resident.name for resident in county.RESIDENTS])
 
     def form(team: county.Team) -> None:
-        leader, members = users[team.leader], [users[name] for name in team.members]
+        leader = users[team.leader]
+        members = [users[name] for name in team.members]
         team_id = actions.create_team(example.coordinator, team.name, ids[team.unit], leader)
         for member in members:  # concurrent changes to one team would conflict
             actions.add_member(leader, team_id, member)
@@ -120,7 +123,8 @@ def add_former_volunteer(example: ExampleCounty) -> None:
         organisation_id=example.organisations[county.TOWN],
         source="纸质台账",
     )
-    path, get = f"imports/hours/{job['id']}", example.coordinator.get
+    path = f"imports/hours/{job['id']}"
+    get = example.coordinator.get
     wait_for(lambda: get(path)["state"] == "done", "the import of hours")
     example.administrator.post(f"{path}/approve", {})
     wait_for(lambda: get(f"{path}/approval")["status"] == "approved", "its approval")
@@ -128,7 +132,8 @@ def add_former_volunteer(example: ExampleCounty) -> None:
 
 def _register(example: ExampleCounty, index: int, resident: Resident) -> User:
     """Register a resident with a random password, or through the office with none to hash."""
-    rng, birth_date = Random(index), date.fromisoformat(resident.born)
+    rng = Random(index)
+    birth_date = date.fromisoformat(resident.born)
     number = identity_number(county.DISTRICT, birth_date, resident.sex, rng)
     profile = build_profile(resident.name, resident.sex, birth_date, number, county.DISTRICT)
     profile["skills"] = rng.sample(("理发", "摄影", "驾驶", "护理", "手语"), index % 3)
@@ -150,6 +155,7 @@ def _register(example: ExampleCounty, index: int, resident: Resident) -> User:
 
 def _issue_token(example: ExampleCounty, user: User, identity: Identity) -> None:
     """Issue one lasting token: sessions expire as the clock advances, and signing in is slow."""
-    now, until = example.clock.now(), example.at(2, 1)
+    now = example.clock.now()
+    until = example.at(2, 1)
     minutes = (until - now) // timedelta(minutes=1)
     user.use_token(sign(identity, example.token_key, at=now, minutes=minutes), until)

@@ -44,8 +44,14 @@ class ExampleActivity(NamedTuple):
         return self.places * 9 + self.sign_ups
 
 
-_GREEN, _ELDERLY, _CHILDREN, _SKILLS = "环境保护", "助老", "关爱儿童", "技能培训"
-_LAW, _LARGE, _CULTURE, _SUPPORT = "法律援助", "大型活动", "文化体育", "便民服务"
+_GREEN = "环境保护"
+_ELDERLY = "助老"
+_CHILDREN = "关爱儿童"
+_SKILLS = "技能培训"
+_LAW = "法律援助"
+_LARGE = "大型活动"
+_CULTURE = "文化体育"
+_SUPPORT = "便民服务"
 DESCRIPTIONS = {
     _GREEN: "分组清理垃圾、杂草和小广告，顺便向沿途居民讲讲垃圾分类。工具由主办单位准备。",
     _ELDERLY: "陪老人说说话、量量血压、理理发，搭把手做些家务，并留意他们还缺什么。",

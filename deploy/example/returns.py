@@ -7,7 +7,8 @@ from deploy.example.state import ExampleCounty
 
 
 def send_notice(example: ExampleCounty) -> None:
-    office, today = example.coordinator, example.today.date()
+    office = example.coordinator
+    today = example.today.date()
     last = today - timedelta(days=1)
     body = {
         "title": "关于报送妇女就业帮扶情况的通知",

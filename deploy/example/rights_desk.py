@@ -11,7 +11,9 @@ from deploy.example.state import ExampleCounty
 from shared.json_types import JsonDict
 
 _COLLEAGUE = county.ORGANISERS[county.STONE]
-_MORNING, _AFTERNOON, _DAYS_PER_STEP = 10, 16, 2
+_MORNING = 10
+_AFTERNOON = 16
+_DAYS_PER_STEP = 2
 _ENQUIRIES = (  # days ago, channel, category and question
     (77, "phone", "family", "（虚构）咨询兄弟姐妹如何分担赡养费。"),
     (51, "visit", "property", "（虚构）咨询女儿能否继承父母的房屋。"),

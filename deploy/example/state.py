@@ -35,9 +35,11 @@ class ExampleCounty(County):
         language: Language,
     ) -> None:
         super().__init__(stack, accounts, clock, today, threads=_THREADS)
-        self.stack, self.language = stack, language
+        self.stack = stack
+        self.language = language
         keys = load_or_generate(stack.folder)
-        self.token_key, self.public_token_key = keys["TOKEN_PRIVATE_KEY"], keys["TOKEN_PUBLIC_KEY"]
+        self.token_key = keys["TOKEN_PRIVATE_KEY"]
+        self.public_token_key = keys["TOKEN_PUBLIC_KEY"]
         self.organisations: dict[str, str] = {}
         self.plan_items: dict[tuple[int, str], str] = {}
         self.projects: dict[str, str] = {}

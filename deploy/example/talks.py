@@ -185,7 +185,8 @@ _YEARLY_GROWTH = 7  # in people reached per event
 
 def annual_events(today: date) -> list[Talk]:
     """Return the events held so far, from the year with which the default report compares."""
-    held, first_year = [], year_in_review(today) - 1
+    held = []
+    first_year = year_in_review(today) - 1
     for kind, events in EVENTS_BY_KIND.items():
         for title, unit, address, month_and_day, guests, summary in events:
             for years_ago in range(today.year - first_year, -1, -1):

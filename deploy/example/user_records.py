@@ -25,7 +25,8 @@ from shared.cases.indexes import HISTORY
 from shared.replicas.site import COLLECTION as SITE
 from shared.storage.mongo import Db
 
-TREE, SETTINGS = ("organisations", "people", "teams"), ("rules", "issuers", "offers", "calendar")
+TREE = ("organisations", "people", "teams")
+SETTINGS = ("rules", "issuers", "offers", "calendar")
 Ids = Mapping[str, Collection[str]]
 _WITHOUT_OUTBOX = {"outbox": 0}
 
@@ -82,7 +83,8 @@ def select_user_records(databases: Databases, ids: Ids) -> Records:
 
 def restore_user_records(databases: Databases, records: Records) -> None:
     """Insert the saved records into fresh databases; their events rebuild the replicas."""
-    at, volunteers = datetime.now(UTC), databases.volunteers
+    at = datetime.now(UTC)
+    volunteers = databases.volunteers
     for node in records["organisations"]:
         Organisations(volunteers).insert(cast(Organisation, node), at)
     for team in records["teams"]:

@@ -23,7 +23,8 @@ class Venue(NamedTuple):
     point: str = ""
 
 
-_WEEKDAYS, _MOST_DAYS = "工作日 8:30-17:00", "周二至周日 8:30–17:00"
+_WEEKDAYS = "工作日 8:30-17:00"
+_MOST_DAYS = "周二至周日 8:30–17:00"
 VENUES = (
     Venue(
         "青禾村儿童之家",
@@ -42,7 +43,8 @@ VENUES = (
     Venue(DUTY_CENTRE, "women", WILLOW, WILLOW, "柳岸镇沿河路16号", _WEEKDAYS),
     Venue("长塘村儿童之家", "children", "长塘村妇联", WILLOW, "柳岸镇长塘村5号", _MOST_DAYS),
 )
-_STANDARD, _MODEL_STANDARD = ("sign", "room", "equipped", "posted", "regular"), ("rules", "filed")
+_STANDARD = ("sign", "room", "equipped", "posted", "regular")
+_MODEL_STANDARD = ("rules", "filed")
 
 
 def create_venues(example: ExampleCounty) -> None:

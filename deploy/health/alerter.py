@@ -75,7 +75,9 @@ class Alerter:
         read_settings: Callable[[], NotificationSettings],
         url: str,
     ) -> None:
-        self._database_of, self._read_settings, self._url = database_of, read_settings, url
+        self._database_of = database_of
+        self._read_settings = read_settings
+        self._url = url
         self._history: AlertHistory | None = None
         self._has_reached = True
         self._contacts = Contacts()
@@ -132,7 +134,8 @@ class Alerter:
         except PyMongoError as error:
             logger().warning("health messages are not yet stored", reason=type(error).__name__)
         else:
-            self._unsaved_sms, self._unsaved_inbox = [], []
+            self._unsaved_sms = []
+            self._unsaved_inbox = []
 
     def _send(self, notice: _Notice, faults: Sequence[Check], now: datetime) -> None:
         """Try every route, and retry later if none works.

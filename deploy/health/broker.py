@@ -33,7 +33,8 @@ class BrokerProbe:
         connection.ensure_connection(max_retries=0)
         connection.connection.on_blocked = lambda _: self._set_blocked(is_blocked=True)
         connection.connection.on_unblocked = lambda: self._set_blocked(is_blocked=False)
-        self._connection, self._is_blocked = connection, False
+        self._connection = connection
+        self._is_blocked = False
         return self._publish()
 
     def _set_blocked(self, *, is_blocked: bool) -> None:

@@ -39,8 +39,10 @@ from shared.storage.clock_guard import find_hold
 from shared.storage.mongo import Db
 
 _GB = 1024**3
-_DISK_FAILING, _DISK_WARNING = 2 * _GB, 5 * _GB
-_CERTIFICATE_FAILING, _CERTIFICATE_WARNING = timedelta(days=3), timedelta(days=14)
+_DISK_FAILING = 2 * _GB
+_DISK_WARNING = 5 * _GB
+_CERTIFICATE_FAILING = timedelta(days=3)
+_CERTIFICATE_WARNING = timedelta(days=14)
 _HOLIDAYS_NOTICE = timedelta(days=21)
 
 
@@ -129,7 +131,8 @@ def _certificate(site: Installation) -> Finding | None:
     url = urlsplit(os.environ.get("PUBLIC_URL", ""))
     if url.scheme != "https" or not url.hostname:
         return None
-    host, is_own = url.hostname, bool(os.environ.get("HTTPS_MODE"))
+    host = url.hostname
+    is_own = bool(os.environ.get("HTTPS_MODE"))
     if is_own:  # behind NAT, a server cannot reach its own public address
         host = os.environ.get("HTTP_ADDRESS", "").strip("[]") or "127.0.0.1"
     port = url.port or 443
@@ -146,7 +149,8 @@ def _certificate(site: Installation) -> Finding | None:
             "at the certificate's expiry date.",
         )
     end = x509.load_der_x509_certificate(certificate).not_valid_after_utc
-    zh, en = f"有效期至 {end:%Y-%m-%d}。", f"The expiry date is {end:%Y-%m-%d}."
+    zh = f"有效期至 {end:%Y-%m-%d}。"
+    en = f"The expiry date is {end:%Y-%m-%d}."
     if end - site.now > _CERTIFICATE_WARNING:
         return "ok", Bilingual(zh, en)
     return "failing" if end - site.now < _CERTIFICATE_FAILING else "warning", Bilingual(

@@ -65,9 +65,11 @@ def examine(
     versions: Mapping[str, Version], today: date, remedy: Bilingual = _UPGRADE
 ) -> tuple[Status, Bilingual] | None:
     """Name the servers that are out of support or lack a fix. Returns None if none is known to."""
-    zh, en = "", ""
+    zh = ""
+    en = ""
     for name, version in versions.items():
-        server, series = f"{name} {'.'.join(map(str, version))}", (name, version[:2])
+        server = f"{name} {'.'.join(map(str, version))}"
+        series = (name, version[:2])
         if _SUPPORT_ENDS.get(series, date.max) < today:
             zh += f"{server} 已不再获得安全更新。"
             en += f"{server} is out of support and gets no security fixes. "

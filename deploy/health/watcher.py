@@ -23,7 +23,8 @@ from shared.storage import restore_hold
 ROUND_SECONDS = 60
 _VALID_FOR = timedelta(minutes=5)
 _DOWNLOAD_GRACE = timedelta(days=1)  # for an administrator who confirmed too early
-_BACKUPS, _DATA_CHECKS = Schedule(), CheckSchedule()
+_BACKUPS = Schedule()
+_DATA_CHECKS = CheckSchedule()
 _RUNNING = Check(
     WATCH, store.WATCH_TITLE, "ok", Bilingual("每分钟一次。", "They run every minute.")
 )
@@ -90,9 +91,11 @@ def remind_of_secrets(site: Installation) -> None:
     secrets = secret_store.load_secrets()
     digest = secret_store.digest(secrets)
     with pymongo.timeout(TIMEOUT_SECONDS):
-        health, accounts = site.database_of(store.SERVICE), site.database_of("volunteers")
+        health = site.database_of(store.SERVICE)
+        accounts = site.database_of("volunteers")
         stored_secrets.remind(health, digest, site.now)
-        confirmation, earlier = stored_secrets.load(health), load_offer(accounts)
+        confirmation = stored_secrets.load(health)
+        earlier = load_offer(accounts)
     confirmed_at = confirmation["at"]
     is_closed = confirmation["by"] == stored_secrets.OPERATOR or (
         confirmed_at is not None and site.now - confirmed_at >= _DOWNLOAD_GRACE

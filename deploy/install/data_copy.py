@@ -16,7 +16,9 @@ from pathlib import Path
 from deploy import layout
 from deploy.local import run_file
 
-_UNUSABLE, _SAVED, _RESTORING = "upgrade-unusable", "upgrade-saved", "upgrade-restoring"
+_UNUSABLE = "upgrade-unusable"
+_SAVED = "upgrade-saved"
+_RESTORING = "upgrade-restoring"
 _NOT_COPIED = {_UNUSABLE, _SAVED, _RESTORING, "lock", "logs", "tmp", "backups", "lost+found"}
 
 

@@ -58,13 +58,15 @@ def require_usable(source: Path, installed: Release) -> None:
 
 def choose(source: Path, installed: Release, report: Callable[[str], None]) -> Choice | None:
     """Return what to install, or None if nothing is newer than the installation."""
-    current, carried = layout.CURRENT.resolve(), releases.read_release(source)
+    current = layout.CURRENT.resolve()
+    carried = releases.read_release(source)
     has_newer_servers = carried and updates(carried.programs, installed.programs)
     if not has_newer_servers and preflight.source_digest(source) == preflight.source_digest(
         current
     ):
         report(f"Kindhours {installed.version} is already installed")
-        source, carried = current, installed
+        source = current
+        carried = installed
     report("looking for newer servers")
     try:
         with _channel():

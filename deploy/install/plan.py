@@ -50,7 +50,8 @@ class Plan:
 
 def make(options: Options, previous: Mapping[str, str], now: datetime) -> Plan:
     """Plan an installation. Without other options, a site keeps its certificates or its proxy."""
-    wants_acme, proxy = bool(options.acme_directory or options.acme_ca), options.behind_proxy
+    wants_acme = bool(options.acme_directory or options.acme_ca)
+    proxy = options.behind_proxy
     if options.key and not options.certificate:
         raise InstallError("--key needs --certificate")
     ways = sum((options.plain_http, bool(options.certificate), wants_acme, proxy is not None))
@@ -78,12 +79,14 @@ def make(options: Options, previous: Mapping[str, str], now: datetime) -> Plan:
         return Plan(
             site.host, (port,), settings | {"HTTP_ADDRESS": address, "HTTP_PORT": str(port)}
         )
-    certificate, key = options.certificate, options.key
+    certificate = options.certificate
+    key = options.key
     if is_same_site and previous.get("HTTPS_MODE") == "files" and not (certificate or wants_acme):
         certificate, key = (Path(previous.get(name, "")) for name in _HTTPS_SETTINGS[1:3])
     if certificate:
         pair = certificates.read_pair(certificate, key or certificate, site.host, now)
-        settings["HTTPS_MODE"], settings["HTTPS_KEY"] = "files", str(layout.CERTIFICATE_KEY)
+        settings["HTTPS_MODE"] = "files"
+        settings["HTTPS_KEY"] = str(layout.CERTIFICATE_KEY)
         settings["HTTPS_CERTIFICATE"] = str(layout.CERTIFICATE)
         files = {layout.CERTIFICATE: pair.chain, layout.CERTIFICATE_KEY: pair.key}
         return Plan(site.host, (80, port) if port == usual_port else (port,), settings, files)

@@ -38,7 +38,8 @@ def upgrade(source: Path, report: Report, *, accept_findings: bool = False) -> N
             "Kindhours was not installed here with `kindhours install`: see docs/operate/upgrade.md"
         )
     with installer.exclusive():
-        installed, mirrors = _installed(), downloads.chosen_mirrors()
+        installed = _installed()
+        mirrors = downloads.chosen_mirrors()
         if layout.PENDING.exists():
             _recover(report)
         preflight.require_programs()

@@ -44,7 +44,8 @@ class KeyUsage:
 
 def count_key_usage(database_of: DatabaseOf) -> dict[str, KeyUsage]:
     """Return the record counts for each key setting."""
-    people, signing = database_of("volunteers")["people"], database_of("hours")["signing_keys"]
+    people = database_of("volunteers")["people"]
+    signing = database_of("hours")["signing_keys"]
     versions = {"$map": {"input": "$identity.indexes", "in": {"$split": ["$$this", ":"]}}}
     sources: dict[str, tuple[Any, Any, list[Document]]] = {
         "IDENTITY_KEYS": (people, "$identity.key_version", []),

@@ -20,7 +20,8 @@ SETTINGS = {
     "codes": "CODE_SECRET",
 }
 """The setting that holds the valid keys for each purpose."""
-NEXT, BEFORE = "TOKEN_PRIVATE_KEY_NEXT", "CODE_SECRET_BEFORE"
+NEXT = "TOKEN_PRIVATE_KEY_NEXT"
+BEFORE = "CODE_SECRET_BEFORE"
 _CODE_GRACE_PERIOD = timedelta(days=2)
 """Phones upload offline check-ins at most a day after the shift."""
 _DAY = re.compile(r"\d{4}-\d\d-\d\d(?=[.])")

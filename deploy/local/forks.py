@@ -84,7 +84,8 @@ class Fork(Process):
         state = status["State"].split()[0]
         waiting = state == "T" or (state == "S" and switches > 0)
         if not waiting or (self.pid, switches) != self._activity:
-            self._activity, self._active_at = (self.pid, switches), time.monotonic()
+            self._activity = (self.pid, switches)
+            self._active_at = time.monotonic()
         elif time.monotonic() - self._active_at > FROZEN_SECONDS:
             self.kill_group()
 

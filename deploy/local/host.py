@@ -21,7 +21,8 @@ _USE_CONTAINERS = "Use a Linux virtual machine or containers (docs/operate/insta
 
 def require_supported() -> None:
     """Exit with a one-line explanation on an unsupported system."""
-    system, machine = platform.system(), platform.machine()
+    system = platform.system()
+    machine = platform.machine()
     if system != "Linux" or machine not in CONDA_PLATFORMS:
         sys.exit(
             f"Kindhours needs Linux on x86-64 or 64-bit Arm; this is {system} on {machine}. "

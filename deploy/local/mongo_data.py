@@ -12,7 +12,8 @@ _FIRST = "6.0"
 _CURRENT = programs.VERSIONS["mongodb"]
 _NEXT = {"6.0": "7.0", "7.0": "8.0"}
 
-_MIN_CACHE_BYTES, _MAX_CACHE_BYTES = 2**28, 2**30
+_MIN_CACHE_BYTES = 2**28
+_MAX_CACHE_BYTES = 2**30
 
 
 def upgrade(folder: Path, log: Path, port: int, key_file: Path, root: tuple[str, str]) -> None:

@@ -14,7 +14,8 @@ def run_mongo_only(folder: Path) -> Iterator[str]:
     Raises AlreadyRunning, StartFailed.
     """
     with run_file.lock(folder) as lock_file:
-        secrets, port = keys.load_or_generate(folder), ports.free_port()
+        secrets = keys.load_or_generate(folder)
+        port = ports.free_port()
         key_file = keys.key_file(folder / "mongo", secrets["MONGO_KEY"])
         log = folder / "logs" / "mongod.log"
         root = ("root", secrets["MONGO_ROOT"])

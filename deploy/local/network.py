@@ -75,7 +75,8 @@ def with_port(address: str, port: int) -> str:
 
 def read(values: Mapping[str, str], *, lan: bool = False) -> Network:
     """Read the network settings. Raises StartFailed with one line that names the bad one."""
-    address, port = _read_address(values), read_port(values)
+    address = _read_address(values)
+    port = read_port(values)
     url = _read_public_url(values)
     if values.get("HTTPS_MODE"):
         return Network(port=port, public_url=url, https=_read_https(values, url, address))
@@ -146,7 +147,8 @@ def _read_public_url(values: Mapping[str, str]) -> str:
 
 
 def _read_https(values: Mapping[str, str], url: str, address: str) -> Https:
-    mode, parts = values["HTTPS_MODE"], urlsplit(url)
+    mode = values["HTTPS_MODE"]
+    parts = urlsplit(url)
     if mode not in ("acme", "files"):
         raise StartFailed("HTTPS_MODE: Must be acme or files")
     if parts.scheme != "https" or not parts.hostname:

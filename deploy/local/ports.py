@@ -10,7 +10,8 @@ import psutil
 
 # Below the kernel's ephemeral range, so that no outgoing connection takes a port before the server
 # binds it.
-_LOWEST, _HIGHEST = 20_000, 32_000
+_LOWEST = 20_000
+_HIGHEST = 32_000
 
 # A server binds its port seconds after it is chosen, so an abstract socket reserves it. Like ports,
 # these are unique per network namespace, and they vanish with this process.

@@ -154,7 +154,8 @@ class Process:
 
 def wait_until(ready: Callable[[], bool], process: Process, seconds: float = 120) -> None:
     """Poll ``ready()`` until it is true. Raises StartFailed on timeout or if the process exits."""
-    deadline, pause = time.monotonic() + seconds, 0.05
+    deadline = time.monotonic() + seconds
+    pause = 0.05
     while not ready():
         if not process.alive:
             raise process.fail("ended before it was ready")

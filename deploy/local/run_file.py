@@ -42,7 +42,8 @@ class RunFile:
         candidates = {"nginx": preferred_port, **self.ports}
         if required_port:
             candidates["nginx"] = required_port
-        self.ports, self.url = {}, ""
+        self.ports = {}
+        self.url = ""
         for name in names:
             self.ports[name] = free_port(preferred_port=candidates.get(name))
         if required_port and self.ports["nginx"] != required_port:
@@ -85,7 +86,8 @@ def is_running(folder: Path) -> bool:
 
 def has_stale_secrets(folder: Path) -> bool:
     """Check whether the running stack was started before its secrets last changed."""
-    run, secrets = folder / "run.json", folder / "secrets.json"
+    run = folder / "run.json"
+    secrets = folder / "secrets.json"
     if not run.exists() or not secrets.exists() or launcher_pid(folder) is None:
         return False
     return secrets.stat().st_mtime > run.stat().st_mtime

@@ -64,7 +64,8 @@ def _start_rabbitmq(config: ServerConfig) -> None:
     broker_users = [users.operator(secrets["BUS_OPERATOR"])]
     broker_users += [users.service(name, secrets[f"BUS_{name}"]) for name in SERVICES]
     definitions = users.definitions(broker_users)
-    folder, log = config.folder / "rabbitmq", config.log("rabbitmq")
+    folder = config.folder / "rabbitmq"
+    log = config.log("rabbitmq")
     broker = rabbitmq.process(folder, log, config.ports, definitions)
     broker.keep_open = config.handles
     config.supervise(rabbitmq.port_mapper(config.log("epmd"), config.ports["epmd"]))
@@ -72,7 +73,8 @@ def _start_rabbitmq(config: ServerConfig) -> None:
 
 
 def _start_mongo(config: ServerConfig) -> None:
-    port, folder = config.ports["mongod"], config.folder / "mongo"
+    port = config.ports["mongod"]
+    folder = config.folder / "mongo"
     key_file = keys.key_file(folder, config.secrets["MONGO_KEY"])
     root = (_ROOT_USER, config.secrets["MONGO_ROOT"])
     mongo.redact_earlier_logs(config.log("mongod"))

@@ -78,7 +78,8 @@ class Stack:
         self._preferred_port = preferred_port
         self._required_port = required_port or self.network.port
         self.on_status = tell or on_status
-        self._prepare, self._before_services = prepare, before_services
+        self._prepare = prepare
+        self._before_services = before_services
         self._backs_up = backs_up
         self._is_disposable = is_disposable
         self._supervisor: Supervisor | None = None
@@ -277,7 +278,8 @@ class Stack:
             is_disposable=self._is_disposable,
         )
         uris = servers.start(config, *self._external_uris)
-        self.run.mongo_uri, self.run.amqp_uri = uris.mongo_uri, uris.amqp_uri
+        self.run.mongo_uri = uris.mongo_uri
+        self.run.amqp_uri = uris.amqp_uri
         run_file.write(self.folder, self.run)
         self._before_services(uris.mongo_uri)
         secrets = keys.load_or_generate(self.folder)  # a restore may have brought its own

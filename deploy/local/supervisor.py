@@ -102,7 +102,8 @@ class Supervisor:
             for entry in entries:
                 entry.process.end()
                 entry.first_start.clear()
-                entry.starts, entry.is_suspended = 0, False
+                entry.starts = 0
+                entry.is_suspended = False
             self._wake_up.set()
 
     def stop(self, *waves: list[str]) -> None:

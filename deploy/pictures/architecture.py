@@ -9,12 +9,14 @@ from html import escape
 from deploy.pictures.diagram_labels import SERVICES, DiagramLabels
 
 WIDTH = 380
-_FIRST_ROW, _ROW = 62, 88
+_FIRST_ROW = 62
+_ROW = 88
 _ROWS = len(SERVICES)
 _BOTTOM = _FIRST_ROW + _ROWS * _ROW
 _HEIGHT = _BOTTOM + 168
 _WEB, _DATABASE, _WORKER = (58, 66), (146, 82), (250, 66)  # x and width
-_NGINX, _BUS = (10, 26), (344, 26)
+_NGINX = (10, 26)
+_BUS = (344, 26)
 _BOX_TOP, _BOX_HEIGHT = 30, 44  # within a row
 _STYLE = """
 text { font: 12px system-ui, "PingFang SC", "Microsoft YaHei", "Noto Sans CJK SC", sans-serif;
@@ -59,7 +61,8 @@ def _frame(labels: DiagramLabels) -> Iterator[str]:
         (_NGINX, "bar", labels.one_address),
         (_BUS, "bus", labels.bus),
     ):
-        top, height = _FIRST_ROW - 6, _ROWS * _ROW - 8
+        top = _FIRST_ROW - 6
+        height = _ROWS * _ROW - 8
         yield f'<rect class="{kind}" x="{x}" y="{top}" width="{width}" height="{height}" rx="6"/>'
         at = f"{x + width / 2 + 4} {top + height / 2}"
         yield (
@@ -75,7 +78,8 @@ def _service(row: int, service: str, owns: str, labels: DiagramLabels) -> Iterat
         f'<text x="{_WEB[0]}" y="{top + 18}"><tspan class="name">{service}</tspan>'
         f'<tspan class="small" dx="7">{escape(owns)}</tspan></text>'
     )
-    box, middle = top + _BOX_TOP, top + _BOX_TOP + _BOX_HEIGHT // 2
+    box = top + _BOX_TOP
+    middle = top + _BOX_TOP + _BOX_HEIGHT // 2
     for (x, width), label in ((_WEB, labels.web), (_WORKER, labels.worker)):
         yield (
             f'<rect class="box" x="{x}" y="{box}" width="{width}" height="{_BOX_HEIGHT}" rx="6"/>'
@@ -92,7 +96,9 @@ def _service(row: int, service: str, owns: str, labels: DiagramLabels) -> Iterat
 
 def _cylinder(top: int) -> str:
     x, width = _DATABASE
-    half, low, high = width / 2, top + _BOX_HEIGHT - 6, top + 6
+    half = width / 2
+    low = top + _BOX_HEIGHT - 6
+    high = top + 6
     return (
         f'<path class="store" d="M{x} {high}v{low - high}a{half} 6 0 0 0 {width} 0V{high}'
         f'a{half} 6 0 0 0 -{width} 0a{half} 6 0 0 0 {width} 0"/>'

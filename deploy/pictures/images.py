@@ -6,13 +6,16 @@ from collections.abc import Mapping, Sequence
 from PIL import Image, ImageChops, ImageDraw, ImageFilter
 
 _COLOURS = 256
-_CANVAS_SIZE, _BACKGROUND = (1796, 1566), "#f3e9e3"
+_CANVAS_SIZE = (1796, 1566)
+_BACKGROUND = "#f3e9e3"
 _SCREENS = (  # name, position, height; each keeps its width, so that its text stays sharp
     ("office", (32, 32), 670),
     ("duty", (32, 744), 772),
     ("front", (1360, 360), 844),
 )
-_EDGE, _ROUND, _SHADOW = 7, 16, 14
+_EDGE = 7
+_ROUND = 16
+_SHADOW = 14
 
 
 def small_png(image: Image.Image, colours: int = _COLOURS) -> bytes:
@@ -48,7 +51,8 @@ def compose_overview(pictures: Mapping[str, Image.Image]) -> bytes:
 
 def _paste_framed(canvas: Image.Image, picture: Image.Image, position: tuple[int, int]) -> None:
     """Paste the picture with a dark border, rounded corners and a shadow."""
-    width, height = picture.width + 2 * _EDGE, picture.height + 2 * _EDGE
+    width = picture.width + 2 * _EDGE
+    height = picture.height + 2 * _EDGE
     framed = Image.new("RGB", (width, height), "#26201f")
     framed.paste(picture, (_EDGE, _EDGE))
     mask = Image.new("L", (width, height), 0)

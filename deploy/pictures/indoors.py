@@ -23,7 +23,8 @@ from deploy.pictures.shapes import (
     shape,
 )
 
-WIDTH, HEIGHT = 320, 180
+WIDTH = 320
+HEIGHT = 180
 
 
 def _room(wall: str = CREAM, floor: str = SAND) -> str:

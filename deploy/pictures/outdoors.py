@@ -26,7 +26,8 @@ from deploy.pictures.shapes import (
     tree,
 )
 
-WIDTH, HEIGHT = 320, 180
+WIDTH = 320
+HEIGHT = 180
 FRONT = 1200, 420
 
 

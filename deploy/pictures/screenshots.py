@@ -32,8 +32,10 @@ from deploy.pictures.catalogue import HOW_TOS, PRODUCT, REFERENCE, Shot
 from deploy.pictures.images import compose_overview, crop_bottom, small_png
 from deploy.pictures.tour import record_tour
 
-_PHONE, _DESKTOP = (390, 844), (1280, 860)
-_HOW_TO_PHONE, _HOW_TO_DESKTOP = (390, 620), (1200, 600)
+_PHONE = (390, 844)
+_DESKTOP = (1280, 860)
+_HOW_TO_PHONE = (390, 620)
+_HOW_TO_DESKTOP = (1200, 600)
 _HOW_TO_COLOURS = 64
 _ELEMENT_WAIT_MS = 5000
 _MARK = """element => {
@@ -60,7 +62,8 @@ def capture_pages(names: Collection[str] = ()) -> Iterator[tuple[str, bytes]]:
 
 def _prepare(users: dict[str, User]) -> None:
     """Give the volunteer a shift to check in to, the duty a proposal, and the office a notice."""
-    volunteer, today = users["volunteer"], datetime.now(local_zone()).date()
+    volunteer = users["volunteer"]
+    today = datetime.now(local_zone()).date()
     shift_id = _record_ids(volunteer)["shift"]
     entry = {"people": [{"volunteer_id": volunteer.volunteer_id}], "word": "当面同意"}
     users["organiser"].post(f"shifts/{shift_id}/entries", entry)
@@ -111,7 +114,8 @@ def _capture_pages(
 def capture_certificate() -> dict[str, bytes]:
     """Return pictures of a certificate and of its verification page on a phone, by file name."""
     with _run_example(PUBLIC_URL=_PRINTED_URL) as (url, users), _launch_chromium() as browser:
-        volunteer, now = users["volunteer"], datetime.now(local_zone())
+        volunteer = users["volunteer"]
+        now = datetime.now(local_zone())
         first, last = (now - timedelta(days=days) for days in _CERTIFIED_DAYS_AGO)
         [certificate] = actions.issue_certificates(volunteer, first, last, "zh")
         pdf = pypdfium2.PdfDocument(actions.download_certificate(volunteer, certificate))
@@ -220,7 +224,8 @@ def _open(page: Page, path: str, size: tuple[int, int]) -> None:
 def _take(page: Page, shot: Shot, is_how_to: bool) -> Image.Image:
     """Capture one screen. A how-to's is smaller, and leaves out the office's menu and top bar."""
     phone, desktop = (_HOW_TO_PHONE, _HOW_TO_DESKTOP) if is_how_to else (_PHONE, _DESKTOP)
-    size, main = phone if shot.is_phone else desktop, page.locator("main")
+    size = phone if shot.is_phone else desktop
+    main = page.locator("main")
     _open(page, shot.path, size)
     for selector in shot.follow:
         link = main.locator(selector).first

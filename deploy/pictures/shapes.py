@@ -6,9 +6,21 @@ feet.
 
 from typing import Literal
 
-RED, CORAL, GOLD, SAND, CREAM = "#b3261e", "#e07a5f", "#f0b24a", "#f1dccb", "#fbf1e8"
-GREEN, LEAF, DEEP, SKY, BLUE = "#8fb08a", "#6b9470", "#47705a", "#dcebea", "#6f93a8"
-WOOD, DARK, GREY, WHITE, SKIN = "#a8744f", "#3b2a26", "#c9c1bc", "#fffdfa", "#f1c6a4"
+RED = "#b3261e"
+CORAL = "#e07a5f"
+GOLD = "#f0b24a"
+SAND = "#f1dccb"
+CREAM = "#fbf1e8"
+GREEN = "#8fb08a"
+LEAF = "#6b9470"
+DEEP = "#47705a"
+SKY = "#dcebea"
+BLUE = "#6f93a8"
+WOOD = "#a8744f"
+DARK = "#3b2a26"
+GREY = "#c9c1bc"
+WHITE = "#fffdfa"
+SKIN = "#f1c6a4"
 Arm = Literal["down", "up", "out", "hold"]
 
 _HANDS = {"down": (5, 50), "up": (14, -36), "out": (27, 30), "hold": (16, 36)}

@@ -38,7 +38,8 @@ def check_attendances_credited(
     attendance IDs whose check-out got a 2xx response. ``taken_back`` are those a coordinator
     reversed; if it is empty, any reversal is accepted.
     """
-    missing, held = set(acknowledged), unidentified_attendances(databases)
+    missing = set(acknowledged)
+    held = unidentified_attendances(databases)
     for _, intervals, chains in merge_join(
         _intervals(databases), journals(databases, by_origin=True)
     ):

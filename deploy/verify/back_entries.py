@@ -63,7 +63,8 @@ def find_back_entry_fault(
     if entry is None:
         return "no such attendance, and no approved back-entry"
     evidence = chain[0].get("evidence") or {}
-    filer, approver = entry["filed_by"], (entry["decision"] or {}).get("by")
+    filer = entry["filed_by"]
+    approver = (entry["decision"] or {}).get("by")
     is_own_entry = filer == entry["volunteer_id"] and not entry.get("decided_alone")
     is_own_approval = approver in (filer, entry["volunteer_id"]) and not (
         entry["decision"] or {}

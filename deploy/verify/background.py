@@ -25,7 +25,8 @@ _WATCHED_EVERY_MINUTE = (bus.check_outboxes, bus.check_queues, bus.check_dead_le
 
 def run_attempt(databases: Databases, clock: Clock, pause: Callable[[], None]) -> bool:
     """Run the checks that have not passed yet, and move the checkpoint once all have."""
-    database, now = databases.of(SERVICE), clock()
+    database = databases.of(SERVICE)
+    now = clock()
     state = status.register(database, now)
     checkpoint = status.decode(state.get("checkpoint"))
     if (target := status.decode(state.get("target"))) is None:
@@ -33,7 +34,8 @@ def run_attempt(databases: Databases, clock: Clock, pause: Callable[[], None]) -
         status.record_target(database, target)
     since = oldest_message(databases.notifications) if state.get("is_restored") else None
     scoped = replace(databases, scope=find_scope(databases, checkpoint, now))
-    failed, has_passed = set[str](), True
+    failed = set[str]()
+    has_passed = True
     for invariant, checks in list_checks(scoped, "", Evidence(since=since)).items():
         for check in checks:
             name = f"{check.func.__module__}.{check.func.__name__}"

@@ -100,7 +100,8 @@ def find_seal_faults(databases: Databases) -> Iterator[str]:
     rows = databases.hours["signing_keys"].find(session=databases.session)
     keys = {row["_id"]: row["public"] for row in rows}
     for _, seals in groupby(_seals(databases), lambda seal: seal["chain"]):
-        previous, signed = INITIAL_DIGEST, False
+        previous = INITIAL_DIGEST
+        signed = False
         for seal in seals:
             signed |= seal["key_id"] is not None
             if fault := _fault(seal, previous, keys, signed):

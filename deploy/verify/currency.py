@@ -120,7 +120,8 @@ def _wallets(databases: Databases) -> Iterator[tuple[str, Document]]:
 def _journal_totals(databases: Databases) -> Iterator[tuple[str, Counter[str]]]:
     """Yield journal totals by wallet, aggregated in the database."""
     line = {"purse": "$lines.purse", "kind": "$kind", "into": {"$gt": ["$lines.minutes", 0]}}
-    minutes, lines = {"$sum": "$lines.minutes"}, {"$sum": 1}
+    minutes = {"$sum": "$lines.minutes"}
+    lines = {"$sum": 1}
     in_scope = among("lines.purse", databases.scope.wallets)
     steps: list[Document] = [
         {"$match": {**JOURNALS_ONLY, "lines": {"$exists": True}, **in_scope}},
@@ -139,7 +140,9 @@ def _journal_totals(databases: Databases) -> Iterator[tuple[str, Counter[str]]]:
 def _sums(group: Iterator[Document]) -> Counter[str]:
     totals: Counter[str] = Counter()
     for row in group:
-        kind, into, minutes = row["_id"]["kind"], row["_id"]["into"], row["minutes"]
+        kind = row["_id"]["kind"]
+        into = row["_id"]["into"]
+        minutes = row["minutes"]
         totals.update(
             minutes=minutes, journals=row["lines"], reversals=kind in _OVERDRAWING and not into
         )

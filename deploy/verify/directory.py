@@ -12,9 +12,7 @@ def check_directory_totals(databases: Databases) -> Iterator[str]:
     accounts = databases.hours["accounts"].find({"_id": {"$regex": "^volunteer:"}}, ["minutes"])
     balances = {row["_id"].removeprefix("volunteer:"): row["minutes"] for row in accounts}
     for person in databases.volunteers["people"].find({}, ["service.minutes"]):
-        listed, balance = (
-            person.get("service", {}).get("minutes", 0),
-            balances.get(person["_id"], 0),
-        )
+        listed = person.get("service", {}).get("minutes", 0)
+        balance = balances.get(person["_id"], 0)
         if listed != balance:
             yield f"volunteer {person['_id']} has {listed} minutes in the directory, not {balance}"

@@ -90,7 +90,9 @@ def _find_overlaps(volunteer_id: str, active_credits: Iterable[Document]) -> Ite
     )
     for start, stop, minutes in sorted(windows):
         if begin is None or end is None or start >= end:
-            begin, end, counted = start, stop, 0
+            begin = start
+            end = stop
+            counted = 0
         end = max(end, stop)
         counted += minutes
         if counted > (end - begin).total_seconds() / 60:
@@ -99,7 +101,8 @@ def _find_overlaps(volunteer_id: str, active_credits: Iterable[Document]) -> Ite
 
 def _attended_minutes(credit: Document) -> int:
     """Return a credit's minutes without the travel time and rounding up that its rules allow."""
-    rules, window = credit["rules"], credit["window"]
+    rules = credit["rules"]
+    window = credit["window"]
     travel = min(credit.get("travel", 0), rules.get("travel", 0))
     minutes: int = minutes_of(credit) + credit.get("held", 0) - travel
     present: int = (window["end"] - window["start"]) // timedelta(minutes=1) - credit["overlap"]
@@ -173,7 +176,8 @@ def imported_totals(
 
 def _accounts(databases: Databases, kind: str) -> Iterator[tuple[str, Document]]:
     """Yield (ID without prefix, account) for one kind of account, in ID order."""
-    people, ids = databases.scope.volunteer_ids, databases.scope.issuers
+    people = databases.scope.volunteer_ids
+    ids = databases.scope.issuers
     if kind == "volunteer" and people is not None:
         ids = [f"volunteer:{key}" for key in people]
     query = among("_id", ids) or {"_id": {"$gte": f"{kind}:", "$lt": f"{kind};"}}

@@ -93,7 +93,8 @@ def command(since: datetime | None, only_changes: bool) -> None:
     """
     if since and only_changes:
         raise click.UsageError("give either --since or --changed")
-    endpoints, console = get_endpoints(), Console(highlight=False, emoji=False)
+    endpoints = get_endpoints()
+    console = Console(highlight=False, emoji=False)
     since = since.astimezone() if since else None
     if not report(
         endpoints.mongo_uri, endpoints.amqp_uri, since, console, only_changes=only_changes

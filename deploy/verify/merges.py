@@ -32,7 +32,8 @@ def check_merges_followed(databases: Databases) -> Iterator[str]:
     people = _merged_people(databases)
     for origin, chains in journals(databases, by_origin=True) if people else ():
         if (person := people.get(origin)) and person.get("merge_history"):  # erasure removes it
-            holder, since = person["merged_into"] or origin, person["merge_history"][-1]["at"]
+            holder = person["merged_into"] or origin
+            since = person["merge_history"][-1]["at"]
             for credit in filter(None, map(active_credit, chains.values())):
                 if credit["volunteer_id"] != holder and credit["at"] < since:
                     yield f"journal {credit['_id']} has not moved to {holder}"

@@ -48,7 +48,8 @@ def check_inboxes(databases: Databases, since: datetime | None = None) -> Iterat
     Events before ``since`` or whose messages have expired are skipped. So are people who
     deleted their account or were ever recorded as deceased.
     """
-    checkpoint, closed = databases.scope.checkpoint, _list_closed_accounts(databases)
+    checkpoint = databases.scope.checkpoint
+    closed = _list_closed_accounts(databases)
     starts = (since, Inbox(databases.notifications).expired_before())
     since = max(filter(None, starts), default=None)
     expected = 0
@@ -208,7 +209,8 @@ def _find_message_faults(events: list[Event], notifications: Db) -> Iterator[str
     )
     stored = {row["_id"]: row for row in rows}
     for key, event in keys.items():
-        kind, volunteer_id = event["type"].split(".", 1)[1], event["data"]["volunteer_id"]
+        kind = event["type"].split(".", 1)[1]
+        volunteer_id = event["data"]["volunteer_id"]
         row = stored.get(key)
         if row is None:
             yield f"{volunteer_id} has no message about {kind} {event['id']}"

@@ -116,7 +116,8 @@ def snapshot_of(databases: Databases) -> Iterator[Databases]:
 
 def published_events(databases: Databases, types: Iterable[str]) -> Iterator[Event]:
     """Yield the events of these types from the histories, from the scope's checkpoint on."""
-    checkpoint, wanted = databases.scope.checkpoint, list(types)
+    checkpoint = databases.scope.checkpoint
+    wanted = list(types)
     for service in SERVICES:
         own = [kind for kind in wanted if kind.startswith(f"{service}.")]
         if undated := [kind for kind in own if checkpoint is None or kind in outbox.UNDATED]:
@@ -220,7 +221,8 @@ def merge_join(
     left: Iterator[tuple[str, Left]], right: Iterator[tuple[str, Right]]
 ) -> Iterator[tuple[str, Left | None, Right | None]]:
     """Outer-join two streams sorted by key, with None for a missing side."""
-    left_row, right_row = next(left, None), next(right, None)
+    left_row = next(left, None)
+    right_row = next(right, None)
     while left_row is not None or right_row is not None:
         if right_row is None or (left_row is not None and left_row[0] < right_row[0]):
             assert left_row is not None  # noqa: S101 (else both were at their end)
@@ -231,4 +233,5 @@ def merge_join(
             right_row = next(right, None)
         else:
             yield left_row[0], left_row[1], right_row[1]
-            left_row, right_row = next(left, None), next(right, None)
+            left_row = next(left, None)
+            right_row = next(right, None)

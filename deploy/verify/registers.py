@@ -38,7 +38,8 @@ def check_attendance_rows(databases: Databases) -> Iterator[str]:
             counted.setdefault(row["_id"].partition("-")[0], {})[_account(row)] = totals
         minutes_only = {row["_id"] for row in rows or () if _has_undated_back_entry(row)}
         for key in sorted(credited.keys() | counted.keys()):
-            ledger, registers = credited.get(key, {}), counted.get(key, {})
+            ledger = credited.get(key, {})
+            registers = counted.get(key, {})
             if key in minutes_only and _minutes(ledger) == _minutes(registers):
                 continue
             if ledger != registers:

@@ -34,7 +34,8 @@ _ATTEMPTS = 3
 @check("I6")
 def check_histories(databases: Databases) -> Iterator[str]:
     """Check each volunteer's days of service against the fact rows and each year's tree."""
-    database, scope = databases.registers, databases.scope
+    database = databases.registers
+    scope = databases.scope
     locate = locator(database)
     presences = presences_by_volunteer(database["lines"], scope.of_volunteers("who"))
     stored = database[HISTORIES].find(scope.of_volunteers("_id")).sort("_id")
@@ -81,7 +82,8 @@ def check_held_sums(databases: Databases) -> Iterator[str]:
     """Sum the sessions and courses again, one year at a time."""
     if databases.scope.checkpoint:
         return
-    lines, sheets = databases.registers["lines"], databases.registers[HELD_SUMS]
+    lines = databases.registers["lines"]
+    sheets = databases.registers[HELD_SUMS]
     years = {day[:4] for day in lines.distinct("day", SCHEDULED)}
     for year in sorted(years | {row["_id"][:4] for row in sheets.find({}, ["_id"])}):
         in_year = {"$regex": f"^{year}"}
@@ -102,7 +104,8 @@ def check_turnout(databases: Databases) -> Iterator[str]:
     if databases.scope.checkpoint:
         return
     database = databases.activities
-    turnout, shifts = turnout_store.Turnout(database), database[turnout_store.COLLECTION]
+    turnout = turnout_store.Turnout(database)
+    shifts = database[turnout_store.COLLECTION]
     ids = {row["_id"] for row in database["activities"].find({}, ["_id"])}
     ids |= {row["activity_id"] for row in shifts.find({}, ["activity_id"])}
     for batch in turnout_store.in_batches(sorted(ids)):
@@ -138,14 +141,17 @@ def check_ledger_counts(databases: Databases) -> Iterator[str]:
 
 
 def _compare_ledger_counts(database: Db) -> Iterator[str]:
-    counts, subjects = LedgerCounts(database), database[SUBJECTS]
-    places, latest = subjects.distinct("places"), counts.count_latest({})
+    counts = LedgerCounts(database)
+    subjects = database[SUBJECTS]
+    places = subjects.distinct("places")
+    latest = counts.count_latest({})
 
     def of_year(year: str) -> Iterable[Document]:
         return subjects.find({"_id": {"$regex": f"^{year}"}}, ["amounts"])
 
     for year in sorted({*counts.list_years(), *(place[:4] for place in places)}):
-        expected, wrong = counts.recount(year), []
+        expected = counts.recount(year)
+        wrong = []
         for row in of_year(year):
             actual = combine([*row["amounts"].items(), *latest.get(row["_id"], {}).items()])
             if actual != expected.pop(row["_id"], {}):

@@ -19,7 +19,8 @@ def check_visits_confirmed(databases: Databases) -> Iterator[str]:
     """Check that what was sent to the ledger agrees with each visit's state and times."""
     kept = _kept_profiles(databases)
     for visit in _decided_visits(databases):
-        credit, status = visit.get("credit", {}), visit["status"]
+        credit = visit.get("credit", {})
+        status = visit["status"]
         counts = credit.get("void") is False
         people = (visit["volunteer_id"], credit.get("confirmed_by", ""))
         is_own = len({kept.get(key, key) for key in people}) == 1

@@ -34,7 +34,8 @@ def jobs(context: Context) -> tuple[Job, ...]:
     """Return the jobs that need only the service's database."""
 
     def publish_powers() -> None:
-        database, now = context.store.database, context.clock()
+        database = context.store.database
+        now = context.clock()
         powers.publish_powers(
             database, INVENTORY.powers, ActivitiesPowersChanged, context.today, now
         )

@@ -21,7 +21,8 @@ from shared.storage.mongo import connect
 
 def build(general: Settings) -> WorkerConfig:
     """Assemble the worker's handlers, outboxes and jobs on one database connection."""
-    hours_settings, database = settings.read(), connect(general)
+    hours_settings = settings.read()
+    database = connect(general)
     partition = hours_settings.partition or chains.acquire_partition(database, owner())
     context = Context.from_settings(
         general,

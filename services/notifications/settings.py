@@ -129,7 +129,8 @@ def read(keys: Keys | None = None) -> NotificationSettings:
     )
     group_address = env.str("GROUP_ADDRESS", GROUP_ADDRESS)
     wechat_address = env.str("WECHAT_ADDRESS", WECHAT_ADDRESS)
-    sms, group = _sms(env, sms_address), _group(env, group_address)
+    sms = _sms(env, sms_address)
+    group = _group(env, group_address)
     keys = read_keys(env, "SENDING_KEYS") if keys is None else keys
     min_retention = validate.Range(min=MIN_RETENTION_DAYS)
     messages_days = env.int("MESSAGES_KEPT_DAYS", 730, validate=min_retention)

@@ -26,7 +26,8 @@ def jobs(context: Context) -> tuple[Job, ...]:
     deadlines = DeadlineJob(TIMED_TYPES, context, context.store.calendar)
 
     def publish_powers() -> None:
-        database, now = context.store.database, context.clock()
+        database = context.store.database
+        now = context.clock()
         powers.publish_powers(
             database, INVENTORY.powers, RegistersPowersChanged, context.today, now
         )

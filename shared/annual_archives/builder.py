@@ -59,10 +59,13 @@ class _Build:
     """One attempt to build a package."""
 
     def __init__(self, package: Package, store: ArchiveStore, clock: Clock) -> None:
-        self._package, self._store, self._clock = package, store, clock
+        self._package = package
+        self._store = store
+        self._clock = clock
 
     def run(self, source: Source) -> None:
-        package, store = self._package, self._store
+        package = self._package
+        store = self._store
         by = Identity(package["by"], "", tuple(Grant(**grant) for grant in package["grants"]))
         listed = [*source(Scope(package["organisation_id"], package["year"], by))]
         entries = {entry.key: entry for entry in listed if isinstance(entry, Entry)}
@@ -73,7 +76,8 @@ class _Build:
             if number["key"] in entries or not number["restricted"]
         }
         store.update(package, {"total": len(numbers)})
-        parts, rows = {part["name"]: part for part in store.parts(package)}, []
+        parts = {part["name"]: part for part in store.parts(package)}
+        rows = []
         if any(name not in numbers or numbers[name]["key"] not in entries for name in parts):
             # A stored item was voided during the interruption.
             store.update(package, {"run": package["run"] + 1, "done": 0})
@@ -107,7 +111,9 @@ class _Build:
 
     def _write_files(self, row: CatalogueRow, content: Content) -> Part:
         stem = f"data/{RETENTION_CLASSES[row.retention][0]}/{row.number}"
-        attached, names, notices = [], {}, []
+        attached = []
+        names = {}
+        notices = []
         for index, attachment in enumerate(content.attachments, 1):
             if data := _read(attachment):
                 suffix = PurePath(attachment.label).suffix.lower()
@@ -120,7 +126,8 @@ class _Build:
             for section in (*content.sections, facts("附件", names))
             if section.text or section.rows
         ]
-        pdf, photos = ArchivePdf(row.title, row.number, sections), []
+        pdf = ArchivePdf(row.title, row.number, sections)
+        photos = []
         for index, photo in enumerate(content.photos, 1):
             is_intact = pdf.photo(_read(photo), f"照片{index} {photo.label}")
             photos.append({"caption": photo.label, "damaged": not is_intact})

@@ -74,7 +74,8 @@ def transfer_form(package: Package, rows: Sequence[CatalogueRow]) -> bytes:
     """Render the handover form, with the package's checksum, for office and archive to sign."""
     counts = Counter(row.retention for row in rows if row.files)
     classes = "，".join(f"{zh} {counts[code]} 件" for code, (zh, _) in RETENTION_CLASSES.items())
-    listed_only, notices = len(rows) - counts.total(), len(package["notices"])
+    listed_only = len(rows) - counts.total()
+    notices = len(package["notices"])
     details = {
         "移交单位": package["organisation"],
         "全宗号": package["fonds"],

@@ -12,9 +12,11 @@ def assign_numbers(
     package: Package, entries: Iterable[Entry], store: ArchiveStore
 ) -> list[FileNumber]:
     """Number the year's new entries by date, and return all of the year's numbers."""
-    organisation_id, year = package["organisation_id"], package["year"]
+    organisation_id = package["organisation_id"]
+    year = package["year"]
     unnumbered = {entry.key: entry for entry in entries if entry.day.startswith(str(year))}
-    existing, added = [], []
+    existing = []
+    added = []
     for number in store.numbers(organisation_id):
         unnumbered.pop(number["key"], None)
         if number["year"] == year:

@@ -29,7 +29,8 @@ class ArchivePdf(PdfDocument):
 
     def __init__(self, title: str, number: str, sections: Sequence[Section]) -> None:
         super().__init__(archival=True)
-        self._number, self._top = number, 0.0
+        self._number = number
+        self._top = 0.0
         self._is_wide = any(len(section.columns) > _PORTRAIT_COLUMNS for section in sections)
         self.set_xmp_metadata(_XMP.format(title=escape(self.clean(title))))
         self.set_lang("zh-CN")
@@ -84,7 +85,8 @@ class ArchivePdf(PdfDocument):
         for column in zip(*rows, strict=True):
             longest = self.clean(max(column, key=lambda text: len(text.encode("gb18030"))))
             needed.append(max(_NARROW_COLUMN, self.get_string_width(longest) + 3 * _PADDING))
-        widths, left = [*needed], self.epw
+        widths = [*needed]
+        left = self.epw
         for placed, index in enumerate(sorted(range(len(needed)), key=needed.__getitem__)):
             widths[index] = min(needed[index], left / (len(needed) - placed))
             left -= widths[index]

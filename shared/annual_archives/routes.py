@@ -19,7 +19,8 @@ from shared.web import allow, current, sends
 from shared.web.files import FileName, serve_file
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Text, WholeNumber, YesNo
 
-_ZIP, _PDF = "application/zip", "application/pdf"
+_ZIP = "application/zip"
+_PDF = "application/pdf"
 
 
 class FondsUnreadable(Invalid):

@@ -67,7 +67,9 @@ class Archives:
     """
 
     def __init__(self, kind: Literal["office", "activities"], context: Context[Any, Any]) -> None:
-        self.kind, self.context, self._is_private = kind, context, kind == "office"
+        self.kind = kind
+        self.context = context
+        self._is_private = kind == "office"
 
     @property
     def store(self) -> ArchiveStore:
@@ -153,7 +155,8 @@ class Archives:
 
     def stream(self, package: Package, by: Identity) -> Iterator[bytes]:
         """Log the download of a package from ``get``, and return its ZIP in pieces."""
-        store, now = self.store, self.context.clock()
+        store = self.store
+        now = self.context.clock()
         files = [file for part in store.parts(package) for file in part["files"]]
         is_whole = sum(file["size"] for file in files) == package["size"]
         if not (is_whole and package["expires_at"] and now < package["expires_at"]):

@@ -37,7 +37,9 @@ class JobRunner:
     """The scheduling loop of one job. ``leads`` returns whether this worker is the leader."""
 
     def __init__(self, job: Job, leads: Callable[[], bool], guard: ClockGuard) -> None:
-        self.job, self._leads, self._guard = job, leads, guard
+        self.job = job
+        self._leads = leads
+        self._guard = guard
         self._is_held = False
         self.idle = True
         self._last_start = time.monotonic()
@@ -63,7 +65,9 @@ class JobRunner:
                 self._woken.wait(pause)
                 self._woken.clear()
                 continue
-            self._last_start, self._has_writes, self.idle = time.monotonic(), False, False
+            self._last_start = time.monotonic()
+            self._has_writes = False
+            self.idle = False
             with watchdog.watch(self.job.name):
                 self.run_once()
             self.idle = True

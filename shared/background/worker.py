@@ -81,7 +81,9 @@ class Heartbeat:
     idle = True
 
     def __init__(self, parts: WorkerConfig, owner: str, required_format: Format) -> None:
-        self._parts, self._owner, self._required_format = parts, owner, required_format
+        self._parts = parts
+        self._owner = owner
+        self._required_format = required_format
         self.leads = kernel.is_leader(parts.database, owner)
         self.relay: Relay
 
@@ -90,7 +92,8 @@ class Heartbeat:
 
     def run(self) -> None:
         """Send heartbeats, more often at first so that readiness is reported quickly."""
-        pause, memory = FIRST_HEARTBEAT_SECONDS, MemorySweeper()
+        pause = FIRST_HEARTBEAT_SECONDS
+        memory = MemorySweeper()
         while True:
             try:
                 with watchdog.watch("heartbeat"):
@@ -124,7 +127,8 @@ class Heartbeat:
 
 def _start_guard(config: Settings, parts: WorkerConfig) -> ClockGuard:
     """Check the clock before consuming events, so that a waiting confirmation finds its hold."""
-    now, is_simulated = partial(clock.read_time, config), partial(clock.is_simulated, config)
+    now = partial(clock.read_time, config)
+    is_simulated = partial(clock.is_simulated, config)
     guard = ClockGuard(parts.database, now, is_simulated, parts.on_clock_change)
     guard.check()
     return guard
@@ -192,7 +196,8 @@ def service_class(
 
 def _wait_for_format(required_format: Format, config: Settings) -> None:
     """Block until the database has the required format, logging why. A restart would not help."""
-    database, logged = connect(config), None
+    database = connect(config)
+    logged = None
     while reason := find_incompatibility(database, required_format):
         if reason != logged:
             logs.logger().error("waiting for other data", reason=reason)

@@ -25,7 +25,8 @@ from shared.refusal import Refusal
 from shared.security.keyring import KeyRing, generate_key
 from shared.storage.attachments import Attachments
 
-MAX_MEGABYTES, MAX_FILES = 10, 100
+MAX_MEGABYTES = 10
+MAX_FILES = 100
 EXTENSIONS = (
     *(".pdf", ".ofd", ".doc", ".docx", ".wps", ".xls", ".xlsx", ".txt"),
     *(".jpg", ".jpeg", ".png", ".webp", ".heic", ".mp3", ".m4a", ".amr", ".wav", ".mp4"),
@@ -96,7 +97,8 @@ class CaseFiles:
         self._bucket().delete(_id_of(file))
 
     def _save(self, file: File) -> StoredFile:
-        key, now = generate_key(), self._context.clock()
+        key = generate_key()
+        now = self._context.clock()
         self._bucket().discard_abandoned(now)
         file_id = str(self._bucket(key).save(file.content, {}, now))
         reference = FileReference(attachment_id=file_id, name=file.name, size=len(file.content))

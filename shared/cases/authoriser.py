@@ -32,8 +32,11 @@ class Authoriser:
     def __init__(
         self, case_type: CaseType, context: CaseContext, storage: CaseStorage, by: Principal
     ) -> None:
-        self._type, self._policy, self._context = case_type, case_type.policy, context
-        self.storage, self.principal = storage, by
+        self._type = case_type
+        self._policy = case_type.policy
+        self._context = context
+        self.storage = storage
+        self.principal = by
         self.caller = Caller(by, context, case_type.organisation)
         self.is_system = isinstance(by, System)
 
@@ -154,7 +157,8 @@ class Authoriser:
         self.require(match, transition.access)
         if self.is_system:
             return None
-        record, identity = match.document, self.caller.identity
+        record = match.document
+        identity = self.caller.identity
         if transition.role == "system" or (identity is None and transition.role != "public"):
             raise ActionNotAllowed
         waiver = self._policy.check_interest(self.caller, record, transition.name)

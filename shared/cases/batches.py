@@ -54,7 +54,9 @@ class CaseBatch:
     ) -> None:
         if case_type.confidential or case_type.number_prefix:
             raise ValueError("a rehearsal would lose the cases' keys or numbers")
-        self._type, self._context, self._writes = case_type, context, writes
+        self._type = case_type
+        self._context = context
+        self._writes = writes
         self._before: dict[str, Document] = {}
         self._after: dict[str, Document] = {}
         self._history: list[Document] = []
@@ -82,7 +84,8 @@ class CaseBatch:
         known = {entry["_id"] for entry in storage.stored_history(ids)}
         for key in ids:
             self._writes[key](CaseRepository(self._type, self._context, session))
-        after, history = storage.load_with_events(ids), storage.stored_history(ids)
+        after = storage.load_with_events(ids)
+        history = storage.stored_history(ids)
         self._before |= before
         self._after |= {key: after[key] for key in ids}
         self._history += [entry for entry in history if entry["_id"] not in known]

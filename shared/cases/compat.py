@@ -58,12 +58,14 @@ def _adapt(
         return None
 
     def run(change: CaseChange) -> Any:
-        context, session = change.context, change.session
+        context = change.context
+        session = change.session
         rows = Rows(context.store.database, change.collection, missing)
         case = Case(change.record, change.values, change.by, change.at, context, session, rows)
         case.facts = change.events
         result = hook(case)
-        change.record, change.events = case.record, case.facts
+        change.record = case.record
+        change.events = case.facts
         return result
 
     return run
@@ -200,7 +202,8 @@ class Kind(_KindArguments, CaseType):
     first = property(lambda self: self.initial_state)
     asked = property(lambda self: self.input_fields)
     changed = property(lambda self: self.editable_fields)
-    where, step = CaseType.state_filter, CaseType.transition
+    where = CaseType.state_filter
+    step = CaseType.transition
 
     def home_of(self, record: Record) -> str:
         return self.organisation.id_of(record)

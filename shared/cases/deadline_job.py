@@ -31,7 +31,8 @@ class DeadlineJob:
         self, case_types: Iterable[CaseType], context: CaseContext, calendar: Calendar
     ) -> None:
         self._types = [case_type for case_type in case_types if case_type.deadlines]
-        self._context, self._calendar = context, calendar
+        self._context = context
+        self._calendar = calendar
         self._fingerprint = ""
         self._pending: dict[str, list[str] | None] = {}
         """The ids that remain to be recomputed, by type; None until they are listed."""
@@ -51,8 +52,10 @@ class DeadlineJob:
 
     def _find_due(self, deadline: Deadline) -> list[Filter]:
         """Return the filters for the cases whose time is up."""
-        state, now = f"deadlines.{deadline.name}", self._context.clock()
-        running, expired = {f"{state}.met_at": None}, {"$lte": now}
+        state = f"deadlines.{deadline.name}"
+        now = self._context.clock()
+        running = {f"{state}.met_at": None}
+        expired = {"$lte": now}
         filters: list[Filter] = [{**running, f"{state}.due": expired, "next_due": expired}]
         if not deadline.is_urgent:
             return filters if is_trusted(self._context.store.database, now) else []
@@ -75,7 +78,8 @@ class DeadlineJob:
         return CaseRepository(case_type, self._context).list_ids_by_deadline(where, by=SYSTEM)
 
     def _recompute_batch(self, case_type: CaseType) -> None:
-        cases, name = CaseRepository(case_type, self._context), case_type.name
+        cases = CaseRepository(case_type, self._context)
+        name = case_type.name
 
         def recompute(case: Record) -> None:
             current = {**case, "deadlines": deepcopy(case["deadlines"])}

@@ -64,7 +64,8 @@ def working_days(length: Length) -> Period:
     """Count the office's working days after the first day, until the end of the last."""
 
     def due(start: datetime, record: Record, context: Any) -> datetime:
-        first, days = start.astimezone(context.zone).date(), _resolve(length, record, context)
+        first = start.astimezone(context.zone).date()
+        days = _resolve(length, record, context)
         return _end_of_day(context.store.calendar.days().after(first, days), context)
 
     return due

@@ -24,7 +24,8 @@ from shared.people.namesakes import Namesakes
 from shared.time.periods import is_day
 from shared.web import current
 
-_SUMMARY_FIELDS, _SUMMARY_LENGTH = 5, 80
+_SUMMARY_FIELDS = 5
+_SUMMARY_LENGTH = 80
 _BIRTH_DATES = ("birth_date", "child_born_on")  # shown as on a profile, without a weekday
 _SIDE_LENGTH = 60  # a longer text follows the lead, where there is room
 _SOON_DAYS = 7
@@ -191,7 +192,8 @@ def format_day(value: date | str) -> str:
 
 def due_cell(due: datetime) -> Cell:
     """State a deadline as the days left or overdue or, if it is distant, as its date."""
-    days, clock = (_local_day(due) - _local_day(words.now())).days, words.clock(due)
+    days = (_local_day(due) - _local_day(words.now())).days
+    clock = words.clock(due)
     if days < 0:
         text = t(f"逾期{-days}天", agree(f"{-days} day[s] overdue", -days))
     elif due < words.now():
@@ -243,7 +245,8 @@ def format_state(case_type: CaseType, record: Record, context: CaseContext | Non
 
 def stage_tone(case_type: CaseType, record: Record, context: CaseContext) -> str:
     """Return the tone that goes with ``format_state``."""
-    state, first_day = case_type.state_of(record), case_type.first_day
+    state = case_type.state_of(record)
+    first_day = case_type.first_day
     if state == case_type.initial_state and first_day and str(context.today) < first_day(record):
         return "secondary"
     return state_tone(case_type, state)
@@ -337,8 +340,10 @@ def retention_rows(
         t("提议人", "Proposed by"): status["proposed_by"],
         t("批准人", "Approved by"): status["approved_by"],
     }
-    names, destroy_at = PageNames(case_type, (), context, people.values()), status["destroy_at"]
-    closed_on, keep_until = status["closed_on"], status["keep_until"]
+    names = PageNames(case_type, (), context, people.values())
+    destroy_at = status["destroy_at"]
+    closed_on = status["closed_on"]
+    keep_until = status["keep_until"]
     not_closed = t(
         "尚未办结，保管期限自办结后起算", "Not closed yet. The retention period starts then."
     )
@@ -365,8 +370,12 @@ class CaseDisplay:
         context: CaseContext,
         links: Mapping[str, str] | None = None,
     ) -> None:
-        self._layout, self._links = case_type.layout, links or {}
-        self._type, self._case, self._history, self._url = case_type, case, history, url
+        self._layout = case_type.layout
+        self._links = links or {}
+        self._type = case_type
+        self._case = case
+        self._history = history
+        self._url = url
         values = [values for entry in history for values in (entry.values, entry.previous)]
         actors = [case.get("by"), *(entry.by for entry in history)]
         self.names = PageNames(case_type, [case, *values], context, actors)
@@ -395,7 +404,9 @@ class CaseDisplay:
 
     def subtitle(self) -> str:
         """Return what the heading leaves out of the type and number, then the layout's fields."""
-        case_type, case, parts = self._type, self._case, []
+        case_type = self._type
+        case = self._case
+        parts = []
         if self.heading() or (case.get("title") and not case_type.confidential):
             parts.append(format_title(case_type, {"number": case.get("number")}))
         return " · ".join([*parts, *(row.text for row in self._pick(self._layout.subtitle))])
@@ -415,7 +426,9 @@ class CaseDisplay:
 
     def filing(self) -> list[FieldRow]:
         """Return the organisation and the date, unless a field or the timeline states them."""
-        case_type, case, rows = self._type, self._case, []
+        case_type = self._type
+        case = self._case
+        rows = []
         organisation_id = case_type.organisation.id_of(case)
         stored_names = [field.stored_name for field in case_type.fields]
         if organisation_id and case_type.organisation.id not in stored_names:
@@ -439,7 +452,8 @@ class CaseDisplay:
 
     def outcome(self) -> list[FieldRow]:
         """Return the inputs and time of each decision that is in force and not in the history."""
-        rows, logged = [], {entry.transition for entry in self._history}
+        rows = []
+        logged = {entry.transition for entry in self._history}
         for name, transitions in self._type.summaries.items():
             if any(item.name in logged and item.logs_inputs for item in transitions):
                 continue
@@ -531,7 +545,8 @@ class CaseDisplay:
     def _entry_rows(self, entry: HistoryEntry) -> list[FieldRow]:
         if entry.action != "edit":
             return self._input_rows(entry)
-        old, new = self._edited_texts(entry.previous), self._edited_texts(entry.values)
+        old = self._edited_texts(entry.previous)
+        new = self._edited_texts(entry.values)
         masked = {t(*field.words) for field in self._type.masked_fields}
         rows = []
         for label in old | new:
@@ -544,7 +559,8 @@ class CaseDisplay:
 
     def _input_rows(self, entry: HistoryEntry) -> list[FieldRow]:
         """Return a step's inputs. Its only text needs no label, and a time that day no date."""
-        fields, rows = entry_fields(self._type, entry), []
+        fields = entry_fields(self._type, entry)
+        rows = []
         for field in fields:
             value = value_at(entry.values, field.stored_name)
             row = self._row(field, value)

@@ -33,7 +33,9 @@ class CaseCipher:
     def __init__(
         self, collection: str, context: CaseContext, session: ClientSession | None
     ) -> None:
-        self._collection, self._context, self._session = collection, context, session
+        self._collection = collection
+        self._context = context
+        self._session = session
         self._keys: dict[str, bytes] = {}
 
     def create_key(self, case_id: str) -> None:

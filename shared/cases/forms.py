@@ -67,7 +67,8 @@ def fold_controls(
     filled = [name for name, value in values if value is not False and not is_empty(value)]
     in_use = {name.partition(".")[0] for name in (*filled, *form.errors, *form.lost_files)}
     optional = {control.field.name: control for control in controls if not control.field.required}
-    folds, folded = [], set[str]()
+    folds = []
+    folded = set[str]()
     for group in groups:
         if group.replaces in optional:
             optional[group.replaces] = optional[group.replaces]._replace(has_alternative=True)
@@ -85,7 +86,9 @@ class CaseForms:
     """The forms of a case type, as one principal sees them."""
 
     def __init__(self, case_type: CaseType, context: CaseContext, by: Principal) -> None:
-        self._type, self._context, self._by = case_type, context, by
+        self._type = case_type
+        self._context = context
+        self._by = by
         self._caller = Caller(by, context, case_type.organisation)
 
     def controls(self, fields: Iterable[CaseField], role: str = "") -> list[Control]:

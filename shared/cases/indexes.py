@@ -10,9 +10,13 @@ from shared.storage.expiry import ExpiryIndex
 from shared.storage.indexes import Indexes
 from shared.storage.outbox import outbox_index
 
-HISTORY, COUNTERS = "case_history", "case_counters"
-ACCESS_LOG, FILES = "case_accesses", "case_files"
-LOOKUPS, ACCESS_REQUESTS, ATTACHMENTS = "_lookups", "_access_requests", "_files"
+HISTORY = "case_history"
+COUNTERS = "case_counters"
+ACCESS_LOG = "case_accesses"
+FILES = "case_files"
+LOOKUPS = "_lookups"
+ACCESS_REQUESTS = "_access_requests"
+ATTACHMENTS = "_files"
 HISTORY_LENGTH = "_history"
 NEWEST_FIRST = [("at", -1), ("_id", -1)]
 EARLIEST_DUE_FIRST = [("next_due", 1), ("_id", 1)]

@@ -49,7 +49,9 @@ from shared.web.revisions import lock_for_edit
 MAX_SORTED = 1000
 """A sorted list is decrypted and ordered in memory, so it covers only this many cases."""
 _BY_DEADLINE = "by-deadline"
-_GET, _POST, _FORM = ("GET",), ("POST",), ("GET", "POST")
+_GET = ("GET",)
+_POST = ("POST",)
+_FORM = ("GET", "POST")
 _ADD = ("新增", "Add")
 
 
@@ -94,9 +96,12 @@ class CasePages:
         related: Mapping[str, Words] | None = None,
         new_url: str = "",
     ) -> None:
-        self.case_type, self.context, self.url = case_type, context, url
+        self.case_type = case_type
+        self.context = context
+        self.url = url
         self.cases = CaseRepository(case_type, context)
-        self._policy, self._related = case_type.policy, related or {}
+        self._policy = case_type.policy
+        self._related = related or {}
         location = locate(url)
         self._symbol = location.section.icon if location else "file-earmark-text"
         self._title = case_type.title
@@ -113,7 +118,8 @@ class CasePages:
         ]
 
     def blueprint(self) -> Pages:
-        case_type, case = self.case_type, "/<string:key>"
+        case_type = self.case_type
+        case = "/<string:key>"
         blueprint = Pages(self.url.strip("/").replace("/", "_"), __name__, url_prefix=self.url)
 
         def add(
@@ -218,13 +224,18 @@ class CasePages:
 
     def list_page(self) -> Response:
         """List cases by state and organisation, or the results of a search."""
-        case_type, by, states = self.case_type, current(), self._state_options()
+        case_type = self.case_type
+        by = current()
+        states = self._state_options()
         organisations = self.context.store.copies.choices(by.paths(self._policy.read_role))
-        state, organisation_id = request.args.get("state"), request.args.get("organisation_id")
+        state = request.args.get("state")
+        organisation_id = request.args.get("organisation_id")
         state = state if state in states else next(iter(states))
         organisation_id = organisation_id if organisation_id in dict(organisations) else None
-        search, page = Form(), CasePage(items=[], next_cursor=None)
-        sort, cursor = request.args.get("sort", ""), request.args.get("cursor") or None
+        search = Form()
+        page = CasePage(items=[], next_cursor=None)
+        sort = request.args.get("sort", "")
+        cursor = request.args.get("cursor") or None
         sortable = [column.name for column in columns_of(case_type)]
         if search.sent or sort.removeprefix("-") not in sortable:
             sort = ""
@@ -279,9 +290,12 @@ class CasePages:
 
     def detail_page(self, key: str) -> Response:
         """Show a case. A POST reveals a field or, without a timeline, makes a decision."""
-        case_type, by = self.case_type, current()
-        case, permissions = self.cases.get(key, by=by), self.cases.permissions(key, by=by)
-        allowed, unmet = self._verdicts(permissions), self.cases.unmet_by_transition(key, by=by)
+        case_type = self.case_type
+        by = current()
+        case = self.cases.get(key, by=by)
+        permissions = self.cases.permissions(key, by=by)
+        allowed = self._verdicts(permissions)
+        unmet = self.cases.unmet_by_transition(key, by=by)
         verdicts = {
             verdict: transition
             for verdict, transition in allowed.items()
@@ -341,7 +355,8 @@ class CasePages:
         return show(self.detail_template, status=form.status, **variables)
 
     def new_page(self) -> Response:
-        case_type, form = self.case_type, Form(self.initial_values())
+        case_type = self.case_type
+        form = Form(self.initial_values())
         paths = current().paths(self._policy.create_role)
         each = [case_type.form_settings(path, self.context) for path in paths]
         settings = reduce(FormSettings.intersection, each or [FormSettings()])
@@ -363,8 +378,10 @@ class CasePages:
 
     def edit_page(self, key: str) -> Response:
         lock_for_edit(key)
-        case_type, case = self.case_type, self.cases.get_for_edit(key, by=current())
-        settings, editable = self._form_settings(case), case_type.editable_fields
+        case_type = self.case_type
+        case = self.cases.get_for_edit(key, by=current())
+        settings = self._form_settings(case)
+        editable = case_type.editable_fields
         fields = settings.form_fields(editable)
         initial = self.forms.initial_values(editable, case)
         form = EditForm({**initial, CUSTOM_VALUES: settings.initial_values(case)}, record=case)
@@ -393,7 +410,9 @@ class CasePages:
 
     def transition_page(self, key: str, transition: Transition) -> Response:
         """Show and handle a transition's form. A refusal keeps the text, even if access is lost."""
-        form, title, unmet = Form(), t(transition.zh, transition.en), list[Unmet]()
+        form = Form()
+        title = t(transition.zh, transition.en)
+        unmet = list[Unmet]()
         if not form.sent:
             permissions = self.cases.permissions(key, by=current())
             if transition in permissions.inapplicable:  # after Back, or a colleague was first
@@ -449,7 +468,8 @@ class CasePages:
         )
 
     def access_request_page(self, key: str) -> Response:
-        form, title = Form(), t("说明理由并查看", "Open with a reason")
+        form = Form()
+        title = t("说明理由并查看", "Open with a reason")
 
         def save() -> CaseView:
             reason = form.load(schemas.input_schema("access_request", [REASON]))["reason"]
@@ -473,7 +493,8 @@ class CasePages:
         )
 
     def retention_page(self, key: str) -> Response:
-        form, status = Form(), self.cases.retention_status(key, by=current())
+        form = Form()
+        status = self.cases.retention_status(key, by=current())
         schema = schemas.input_schema("retention", schemas.RETENTION_INPUTS, for_form=True)
         if form.sent and form.attempt(
             lambda: self.cases.decide_retention(key, form.load(schema), by=current())
@@ -564,9 +585,11 @@ class CasePages:
     def _header(
         self, case: CaseView, permissions: Permissions, verdicts: Mapping[str, Transition]
     ) -> Header:
-        case_type, url = self.case_type, self.case_url(case)
+        case_type = self.case_type
+        url = self.case_url(case)
         actions = [*self.detail_actions(case, permissions)]
-        rare, prompted = self.rare_transitions(case), self.prompted_transitions(case)
+        rare = self.rare_transitions(case)
+        prompted = self.prompted_transitions(case)
         for verdict, transition in verdicts.items():
             if case_type.has_timeline:
                 action = transition_action(transition, f"{url}/{transition.name}")

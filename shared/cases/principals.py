@@ -17,7 +17,8 @@ class System:
     """The service itself, which no policy restricts. Masking and locks still apply."""
 
 
-ANONYMOUS, SYSTEM = Anonymous(), System()
+ANONYMOUS = Anonymous()
+SYSTEM = System()
 Principal = Identity | Anonymous | System
 
 

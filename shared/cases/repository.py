@@ -49,7 +49,8 @@ from shared.storage import paging
 from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry
 
-PAGE_SIZE, _BATCH_SIZE = 50, 500
+PAGE_SIZE = 50
+_BATCH_SIZE = 500
 _NOT_WORTH_EXPLAINING = (OutOfScope, RoleMissing, ActionNotAllowed, CaseLocked, NotFound)
 _HISTORY_ORDER = paging.Keyset(
     DESCENDING, {"sequence": paging.checked(int, lambda number: number >= 1)}, refuses_blank=True
@@ -85,7 +86,9 @@ class CaseRepository:
     def __init__(
         self, case_type: CaseType, context: CaseContext, session: ClientSession | None = None
     ) -> None:
-        self.case_type, self._context, self._session = case_type, context, session
+        self.case_type = case_type
+        self._context = context
+        self._session = session
 
     @classmethod
     def joining(cls, change: CaseChange, case_type: CaseType) -> Self:
@@ -124,9 +127,12 @@ class CaseRepository:
         raise self.case_type.not_found_error
 
     def permissions(self, case_id: str, *, by: Principal) -> Permissions:
-        case_type, authoriser = self.case_type, self._authoriser(by)
+        case_type = self.case_type
+        authoriser = self._authoriser(by)
         match = authoriser.load_readable(case_id)
-        allowed, inapplicable, obstacle = [], [], None
+        allowed = []
+        inapplicable = []
+        obstacle = None
         for transition in case_type.transitions:
             if case_type.is_applicable(transition, match.document):
                 refusal = _refusal_of(authoriser.check_transition, transition, match)
@@ -159,14 +165,16 @@ class CaseRepository:
 
     def unmet_by_transition(self, case_id: str, *, by: Principal) -> dict[str, list[Unmet]]:
         """Return the unmet conditions of each next step that has conditions, by its name."""
-        case_type, authoriser = self.case_type, self._authoriser(by)
+        case_type = self.case_type
+        authoriser = self._authoriser(by)
         checked = [transition for transition in case_type.transitions if transition.conditions]
         if not checked:
             return {}
         document, access = authoriser.load_readable(case_id)
         if document.get("locked_at"):
             return {}
-        record, unmet = authoriser.storage.decrypt(document), dict[str, list[Unmet]]()
+        record = authoriser.storage.decrypt(document)
+        unmet = dict[str, list[Unmet]]()
         for transition in checked:
             is_next = access >= transition.access and case_type.is_applicable(transition, document)
             if is_next and transition.conditions:
@@ -262,7 +270,8 @@ class CaseRepository:
         filters = [self.case_type.state_filter(state), where or {}]
         if organisation_id:
             filters.append(self._organisation_filter(authoriser, organisation_id))
-        minimum, after = self._access_for(where, authoriser), ORDERS[order].position(cursor)
+        minimum = self._access_for(where, authoriser)
+        after = ORDERS[order].position(cursor)
         if only_readable or organisation_id in authoriser.concealed_organisations:
             minimum = Access.READ_ONLY
         matches = authoriser.select(filters, limit + 1, minimum=minimum, order=order, after=after)
@@ -272,7 +281,8 @@ class CaseRepository:
         self, *, by: Principal, cursor: str | None = None, limit: int = PAGE_SIZE
     ) -> CasePage:
         """List the principal's own cases, as far as the policy lets them read those."""
-        authoriser, owner_field = self._authoriser(by), self.case_type.policy.owner_field
+        authoriser = self._authoriser(by)
+        owner_field = self.case_type.policy.owner_field
         after = ORDERS["newest"].position(cursor)
         if not (owner_field and authoriser.caller.identity):
             return {"items": [], "next_cursor": None}
@@ -414,7 +424,8 @@ class CaseRepository:
         self, stage: str, *, by: Principal, cursor: str | None = None, limit: int = PAGE_SIZE
     ) -> RetentionPage:
         """List the principal's cases at one of ``retention.STAGES``, newest first."""
-        authoriser, context = self._authoriser(by), self._context
+        authoriser = self._authoriser(by)
+        context = self._context
         own = {self.case_type.organisation.id: {"$in": authoriser.handled_organisations()}}
         filters = [own, authoriser.handled_filter(), retention.stage_filter(stage, context)]
         rows = authoriser.storage.find(filters, limit + 1, after=ORDERS["newest"].position(cursor))
@@ -527,7 +538,8 @@ class CaseRepository:
 
             def attempt(session: ClientSession) -> CaseView:
                 writer = CaseWriter(self.case_type, self._context, session, by, uploads)
-                document, access = operation(writer), Access.CONTENT
+                document = operation(writer)
+                access = Access.CONTENT
                 if self.case_type.policy.conceals_cases:
                     access = writer.authoriser.access_to(document)
                 return self._disclose(writer.authoriser, Match(document, access), "masked", "write")
@@ -567,7 +579,8 @@ class CaseRepository:
     def _page_of(
         self, authoriser: Authoriser, matches: list[Match], order: Order, limit: int
     ) -> CasePage:
-        items, next_cursor = self._views(authoriser, matches[:limit], "list"), None
+        items = self._views(authoriser, matches[:limit], "list")
+        next_cursor = None
         if items and matches[limit:]:
             next_cursor = ORDERS[order].cursor_at(items[-1])
         return {"items": items, "next_cursor": next_cursor}
@@ -583,7 +596,8 @@ class CaseRepository:
     def _views(
         self, authoriser: Authoriser, matches: Sequence[Match], detail: Detail
     ) -> list[CaseView]:
-        storage, views = authoriser.storage, []
+        storage = authoriser.storage
+        views = []
         readable = {match.document["_id"] for match in matches if match.access >= Access.READ_ONLY}
         if self.case_type.confidential:
             storage.cipher.load_keys(readable)
@@ -630,7 +644,8 @@ class CaseRepository:
         """Log a disclosure before it is returned. The system's routine reads are left out."""
         is_routine = authoriser.is_system and action in ("view", "history", "write")
         if self.case_type.confidential and not is_routine:
-            actor, now = actor_id(authoriser.principal), self._context.clock()
+            actor = actor_id(authoriser.principal)
+            now = self._context.clock()
             authoriser.storage.log_access(case["_id"], actor, now, action, field, reason)
 
 

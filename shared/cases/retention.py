@@ -19,7 +19,9 @@ from shared.refusal import Conflict, Invalid, Refusal
 from shared.storage.paging import CursorPage
 
 RETENTION = "_retention"
-DEFAULT_YEARS, ADVICE_YEARS, CHILD_AGE = 10, 3, 21
+DEFAULT_YEARS = 10
+ADVICE_YEARS = 3
+CHILD_AGE = 21
 LOCK_PERIOD = timedelta(days=35)
 """Longer than backups are kept, so that every backup which has the key also has the lock."""
 
@@ -149,7 +151,8 @@ CHILD_BORN_ON = CaseField(
 
 def track_closure(rules: Retention, change: CaseChange, *, is_closed: bool) -> None:
     """Start the retention period when a case closes, and end it when the case reopens."""
-    record, state = change.record, _state(change.record)
+    record = change.record
+    state = _state(change.record)
     if is_closed:
         state["closed_on"] = state.get("closed_on") or change.today.isoformat()
     elif state.get("closed_on"):
@@ -166,7 +169,8 @@ def track_closure(rules: Retention, change: CaseChange, *, is_closed: bool) -> N
 
 def obstacle(name: str, record: Record, person_ids: list[str], context: Any) -> Refusal | None:
     """Return the reason why this person cannot make a decision now, if there is one."""
-    state, decision = _state(record), DECISIONS[name]
+    state = _state(record)
+    decision = DECISIONS[name]
     # A restored backup may still have the key of a case that has since been destroyed.
     if record.get("locked_at") and record["locked_at"] + LOCK_PERIOD <= context.clock():
         return CaseLocked()
@@ -184,7 +188,8 @@ def obstacle(name: str, record: Record, person_ids: list[str], context: Any) -> 
 
 def decide(rules: Retention, name: str, change: CaseChange) -> None:
     """Record a decision that has no ``obstacle``. Raises ChildTooYoung."""
-    state, decision = _state(change.record), DECISIONS[name]
+    state = _state(change.record)
+    decision = DECISIONS[name]
     if name == "propose":
         _check_child(rules, change)
     elif name == "approve":
@@ -213,7 +218,8 @@ def set_stage(change: CaseChange, stage: Stage) -> None:
 
 
 def status_of(record: Record, person_ids: list[str], context: CaseContext) -> RetentionStatus:
-    state, locked_at = _state(record), record.get("locked_at")
+    state = _state(record)
+    locked_at = record.get("locked_at")
     actions = [name for name in DECISIONS if not obstacle(name, record, person_ids, context)]
     closed_on = state.get("closed_on")
     return {
@@ -276,7 +282,8 @@ def _state(record: Record) -> RetentionState:
 
 
 def _keep_until(state: RetentionState, context: CaseContext) -> date | None:
-    closed_on, years = state.get("closed_on"), _years(context)
+    closed_on = state.get("closed_on")
+    years = _years(context)
     years = ADVICE_YEARS if state.get("expires") else years
     return _add_years(date.fromisoformat(closed_on), years) if closed_on else None
 

@@ -66,7 +66,8 @@ def attachment_response(file: File, attachment_id: str, *, confidential: bool = 
 def dump_history(case_type: CaseType, page: HistoryPage) -> JsonDict:
     items = []
     for entry in page["items"]:
-        fields, item = entry_fields(case_type, entry), asdict(entry)
+        fields = entry_fields(case_type, entry)
+        item = asdict(entry)
         for name in ("values", "previous"):
             item[name] = schemas.dump_values(fields, item[name])
         items.append(item)
@@ -85,11 +86,14 @@ class CaseRoutes:
         response: Schema | None = None,
         id_parameter: str = "key",
     ) -> None:
-        self._blueprint, self._type, self._policy = blueprint, case_type, case_type.policy
+        self._blueprint = blueprint
+        self._type = case_type
+        self._policy = case_type.policy
         self._cases = CaseRepository(case_type, context)
         self._response = response or schemas.response_schema(case_type)
         self.page_schema = schemas.page_schema(self._response)
-        self._id, self._case_rule = id_parameter, f"/<string:{id_parameter}>"
+        self._id = id_parameter
+        self._case_rule = f"/<string:{id_parameter}>"
         if case_type.has_attachments:
             blueprint.before_request(allow_uploads)
 
@@ -210,7 +214,8 @@ class CaseRoutes:
             """List who has seen the record's content, newest first."""
             return self._cases.access_log(path[self._id], by=current(), **args)
 
-        rule, paging = self._case_rule, schemas.paging_schema(PAGE_SIZE)
+        rule = self._case_rule
+        paging = schemas.paging_schema(PAGE_SIZE)
         if self._type.masked_fields:
             schema = schemas.reveal_schema(self._type)
             self._add("POST", f"{rule}/reveal", post_reveal, schema, schemas.RevealedValue())
@@ -239,7 +244,8 @@ class CaseRoutes:
         transitions = self._type.routes[segment]
 
         def post_transition(body: JsonDict | None = None, **path: str) -> CaseView:
-            values, transition = body or {}, transitions[0]
+            values = body or {}
+            transition = transitions[0]
             if len(transitions) > 1:
                 transition = by_verdict(transitions)[values.pop("verdict")]
             return self._cases.apply(path[self._id], transition.name, values, by=current())

@@ -178,7 +178,8 @@ def edit_schema(case_type: CaseType, form: FormSettings | None = None) -> Schema
     schema_fields = _inputs(case_type.editable_fields, for_form=form is not None, verb="changed")
     for field in case_type.masked_fields if form is None else ():
         if schema_field := schema_fields.get(field.name):
-            schema_field.required, schema_field.load_default = False, missing
+            schema_field.required = False
+            schema_field.load_default = missing
             schema_field.allow_none |= field.kind not in ("text", "prose", "phone")
     return _body(f"Changed_{case_type.name}", schema_fields | _custom_input(case_type, form))
 
@@ -342,7 +343,9 @@ def _outputs(case_fields: Iterable[CaseField], *, partial: bool) -> dict[str, Sc
         schema_fields[field.name] = output = _output(field)
         output.attribute = field.stored_as or None
         if partial:
-            output.required, output.dump_default, output.allow_none = False, missing, True
+            output.required = False
+            output.dump_default = missing
+            output.allow_none = True
     return schema_fields
 
 

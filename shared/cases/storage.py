@@ -34,7 +34,8 @@ from shared.storage.audit import AuditLog
 from shared.storage.mongo import Document
 from shared.storage.scans import list_ids
 
-ENCRYPTED, FILES = "_encrypted", indexes.ATTACHMENTS
+ENCRYPTED = "_encrypted"
+FILES = indexes.ATTACHMENTS
 Order = Literal["newest", "due", "waiting"]
 ORDERS = {
     "newest": paging.by_time("at", DESCENDING, single_scan=True),
@@ -52,7 +53,9 @@ class CaseStorage:
     def __init__(
         self, case_type: CaseType, context: CaseContext, session: ClientSession | None
     ) -> None:
-        self._type, self._session, self._database = case_type, session, context.store.database
+        self._type = case_type
+        self._session = session
+        self._database = context.store.database
         self._cases = self._database[case_type.collection]
         self._history = self._database[indexes.HISTORY]
         self._access_log = AuditLog(self._database, indexes.ACCESS_LOG)

@@ -134,7 +134,10 @@ class _Cells:
     def __init__(
         self, case_type: CaseType, cases: Sequence[CaseView], by: Identity, context: CaseContext
     ) -> None:
-        self._type, self._cases, self._by, self._context = case_type, cases, by, context
+        self._type = case_type
+        self._cases = cases
+        self._by = by
+        self._context = context
         self._fields = {field.name: field for field in case_type.fields}
         self.names = PageNames(case_type, cases, context)
 

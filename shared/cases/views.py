@@ -29,7 +29,8 @@ class CaseView(dict[str, Any]):
 
     def __init__(self, values: Record, access: Access, masked: Iterable[str] = ()) -> None:
         super().__init__(values)
-        self.access, self.masked = access, tuple(masked)
+        self.access = access
+        self.masked = tuple(masked)
 
     @property
     def has_content(self) -> bool:

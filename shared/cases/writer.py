@@ -59,8 +59,12 @@ class CaseWriter:
         by: Principal,
         uploads: Mapping[str, StoredFile],
     ) -> None:
-        self._type, self._context, self._session = case_type, context, session
-        self._principal, self._actor, self._uploads = by, actor_id(by), uploads
+        self._type = case_type
+        self._context = context
+        self._session = session
+        self._principal = by
+        self._actor = actor_id(by)
+        self._uploads = uploads
         self._storage = CaseStorage(case_type, context, session)
         self._now = context.clock()
         self.authoriser = Authoriser(case_type, context, self._storage, by)
@@ -104,9 +108,11 @@ class CaseWriter:
         return self._storage.insert(change.record, change.events)
 
     def edit(self, case_id: str, values: Record) -> Document:
-        case_type, match = self._type, self.authoriser.load(case_id)
+        case_type = self._type
+        match = self.authoriser.load(case_id)
         self.authoriser.check_edit(match)
-        document, command = match.document, self._command("edit", values)
+        document = match.document
+        command = self._command("edit", values)
         if self._is_repeat(document, command):
             return document
         if case_type.is_final(case_type.state_of(document)):
@@ -127,7 +133,8 @@ class CaseWriter:
     def apply(self, case_id: str, transition: Transition, values: Record) -> Document:
         match = self.authoriser.load(case_id)
         waiver = self.authoriser.check_transition(transition, match)
-        document, command = match.document, self._command(f"apply {transition.name}", values)
+        document = match.document
+        command = self._command(f"apply {transition.name}", values)
         if self._is_repeat(document, command):
             return document
         if not self._type.is_applicable(transition, document):
@@ -187,9 +194,11 @@ class CaseWriter:
         return self._save(match.document, change)
 
     def decide_retention(self, case_id: str, values: Record) -> Document:
-        match, name = self.authoriser.load(case_id), values["decision"]
+        match = self.authoriser.load(case_id)
+        name = values["decision"]
         self.authoriser.check_retention(match)
-        document, command = match.document, self._command("retention", values)
+        document = match.document
+        command = self._command("retention", values)
         if self._is_repeat(document, command):
             return document
         _required_text("reason", values["reason"])
@@ -269,8 +278,10 @@ class CaseWriter:
 
     def _already_decided(self, match: Match, attempt: Transition | None = None) -> Conflict:
         """Return the wrong-state error. For staff who read the case, it names who was first."""
-        case_type, document = self._type, match.document
-        error, state = case_type.wrong_state_error(), case_type.state_of(document)
+        case_type = self._type
+        document = match.document
+        error = case_type.wrong_state_error()
+        state = case_type.state_of(document)
         identity = self.authoriser.caller.identity
         is_staff = identity and identity.has("organiser") and not (attempt and attempt.owner_only)
         if not is_staff or match.access < Access.READ_ONLY:
@@ -294,7 +305,8 @@ class CaseWriter:
     def _begin(self, document: Record, fields: Sequence[CaseField], values: Record) -> CaseChange:
         is_locked = document.get("locked_at")
         before = (without_encrypted_values if is_locked else self._storage.decrypt)(document)
-        record, values = deepcopy(before), deepcopy(dict(values))
+        record = deepcopy(before)
+        values = deepcopy(dict(values))
         for item in walk_values(fields, values):
             name = item.field.stored_name
             if item.field.kind == "phone":
@@ -318,14 +330,16 @@ class CaseWriter:
         )
 
     def _enter_state(self, change: CaseChange, transition: Transition, inputs: Document) -> None:
-        case_type, record = self._type, change.record
+        case_type = self._type
+        record = change.record
         source = case_type.state_of(record)
         for field in filter(case_type.is_encrypted, transition.inputs):
             del inputs[field.stored_name]
         if transition.reopens:
             record |= dict.fromkeys(case_type.summaries_leading_to(source))
         record[transition.stored_name] = {"by": self._actor, "at": self._now, **inputs}
-        record["status"], change.transition = transition.target or source, transition.name
+        record["status"] = transition.target or source
+        change.transition = transition.name
         if case_type.is_final(record["status"]):
             record.pop(_UNIQUE_WHILE_OPEN, None)
 
@@ -338,7 +352,8 @@ class CaseWriter:
 
     def _complete(self, change: CaseChange, last_hook: Hook | None) -> None:
         """Update the deadlines, run the last hook, and check and link what the hooks produced."""
-        case_type, record = self._type, change.record
+        case_type = self._type
+        record = change.record
         if case_type.deadlines and not change.before.get("locked_at"):
             update_deadlines(
                 case_type.deadlines, record, change.transition, self._now, self._context
@@ -387,11 +402,14 @@ class CaseWriter:
         }
 
     def _edited_values(self, change: CaseChange) -> tuple[Document, Document]:
-        new, previous = {}, {}
+        new = {}
+        previous = {}
         for name in (*(field.stored_name for field in self._type.editable_fields), CUSTOM_VALUES):
-            value, earlier = change.record.get(name), change.before.get(name)
+            value = change.record.get(name)
+            earlier = change.before.get(name)
             if value != earlier and not (is_empty(value) and is_empty(earlier)):
-                new[name], previous[name] = value, earlier
+                new[name] = value
+                previous[name] = earlier
         return new, previous
 
     # Retries.
@@ -464,7 +482,8 @@ class CaseWriter:
 
 def _history_from_summaries(case_type: CaseType, record: Record) -> list[HistoryEntry]:
     """Reconstruct the history of a case from a release that stored only the summaries."""
-    entries, state = [], case_type.state_of(record)
+    entries = []
+    state = case_type.state_of(record)
     for name, transitions in case_type.summaries.items():
         if len(transitions) > 1:
             candidates = [candidate for candidate in transitions if candidate.target == state]

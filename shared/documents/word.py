@@ -92,7 +92,8 @@ class OfficialDocument:
                 paragraph = self._add("", "Body Text") if number else paragraph
                 run = paragraph.add_run(line)
                 if level:
-                    run.bold, run.font.name = level >= 3, "Times New Roman"
+                    run.bold = level >= 3
+                    run.font.name = "Times New Roman"
                     run.element.rPr.rFonts.set(qn("w:eastAsia"), _STYLES[_heading_style(level)][0])
 
     def annex_list(self, label: str, titles: Sequence[str]) -> None:
@@ -104,10 +105,12 @@ class OfficialDocument:
             layout = self._add(
                 label + entry if number == 1 else entry, "Body Text"
             ).paragraph_format
-            label_width, number_width = display_width(label) / 2, 1 if titles[1:] else 0
+            label_width = display_width(label) / 2
+            number_width = 1 if titles[1:] else 0
             hanging = number_width + (label_width if number == 1 else 0)
             layout.left_indent = Pt((2 + label_width + number_width) * _BODY_SIZE)
-            layout.first_line_indent, layout.keep_with_next = Pt(-hanging * _BODY_SIZE), True
+            layout.first_line_indent = Pt(-hanging * _BODY_SIZE)
+            layout.keep_with_next = True
             if number == 1:
                 self._document.paragraphs[-2].paragraph_format.keep_with_next = True
                 layout.space_before = Pt(_LINE)
@@ -125,15 +128,18 @@ class OfficialDocument:
             space = 0 if number else 2 * _LINE
             self._document.paragraphs[-1].paragraph_format.keep_with_next = True
             layout = self._add(line, "Body Text").paragraph_format
-            layout.alignment, layout.first_line_indent = WD_ALIGN_PARAGRAPH.CENTER, 0
-            layout.left_indent, layout.space_before = max(self._width - width, 0), Pt(space)
+            layout.alignment = WD_ALIGN_PARAGRAPH.CENTER
+            layout.first_line_indent = 0
+            layout.left_indent = max(self._width - width, 0)
+            layout.space_before = Pt(space)
 
     def annex(self, label: str, title: str, *, landscape: bool = False) -> None:
         """Start an annex on a new page; ``label`` is like 附件1. Landscape lasts to the end."""
         if landscape:
             self._width = _set_page_size(self._document.add_section(), landscape)
         layout = self._add(label, "Heading 1").paragraph_format
-        layout.page_break_before, layout.first_line_indent = not landscape, 0
+        layout.page_break_before = not landscape
+        layout.first_line_indent = 0
         self._add(title, "Title")
 
     def picture(self, image: bytes, caption: str) -> None:
@@ -175,7 +181,8 @@ class OfficialDocument:
             for cell, text, width, is_centred in zip(
                 line.cells, row, widths, is_short, strict=True
             ):
-                cell.width, cell.vertical_alignment = width, WD_CELL_VERTICAL_ALIGNMENT.CENTER
+                cell.width = width
+                cell.vertical_alignment = WD_CELL_VERTICAL_ALIGNMENT.CENTER
                 [paragraph] = cell.paragraphs
                 paragraph._p.style = "Cell"  # by id, which avoids a lookup per cell
                 paragraph.add_run(clean_text(text))
@@ -241,11 +248,13 @@ def _add_signature_row(grid: Any, table: Table) -> None:
 
     line = grid.add_row()
     line._tr.get_or_add_trPr().append(OxmlElement("w:cantSplit"))
-    cell, borders = line.cells[0].merge(line.cells[-1]), OxmlElement("w:tcBorders")
+    cell = line.cells[0].merge(line.cells[-1])
+    borders = OxmlElement("w:tcBorders")
     for side in ("left", "bottom", "right"):
         borders.append(OxmlElement(f"w:{side}", {qn("w:val"): "nil"}))
     cell._tc.get_or_add_tcPr().append(borders)
-    note, signatures = cell.paragraphs[0], cell.add_paragraph()
+    note = cell.paragraphs[0]
+    signatures = cell.add_paragraph()
     for paragraph, text in ((note, table.note), (signatures, table.signature_block)):
         paragraph._p.style = "Cell"
         paragraph.add_run(clean_text(text))
@@ -275,7 +284,8 @@ def _define_styles(document: Any) -> None:
         style.element.rPr.rFonts.set(qn("w:eastAsia"), font)
         layout = style.paragraph_format
         layout.space_before = layout.space_after = Pt(0)
-        layout.line_spacing, layout.widow_control = Pt(line) if line else 1, True
+        layout.line_spacing = Pt(line) if line else 1
+        layout.widow_control = True
         if line == _LINE:
             layout.first_line_indent = Pt(2 * size)
     styles["Heading 3"].font.bold = True
@@ -285,7 +295,8 @@ def _define_styles(document: Any) -> None:
     body.element.rPr.rFonts.addnext(condensed)
     for name, space in (("Title", _LINE), ("Caption", 8)):
         layout = styles[name].paragraph_format
-        layout.alignment, layout.space_after = WD_ALIGN_PARAGRAPH.CENTER, Pt(space)
+        layout.alignment = WD_ALIGN_PARAGRAPH.CENTER
+        layout.space_after = Pt(space)
     for language in (
         *styles.element.xpath("//w:lang"),
         *document.settings.element.xpath("w:themeFontLang"),
@@ -302,9 +313,12 @@ def _set_page_size(page: Any, landscape: bool) -> int:
     if landscape:
         page.orientation = WD_ORIENT.LANDSCAPE
         width, height, top, bottom, left, right = map(Mm, (297, 210, *_LANDSCAPE_MARGINS_MM))
-    page.page_width, page.page_height = width, height
-    page.top_margin, page.bottom_margin = top, bottom
-    page.left_margin, page.right_margin = left, right
+    page.page_width = width
+    page.page_height = height
+    page.top_margin = top
+    page.bottom_margin = bottom
+    page.left_margin = left
+    page.right_margin = right
     page.footer_distance = bottom - Mm(10)
     return width - left - right
 
@@ -324,7 +338,9 @@ def _set_up_pages(document: Any, landscape: bool) -> int:
     ):
         [paragraph] = footer.paragraphs
         layout = paragraph.paragraph_format
-        layout.alignment, layout.left_indent, layout.right_indent = alignment, Pt(14), Pt(14)
+        layout.alignment = alignment
+        layout.left_indent = Pt(14)
+        layout.right_indent = Pt(14)
         paragraph.add_run("— ")
         field = OxmlElement("w:fldSimple", {qn("w:instr"): "PAGE"})
         field.append(paragraph.add_run("1")._r)
@@ -344,7 +360,9 @@ def _column_widths(
     from docx.shared import Pt
 
     half_width = Pt(_STYLES["Cell"][1] / 2)
-    needed, names, wanted = [], [], []
+    needed = []
+    names = []
+    wanted = []
     for index, (head, *cells) in enumerate(zip(*rows, strict=True)):
         # A record number starts with one Chinese character.
         unbroken = max((len(text) for text in cells if text[1:].isascii()), default=0)

@@ -31,7 +31,8 @@ from shared.storage.indexes import Indexes
 from shared.storage.kernel import BUS_STATUS, HEARTBEATS, live_filter
 from shared.storage.mongo import Db, Document
 
-REQUESTS, ASIDE = "bus_wishes", "letters_aside"
+REQUESTS = "bus_wishes"
+ASIDE = "letters_aside"
 MAX_COUNTED = 1_000
 MAX_LETTERS = 50
 KEEP_ASIDE_SECONDS = 90 * 24 * 3600

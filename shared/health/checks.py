@@ -8,7 +8,8 @@ from shared.observability.metrics import HEALTH, HEALTH_WARNING
 from shared.pages import Bilingual
 
 TIMEOUT_SECONDS = 5
-WATCH, CONTACT = "watch", "contact"
+WATCH = "watch"
+CONTACT = "contact"
 """The checks that ``kindhours watch`` runs, and that it can reach the administrators."""
 RESTORE = "restore"
 """The check that fails while a restored copy sends nothing."""

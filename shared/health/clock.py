@@ -10,7 +10,8 @@ from shared.pages import Bilingual
 from shared.settings import DEFAULT_TIMEZONE
 from shared.storage.clock_guard import Hold
 
-NAME, TITLE = "clock", Bilingual("服务器时间", "Server clock")
+NAME = "clock"
+TITLE = Bilingual("服务器时间", "Server clock")
 _ADVICE = Bilingual(
     "结束活动、记缺席、删除过期数据等定时任务已暂停；紧急提醒、消息和计时照常。"
     "如时间有误，请校正服务器时间，任务会自动恢复；如时间无误，请系统管理员在“系统状态”页确认，"
@@ -36,7 +37,8 @@ def check_clock(holds: Iterable[Hold | None]) -> Check:
     hold = next(filter(None, holds), None)
     if hold is None:
         return Check(NAME, TITLE, "ok", Bilingual("未发现异常。", "No jump has been detected."))
-    before, after = format_time(hold["expected"]), format_time(hold["seen"]["time"])
+    before = format_time(hold["expected"])
+    after = format_time(hold["seen"]["time"])
     if hold["after_restart"]:
         zh = f"重启或恢复备份前最后的可信时间是 {before}，之后服务器时间为 {after}。"
         en = f"The clock read {after} after a restart or restore; it was last trusted at {before}."

@@ -51,7 +51,9 @@ class QueueMonitor:
         outboxes: Sequence[str],
         connect: Callable[[], Connection],
     ) -> None:
-        self._database, self._handlers, self._outboxes = database, handlers, outboxes
+        self._database = database
+        self._handlers = handlers
+        self._outboxes = outboxes
         self._connect = connect
         self._next_poll = 0.0
         self._letters: dict[str, tuple[int, list[Document]]] = {}
@@ -77,7 +79,8 @@ class QueueMonitor:
         bus_store.finish_request(self._database, request, "done", count, now)
 
     def _resend(self, request: Document) -> int:
-        handler, key = request["handler"], request["key"]
+        handler = request["handler"]
+        key = request["key"]
         limit = dead_letters.MAX_READ if key else MAX_RESENT
         sent = dead_letters.resend(self._connect(), handler, limit, key)
         stored = bus_store.find_set_aside(self._database, handler, key) if key else []
@@ -88,7 +91,8 @@ class QueueMonitor:
         return sent + len(events)
 
     def _set_aside(self, request: Document) -> int:
-        moved, handler = 0, request["handler"]
+        moved = 0
+        handler = request["handler"]
         with (
             self._connect() as connection,
             dead_letters.open_dead_letters(connection, handler, dead_letters.MAX_READ) as entries,

@@ -87,7 +87,8 @@ def pages(
         """Ask the worker to retry or set aside one dead letter, or all those of a handler."""
         if not is_root_administrator(current()):
             raise OutOfScope
-        action, handler = request.form.get("wish", ""), request.form.get("handler", "")
+        action = request.form.get("wish", "")
+        handler = request.form.get("handler", "")
         if action not in _CONFIRMATIONS or handler not in work:
             raise NoSuchWish
         key = request.form.get("key", "")[:64] or None

@@ -17,7 +17,8 @@ from shared.storage.mongo import Db
 
 COLLECTION = "secrets_confirmations"
 OPERATOR = "operator"
-_NAME, _TITLE = "secrets", Bilingual("密钥保管", "Stored secrets")
+_NAME = "secrets"
+_TITLE = Bilingual("密钥保管", "Stored secrets")
 _CONFIRMED = Bilingual(
     "系统管理员已确认密钥文件保存在服务器之外。",
     "An administrator has confirmed that the secrets are stored safely.",

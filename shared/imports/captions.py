@@ -5,7 +5,9 @@ import unicodedata
 
 from shared.imports.dates import numeral_to_digits
 
-SHEET_NAME, TITLE, SECTION_TITLE = "(sheet name)", "(title)", "(section title)"
+SHEET_NAME = "(sheet name)"
+TITLE = "(title)"
+SECTION_TITLE = "(section title)"
 CAPTIONS = {
     SHEET_NAME: ("工作表名称", "Sheet name"),
     TITLE: ("表格标题", "Title"),

@@ -75,7 +75,8 @@ def check_file(
     if job.get("preview") and not recorder:  # once confirmed, it can no longer be answered
         questions = [item for item in questions if item["is_proposal"] and not item["count"]]
     if recorder or questions:
-        outcome["review"], until = new_id(), clock() + jobs.PREVIEW_LIFETIME
+        outcome["review"] = new_id()
+        until = clock() + jobs.PREVIEW_LIFETIME
         # The overview is last, as the pages count each table's refused rows.
         pages = chain(recorder.pages(validation.known), [(OVERVIEW, overview)]) if recorder else ()
         parts: Iterator[tuple[str, object]] = chain([(QUESTIONS, questions)], pages)
@@ -120,7 +121,8 @@ def _list_edits(overview: Overview, made: Choices) -> list[Document]:
     for item in listed[:_MAX_EDITS]:
         (part, name, *_), zh, en = item["path"], item["zh"], item["en"]
         if part == "counted" and SKIP in made.counted[name].values():
-            zh, en = f"“{name}”：部分行不导入", f"“{name}”: some rows left out"
+            zh = f"“{name}”：部分行不导入"
+            en = f"“{name}”: some rows left out"
         edits.append({**masked_text(zh, en)})
     if more := len(listed) - len(edits):
         edits.append({"zh": f"另有 {more} 项", "en": f"{more} more"})

@@ -23,9 +23,14 @@ from typing import Any
 
 from shared.refusal import Invalid
 
-SKIP, KEEP, SECTION, HEADER = "skip", "keep", "section", "header"
-ONCE, EACH = "once", "each"
-ABOVE, EMPTY = "above", "empty"
+SKIP = "skip"
+KEEP = "keep"
+SECTION = "section"
+HEADER = "header"
+ONCE = "once"
+EACH = "each"
+ABOVE = "above"
+EMPTY = "empty"
 _ALLOWED = {
     "merged": (ONCE, EACH),
     "blanks": (ABOVE, EMPTY),
@@ -38,7 +43,8 @@ Path = Sequence[str]
 
 
 class BadMapping(Invalid):
-    zh, en = "对照文件有误：{zh}。", "The mapping file is not valid: {en}."
+    zh = "对照文件有误：{zh}。"
+    en = "The mapping file is not valid: {en}."
 
 
 @dataclass(frozen=True)

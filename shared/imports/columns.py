@@ -29,13 +29,15 @@ _EXACT_DIGITS = 15  # numeric precision of spreadsheets
 
 
 class CellMissing(Invalid):
-    zh, en = "此列必填。", "This is required."
+    zh = "此列必填。"
+    en = "This is required."
 
 
 class CellUnreadable(Invalid):
     """Raised when a cell cannot be parsed as its column's type."""
 
-    zh, en = "无法识别，应为{zh}。", "This value was not recognised. Enter {en}."
+    zh = "无法识别，应为{zh}。"
+    en = "This value was not recognised. Enter {en}."
 
 
 class CellFailed(Invalid):
@@ -71,7 +73,8 @@ class CellShortened(Invalid):
 
 
 class CellTooLong(Invalid):
-    zh, en = "最多{most}个字。", "Enter {most} characters or fewer."
+    zh = "最多{most}个字。"
+    en = "Enter {most} characters or fewer."
 
 
 @contextmanager

@@ -10,7 +10,8 @@ from itertools import product
 from shared.parsing.numbers import number_in
 from shared.refusal import Invalid
 
-_FIRST_YEAR, _LAST_YEAR = 1900, 2199
+_FIRST_YEAR = 1900
+_LAST_YEAR = 2199
 _PIVOT_YEAR = 1970
 """Two-digit years resolve to the hundred years starting here when a single date is required."""
 _MONTHS = ("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec")
@@ -78,7 +79,8 @@ def parse_date_prefix(text: str, formats: Sequence[str] = ()) -> tuple[list[date
     days = [day for order in _FORMS[match.re] for day in _valid_dates(order, match.groups())]
     rest = normalised[match.end() :]
     if weekday := _WEEKDAY.match(rest):
-        name, rest = weekday[1] or weekday[2], rest[weekday.end() :]
+        name = weekday[1] or weekday[2]
+        rest = rest[weekday.end() :]
         days = [day for day in days if name in _WEEKDAYS[day.weekday()]]
     if not days:
         raise DayUnreadable
@@ -153,7 +155,8 @@ def numeral_to_digits(text: str) -> str:
 def _valid_dates(order: str, numbers: Sequence[str]) -> Iterator[date]:
     """Yield one reading's dates: a whole month without a day, and both centuries without one."""
     parts = dict(zip(order, map(int, numbers), strict=True))
-    year, month = 100 * parts.get("c", 0) + parts["y"], 10 * parts.get("t", 0) + parts.get("m", 0)
+    year = 100 * parts.get("c", 0) + parts["y"]
+    month = 10 * parts.get("t", 0) + parts.get("m", 0)
     days = [parts["d"]] if "d" in parts else range(1, 32)
     for full, day in product((1900 + year, 2000 + year) if year < 100 else (year,), days):
         with suppress(ValueError):

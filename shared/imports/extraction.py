@@ -48,7 +48,9 @@ from shared.spreadsheets.sheets import MAX_ROWS, too_long
 from shared.storage.mongo import Document
 
 _NOT_DATA = re.compile("说明|封面|目录|guide|instructions|read ?me", re.I)
-_SAMPLE_LINES, _MAX_EXAMPLES, _MAX_QUOTED = 40, 3, 40
+_SAMPLE_LINES = 40
+_MAX_EXAMPLES = 3
+_MAX_QUOTED = 40
 _LINES_PER_ROW = 1.4  # allowance for the titles and subtotals of several sheets
 
 
@@ -57,7 +59,8 @@ class SheetSkipped(Invalid):
 
 
 class SheetIsGuide(SheetSkipped):
-    zh, en = "这是模板的填写说明，无须导入。", "These are the template's instructions."
+    zh = "这是模板的填写说明，无须导入。"
+    en = "These are the template's instructions."
 
 
 @dataclass
@@ -129,7 +132,8 @@ def extract_table(
     Raises NotATable, TableTooLarge and BadMapping. Unless it is ``for_review``, it also raises
     FileAmbiguous, or ColumnsMissing if no table is usable. For ``on_page``, see ``Layout``.
     """
-    table, reader = ExtractedTable(quotes_cells=quotes_cells), _Reader(columns, mapping)
+    table = ExtractedTable(quotes_cells=quotes_cells)
+    reader = _Reader(columns, mapping)
     sheets = _read_within_limit(file, max_rows, reader.has_columns)
     release_free_memory()  # the reader's buffers are as large as the rows built from here on
     for sheet in filter(lambda sheet: sheet.hidden, sheets):
@@ -159,7 +163,8 @@ def extract_table(
     if problem and not (for_review and any(layout.below for layout in layouts)):
         raise problem
     if for_review:
-        table.layouts, table.problem = layouts, problem
+        table.layouts = layouts
+        table.problem = problem
     return table
 
 
@@ -207,7 +212,10 @@ def _read_within_limit(
 ) -> list[Sheet]:
     """Read the sheets, but raise TableTooLarge as soon as the wanted ones are far too long."""
     sheets: list[Sheet] = []
-    limit, lines, checked, wanted_lines = _LINES_PER_ROW * max_rows, 0, 0, 0
+    limit = _LINES_PER_ROW * max_rows
+    lines = 0
+    checked = 0
+    wanted_lines = 0
     for sheet in iter_sheets(*file, max_rows):
         sheets.append(sheet)
         lines += len(sheet.lines)
@@ -224,7 +232,8 @@ class _Reader:
     """Reads tables by a mapping file's ``fields`` if it has any, or else by their headings."""
 
     def __init__(self, columns: Sequence[Column], mapping: bytes | None = None) -> None:
-        self._columns, self.index = columns, HeadingIndex(columns)
+        self._columns = columns
+        self.index = HeadingIndex(columns)
         self._rules, self._choices = read_rules(mapping, columns)
 
     def has_columns(self, sheet: Sheet) -> bool:
@@ -252,7 +261,8 @@ class _Reader:
                     _apply_mapping(layout, self._rules, variant_fields(self._columns))
                 else:
                     meanings.propose_fields(layout, self.index)
-                layout.is_verbatim, layout.is_on_page = is_own_export(sheet, layout), on_page
+                layout.is_verbatim = is_own_export(sheet, layout)
+                layout.is_on_page = on_page
                 LineSorter(layout, self._columns).run()
                 if SKIP in map(self._choices.sheets.get, (sheet.name, layout.key)):
                     layout.problem = SheetSkipped(field="file")
@@ -318,7 +328,8 @@ def _build_field_map(layout: Layout, columns: Sequence[Column], rules: FieldMap 
     for heading in layout.headings:
         if name := layout.fields.get(heading.name) or remarks.get(heading.name):
             sources.setdefault(name, []).append({"in": heading.name})
-    base, choices = rules or FieldMap(sources, checks_twins=False), layout.choices
+    base = rules or FieldMap(sources, checks_twins=False)
+    choices = layout.choices
     native = {column.name: column.unit for column in columns}
     return replace(
         base.with_values(choices.values),
@@ -374,7 +385,8 @@ def _report_unused(table: ExtractedTable, layout: Layout, *, is_alone: bool) -> 
 
 def _quote_rarest(layout: Layout, heading: Heading) -> str:
     """Quote the values that most set their rows apart, each with its cell."""
-    counts, quoted = Counter(texts := layout.texts(heading)), []
+    counts = Counter(texts := layout.texts(heading))
+    quoted = []
     rarest = nsmallest(_MAX_EXAMPLES + 1, filter(has_text, counts), counts.__getitem__)
     for text in rarest[:_MAX_EXAMPLES]:
         address = layout.address(layout.data[texts.index(text)].number, heading.position)
@@ -393,13 +405,15 @@ def _find_problem(layouts: Sequence[Layout]) -> Invalid | None:
         asked += (q for layout in wanted for q in _ask_about_unread(layout, len(layouts) == 1))
     first: dict[str, Question] = {}
     questions = [first.setdefault(q.key, q) for q in asked if q.key not in first]
-    zh, en = " ".join(q.zh for q in questions[:3]), " ".join(q.en for q in questions[:3])
+    zh = " ".join(q.zh for q in questions[:3])
+    en = " ".join(q.en for q in questions[:3])
     return FileAmbiguous(field="file", zh=zh, en=en).asking(*questions) if questions else None
 
 
 def _ask_about_unread(layout: Layout, is_alone: bool) -> Iterator[Question]:
     """Ask about a table that has rows but lacks a column, so that a page loses none unnoticed."""
-    problem, count = layout.problem, len(layout.data)
+    problem = layout.problem
+    count = len(layout.data)
     if not (layout.is_on_page and isinstance(problem, meanings.ColumnsMissing) and count):
         return
     if is_alone:  # a missing column may follow from the other answers, but a constant does not

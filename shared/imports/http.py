@@ -204,7 +204,8 @@ def blueprint(
     @routes.response(202, job_schema())
     def choose(args: dict[str, Any], job_id: str) -> Document:
         """Replace a preview with one that has further choices, and return the new job to poll."""
-        review, by = open_review(job_id), current().volunteer_id
+        review = open_review(job_id)
+        by = current().volunteer_id
         added = Choices.from_json(args["choices"])
         return review.revise(added, args["remove"], by, forget=args["forget"])
 
@@ -224,9 +225,11 @@ def blueprint(
     @routes.response(202, job_schema())
     def begin(args: dict[str, Any]) -> Document:
         """Queue an import and return a job to poll."""
-        path, caller = scope_of(args["organisation_id"]), current()
+        path = scope_of(args["organisation_id"])
+        caller = current()
         caller.must_reach("coordinator", path)
-        upload, mapping = args.pop("file"), args.pop("mapping")
+        upload = args.pop("file")
+        mapping = args.pop("mapping")
         use_remembered = args.pop("remembered")
         args["dry_run"] = args["dry_run"] or args["preview"]
         return jobs.start(
@@ -266,7 +269,8 @@ def _decide(review: Review, accept_valid: bool, discard: bool) -> Document:
 
 def _list_questions(review: Review) -> Document:
     """List the proposals, and as questions whatever holds up the file or some of its rows."""
-    asked, is_strict = review.questions, jobs.is_strict(review.job)
+    asked = review.questions
+    is_strict = jobs.is_strict(review.job)
     return {
         "questions": [q for q in asked if is_strict or q["count"] or not q.get("is_proposal")],
         "proposals": [question for question in asked if question.get("is_proposal")],

@@ -113,10 +113,8 @@ class PreviewReplaced(Conflict):
 
 
 class PreviewConfirmed(Conflict):
-    zh, en = (
-        "这次导入已经确认，不能再修改。",
-        "This import is confirmed and can no longer be changed.",
-    )
+    zh = "这次导入已经确认，不能再修改。"
+    en = "This import is confirmed and can no longer be changed."
 
 
 class PreviewGone(Conflict):
@@ -132,7 +130,8 @@ class PreviewGone(Conflict):
 class StillExamined(Conflict):
     """Raised when confirming a preview whose file is still being validated."""
 
-    zh, en = "表格正在检查，请稍后再确认。", "The file is still being checked. Try again shortly."
+    zh = "表格正在检查，请稍后再确认。"
+    en = "The file is still being checked. Try again shortly."
 
 
 class OnlyUploader(Forbidden):
@@ -156,7 +155,8 @@ def start(
     NotATable, TableTooLarge, BadMapping, ColumnsMissing or FileAmbiguous. On a page,
     the last two are left to the review.
     """
-    upload, on_page = Upload(file, mapping), is_from_page(facts)
+    upload = Upload(file, mapping)
+    on_page = is_from_page(facts)
     find = partial(same_file.find_imports, importer, file[1], database[COLLECTION])
     same = ("organisation_id", "by") if importer.confidential else ("organisation_id",)
     standing = {"name": importer.name, "undone_at": None} | {key: facts.get(key) for key in same}
@@ -178,7 +178,8 @@ def start(
             choices = recalled | read_rules(mapping, importer.columns)[1]
             with suppress(BadMapping):  # they were made for an earlier release's columns
                 candidate = Upload(file, add_choices(None, choices))
-                table, upload = extract(importer, candidate, on_page), candidate
+                table = extract(importer, candidate, on_page)
+                upload = candidate
                 facts |= {"remembered": True}
     is_question = isinstance(table.problem, ColumnsMissing | FileAmbiguous)
     if table.problem and not (on_page and (is_question or facts.get("remembered"))):

@@ -128,7 +128,8 @@ class Layout:
     @property
     def title(self) -> str:
         """The table's name among several in a sheet: its title or sheet, and its range."""
-        first, last = self.headings[0].letter, self.headings[-1].letter
+        first = self.headings[0].letter
+        last = self.headings[-1].letter
         cells = f"{first}{self.header[0].number}:{last}{(self.below or self.header)[-1].number}"
         name = self.sheet or max(self.titles, key=len, default=self.sheet_name)
         return f"{mask_ids(name)[:20]} ({cells})"

@@ -175,7 +175,8 @@ def variant_fields(columns: Sequence[Column]) -> dict[str, str]:
 
 def add_choices(data: bytes | None, choices: Choices, removed: Sequence[Path] = ()) -> bytes:
     """Return a valid mapping file as JSON, with further choices and without the ``removed``."""
-    config, gone = _load(data) if data else {}, set(map(tuple, removed))
+    config = _load(data) if data else {}
+    gone = set(map(tuple, removed))
     earlier = Choices(**{name: config.pop(name) for name in PARTS if name in config})
     kept = ((path, value) for path, value in earlier.items() if gone.isdisjoint((path, path[:2])))
     combined = Choices.from_items(kept) | choices
@@ -189,7 +190,8 @@ def _value_key(text: str) -> str:
 def check_header(field_map: FieldMap, header: Sequence[str]) -> None:
     """Raise BadMapping if the table lacks a column that the mapping file names."""
     if absent := ", ".join(sorted(field_map.used - set(header))):
-        zh, en = f"表格没有列 {absent}", f"the table has no column {absent}"
+        zh = f"表格没有列 {absent}"
+        en = f"the table has no column {absent}"
         raise BadMapping(field="mapping", zh=zh, en=en)
 
 

@@ -22,7 +22,8 @@ from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
 from shared.storage.subtrees import in_subtrees
 
-SKIP, BY_ROW = "skip", "by row"
+SKIP = "skip"
+BY_ROW = "by row"
 _DETAILS = ("number", "identity_number", "phone", "organisation", "team")
 _FIELDS = ("name", "number", "birth_date", "phone", "organisation_path", "team_ids", "merged_into")
 _MAX_SIMILAR = 5
@@ -44,10 +45,8 @@ class MaskDisagrees(Invalid):
 
 
 class NumberNotInScope(Invalid):
-    zh, en = (
-        "所选组织内没有这个志愿者编号。",
-        "No one in the selected organisation has this number.",
-    )
+    zh = "所选组织内没有这个志愿者编号。"
+    en = "No one in the selected organisation has this number."
 
 
 def is_name_only(row: ParsedRow) -> bool:
@@ -63,7 +62,8 @@ def _fits_masks(person: Document, row: ParsedRow) -> bool:
         re.sub(r"^\+?86|[ -]", "", normalise_code(text)) if is_masked(text) else ""
         for text in (row.values.get(name) or "" for name in ("phone", "identity_number"))
     )
-    own, born = mask_phone(person.get("phone") or None) or "", person.get("birth_date") or ""
+    own = mask_phone(person.get("phone") or None) or ""
+    born = person.get("birth_date") or ""
     start, *_, end = re.split(r"\D", phone or "*")
     pairs = (start, own), (end[::-1], own[::-1]), (number[6:10] * (len(number) == 18), born)
     signs = (pair for given, known in pairs for pair in zip(given, known, strict=False))
@@ -82,7 +82,8 @@ class Namesakes:
     """The people of one import's organisation by name. They are loaded when first needed."""
 
     def __init__(self, directory: Directory, organisation_id: str) -> None:
-        self._directory, self._root_id = directory, organisation_id
+        self._directory = directory
+        self._root_id = organisation_id
         self._holders: dict[str, Document | None] = {}
         self._questions: dict[str, Question] = {}
 
@@ -99,7 +100,8 @@ class Namesakes:
 
     def is_certain(self, row: ParsedRow) -> bool:
         """Check that one person has the row's name, and that nothing in the row contradicts it."""
-        people, values = self.named(row), row.values
+        people = self.named(row)
+        values = row.values
         if len(people) != 1 or values["identity_number"] or values["number"]:
             return False
         is_full = values["phone"] and not is_masked(values["phone"])
@@ -161,7 +163,8 @@ class Namesakes:
     def _ask(self, key: str, row: ParsedRow) -> Question:
         name = redact(row.values["name"] or row.values["number"])
         name += f" ({redact(place)})" if (place := row.values.get("organisation")) else ""
-        is_per_row, local = key != self._key(row), self.named(row)
+        is_per_row = key != self._key(row)
+        local = self.named(row)
         if not row.values["name"] and (holder := self._holder_of(row.values["number"])):
             local = [holder]
         namesakes = self._by_name.get(normalise_name(row.values["name"] or ""), ())
@@ -173,20 +176,21 @@ class Namesakes:
                 answer(key, BY_ROW, "各行不是同一人，逐行选择", "Several people: choose by row")
             )
         options.append(answer(key, SKIP, "跳过此人的行", "Skip this person's rows"))
-        zh, en = (
-            f"“{name}”是哪一位？也可填志愿者编号。",
-            f"Who is “{name}”? You can type a volunteer number.",
-        )
+        zh = f"“{name}”是哪一位？也可填志愿者编号。"
+        en = f"Who is “{name}”? You can type a volunteer number."
         if not local:
-            zh, en = f"没有找到此人。{zh}", f"No one has this name. {en}"
+            zh = f"没有找到此人。{zh}"
+            en = f"No one has this name. {en}"
         if is_per_row:
-            zh, en = f"{row.place:zh}：{zh}", f"Row {row.place}: {en}"
+            zh = f"{row.place:zh}：{zh}"
+            en = f"Row {row.place}: {en}"
         group = _CONFIRM_ALL if self.is_certain(row) else None if people else _SKIP_ALL
         return Question(key, zh, en, options, ("answers", key), group)
 
     def _option(self, key: str, person: Document) -> Option:
         place = self._place_names.get(person["organisation_path"], "")
-        year, digits = (person.get("birth_date") or "")[:4], (person.get("phone") or "")[-4:]
+        year = (person.get("birth_date") or "")[:4]
+        digits = (person.get("phone") or "")[-4:]
         common = (person["name"], person["number"], place)
         zh = (*common, year and f"{year}年生", digits and f"手机尾号 {digits}")
         en = (*common, year and f"born {year}", digits and f"phone ending {digits}")
@@ -194,7 +198,8 @@ class Namesakes:
 
     def _is_placed(self, person: Document, row: ParsedRow, *, may_be_above: bool = False) -> bool:
         """Check the row's village and team. A profile kept by the town may be of any village."""
-        path, team = person["organisation_path"], row.values.get("team")
+        path = person["organisation_path"]
+        team = row.values.get("team")
         if place := row.values.get("organisation"):
             paths = [node["path"] for node in self._places.matches(place)]
             is_above = may_be_above and (not paths or any(item.startswith(path) for item in paths))

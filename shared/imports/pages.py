@@ -114,9 +114,11 @@ class ImportPageConfig:
     def start_preview(self, form: Form) -> Document:
         """Queue a preview of the uploaded file. Raises Invalid if the file is unreadable."""
         values = form.load(self.form_schema())
-        path, caller = self.scope_of(values["organisation_id"]), current()
+        path = self.scope_of(values["organisation_id"])
+        caller = current()
         caller.must_reach("coordinator", path)
-        upload, mapping = request.files.get("file"), request.files.get("mapping")
+        upload = request.files.get("file")
+        mapping = request.files.get("mapping")
         return jobs.start(
             self.importer,
             ((upload and upload.filename) or "table", upload.read() if upload else b""),
@@ -253,7 +255,8 @@ def _open_job(config: ImportPageConfig, job: Document) -> Response:
 
 
 def _show_job(config: ImportPageConfig, job: Document, form: Form) -> Response:
-    review, undecided = config.review(job), config.is_undecided(job)
+    review = config.review(job)
+    undecided = config.is_undecided(job)
     overview = review.overview if undecided else None
     is_running = job["state"] in ("waiting", "writing")
     return show(

@@ -35,7 +35,8 @@ class MoreCells(Conflict):
 
 class RowParser:
     def __init__(self, columns: Sequence[Column], *, is_strict: bool = True) -> None:
-        self._columns, self._is_strict = columns, is_strict
+        self._columns = columns
+        self._is_strict = is_strict
         self._blank_values: dict[str, Any] = {column.name: None for column in columns}
         self._remark_field = next((column.name for column in columns if column.is_remark), "")
         self._field_map: FieldMap | None = None
@@ -45,7 +46,8 @@ class RowParser:
 
     def parse(self, row: Row) -> tuple[ParsedRow, list[CellProblem]]:
         """Return the row's values and all of its problems. An invalid cell's value is None."""
-        field_map, values = row.field_map, self._blank_values.copy()
+        field_map = row.field_map
+        values = self._blank_values.copy()
         problems = [CellProblem(MoreCells(), ())] * ("" in row.cells) + list(row.doubts)
         parts: list[Part] = []
         captioned: list[str] = []
@@ -147,7 +149,8 @@ def _list_asides(row: Row, *, has_phone: bool) -> list[str]:
 def _parse_parts(
     row: Row, column: Column, problems: list[CellProblem], is_strict: bool
 ) -> list[Part]:
-    field_map, parts = row.field_map, []
+    field_map = row.field_map
+    parts = []
     for name in field_map.names(column.name):
         try:
             text = field_map.replace(column.name, row.cells[name])

@@ -131,7 +131,8 @@ class PeopleOfImport:
     """
 
     def __init__(self, directory: Directory, job: Document) -> None:
-        self.directory, self._confirms_names = directory, bool(job.get("confirms_names"))
+        self.directory = directory
+        self._confirms_names = bool(job.get("confirms_names"))
         self._namesakes = Namesakes(directory, job["organisation_id"])
         self._previous: ParsedRow | None = None
 
@@ -141,9 +142,11 @@ class PeopleOfImport:
         Raises CellMissing, CellUnreadable, and with a question PersonNotFound or PersonUnclear.
         """
         row = self._previous = with_place_above(row, self._previous)
-        directory, values = self.directory, row.values
+        directory = self.directory
+        values = row.values
         match = directory.match_exact(read_person(values, directory.today))
-        person, text = match.person, redact(values["name"] or values["number"])
+        person = match.person
+        text = redact(values["name"] or values["number"])
         error: Invalid = PersonNotFound(field="name", text=text)
         if person and directory.is_in_scope(person) and person["name"] != ERASED_NAME:
             has_mask = is_masked(values["phone"]) or is_masked(values["identity_number"])

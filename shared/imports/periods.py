@@ -112,7 +112,8 @@ def _complete_end(text: str, first: str) -> str:
     end = _SHORT_END.match(text)
     if end is None or not end[0] or "-" not in first:
         return text
-    rest, start = text[end.end() :], first_day(first)
+    rest = text[end.end() :]
+    start = first_day(first)
     if end["day"] and is_day(first):
         return f"{start.year}年{end['month'] or start.month}月{end['day']}日{rest}"
     if not (end["month"] and end["day"]):

@@ -10,13 +10,15 @@ from shared.imports.layout import Layout
 from shared.imports.questions import Question, ask_to_choose
 from shared.refusal import Invalid
 
-_WORD, _NUMBER = re.compile(r"[^\W\d_]+"), re.compile(r"\d(?:\W?\d){6}")
+_WORD = re.compile(r"[^\W\d_]+")
+_NUMBER = re.compile(r"\d(?:\W?\d){6}")
 _HARMLESS = re.compile(
     "(?:本人|自己|微信|同步?|[长短全]号|虚拟网|手机|联系|电话|号码?|座机|固话|分机|移动|联通|电信"
     "|常用|备用|[的或转]|tel|phone|mobile|wechat|[vw]x)+|ext|or|[ex]",
     re.I,
 )
-_PLACE, _LOCAL = "(?:办公?室?|单位|宅电?|家庭?)", r"(?<!\d)(?:0\d{2,3}\W?)?[2-9]\d{6,7}(?!\d)"
+_PLACE = "(?:办公?室?|单位|宅电?|家庭?)"
+_LOCAL = r"(?<!\d)(?:0\d{2,3}\W?)?[2-9]\d{6,7}(?!\d)"
 _LANDLINE = re.compile(rf"{_PLACE}:?{_LOCAL}|{_LOCAL}\({_PLACE}\)")
 _WHOLE_NUMBER = re.compile(r"\d(?:\W?\d){6,12}")
 _ANOTHER = re.compile(

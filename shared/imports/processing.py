@@ -58,7 +58,8 @@ def check_preview(importer: Importer, job_id: str, *, database: Db, clock: Clock
 
 def _validate_and_stage(importer: Importer, job: Document, database: Db, clock: Clock) -> Document:
     """Validate the file and return the job, now either finished or in the state "writing"."""
-    jobs, job_filter = database[COLLECTION], {"_id": job["_id"]}
+    jobs = database[COLLECTION]
+    job_filter = {"_id": job["_id"]}
     claimed = jobs.find_one_and_update(
         {**job_filter, "state": "waiting", "dry_run": job["dry_run"]},
         {"$inc": {"tries": 1}},
@@ -108,7 +109,8 @@ def _stage(job: Document, entries: Sequence[Entry], database: Db) -> str:
 
 
 def _import_staged(importer: Importer, job: Document, database: Db) -> None:
-    batch_size, has_more = getattr(importer, "batch_size", BATCH_SIZE), True
+    batch_size = getattr(importer, "batch_size", BATCH_SIZE)
+    has_more = True
     pace = Pace(_TIME_SHARE)
     while has_more:
         try:

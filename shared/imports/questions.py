@@ -85,7 +85,8 @@ def ask_with_ticks(key: str, zh: str, en: str, ticks: Sequence[Tick]) -> Questio
         return Choices.combine(t.on if t.is_on != (t is changed) else t.off for t in ticks)
 
     ticked = [tick for tick in ticks if tick.is_on]
-    all_zh, all_en = "；".join(tick.zh for tick in ticked), "; ".join(tick.en for tick in ticked)
+    all_zh = "；".join(tick.zh for tick in ticked)
+    all_en = "; ".join(tick.en for tick in ticked)
     options = [Option(all_zh or "都不要", all_en or "None", choose())]
     for tick in ticks[:_MAX_LISTED_TICKS]:
         start = ("不要：", "Not: ") if tick.is_on else ("也要：", "Also: ")

@@ -107,7 +107,8 @@ class Row:
 
     def address(self, heading: str) -> str:
         """Return the address of the cell that holds a column's text for this row."""
-        sheet, letter = self.field_map.sheet, self.field_map.headings[heading].letter
+        sheet = self.field_map.sheet
+        letter = self.field_map.headings[heading].letter
         return f"{sheet}!" * bool(sheet) + f"{letter}{self.origin_of(heading)}"
 
     def origin_of(self, heading: str) -> int:
@@ -130,7 +131,8 @@ class Row:
 
     def filled_cells(self) -> dict[str, str]:
         """Return the non-empty cells of mapped columns."""
-        cells, used = self.cells, self.field_map.used
+        cells = self.cells
+        used = self.field_map.used
         return {name: text for name, text in cells.items() if name in used and has_text(text)}
 
     def beginning(self) -> str:

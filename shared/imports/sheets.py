@@ -78,9 +78,12 @@ def build_error_report(problems: Sequence[Document], kind: str) -> bytes:
 
     Then come the sheet, if the file had several, and the cell's address.
     """
-    keys, titles = ["row", "column", "value", "zh", "en"], [*_PROBLEMS]
+    keys = ["row", "column", "value", "zh", "en"]
+    titles = [*_PROBLEMS]
     if any("sheet" in problem for problem in problems):
-        keys, titles = [*keys, "sheet"], [*titles, "工作表 Sheet"]
-    keys, titles = [*keys, "cell"], [*titles, "单元格 Cell"]
+        keys = [*keys, "sheet"]
+        titles = [*titles, "工作表 Sheet"]
+    keys = [*keys, "cell"]
+    titles = [*titles, "单元格 Cell"]
     rows = [[problem.get(key, "") for key in keys] for problem in problems]
     return write_csv(titles, rows) if kind == "csv" else write_xlsx(titles, rows, "Problems")

@@ -32,7 +32,8 @@ _MAX_JOB_BYTES = 14_000_000  # the file and its errors share one MongoDB documen
 class SameAgain(Conflict):
     """Raised when a row duplicates an earlier row of the file."""
 
-    zh, en = "与{row:zh}是同一条记录。", "This row duplicates row {row}."
+    zh = "与{row:zh}是同一条记录。"
+    en = "This row duplicates row {row}."
 
 
 class OthersWrong(Conflict):
@@ -98,7 +99,8 @@ class ImportValidation:
             if not self._group_of and len(self._groups) == BATCH_SIZE:
                 self._build_entries(progress)
         self._build_entries(progress)
-        entries, self.known = self.entries, self.importer.known(list(self._row_by_key))
+        entries = self.entries
+        self.known = self.importer.known(list(self._row_by_key))
         self.entries = [entry for entry in entries if self.known.isdisjoint(entry.keys)]
         self.repeated = sum(entry.rows for entry in entries) - sum(e.rows for e in self.entries)
         if name := self.importer.write_order:
@@ -145,7 +147,8 @@ class ImportValidation:
 
     def _build_entries(self, progress: Callable[[int], object]) -> None:
         """Build the records of the groups read so far."""
-        groups, self._groups = list(self._groups.values()), {}
+        groups = list(self._groups.values())
+        self._groups = {}
         for start in range(0, len(groups), BATCH_SIZE):
             batch = groups[start : start + BATCH_SIZE]
             self.importer.look_up([parsed for group in batch for _, parsed in group])
@@ -190,7 +193,8 @@ class ImportValidation:
     def _record(self, group: Group, entry: Entry | None) -> None:
         if not self.recorder:
             return
-        first, rows = group[0][0], [parsed for _, parsed in group]
+        first = group[0][0]
+        rows = [parsed for _, parsed in group]
         text = masked_text(*self.importer.describe(entry, rows)) if entry else _EMPTY
         for row, _ in group:
             self.recorder.add_result(
@@ -233,7 +237,8 @@ class ImportValidation:
         headings = headings or (row.field_map.names(column.name) if column else [])
         if column and column.repeats:
             headings = [heading for heading in headings if row.cells[heading]]
-        cell, text = ", ".join(map(row.address, headings)), error_text(error)
+        cell = ", ".join(map(row.address, headings))
+        text = error_text(error)
         if self.recorder:
             positions = [row.field_map.headings[heading].position for heading in headings]
             shown = _name_missing(column) if column and type(error) is CellMissing else text

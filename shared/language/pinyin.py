@@ -25,7 +25,8 @@ def character_readings(character: str) -> tuple[str, ...]:
 
     The result is empty if the character is not Chinese.
     """
-    dictionary, key = _dictionary(), b'"%d": "' % ord(character)
+    dictionary = _dictionary()
+    key = b'"%d": "' % ord(character)
     if (position := dictionary.find(key)) < 0:
         return ()
     start = position + len(key)

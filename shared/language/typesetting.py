@@ -35,12 +35,15 @@ def to_drawable(
 
 def wrap_text(text: str, width: float, measure: Callable[[str], float]) -> list[str]:
     """Wrap text to ``width``, breaking between Chinese characters or Latin words."""
-    lines, line, used = [], "", 0.0
+    lines = []
+    line = ""
+    used = 0.0
     for part in _unbreakable_units(text):
         part_width = measure(part)
         if used + part_width > width and line:
             lines.append(line.rstrip())
-            line, used = "", 0.0
+            line = ""
+            used = 0.0
             part = part.lstrip()  # noqa: PLW2901
             part_width = measure(part)
         while part_width > width:  # a word longer than a line
@@ -48,7 +51,8 @@ def wrap_text(text: str, width: float, measure: Callable[[str], float]) -> list[
             lines.append(part[:fits])
             part = part[fits:]  # noqa: PLW2901
             part_width = measure(part)
-        line, used = line + part, used + part_width
+        line = line + part
+        used = used + part_width
     return [*lines, line.rstrip()] if line.strip() or not lines else lines
 
 

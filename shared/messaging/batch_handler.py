@@ -88,7 +88,8 @@ class ConsumerEntrypoint(LoopEntrypoint):
         **kwargs: Any,
     ) -> None:
         super().__init__(**kwargs)
-        self._make, self._accepts_writes = make, accepts_writes
+        self._make = make
+        self._accepts_writes = accepts_writes
 
     def start(self) -> None:
         self._loop = self._consumer = self._make(self._launch)

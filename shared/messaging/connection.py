@@ -21,7 +21,8 @@ _URI = re.compile(r"(\w+://(?:[^/?]*@)?)([^/?]*)(.*)")
 _CONNECT_SECONDS = 5
 # Short limits cost idle CPU and cause needless reconnections, so they apply only if there is
 # another node to turn to.
-_REPLY_SECONDS, _CLUSTER_REPLY_SECONDS = 30.0, 5.0
+_REPLY_SECONDS = 30.0
+_CLUSTER_REPLY_SECONDS = 5.0
 _CLUSTER_HEARTBEAT_SECONDS = 4
 
 # When each "host:port" last failed in this process. The latest to fail is tried last.
@@ -37,7 +38,8 @@ def connection_to(amqp_uri: str, *, heartbeat: int = 0) -> Connection:
     in ``?cacertfile=``. ``certfile`` and ``keyfile`` give the client certificate. The parameter
     names follow RabbitMQ's URI format.
     """
-    uris, reply_seconds = node_uris(amqp_uri), _REPLY_SECONDS
+    uris = node_uris(amqp_uri)
+    reply_seconds = _REPLY_SECONDS
     if len(uris) > 1:
         heartbeat = min(heartbeat, _CLUSTER_HEARTBEAT_SECONDS)
         reply_seconds = _CLUSTER_REPLY_SECONDS
@@ -121,7 +123,8 @@ class _FailoverTransport(pyamqp.Transport):  # type: ignore[misc]
             try:
                 connection = _NodeTransport(node).establish_connection()
             except (OSError, amqp.ConnectionError) as error:
-                _failed_at[node.host], last_error = time.monotonic(), error
+                _failed_at[node.host] = time.monotonic()
+                last_error = error
             else:
                 connection.client = self.client
                 return connection

@@ -120,7 +120,8 @@ class BatchConsumer(ConsumerMixin):  # type: ignore[misc]
         if self._current_batch or self._finishing:
             return
         self._fill_next_batch()
-        self._current_batch, self._next_batch = self._next_batch, []
+        self._current_batch = self._next_batch
+        self._next_batch = []
         if self._current_batch:
             self._launch(self._current_events())
 

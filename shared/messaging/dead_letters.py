@@ -118,7 +118,8 @@ def rewrite(connection: Connection, handlers: Sequence[str], edit: Callable[[str
         for handler in handlers:
             with open_dead_letters(connection, handler, MAX_READ) as entries:
                 for letter, message in entries:
-                    body, reason = edit(letter.body), edit(letter.reason)
+                    body = edit(letter.body)
+                    reason = edit(letter.reason)
                     if (body, reason) != (letter.body, letter.reason):
                         publisher.publish([_dead_letter_message(handler, body, reason, letter.at)])
                         message.ack()
@@ -182,7 +183,8 @@ def _iterate_queue(
 
 
 def _parse_dead_letter(handler: str, message: Any) -> DeadLetter:
-    headers, body = message.headers or {}, message.body
+    headers = message.headers or {}
+    body = message.body
     try:
         body = decode_body(body)
     except ValueError:

@@ -47,7 +47,8 @@ class Publisher:
 
         Raises Unroutable, NotConfirmed or OSError; then any of them may or may not have arrived.
         """
-        self._refused, self._returned = 0, []
+        self._refused = 0
+        self._returned = []
         for exchange, key, body, headers in messages:
             self._next += 1
             self._open.add(self._next)

@@ -28,7 +28,8 @@ EVENTS_PER_ROUND = 2_000
 FULL_POLL_INTERVALS = 50
 # While events keep coming, rounds are this many idle intervals apart, so that each batch is worth
 # its fixed cost in every consumer.
-_URGENT_PACE, _PACE = 2.5, 10
+_URGENT_PACE = 2.5
+_PACE = 10
 # A round has a fixed cost in the relay, the broker and every consumer. When a rush saturates the
 # machine, fewer rounds leave that time to the requests.
 _RUSH_EVENTS = 10
@@ -101,7 +102,8 @@ class Relay:
             self._drop_connection()
 
     def _run(self) -> None:
-        pause, last = self._idle, time.monotonic()
+        pause = self._idle
+        last = time.monotonic()
         while not self._finishing:
             watchdog.report_progress()
             try:
@@ -224,11 +226,14 @@ class Relay:
             self._connecting_since = self._connecting_since or time.monotonic()
             self._connection = self._connect()
             self._publisher = Publisher(self._connection)
-            self.connected, self._connecting_since = True, None
+            self.connected = True
+            self._connecting_since = None
         return self._publisher
 
     def _drop_connection(self) -> None:
-        connection, self._connection, self._publisher = self._connection, None, None
+        connection = self._connection
+        self._connection = None
+        self._publisher = None
         self.connected = False
         if connection is not None:
             with suppress(Exception):  # the connection is already broken

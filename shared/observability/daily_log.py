@@ -21,7 +21,8 @@ from shared.observability.logs import logger
 
 MAX_WAITING_LINES = 20_000
 _RESERVE_BYTES = 2 * 1024**3
-_FLUSH_SECONDS, _TIDY_SECONDS = 1, 3600
+_FLUSH_SECONDS = 1
+_TIDY_SECONDS = 3600
 _FILE_NAME = re.compile(r"(\d{4}-\d\d-\d\d)\.jsonl(\.gz)?")
 
 
@@ -39,10 +40,14 @@ class DailyLog:
     """
 
     def __init__(self, folder: Path, days: int, trusted_today: Callable[[], date | None]) -> None:
-        self._folder, self._days, self._trusted_today = folder, days, trusted_today
+        self._folder = folder
+        self._days = days
+        self._trusted_today = trusted_today
         self._waiting: deque[tuple[date, bytes]] = deque()
-        self._flushing, self._started = threading.Lock(), threading.Lock()
-        self._lost_lines, self._is_failing = 0, False
+        self._flushing = threading.Lock()
+        self._started = threading.Lock()
+        self._lost_lines = 0
+        self._is_failing = False
 
     def start(self) -> None:
         """Start the writing thread unless it runs. Call this after the process has forked."""
@@ -80,7 +85,8 @@ class DailyLog:
                 return
             if self._is_failing or self._lost_lines:
                 logger().warning("request log is written again", lost_lines=self._lost_lines)
-                self._lost_lines, self._is_failing = 0, False
+                self._lost_lines = 0
+                self._is_failing = False
 
     def _report(self, event: str, error: OSError) -> None:
         logger().error(event, folder=str(self._folder), reason=error.strerror)
@@ -133,7 +139,8 @@ def _append(file: Path, lines: bytes) -> None:
 
 def _compress(file: Path) -> None:
     """Move the lines to the end of the day's archive. A crash may repeat lines, but loses none."""
-    archive, draft = file.with_suffix(".jsonl.gz"), file.with_name(".compressing")
+    archive = file.with_suffix(".jsonl.gz")
+    draft = file.with_name(".compressing")
     try:
         with draft.open("wb") as output, file.open("rb") as lines:
             if archive.exists():

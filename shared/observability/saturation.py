@@ -10,7 +10,8 @@ from typing import NamedTuple
 # A database checkpoint or the broker's change of log takes the spare time for about a second.
 _WINDOW_SECONDS = 3.0
 # Larger batches lower the load, so saturation ends at a lower share than it begins.
-_BEGINS, _ENDS = 0.93, 0.8
+_BEGINS = 0.93
+_ENDS = 0.8
 
 
 class Reading(NamedTuple):
@@ -47,11 +48,13 @@ class Saturation:
 
     def check(self) -> bool:
         """Return whether the processors are saturated. The first seconds of calls return False."""
-        now, readings = self._read(), self._readings
+        now = self._read()
+        readings = self._readings
         readings.append(now)
         while len(readings) > 1 and now.at - readings[1].at >= _WINDOW_SECONDS:
             readings.popleft()
-        busy, idle = now.busy - readings[0].busy, now.idle - readings[0].idle
+        busy = now.busy - readings[0].busy
+        idle = now.idle - readings[0].idle
         if now.at - readings[0].at >= _WINDOW_SECONDS:
             self._is_saturated = busy > (busy + idle) * (_ENDS if self._is_saturated else _BEGINS)
         return self._is_saturated

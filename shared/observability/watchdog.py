@@ -21,7 +21,8 @@ from pymongo import monitoring
 from shared.observability.logs import logger
 
 CHECK_SECONDS = 10.0
-STALLED_SECONDS, LONG_TASK_SECONDS = 60.0, 900.0
+STALLED_SECONDS = 60.0
+LONG_TASK_SECONDS = 900.0
 """The silence and the running time after which the health checks report a task."""
 STUCK_SECONDS = 300.0
 MAX_TASK_SECONDS = 6 * 3600.0

@@ -129,7 +129,8 @@ def pages() -> Pages:
         if checklist is None:
             return empty_fragment()
         rows = _build_rows(checklist, contributions.get("hours") or [], missing)
-        remaining, is_on_today = [row for row in rows if row.state == "open"], query["then"] != URL
+        remaining = [row for row in rows if row.state == "open"]
+        is_on_today = query["then"] != URL
         if is_on_today and not (checklist["is_open"] and remaining):
             return empty_fragment()
         return fragment(
@@ -155,7 +156,8 @@ def _build_rows(
             state = "done"
         elif key in checklist["skipped"]:
             state = "skipped"
-        href, detail = step.href.format(root_id=checklist["root_id"]), step.detail
+        href = step.href.format(root_id=checklist["root_id"])
+        detail = step.detail
         if key == "earlier_hours" and state != "done" and checklist["pending_import_id"]:
             href += f"/records/{checklist['pending_import_id']}"
             detail = Bilingual("历史时长已上传，等待审核。", "Uploaded, and awaiting approval.")

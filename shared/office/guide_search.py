@@ -17,7 +17,8 @@ def find_sections(word: str) -> list[Hit]:
     if not keywords.is_specific:
         return []
     own, other = ("zh", "en") if language() == "zh" else ("en", "zh")
-    in_heading, in_text = list[Hit](), list[Hit]()
+    in_heading = list[Hit]()
+    in_text = list[Hit]()
     for name in (name for name in page_names() if name != CONTENTS):
         sections = sections_of(name, own)
         for section, twin in zip(sections, sections_of(name, other), strict=False):

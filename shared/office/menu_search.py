@@ -43,7 +43,9 @@ def find_pages(word: str, user: Identity) -> list[Hit]:
 
     If no name matches, return the pages whose name is part of the word.
     """
-    keywords, hits, partial = Keywords(word), dict[str, Hit](), dict[str, Hit]()
+    keywords = Keywords(word)
+    hits = dict[str, Hit]()
+    partial = dict[str, Hit]()
     for page, names in _named_pages(user):
         if any(map(keywords.occur_in, names)):
             page["is_exact"] = any(map(keywords.equal, names))
@@ -66,7 +68,8 @@ def _named_pages(user: Identity) -> Iterator[tuple[Hit, tuple[str, ...]]]:
                 above = dict.fromkeys((t(section.zh, section.en), t(tab.zh, tab.en)))
                 trail = " › ".join(name for name in above if name != title)
                 if len(page.zh) == 1:  # 日, 周 and 月 say nothing without their section
-                    title, trail = f"{trail} · {title}", ""
+                    title = f"{trail} · {title}"
+                    trail = ""
                 tab_names = (tab.zh, tab.en) if page is tab.pages[0] else ()
                 other_names = (*FORMER_NAMES.get(page.href, ()), *_ALIASES.get(page.href, ()))
                 names = (page.zh, page.en, *tab_names, *other_names)

@@ -11,7 +11,8 @@ from shared.security.auth import Identity
 
 MAX_WORD_LENGTH = 50
 _MAX_EXAMPLE_PHRASES = 20
-SHORT_LIMIT, LONG_LIMIT = 5, 50
+SHORT_LIMIT = 5
+LONG_LIMIT = 50
 """The hits per group in a search of all kinds, and of one kind."""
 
 

@@ -81,7 +81,8 @@ def task_pages(service: str, list_tasks: TaskSource, cards: CardSources | None =
     @routes.get("/tasks")
     @allow("organiser")
     def contribute_tasks() -> Response:
-        deadline, tasks = time.monotonic() + _CARD_SECONDS, [*list_tasks(current())]
+        deadline = time.monotonic() + _CARD_SECONDS
+        tasks = [*list_tasks(current())]
         rendered = _render_cards(cards, deadline) if cards and "cards" in request.args else {}
         return contribute(dump_share(Share(tasks, rendered)))
 

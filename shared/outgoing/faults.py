@@ -8,12 +8,14 @@ class OutgoingFault(OSError):
 
     def __init__(self, zh: str, en: str) -> None:
         super().__init__(en)
-        self.zh, self.en = zh, en
+        self.zh = zh
+        self.en = en
 
 
 class BadSetting(OutgoingFault):
     def __init__(self, name: str, expected: str) -> None:
-        self.name, self.problem = name, f"Must be {expected}"
+        self.name = name
+        self.problem = f"Must be {expected}"
         super().__init__(f"服务器的 {name} 设置有误。", f"{name}: {self.problem}.")
 
 

@@ -79,7 +79,8 @@ def proxy_for(host: str, port: int, *, is_plain_http: bool = False) -> Proxy | N
 
     HTTP_PROXY forwards plain HTTP; everything else takes a tunnel through HTTPS_PROXY.
     """
-    host, proxy = _plain(host), read_proxy("HTTP_PROXY" if is_plain_http else "HTTPS_PROXY")
+    host = _plain(host)
+    proxy = read_proxy("HTTP_PROXY" if is_plain_http else "HTTPS_PROXY")
     if proxy is None or any(entry.covers(host, port) for entry in read_exemptions()):
         return None
     # To a proxy on another machine, loopback would mean that machine.

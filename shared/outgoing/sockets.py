@@ -22,7 +22,8 @@ def connect(host: str, port: int, seconds: float, proxy: Proxy | None) -> socket
     """Connect to a host, whose name a proxy looks up itself. Raises OSError."""
     if proxy is None:
         return socket.create_connection((host, port), seconds)
-    target, deadline = host_and_port(host, port), time.monotonic() + seconds
+    target = host_and_port(host, port)
+    deadline = time.monotonic() + seconds
     with ExitStack() as on_failure:
         stream = on_failure.enter_context(connect_to_proxy(proxy, seconds))
         try:
@@ -51,7 +52,8 @@ def connect_to_proxy(proxy: Proxy, seconds: float) -> socket.socket:
 def served_certificate(stream: socket.socket, name: str) -> bytes:
     """Return the DER certificate served for ``name``, even an invalid one. Raises OSError."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    context.check_hostname = False
+    context.verify_mode = ssl.CERT_NONE
     with context.wrap_socket(stream, server_hostname=name) as secure:
         return secure.getpeercert(binary_form=True) or b""
 

@@ -18,7 +18,8 @@ class BranchChoice(NamedTuple):
 
 def choose_branch(database: Db) -> BranchChoice:
     """Read ``?organisation_id=``, which only a GET may leave out. Raises NotABranch, OutOfScope."""
-    branches, key = list_administered(database, current()), request.args.get("organisation_id", "")
+    branches = list_administered(database, current())
+    key = request.args.get("organisation_id", "")
     if key or request.method == "POST":
         return BranchChoice(branches, get_administered(database, key, current()))
     return BranchChoice(branches, branches[0] if branches else None)

@@ -34,7 +34,8 @@ def redirect_to_link(response: Response) -> Response:
     """Replace a file that is going to WeChat with a redirect to a link to it."""
     if not _needs_link(response):
         return response
-    kernel, content = current_app.extensions["kindhours"], response.get_data()
+    kernel = current_app.extensions["kindhours"]
+    content = response.get_data()
     headers = {name: response.headers[name] for name in _FILE_HEADERS if name in response.headers}
     download = downloads.Download(
         headers={**headers, "Content-Length": str(len(content))},

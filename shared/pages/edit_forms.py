@@ -156,7 +156,8 @@ class EditForm(Form):
             field = self._rendered.get(pattern)
             if field is None or field.group in self._unchanged:
                 continue
-            stored, entered = self._stored.for_field(field), self._entered.for_field(field)
+            stored = self._stored.for_field(field)
+            entered = self._entered.for_field(field)
             for name in stored | entered:
                 if stored.get(name) != entered.get(name):
                     row = ".".join(str(int(number) + 1) for number in _ROW_NUMBER.findall(name))

@@ -113,7 +113,8 @@ def on_http(error: HTTPException) -> Any:
     """Render a framework error, such as an unknown URL or an oversized upload."""
     if error.code and error.code < 400:
         return error
-    status, titles = error.code or 500, TITLES[language()]
+    status = error.code or 500
+    titles = TITLES[language()]
     return _render_error(error, status, titles.get(404 if status == 405 else status, titles[500]))
 
 

@@ -77,8 +77,10 @@ class Translator:
         names = []
 
         def translate_field(field: re.Match[str]) -> str:
-            before, after = field[1] or field[3], field[5] or ""
-            stored, name = unescape(field[2] or field[4] or ""), _NAME.search(before + after)
+            before = field[1] or field[3]
+            after = field[5] or ""
+            stored = unescape(field[2] or field[4] or "")
+            name = _NAME.search(before + after)
             text = _replace_lines(stored, self.phrases)
             is_reversible = _replace_lines(text, self.originals) == stored
             if text == stored or not (name and is_reversible) or ' form="' in before + after:

@@ -87,7 +87,8 @@ def _parse_list(field: fields.List[Any], form_data: FormData, name: str) -> Any:
     """Parse a list from checkboxes, a multi-select, or text separated by lines or commas."""
     inner = field.inner
     if isinstance(inner, fields.Nested):
-        schema, has_rows = inner.schema, any(key.startswith(f"{name}.") for key in form_data)
+        schema = inner.schema
+        has_rows = any(key.startswith(f"{name}.") for key in form_data)
         return _rows(schema, form_data, name) if has_rows else None
     if name not in form_data:
         return [] if name in form_data.getlist("boxes") else None

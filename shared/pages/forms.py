@@ -90,7 +90,8 @@ class Form:
         except Refusal as refusal:
             if refusal.can_decide_alone:  # the error handler asks for the reason
                 raise
-            self.status, g.retry_after = status_of(refusal), retry_after(refusal)
+            self.status = status_of(refusal)
+            g.retry_after = retry_after(refusal)
             self.seconds = getattr(refusal, "seconds", None)
             if refusal.field:
                 self.add_error(refusal.field, refusal.text(language()))

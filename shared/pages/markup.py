@@ -71,5 +71,6 @@ def option_columns(options: Sequence[Sequence[object]]) -> str:
 def split_search_fields(filters: Markup) -> tuple[Markup, Markup]:
     """Return the search fields of a row of filters, and the rest of it."""
     html = str(escape(filters))
-    fields, rest = "".join(_SEARCH_FIELD.findall(html)), _SEARCH_FIELD.sub("", html)
+    fields = "".join(_SEARCH_FIELD.findall(html))
+    rest = _SEARCH_FIELD.sub("", html)
     return Markup(fields), Markup(rest)  # noqa: S704 - escaped

@@ -154,7 +154,8 @@ class Navigation:
             return []
         links = [self._section_link(self.section)] if self.section else []
         if self.location:
-            page, siblings = self.location.page, self.pages(self.location.tab)
+            page = self.location.page
+            siblings = self.pages(self.location.tab)
             parents = [page] if page.is_listed else siblings[:1] if len(siblings) == 1 else []
             links += [Link(row.href, t(row.zh, row.en)) for row in parents if self._is_listed(row)]
         if back:

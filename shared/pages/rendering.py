@@ -66,7 +66,8 @@ def show(
 
 def _list_sole_decisions() -> list[SoleDecision]:
     """List the latest sole decisions on the record that an office page's address names."""
-    user, ids = g.get("identity"), [str(value) for value in (request.view_args or {}).values()]
+    user = g.get("identity")
+    ids = [str(value) for value in (request.view_args or {}).values()]
     if not (user and ids and request.path.startswith(("/office/", "/desk/"))):
         return []
     log = SoleDecisions(current_app.extensions["kindhours"].database)

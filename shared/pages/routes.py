@@ -88,7 +88,8 @@ def _before_request() -> Any:
 
 
 def _before_anonymous_request() -> None:
-    g.identity, g.language_chosen = None, cookies.get_preference(cookies.LANGUAGE)
+    g.identity = None
+    g.language_chosen = cookies.get_preference(cookies.LANGUAGE)
     if request.method == "POST":
         _check_origin()
         restore_posted_form()
@@ -98,7 +99,8 @@ def _before_anonymous_request() -> None:
 def _authenticate() -> Response | None:
     """Set the caller's identity and language. Return a redirect if the session needs renewal."""
     g.language_chosen = cookies.get_preference(cookies.LANGUAGE)
-    g.identity, token = None, cookies.get(cookies.SESSION)
+    g.identity = None
+    token = cookies.get(cookies.SESSION)
     if token:
         kernel = current_app.extensions["kindhours"]
         try:

@@ -11,8 +11,14 @@ from decimal import Decimal
 
 from shared.parsing.text import clean_text
 
-COUNT, YUAN, MINUTES, HOURS = "", "元", "分钟", "小时"
-DAYS, MONTHS, METRES, PERCENT = "天", "个月", "米", "%"
+COUNT = ""
+YUAN = "元"
+MINUTES = "分钟"
+HOURS = "小时"
+DAYS = "天"
+MONTHS = "个月"
+METRES = "米"
+PERCENT = "%"
 COUNTERS = (
     *"个人名位户家份件本册张套台只条支把袋箱盒包瓶桶床双副顶棵株盆辆场次期节课项所间",
     *("人次", "场次", "户次", "people", "persons", "person", "pieces", "pcs", "copies", "times"),
@@ -51,7 +57,8 @@ _SYNONYMS = tuple(
         "平方米 平米 平方 ㎡ m² m2",
     )
 )
-_GENERAL_COUNTER, _PEOPLE_COUNTERS = "个", {*_SYNONYMS[0], "户", "households", "household"}
+_GENERAL_COUNTER = "个"
+_PEOPLE_COUNTERS = {*_SYNONYMS[0], "户", "households", "household"}
 _CONVERTIBLE = (COUNT, *COUNTERS, YUAN, MINUTES, HOURS, DAYS, MONTHS, METRES)
 _SPELLINGS = str.maketrans(
     "〇壹贰貳两兩叁參肆伍陆陸柒捌玖拾佰仟萬億圆圓", "零一二二二二三三四五六六七八九十百千万亿元元"
@@ -77,7 +84,8 @@ def number_in(text: str, unit: str = COUNT) -> Decimal | None:
         return next((amount for amount in amounts if amount is not None), None)
     if len(text.strip()) > _MAX_LENGTH or any(unicodedata.category(c) == "No" for c in text):
         return None  # normalising would turn ² and ① into digits
-    text, unit = _normalise(text), _normalise(unit)
+    text = _normalise(text)
+    unit = _normalise(unit)
     if unit not in _CONVERTIBLE:
         text = text.removesuffix(unit)
         # In a field that counts 万元, 5万 may mean 5 or 50,000.
@@ -122,14 +130,16 @@ def _sum_terms(text: str, sizes: Mapping[str, int]) -> Decimal | None:
     """Add up terms in descending units, such as 3元5角, in the smallest unit."""
     if not _TERM.match(text):
         return None
-    total, previous = Decimal(0), 0
+    total = Decimal(0)
+    previous = 0
     for numeral, word in _TERM.findall(text):
         number = _read_numeral(numeral.removeprefix("零") or numeral)
         if number is None or not word or word not in sizes:
             return None
         if previous and (max(number, Decimal(1)) * sizes[word] >= previous or total % previous):
             return None
-        total, previous = total + number * sizes[word], sizes[word]
+        total = total + number * sizes[word]
+        previous = sizes[word]
     return total
 
 

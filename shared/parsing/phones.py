@@ -54,7 +54,8 @@ def national_digits(phone: str) -> str:
 
 def readable_phone(phone: str) -> str:
     """Group a stored number for reading: 138 0013 8000, or with its code if it is from abroad."""
-    number, formats = phonenumbers.parse(phone), phonenumbers.PhoneNumberFormat
+    number = phonenumbers.parse(phone)
+    formats = phonenumbers.PhoneNumberFormat
     style = formats.NATIONAL if phone.startswith("+86") else formats.INTERNATIONAL
     return phonenumbers.format_number(number, style)
 

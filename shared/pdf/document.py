@@ -12,7 +12,9 @@ from shared.pdf.typeface import FONT, Output, clear_font_caches, typeface
 from shared.replicas.site import Letterhead
 
 MARGIN, WIDTH = 16.0, 178.0  # millimetres
-INK, GREY, LINE = (31, 41, 55), (107, 114, 128), (209, 213, 219)
+INK = (31, 41, 55)
+GREY = (107, 114, 128)
+LINE = (209, 213, 219)
 
 
 class PdfDocument(FPDF):

@@ -97,7 +97,9 @@ class PdfTable:
                 return y
 
     def _paint(self, row: Row, y: float) -> float:
-        pdf, style, x = self.pdf, row.style, MARGIN
+        pdf = self.pdf
+        style = row.style
+        x = MARGIN
         if style.rule_above:
             pdf.rule(y, dark=style.rule_above == "dark")
         for (width, align), cell in zip(self.columns, row.cells, strict=True):

@@ -59,7 +59,8 @@ def _load_metrics(is_serif: bool) -> TTFFont:
 def typeface(*, serif: bool = False) -> TTFFont:
     """Return a per-document copy of the font that tracks the glyphs used."""
     face = copy(_load_metrics(serif))
-    face.desc, face.missing_glyphs = copy(face.desc), []
+    face.desc = copy(face.desc)
+    face.missing_glyphs = []
     face.subset = CidSubsetMap(face)
     return face
 

@@ -122,7 +122,8 @@ def read_group_note(
         )
     except TooManyPeople:
         raise TooManyPeople(field=field_name, limit=limit) from None
-    note, reader = GroupNote(unused=pasted.ignored), _LineReader(roles, villages)
+    note = GroupNote(unused=pasted.ignored)
+    reader = _LineReader(roles, villages)
     is_numbered = sum(bool(_NUMBERED.match(line)) for line in pasted.lines) > 1
     if heading_role := reader.read_heading("".join(note.unused[-1:])):
         note.unused.pop()
@@ -296,7 +297,8 @@ def _note_joined_names(entries: list[Entry], line: str) -> None:
 
 def _share_role_and_village(entries: list[Entry]) -> None:
     """Apply a role or village that a line of several people names once to all of them."""
-    roles, villages = {entry.role for entry in entries}, {entry.village for entry in entries}
+    roles = {entry.role for entry in entries}
+    villages = {entry.village for entry in entries}
     for entry in entries:
         entry.role = entry.role or (max(roles) if len(roles) == 2 else "")
         entry.village = entry.village or (max(villages) if len(villages) == 2 else "")

@@ -18,7 +18,10 @@ if TYPE_CHECKING:
 
 WIDTH = 1000
 """The width of every canvas, in the units of its coordinates."""
-INK, GREY, WHITE, GOLD = "#26201f", "#5d5452", "#ffffff", "#ffd479"
+INK = "#26201f"
+GREY = "#5d5452"
+WHITE = "#ffffff"
+GOLD = "#ffd479"
 _QUIET_MODULES = 4
 
 Box = tuple[float, float, float, float]
@@ -75,7 +78,8 @@ class Canvas:
         from PIL import Image, ImageDraw
 
         left, top, right, bottom = self._pixels(box)
-        width, height = right - left, bottom - top
+        width = right - left
+        height = bottom - top
         side = min(round(radius * self._scale), width // 2, height // 2)
         mask = Image.new("L", (width, height), 255)
         if side:
@@ -133,7 +137,8 @@ class Canvas:
         margin = (right - left - step * len(matrix)) // 2
         for row, modules in enumerate(matrix):
             for column in (index for index, is_dark in enumerate(modules) if is_dark):
-                at_x, at_y = left + margin + column * step, top + margin + row * step
+                at_x = left + margin + column * step
+                at_y = top + margin + row * step
                 self._draw.rectangle((at_x, at_y, at_x + step - 1, at_y + step - 1), "black")
 
     def text(

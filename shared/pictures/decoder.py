@@ -16,7 +16,9 @@ MAX_MEMORY_BYTES = 640 * 1024 * 1024
 MAX_SECONDS = 30
 HEADER = struct.Struct("!II")
 """The width and height."""
-EXIT_TOO_LARGE, EXIT_UNREADABLE, EXIT_NO_MEMORY = 3, 4, 5
+EXIT_TOO_LARGE = 3
+EXIT_UNREADABLE = 4
+EXIT_NO_MEMORY = 5
 
 
 def confine() -> None:

@@ -27,11 +27,14 @@ class RenderCache:
     def __init__(
         self, max_bytes: int = 12_000_000, max_threads: int = 3, seconds_a_minute: float = 20
     ) -> None:
-        self._max_bytes, self._allowance = max_bytes, seconds_a_minute
+        self._max_bytes = max_bytes
+        self._allowance = seconds_a_minute
         self._files: OrderedDict[bytes, bytes] = OrderedDict()
-        self._files_lock, self._drawing = Lock(), Lock()
+        self._files_lock = Lock()
+        self._drawing = Lock()
         self._threads = BoundedSemaphore(max_threads)
-        self._window_start, self._spent = time.monotonic(), 0.0
+        self._window_start = time.monotonic()
+        self._spent = 0.0
 
     def render(
         self, draw: Callable[Arguments, bytes], *args: Arguments.args, **kwargs: Arguments.kwargs
@@ -62,7 +65,8 @@ class RenderCache:
     def _draw(self, key: bytes, draw: Callable[[], bytes]) -> bytes:
         started = time.monotonic()
         if started - self._window_start >= _WINDOW_SECONDS:
-            self._window_start, self._spent = started, 0.0
+            self._window_start = started
+            self._spent = 0.0
         if self._spent >= self._allowance:
             raise DrawingBusy(seconds=int(self._window_start + _WINDOW_SECONDS - started) + 1)
         try:

@@ -44,7 +44,8 @@ def erase(data: ServiceData, redactor: Redactor) -> int:
 
     Raises NotYet while an event with their details is on its way to the history.
     """
-    database, inventory = data.database, data.inventory
+    database = data.database
+    inventory = data.inventory
     _require_published(data, redactor)
     for step in inventory.erasure_steps:
         step(database, redactor.record_ids)
@@ -79,7 +80,8 @@ def _require_published(data: ServiceData, redactor: Redactor) -> None:
 
 def _erase_owned(database: Db, entry: Personal, redactor: Redactor) -> int:
     """Apply an inventory entry and return the number of service record entries in it."""
-    rows, query = database[entry.collection], entry.query(redactor.record_ids)
+    rows = database[entry.collection]
+    query = entry.query(redactor.record_ids)
     if entry.erasure == "delete":
         rows.delete_many(query)
         return 0

@@ -65,7 +65,8 @@ class Redactor:
     ) -> None:
         self.names = list(names)
         self._own_records_only = own_records_only
-        self.record_ids, self.contacts = list(record_ids), list(contacts)
+        self.record_ids = list(record_ids)
+        self.contacts = list(contacts)
         self._patterns: list[re.Pattern[str]] = []
         self._prefilters: list[re.Pattern[str]] = []
         for contact in contacts:
@@ -136,7 +137,8 @@ class Redactor:
             return event
         if not isinstance(event, dict) or not isinstance(event.get("data"), dict):
             return self.redact(event)  # a dead letter can have any shape
-        data, event_type = event["data"], str(event.get("type"))
+        data = event["data"]
+        event_type = str(event.get("type"))
         if data.get("volunteer_id") in self.record_ids:
             if event_type in _STATE_TYPES:
                 data = {key: data[key] for key in data if key in _RETAINED_STATE} | _ERASED_STATE

@@ -11,11 +11,13 @@ from shared.storage.mongo import Document
 
 
 class OrganisationNowClosed(Conflict):
-    zh, en = "{name}已停用。", "{name} has closed."
+    zh = "{name}已停用。"
+    en = "{name} has closed."
 
 
 class OrganisationNowMerged(Conflict):
-    zh, en = "{name}已并入{successor}。", "{name} has been merged into {successor}."
+    zh = "{name}已并入{successor}。"
+    en = "{name} has been merged into {successor}."
 
 
 class VolunteerMoved(Conflict):
@@ -51,6 +53,7 @@ def membership_conditions(
     copies: Replicas, person: Document, organisation_id: str
 ) -> Iterator[Unmet]:
     """Yield a move out of the subtree of the organisation, or of its successor."""
-    organisation, path = copies.final_successor(organisation_id), person.get("organisation_path")
+    organisation = copies.final_successor(organisation_id)
+    path = person.get("organisation_path")
     if organisation and path and f"/{organisation['_id']}/" not in path:
         yield Unmet(VolunteerMoved(number=person["number"]))

@@ -89,12 +89,14 @@ class Merges:
         Each record of a chain has its own event. Aligned, all of them change their holder with the
         event of the record that was merged or separated, whichever event arrives first.
         """
-        chain, position = merge.chain, 0
+        chain = merge.chain
+        position = 0
         while position < len(chain):
             key = chain[position]
             position += 1
             person = self._lock(key, session) if session else self._find([key]).get(key, {})
-            passed, onward = chain[:position], person.get("merge_chain", ())
+            passed = chain[:position]
+            onward = person.get("merge_chain", ())
             is_cycle = not {merge.origin, *passed}.isdisjoint(onward)  # states of different times
             if is_cycle or merge.origin not in person.get("merged_ids", ()):
                 break
@@ -112,7 +114,8 @@ class Merges:
         A row stays where it is if a unique index shows that the holder has its equivalent.
         """
         for entry in self._moving:
-            rows, field = self._database[entry.collection], entry.owner[0]
+            rows = self._database[entry.collection]
+            field = entry.owner[0]
             query = {"$and": [merge.misplaced(field), dict(entry.merge_only or {})]}
             change: Document = {"$set": {field: merge.holder, "merged_from": merge.origin}}
             if not merge.chain:

@@ -23,7 +23,8 @@ from shared.storage.mongo import Db, Document
 from shared.storage.scans import list_ids
 
 _BATCH_SIZE = 1_000
-_SETTLING_SECONDS, _SETTLED_INTERVAL_SECONDS = 3_600.0, 600.0
+_SETTLING_SECONDS = 3_600.0
+_SETTLED_INTERVAL_SECONDS = 600.0
 
 
 class OutdatedPath(NamedTuple):
@@ -86,15 +87,18 @@ class MoveSweep:
         self, database: Db, follow: Callable[[], int], seconds: Callable[[], float] = time.monotonic
     ) -> None:
         self._organisations = database["organisations"]
-        self._follow, self._seconds = follow, seconds
+        self._follow = follow
+        self._seconds = seconds
         self._revisions = 0
         self._settled_at = self._due_at = float("-inf")
 
     def __call__(self) -> int:
         changed = self._organisations.find({"revision": {"$gt": 1}}, ["revision"])
-        revisions, now = sum(row["revision"] for row in changed), self._seconds()
+        revisions = sum(row["revision"] for row in changed)
+        now = self._seconds()
         if revisions != self._revisions:
-            self._revisions, self._settled_at = revisions, now + _SETTLING_SECONDS
+            self._revisions = revisions
+            self._settled_at = now + _SETTLING_SECONDS
         if self._settled_at <= now < self._due_at:
             return 0
         moved = self._follow()
@@ -122,12 +126,14 @@ def catch_up_migration(version: int, inventory: Inventory) -> Migration:
 
 def _rewrite(database: Db, outdated: OutdatedPath) -> int:
     """Replace one path in batches, so that no single write outlasts the socket's timeout."""
-    entry, rows = outdated.entry, database[outdated.entry.collection]
+    entry = outdated.entry
+    rows = database[outdated.entry.collection]
     query: Document = {entry.path: outdated.stored}
     fields: Document = {entry.path: outdated.current}
     if entry.ancestors:
         fields[entry.ancestors] = outdated.current.strip("/").split("/")
-    changed, remaining = 0, iter(list_ids(rows, query))
+    changed = 0
+    remaining = iter(list_ids(rows, query))
     while ids := list(islice(remaining, _BATCH_SIZE)):
         result = rows.update_many({"_id": {"$in": ids}, **query}, {"$set": fields}, hint="_id_")
         changed += result.modified_count

@@ -21,7 +21,8 @@ def former_path(path: str, parent_paths: Mapping[str, str]) -> str:
     if not parent_paths:
         return path
     remaining = dict(parent_paths)
-    ancestors, suffix = path.strip("/").split("/"), "/"
+    ancestors = path.strip("/").split("/")
+    suffix = "/"
     while ancestors:
         key = ancestors.pop()
         suffix = f"/{key}{suffix}"

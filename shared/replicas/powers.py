@@ -31,7 +31,8 @@ def publish_powers(
     published = {row["_id"]: row for row in rows.find({}, ["powers", "revision"])}
     held = find_held(database, powers, today=today)
     for key in sorted(held.keys() | published.keys()):
-        before, current = published.get(key, {"powers": [], "revision": 0}), held.get(key, [])
+        before = published.get(key, {"powers": [], "revision": 0})
+        current = held.get(key, [])
         if current != before["powers"]:
             state = {"powers": current, "revision": before["revision"] + 1}
             event = outbox_entry(contract, key, {"volunteer_id": key, **state}, at=at)

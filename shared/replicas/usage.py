@@ -68,7 +68,8 @@ def publish_usage(database: Db, users: Users, contract: type[UsageChanged], at: 
     """Publish an event for each organisation whose areas differ from the last. Safe to rerun."""
     if not database["organisations"].find_one({}, ["_id"]):
         return  # a backup can be restored only into an empty installation
-    rows, prefix = database[COLLECTION], contract.type.partition(".")[0] + ":"
+    rows = database[COLLECTION]
+    prefix = contract.type.partition(".")[0] + ":"
     stored = rows.find({"_id": {"$regex": f"^{prefix}"}}, [*_LISTS, "revision"])
     published = {row["_id"].removeprefix(prefix): row for row in stored}
     current = _group_by_organisation(database, users)

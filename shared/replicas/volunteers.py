@@ -78,7 +78,9 @@ class TypedReplica(Generic[Row]):
     ) -> None:
         self._derived = dict(derived or {})
         self.rows = database[collection]
-        self._key, self._fields, self._own = key, (*fields, "revision"), dict(own or {})
+        self._key = key
+        self._fields = (*fields, "revision")
+        self._own = dict(own or {})
 
     def keep(self, states: Iterable[State]) -> None:
         """Store each state unless a newer revision is already stored."""
@@ -299,7 +301,8 @@ class Replicas:
 
     def final_successor(self, organisation_id: str) -> Document | None:
         """Return the organisation itself or, after mergers, the one that carries on its work."""
-        organisation, seen = self.organisation(organisation_id), {organisation_id}
+        organisation = self.organisation(organisation_id)
+        seen = {organisation_id}
         while organisation and (key := organisation.get("successor_id")) and key not in seen:
             seen.add(key)  # replicas that lag behind a revocation may form a cycle
             organisation = self.organisation(key)
@@ -315,7 +318,8 @@ class Replicas:
 
     def with_predecessors(self, organisation_ids: Sequence[str]) -> list[str]:
         """Add the organisations that were merged into these, directly or not."""
-        ids, rows = [*organisation_ids], self.kept["organisations"].rows
+        ids = [*organisation_ids]
+        rows = self.kept["organisations"].rows
         while merged := rows.distinct("_id", {"successor_id": {"$in": ids}, "_id": {"$nin": ids}}):
             ids += merged
         return ids

@@ -54,7 +54,8 @@ class KeyRing:
     """
 
     def __init__(self, setting: str, keys: Keys) -> None:
-        self._setting, self._keys = setting, dict(keys)
+        self._setting = setting
+        self._keys = dict(keys)
         self.versions = tuple(sorted(keys, reverse=True))
 
     @property

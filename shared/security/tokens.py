@@ -131,7 +131,8 @@ def _decode_token(token: str, public_keys: str) -> tuple[Identity, int]:
 
 def _claims(token: str, public_keys: str) -> dict[str, Any]:
     """Return a token's claims, checking its signature only the first time."""
-    verified, digest = _verified_digests(public_keys), hashlib.sha256(token.encode()).digest()
+    verified = _verified_digests(public_keys)
+    digest = hashlib.sha256(token.encode()).digest()
     header, payload, signature = token.split(".")
     if digest not in verified:
         verify_signature(f"{header}.{payload}", signature, public_keys)

@@ -32,7 +32,8 @@ def new_private_key() -> str:
 
 
 def public_key_of(private_key: str) -> str:
-    encoding, form = serialization.Encoding.PEM, serialization.PublicFormat.SubjectPublicKeyInfo
+    encoding = serialization.Encoding.PEM
+    form = serialization.PublicFormat.SubjectPublicKeyInfo
     return _load(private_key).public_key().public_bytes(encoding, form).decode()
 
 

@@ -28,7 +28,8 @@ class Staff:
 
         The second query has no index, so callers stop as soon as they have found a colleague.
         """
-        ids, roles = [*organisation_ids], ROLES[ROLES.index(role) :]
+        ids = [*organisation_ids]
+        roles = ROLES[ROLES.index(role) :]
         for person in self._holders(ids, roles):
             if person["status"] == "active":
                 yield Decider(person["_id"], None)

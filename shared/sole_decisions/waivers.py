@@ -27,7 +27,8 @@ _OFFER = (
 
 
 class AloneReasonInvalid(Invalid):
-    zh, en = "请填写理由，2至500个字。", "Enter a reason of 2 to 500 characters."
+    zh = "请填写理由，2至500个字。"
+    en = "Enter a reason of 2 to 500 characters."
     can_decide_alone = True
 
 
@@ -95,7 +96,8 @@ def waive(
         subtree = in_subtrees("path", [path])
         ids += office.store.database["organisations"].distinct("_id", subtree)
     ignored = () if by.volunteer_id in excluding else excluding
-    is_listed, ends = False, []
+    is_listed = False
+    ends = []
     for decider in office.store.staff.deciders(ids, role):
         if decider.volunteer_id == by.volunteer_id:
             is_listed |= decider.until is None
@@ -128,9 +130,11 @@ def is_alone(by: Identity, path: str, office: Office, excluding: Collection[str]
 
 def read_reason(waiver: Waiver) -> str:
     """Return the request's reason. Raises the safeguard's refusal, AloneReasonInvalid."""
-    refusal, by = waiver.refusal, waiver.by
+    refusal = waiver.refusal
+    by = waiver.by
     if by.alone_reason is None:
-        refusal.note, refusal.can_decide_alone = _OFFER, True
+        refusal.note = _OFFER
+        refusal.can_decide_alone = True
         raise refusal
     reason = redact(" ".join(clean_text(by.alone_reason).split()))
     if len(reason) not in _REASON_LENGTHS:

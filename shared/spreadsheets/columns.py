@@ -21,7 +21,9 @@ def column_name(position: int) -> str:
 
 def unique_name(title: str, position: int, taken: Container[str]) -> str:
     """Name a column: "title (2)" for a duplicate, and its letter if it has no title."""
-    name, repeat = title or column_name(position), 2
+    name = title or column_name(position)
+    repeat = 2
     while name in taken:
-        name, repeat = f"{title or column_name(position)} ({repeat})", repeat + 1
+        name = f"{title or column_name(position)} ({repeat})"
+        repeat = repeat + 1
     return name

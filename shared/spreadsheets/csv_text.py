@@ -21,7 +21,8 @@ from shared.spreadsheets.sheets import (
 
 _SEPARATORS = ",;\t|"
 _SAMPLE_LENGTH = 50_000
-_WORD, _ASCII = re.compile(r"\w"), re.compile(r"[\x00-\x7f]+")
+_WORD = re.compile(r"\w")
+_ASCII = re.compile(r"[\x00-\x7f]+")
 # Not \a, \b, \v, \x1a, \x1e or \x1f: Word, input methods and DOS leave those in ordinary text.
 _BINARY = re.compile("[\x00-\x06\x0e-\x19\x1b-\x1d]")
 

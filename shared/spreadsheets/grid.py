@@ -68,12 +68,14 @@ class Grid:
         self._merges.append(merge)
 
     def hide_columns(self, first: int, last: int) -> None:
-        first, end = max(first, 0), max(min(last + 1, MAX_COLUMNS), 0)
+        first = max(first, 0)
+        end = max(min(last + 1, MAX_COLUMNS), 0)
         self._hidden_columns[first:end] = [True] * (end - first)
 
     def to_sheet(self, name: str) -> Sheet:
         """Return the sheet, with lines of equal width and merged values copied down."""
-        usage, numbers = self._usage, sorted(self._rows)
+        usage = self._usage
+        numbers = sorted(self._rows)
         usage.cells += len(numbers) * self._width
         check_area(usage.cells, 1)
         lines = [Line(at, self._rows[at], at in self.hidden_rows) for at in numbers]
@@ -104,9 +106,11 @@ class Grid:
 
     def _clip_merges(self, last_row: int) -> tuple[Merge, ...]:
         """Cut merged ranges to the sheet's content, and drop those that overlap an earlier one."""
-        taken_until, merged = [0] * self._width, []
+        taken_until = [0] * self._width
+        merged = []
         for top, left, last, rightmost in sorted(self._merges):
-            bottom, right = min(last, last_row), min(rightmost, self._width - 1)
+            bottom = min(last, last_row)
+            right = min(rightmost, self._width - 1)
             if top <= bottom and 0 <= left <= right and max(taken_until[left : right + 1]) < top:
                 taken_until[left : right + 1] = [bottom] * (right + 1 - left)
                 merged.append(Merge(top, left, bottom, right))

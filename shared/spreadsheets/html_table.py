@@ -25,11 +25,13 @@ _TABLE_TAGS = frozenset(("td", "th", "/td", "/th", "tr", "/tr", "table", "/table
 
 def read_html(text: str, make_error: ErrorFactory, max_rows: int) -> list[Sheet]:
     """Read a page as one sheet. Raises NotATable (built by ``make_error``) and TableTooLarge."""
-    page, position = _Page(Grid(Usage(max_rows))), 0
+    page = _Page(Grid(Usage(max_rows)))
+    position = 0
     for match in _MARKUP.finditer(text):
         if match.start() > position:
             page.pieces.append(_SPACES.sub(" ", text[position : match.start()]))
-        position, tag = match.end(), (match[2] or "").lower()
+        position = match.end()
+        tag = (match[2] or "").lower()
         if tag in _TABLE_TAGS:
             page.read_tag(tag, match[3])
         elif tag in _LINE_BREAKS:
@@ -71,7 +73,8 @@ class _Page:
                 self._spanned_until = [0] * MAX_COLUMNS
 
     def _store_text(self) -> None:
-        column, self._cell = self._cell, None
+        column = self._cell
+        self._cell = None
         if not self.pieces:
             return
         text = clean_cell(html.unescape("".join(self.pieces)).replace("\xa0", " "))
@@ -84,20 +87,26 @@ class _Page:
             self.grid.put(self._number, 0, text)
 
     def _start_row(self) -> None:
-        self._number, self._column = self._number + 1, 0
-        self._is_in_row, self._row_has_text = True, False
+        self._number = self._number + 1
+        self._column = 0
+        self._is_in_row = True
+        self._row_has_text = False
 
     def _start_cell(self, attributes: str) -> None:
         if not self._is_in_row:
             self._start_row()
-        left, number = self._column, self._number
+        left = self._column
+        number = self._number
         while left < MAX_COLUMNS and self._spanned_until[left] >= number:
             left += 1
         check_area(number, left)  # also for empty cells
-        self._cell, self._column, self.has_cells = left, left + 1, True
+        self._cell = left
+        self._column = left + 1
+        self.has_cells = True
         spans = {side.lower(): max(int(size), 1) for side, size in _SPAN.findall(attributes)}
         if max(spans.values(), default=1) > 1:
-            bottom, self._column = number + spans.get("row", 1) - 1, left + spans.get("col", 1)
+            bottom = number + spans.get("row", 1) - 1
+            self._column = left + spans.get("col", 1)
             self.grid.merge(Merge(number, left, bottom, self._column - 1))
             end = min(self._column, MAX_COLUMNS)
             self._spanned_until[left:end] = [bottom] * (end - left)

@@ -44,7 +44,9 @@ _MULTIPLIER = re.compile(r"^(?:[十百千万萬亿億]+|[kwm]$)", re.IGNORECASE)
 _CURRENCY = re.compile(r" ?[¥￥$](?!-)")  # [$-804] only names a locale
 _LABELS = ("岁", "周岁", "工时", "学时", "课时", "时")  # repeat the heading; never converted
 _EPOCH = datetime(1899, 12, 30)  # noqa: DTZ001  a workbook has no time zone
-_DAYS_TO_1904, _FALSE_LEAP_DAY, _LAST_DAY = 1462, 60, 2_957_000
+_DAYS_TO_1904 = 1462
+_FALSE_LEAP_DAY = 60
+_LAST_DAY = 2_957_000
 
 Renderer = Callable[[float], str]
 
@@ -115,7 +117,8 @@ def _read_format(code: str, is_1904: bool) -> list[_Section]:
     parts = parts[:3]
     sections = []
     for index, (tokens, brackets) in enumerate(parts):
-        sign, bound = (">=" if len(parts) == 2 else ">", "<", "")[index], "0"
+        sign = (">=" if len(parts) == 2 else ">", "<", "")[index]
+        bound = "0"
         if condition := next(filter(None, map(_CONDITION.fullmatch, brackets)), None):
             sign, bound = condition.groups()
         elif index == len(parts) - 1:
@@ -134,7 +137,8 @@ def _choose_renderer(tokens: list[_Token], brackets: list[str], is_1904: bool) -
         return _minutes if elapsed[0] == "m" else _duration
     codes = re.sub(r"s\.0+", "s", "".join(token.code for token in tokens))
     if any(mark in codes for mark in (*_DIGITS, *_GENERAL)):
-        render, marks = _number_renderer(tokens), (*(token.text for token in tokens), *brackets)
+        render = _number_renderer(tokens)
+        marks = (*(token.text for token in tokens), *brackets)
         return (lambda value: Money(render(value))) if any(map(_CURRENCY.match, marks)) else render
     if re.search("[ymdhs]|aaa", codes):
         shown = "ymd" if re.search("[dhs]|aaa", codes) else "ym" if "m" in codes else "y"
@@ -145,19 +149,19 @@ def _choose_renderer(tokens: list[_Token], brackets: list[str], is_1904: bool) -
 
 def _number_renderer(tokens: list[_Token]) -> Renderer:
     places = [at for at, token in enumerate(tokens) if token.code in (*_DIGITS, *_GENERAL)]
-    before, body, after = (
-        tokens[: places[0]],
-        tokens[places[0] : places[-1] + 1],
-        tokens[places[-1] + 1 :],
-    )
+    before = tokens[: places[0]]
+    body = tokens[places[0] : places[-1] + 1]
+    after = tokens[places[-1] + 1 :]
     if any(token.code == "%" for token in tokens):
         return lambda value: f"{_shift(value, 2)}%"
     unit = "" if _word(after) in _LABELS else _word(after)
     if power := _scale(body, after):
-        multiplier, unit = _MULTIPLIERS.get(power, ""), _MULTIPLIER.sub("", unit)
+        multiplier = _MULTIPLIERS.get(power, "")
+        unit = _MULTIPLIER.sub("", unit)
         return lambda value: _shift(value, -power if multiplier else 0) + multiplier + unit
     body = body[-_MAX_PLACES:]
-    prefix, digits = _word(before), partial(_digits, body, "".join(token.code for token in body))
+    prefix = _word(before)
+    digits = partial(_digits, body, "".join(token.code for token in body))
     return lambda value: prefix + digits(value) + unit
 
 

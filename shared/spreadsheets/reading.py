@@ -19,7 +19,8 @@ from shared.spreadsheets.workbook import read_workbook
 from shared.spreadsheets.xls import DOCUMENT, read_xls
 from shared.spreadsheets.xml_spreadsheet import read_xml_spreadsheet
 
-_ZIP, _OLE = b"PK\x03\x04", b"\xd0\xcf\x11\xe0"
+_ZIP = b"PK\x03\x04"
+_OLE = b"\xd0\xcf\x11\xe0"
 _XML_WORKBOOK = re.compile(r"<(?:\w+:)?Workbook\s")
 _AS_XLSX = (
     "不支持 {} 格式，请打开后另存为 .xlsx",

@@ -7,9 +7,13 @@ from typing import NamedTuple
 from shared import refusal
 from shared.refusal import Invalid
 
-MAX_BYTES, MAX_UNCOMPRESSED, MAX_ROWS, MAX_COLUMNS = 10_000_000, 50_000_000, 10_000, 300
+MAX_BYTES = 10_000_000
+MAX_UNCOMPRESSED = 50_000_000
+MAX_ROWS = 10_000
+MAX_COLUMNS = 300
 MAX_UPLOAD_BYTES = MAX_BYTES + 900_000  # with its form and mapping; refusals round down to 10 MB
-MAX_SHEETS, MAX_MERGES = 1_000, 300_000
+MAX_SHEETS = 1_000
+MAX_MERGES = 300_000
 _EXTRA_LINES = 200  # allowance for titles, notes, totals and signature lines
 
 

@@ -57,7 +57,8 @@ class _Index(XmlReader):
 
 def read_workbook(data: bytes, max_rows: int) -> Iterator[Sheet]:
     """Read the sheets in turn. Raises TableTooLarge, and other errors if the file is damaged."""
-    package, index = Package(data, "xl"), _Index()
+    package = Package(data, "xl")
+    index = _Index()
     index.read(package.read("workbook.xml"))
     index.read(package.read("_rels/workbook.xml.rels"))
     index.read(package.read("styles.xml", required=False))
@@ -76,7 +77,8 @@ def read_workbook(data: bytes, max_rows: int) -> Iterator[Sheet]:
         NumberFormats(is_1904=index.is_1904),
         index.awaits_calculation,
     )
-    usage, properties = Usage(max_rows), package.read("../docProps/custom.xml", required=False)
+    usage = Usage(max_rows)
+    properties = package.read("../docProps/custom.xml", required=False)
     for at, sheet in enumerate(index.sheets):
         grid = Grid(usage)
         if at in parts:
@@ -96,7 +98,9 @@ def _refuse_long_sheet(part: bytes, strings: bytes, max_rows: int) -> None:
     limit = max_lines(max_rows)
     if part.count(b"</row>") <= limit:
         return
-    maybe_blank, number, start = set(), 0, 0
+    maybe_blank = set()
+    number = 0
+    start = 0
     for match in islice(_STRING_WITHOUT_WORD.finditer(strings), limit):
         number += strings.count(b"<si", start, match.start())
         maybe_blank.add(b"%d" % number)

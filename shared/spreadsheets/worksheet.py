@@ -66,8 +66,10 @@ class SheetReader(XmlReader):
 
     def __init__(self, grid: Grid, context: WorkbookContext) -> None:
         super().__init__()
-        self._grid, self._context = grid, context
-        self._number, self._column = 0, -1
+        self._grid = grid
+        self._context = context
+        self._number = 0
+        self._column = -1
         self._cell: Attributes = {}
         self._value = ""
         self._runs: list[str] = []
@@ -104,7 +106,9 @@ class SheetReader(XmlReader):
         if ":" in tag:
             tag = local_name(tag)
         if tag == "c":
-            self._cell, self._value, self._is_formula = attributes, "", False
+            self._cell = attributes
+            self._value = ""
+            self._is_formula = False
         elif tag == "v" or tag == "t":
             self.texts.clear()
         elif tag == "f":
@@ -131,25 +135,30 @@ class SheetReader(XmlReader):
 
     def _read_structure(self, tag: str, attributes: Attributes) -> None:
         if tag == "row":
-            self._number, self._column = int(attributes.get("r") or self._number + 1), -1
+            self._number = int(attributes.get("r") or self._number + 1)
+            self._column = -1
             if is_true(attributes.get("hidden")):
                 self._grid.hidden_rows.add(self._number)
         elif tag == "col" and is_true(attributes.get("hidden")):
             self._grid.hide_columns(int(attributes["min"]) - 1, int(attributes["max"]) - 1)
         elif tag == "mergeCell" and (match := _RANGE.fullmatch(attributes.get("ref", ""))):
-            left, right = column_index(match[1]), column_index(match[3])
+            left = column_index(match[1])
+            right = column_index(match[3])
             self._grid.merge(Merge(int(match[2]), left, int(match[4]), right))
 
     def _end_cell(self) -> None:
-        cell, value = self._cell, self._value
+        cell = self._cell
+        value = self._value
         if reference := cell.get("r"):
             letters = reference.rstrip("0123456789")
-            self._number, self._column = int(reference[len(letters) :]), column_index(letters)
+            self._number = int(reference[len(letters) :])
+            self._column = column_index(letters)
         else:
             self._column += 1
         kind = cell.get("t")
         if self._runs:
-            kind, value = "str", "".join(self._runs)
+            kind = "str"
+            value = "".join(self._runs)
             self._runs.clear()
         if self._is_formula:
             self._note_formula(kind, value)

@@ -22,7 +22,8 @@ if TYPE_CHECKING:
 _AS_NUMBER = re.compile(r"0\d+|\d{12,}", re.ASCII)
 _MAX_CELL_LENGTH = 32_767  # Excel's limit
 _MAX_NAME_LENGTH = 31  # in UTF-16 units, of which an emoji takes two
-_FORBIDDEN_IN_NAME, _RESERVED_NAMES = re.compile(r"[\[\]:*?/\\']"), ("history", "历史记录")
+_FORBIDDEN_IN_NAME = re.compile(r"[\[\]:*?/\\']")
+_RESERVED_NAMES = ("history", "历史记录")
 _A4, _UPRIGHT_WIDTH, _LANDSCAPE_WIDTH = 9, 95, 240  # Excel's paper code; widths in characters
 _LINE_HEIGHT, _MAX_ROW_HEIGHT = 16, 409  # in points; the latter is Excel's limit
 
@@ -133,7 +134,8 @@ def fill_sheet(
     plain = book.add_format({**style}) if style else None
     bold = book.add_format({**(style or {}), "bold": True, "bg_color": "#EEEEEE"})
     wraps = bool(style and style.get("text_wrap"))
-    widths, widest = [8] * len(columns), wrap_at if wraps else 60
+    widths = [8] * len(columns)
+    widest = wrap_at if wraps else 60
     for number, line in enumerate((columns, *rows)):
         for column, value in enumerate(line):
             cell = _cell_value(value)

@@ -29,7 +29,8 @@ _PASSWORD = ("文件有密码保护，请去掉密码后再上传", "it is passw
 
 def read_xls(data: bytes, make_error: ErrorFactory, max_rows: int) -> Iterator[Sheet]:
     """Read the sheets in turn. Raises NotATable (built by ``make_error``) and TableTooLarge."""
-    book, usage = _run_decoder(data, make_error, max_rows, 0), Usage(max_rows)
+    book = _run_decoder(data, make_error, max_rows, 0)
+    usage = Usage(max_rows)
     yield from _to_sheets(book, usage)
     if usage.sheets < book["sheet_count"]:
         yield from _to_sheets(_run_decoder(data, make_error, max_rows, usage.sheets), usage)

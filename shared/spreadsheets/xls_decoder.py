@@ -13,8 +13,13 @@ import signal
 import sys
 from typing import Any, TypedDict
 
-MAX_MEMORY_BYTES, MAX_CPU_SECONDS, MAX_SECONDS = 400 * 1024 * 1024, 10, 60
-EXIT_DAMAGED, EXIT_ENCRYPTED, EXIT_TOO_LONG, EXIT_TOO_LARGE = 3, 4, 5, 6
+MAX_MEMORY_BYTES = 400 * 1024 * 1024
+MAX_CPU_SECONDS = 10
+MAX_SECONDS = 60
+EXIT_DAMAGED = 3
+EXIT_ENCRYPTED = 4
+EXIT_TOO_LONG = 5
+EXIT_TOO_LARGE = 6
 _BIFF8 = 80  # Excel 97 and later; earlier versions do not store text as Unicode
 
 
@@ -40,7 +45,9 @@ class _Collector:
     """A replacement for xlrd's cell storage, which keeps no empty cells and stops at the limits."""
 
     def __init__(self, xlrd: Any, max_lines: int, max_characters: int) -> None:
-        self._xlrd, self._max_lines, self._characters_left = xlrd, max_lines, max_characters
+        self._xlrd = xlrd
+        self._max_lines = max_lines
+        self._characters_left = max_characters
         self._cells: list[tuple[int, int, str | float, int]] = []
         self._rows: set[int] = set()
 
@@ -62,7 +69,8 @@ class _Collector:
 
     def read_sheets(self, book: Any, first: int) -> list[DecodedSheet]:
         """Read from a sheet on. A run from the start ends once the import may be too long."""
-        sheets, lines = [], 0
+        sheets = []
+        lines = 0
         for index, name in enumerate(book.sheet_names()[first:], first):
             sheets.append(self._read_sheet(book, index, name))
             lines += len(self._rows)
@@ -71,13 +79,15 @@ class _Collector:
         return sheets
 
     def _read_sheet(self, book: Any, index: int, name: str) -> DecodedSheet:
-        self._cells, self._rows = [], set()
+        self._cells = []
+        self._rows = set()
         decoded = DecodedSheet(
             name=name, hidden=True, cells=self._cells, merged=[], hidden_rows=[], hidden_columns=[]
         )
         if book._sheet_visibility[index] == 0:
             sheet = book.sheet_by_index(index)
-            decoded["hidden"], decoded["merged"] = False, sheet.merged_cells
+            decoded["hidden"] = False
+            decoded["merged"] = sheet.merged_cells
             decoded["hidden_rows"] = [at for at, row in sheet.rowinfo_map.items() if row.hidden]
             decoded["hidden_columns"] = [at for at, col in sheet.colinfo_map.items() if col.hidden]
             book.unload_sheet(index)
@@ -126,7 +136,8 @@ def main() -> None:
     for encoding in ("utf_16_le", "latin_1", "ascii"):  # nothing can be imported once confined
         codecs.lookup(encoding)
     max_lines, max_characters, first_sheet = map(int, sys.argv[1:])
-    data, collector = sys.stdin.buffer.read(), _Collector(xlrd, max_lines, max_characters)
+    data = sys.stdin.buffer.read()
+    collector = _Collector(xlrd, max_lines, max_characters)
     _confine()
     try:
         book = _decode(xlrd, data, collector, first_sheet)

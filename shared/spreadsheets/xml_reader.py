@@ -4,7 +4,9 @@ import time
 from collections.abc import Iterator
 from xml.parsers import expat
 
-_CHUNK, _MAX_DEPTH, _MAX_NAMES = 1 << 18, 100, 10_000
+_CHUNK = 1 << 18
+_MAX_DEPTH = 100
+_MAX_NAMES = 10_000
 _MAX_TAG_BYTES = 4_000_000
 
 Attributes = dict[str, str]
@@ -37,7 +39,8 @@ class XmlReader:
         parser = expat.ParserCreate(encoding, intern=names)
         parser.buffer_text = True
         parser.StartDoctypeDeclHandler = _refuse_doctype
-        parser.StartElementHandler, parser.EndElementHandler = self.start, self.end
+        parser.StartElementHandler = self.start
+        parser.EndElementHandler = self.end
         parser.CharacterDataHandler = self.texts.append
         for at in range(0, len(data), _CHUNK):
             parser.Parse(data[at : at + _CHUNK], at + _CHUNK >= len(data))

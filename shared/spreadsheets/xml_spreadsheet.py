@@ -24,7 +24,8 @@ class _Reader(XmlReader):
     def __init__(self, usage: Usage) -> None:
         super().__init__()
         self.sheets: list[Sheet] = []
-        self._usage, self._formats = usage, NumberFormats()
+        self._usage = usage
+        self._formats = NumberFormats()
         self._codes: dict[str, str] = {}
         self._style = self._kind = self._value = ""
         self._is_comment = False
@@ -34,7 +35,9 @@ class _Reader(XmlReader):
         values = {local_name(key): text for key, text in attributes.items()}
         match local_name(tag):
             case "Cell":
-                self._cell, self._kind, self._value = values, "", ""
+                self._cell = values
+                self._kind = ""
+                self._value = ""
             case "Data" if not self._is_comment:
                 self._kind = values.get("Type", "String")
                 self.texts.clear()
@@ -71,22 +74,28 @@ class _Reader(XmlReader):
     def _read_structure(self, name: str, values: Attributes) -> None:
         span = _count(values, "Span")
         if name == "Worksheet":
-            self._grid, self._name = Grid(self._usage), values.get("Name", "")
-            self._number, self._column, self._is_hidden = 0, 0, False
+            self._grid = Grid(self._usage)
+            self._name = values.get("Name", "")
+            self._number = 0
+            self._column = 0
+            self._is_hidden = False
         elif name == "Column":
             first = _count(values, "Index") or self._column + 1
             self._column = first + span
             if is_true(values.get("Hidden")):
                 self._grid.hide_columns(first - 1, self._column - 1)
         elif name == "Row":
-            self._number, self._column = (_count(values, "Index") or self._number + 1) + span, 0
+            self._number = (_count(values, "Index") or self._number + 1) + span
+            self._column = 0
             if is_true(values.get("Hidden")):
                 self._grid.hidden_rows.add(self._number)
 
     def _end_cell(self) -> None:
-        cell, number = self._cell, self._number
+        cell = self._cell
+        number = self._number
         left = (_count(cell, "Index") or self._column + 1) - 1
-        across, down = _count(cell, "MergeAcross"), _count(cell, "MergeDown")
+        across = _count(cell, "MergeAcross")
+        down = _count(cell, "MergeDown")
         self._column = left + across + 1
         self._grid.put(number, left, self._to_text(self._codes.get(cell.get("StyleID", ""), "")))
         if across or down:

@@ -20,7 +20,10 @@ from shared.storage import attachments, paging
 from shared.storage.clock_guard import is_trusted
 from shared.storage.mongo import Db, Document, transaction
 
-PACKAGES, PARTS, NUMBERS, FILES = "archives", "archive_parts", "archive_numbers", "archive_files"
+PACKAGES = "archives"
+PARTS = "archive_parts"
+NUMBERS = "archive_numbers"
+FILES = "archive_files"
 INDEXES = {
     PACKAGES: [IndexModel("slot", unique=True, partialFilterExpression={"state": "building"})],
     PARTS: [IndexModel(["package_id", "name"], unique=True)],
@@ -108,8 +111,10 @@ class ArchiveStore:
     """One service's packages. It checks no permissions."""
 
     def __init__(self, database: Db) -> None:
-        self.database, self._files = database, attachments.Attachments(database, FILES, None)
-        self._packages, self._parts = database[PACKAGES], database[PARTS]
+        self.database = database
+        self._files = attachments.Attachments(database, FILES, None)
+        self._packages = database[PACKAGES]
+        self._parts = database[PARTS]
 
     def get(self, package_id: str) -> Package | None:
         return self._newest({"_id": package_id})
@@ -179,7 +184,8 @@ class ArchiveStore:
             self.database[NUMBERS].insert_many({**number} for number in numbers)
 
     def save_file(self, path: str, content: bytes, at: datetime) -> BagFile:
-        file_id, digest = self._files.save(content, {}, at), sha256(content).hexdigest()
+        file_id = self._files.save(content, {}, at)
+        digest = sha256(content).hexdigest()
         return {"path": path, "size": len(content), "sha256": digest, "file_id": file_id}
 
     def update(

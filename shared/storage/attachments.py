@@ -32,13 +32,17 @@ class Attachments:
     """The files of one bucket, encrypted with keys that ``ring`` protects, or plain without one."""
 
     def __init__(self, database: Db, bucket: str, ring: KeyRing | None) -> None:
-        self._database, self._name = database, bucket
-        self._ring, self._encrypts = ring or KeyRing(bucket, {}), ring is not None
-        self._files, self._pending = database[f"{bucket}.files"], database[f"{bucket}.pending"]
+        self._database = database
+        self._name = bucket
+        self._ring = ring or KeyRing(bucket, {})
+        self._encrypts = ring is not None
+        self._files = database[f"{bucket}.files"]
+        self._pending = database[f"{bucket}.pending"]
 
     def save(self, data: bytes, metadata: Document, at: datetime) -> ObjectId:
         """Store a file as pending. ``metadata`` is not encrypted."""
-        file_id, key = ObjectId(), generate_key()
+        file_id = ObjectId()
+        key = generate_key()
         name = str(file_id)
         if self._encrypts:
             metadata = {**metadata, "sealed": self._ring.wrap(key, name)}

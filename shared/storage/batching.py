@@ -130,7 +130,8 @@ class Batcher:
         if time.monotonic() < self._crowded_until.get(key, 0):
             queue.gathered.wait(_GATHER_SECONDS)
         with self._lock:
-            batch, queue.waiters = queue.waiters[:MAX_BATCH], queue.waiters[MAX_BATCH:]
+            batch = queue.waiters[:MAX_BATCH]
+            queue.waiters = queue.waiters[MAX_BATCH:]
             if len(queue.waiters) < _GATHER_SIZE:
                 queue.gathered.clear()
         # The others may retry if the leader's thread is interrupted.

@@ -27,7 +27,8 @@ MAX_DOWNTIME = timedelta(days=21)
 _SETTLING_SECONDS = 3600  # after booting, a machine may still have to fetch the time
 _SAVE_SECONDS = 50
 _HELD_POLL_SECONDS = 2
-_COLLECTION, _ID = "bus_seen", "clock"
+_COLLECTION = "bus_seen"
+_ID = "clock"
 _REMEMBERED_CONFIRMATIONS = 100
 
 
@@ -101,7 +102,8 @@ def assess(state: ClockState | None, now: Reading, confirmed: datetime | None = 
     """Return the state after a new reading. ``confirmed`` is a time that a person vouched for."""
     if state is None:
         return _trust(now)
-    last, hold = state["trusted"]["time"], state["hold"]
+    last = state["trusted"]["time"]
+    hold = state["hold"]
     expected = _expected_time(state["trusted"], now)
     if expected is None:
         limit: datetime | None = last + MAX_DOWNTIME
@@ -149,7 +151,8 @@ def is_trusted(database: Db, now: datetime) -> bool:
 def save_confirmations(database: Db, confirmations: Iterable[JsonDict]) -> None:
     """Pass the data of ``ClockConfirmed`` events to the service's guard, ignoring duplicates."""
     for confirmation in confirmations:
-        key, confirmed = confirmation["confirmation_id"], confirmation["time"]
+        key = confirmation["confirmation_id"]
+        confirmed = confirmation["time"]
         change = {
             "$set": {"confirmed": datetime.fromisoformat(confirmed)},
             "$push": {"confirmation_ids": {"$each": [key], "$slice": -_REMEMBERED_CONFIRMATIONS}},
@@ -186,7 +189,8 @@ class ClockGuard:
         return raise_if_jumped
 
     def _read(self) -> tuple[Reading, bool]:
-        was_simulated, now = self.is_simulated(), self.clock()
+        was_simulated = self.is_simulated()
+        now = self.clock()
         if was_simulated or self.is_simulated():  # a simulation may begin or end at any moment
             return take_reading(system_clock()), True
         return take_reading(now), False
@@ -198,15 +202,18 @@ class ClockGuard:
         return now["uptime"] - self._saved["uptime"] > max_age or _has_jumped(self._saved, now)
 
     def _save(self, now: Reading, is_simulated: bool) -> None:
-        rows, record = self.database[_COLLECTION], _load(self.database)
-        before, confirmed = record.get("state"), record.get("confirmed")
+        rows = self.database[_COLLECTION]
+        record = _load(self.database)
+        before = record.get("state")
+        confirmed = record.get("confirmed")
         state = assess(None if is_simulated else before, now, confirmed)
         state["is_simulated"] = is_simulated
         if state != before:
             rows.update_one({"_id": _ID}, {"$set": {"state": state}}, upsert=True)
         if confirmed:
             rows.update_one({"_id": _ID, "confirmed": confirmed}, {"$unset": {"confirmed": ""}})
-        self._saved, self._state = now, state
+        self._saved = now
+        self._state = state
         if (hold := state["hold"]) != (before["hold"] if before else None):
             if hold:
                 logger().error("the clock jumped: jobs are held", expected=str(hold["expected"]))

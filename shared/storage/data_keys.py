@@ -21,7 +21,8 @@ class DataKeys:
     """Repository of data keys. Raises KeyMissing when the ring lacks a version that it needs."""
 
     def __init__(self, database: Db, ring: KeyRing) -> None:
-        self._rows, self._ring = database[COLLECTION], ring
+        self._rows = database[COLLECTION]
+        self._ring = ring
         self.available = bool(ring.versions)
 
     def get_or_create(self, name: str, session: ClientSession | None = None) -> bytes:

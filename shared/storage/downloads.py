@@ -47,7 +47,8 @@ class Download:
 
 def save(database: Db, download: Download, content: bytes) -> str:
     """Store a file, dropping its owner's oldest beyond the limit, and return its token."""
-    rows, token = database[COLLECTION], secrets.token_urlsafe(32)
+    rows = database[COLLECTION]
+    token = secrets.token_urlsafe(32)
     common = {
         "file": _file_id(token),
         "owner": download.owner,

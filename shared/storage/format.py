@@ -87,7 +87,8 @@ def rewrite(
 
     An updated document must no longer match, which lets an interrupted run resume.
     """
-    total, done = rows.count_documents(old), 0
+    total = rows.count_documents(old)
+    done = 0
     cursor = rows.find(old, batch_size=_BATCH)
     while batch := list(islice(cursor, _BATCH)):
         rows.bulk_write([UpdateOne({"_id": row["_id"]}, change(row)) for row in batch])

@@ -48,9 +48,11 @@ def undeclared(database: Db, declared: Indexes) -> list[str]:
 def _sync_collection(
     database: Db, collection: str, models: Sequence[IndexModel], dry_run: bool
 ) -> Iterator[str]:
-    present, missing = _existing_indexes(database, collection), []
+    present = _existing_indexes(database, collection)
+    missing = []
     for index in models:
-        name, new = index.document["name"], _options(index.document)
+        name = index.document["name"]
+        new = _options(index.document)
         old = present.get(name, {})
         if new == old:
             continue

@@ -44,7 +44,8 @@ def record_heartbeat(database: Db, owner: str, state: dict[str, Any]) -> None:
     ``state`` holds ``broker`` (connected or not) and the names of the ``stopped``, ``held`` and
     ``stuck`` handlers.
     """
-    rows, now = database.get_collection(HEARTBEATS, write_concern=WriteConcern(1)), system_clock()
+    rows = database.get_collection(HEARTBEATS, write_concern=WriteConcern(1))
+    now = system_clock()
     change = {"$set": {"at": now, **state}, "$setOnInsert": {"since": now}}
     rows.update_one({"_id": owner}, change, upsert=True)
 

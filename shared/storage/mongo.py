@@ -53,7 +53,8 @@ class _Monitoring(NamedTuple):
 
 
 # Short limits cost idle CPU, so they apply only if there is another member to turn to.
-_SINGLE_SERVER, _CLUSTER = _Monitoring(10, 5, 5), _Monitoring(2, 3, 1)
+_SINGLE_SERVER = _Monitoring(10, 5, 5)
+_CLUSTER = _Monitoring(2, 3, 1)
 _CLUSTER_URI = re.compile(r"mongodb\+srv://|mongodb://(?:[^/@]*@)?[^/@?]*,[^/@?]*(?:[/?]|$)")
 network_layer._POLL_TIMEOUT = _SINGLE_SERVER.between_wake_ups
 

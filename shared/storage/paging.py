@@ -102,7 +102,8 @@ class Keyset:
         stages: Sequence[Document],
     ) -> Page[Row]:
         """Return a page like ``find``, of the sorted rows that also pass ``stages``."""
-        match, sort = self.after(self.position(cursor), query), dict(self.sort)
+        match = self.after(self.position(cursor), query)
+        sort = dict(self.sort)
         pipeline: list[Document] = [{"$match": match}, {"$sort": sort}, *stages]
         return self.split(list(collection.aggregate([*pipeline, {"$limit": limit + 1}])), limit)
 
@@ -135,10 +136,12 @@ class Keyset:
 
     def ranges(self, position: Document) -> Iterator[Document]:
         """Yield the filters for the rows that follow, nearest first. Each is one index range."""
-        fields, is_ascending = list(self.fields), self.direction == ASCENDING
+        fields = list(self.fields)
+        is_ascending = self.direction == ASCENDING
         while fields:
             field = fields.pop()
-            ties, value = {name: position[name] for name in fields}, position[field]
+            ties = {name: position[name] for name in fields}
+            value = position[field]
             if value is not None or field not in self.nullable:
                 yield ties | {field: {"$gt" if is_ascending else "$lt": value}}
             if field in self.nullable and (value is None) == is_ascending:

@@ -14,7 +14,8 @@ from shared.storage.format import is_restoring
 from shared.storage.kernel import BUS_STATUS
 from shared.storage.mongo import Db
 
-OWNER, REPLICA = "notifications", "volunteers"
+OWNER = "notifications"
+REPLICA = "volunteers"
 OPERATOR = "operator"
 _KEY = {"_id": "restore_hold"}
 

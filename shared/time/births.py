@@ -67,7 +67,8 @@ def age_of(person: Mapping[str, Any], day: date) -> AgeRange:
     date is known. Rules that protect children from a visitor need that, and use ``age_range``.
     """
     if (stated := person.get("stated_age")) and not person["birth_date"]:
-        on, years = date.fromisoformat(stated["on"]), stated["years"]
+        on = date.fromisoformat(stated["on"])
+        years = stated["years"]
         # Her last birthday was that day at the latest, and her next the day after at the earliest.
         next_day = on + timedelta(days=1)
         return AgeRange(years + age_on(on, day), years + 1 + age_on(next_day, day))

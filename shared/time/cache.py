@@ -25,13 +25,15 @@ class TtlCache:
     """
 
     def __init__(self, clock: Clock, ttl: timedelta) -> None:
-        self._clock, self._ttl = clock, ttl
+        self._clock = clock
+        self._ttl = ttl
         self._entries: dict[Hashable, CacheEntry] = {}
         self._locks: dict[Hashable, Lock] = {}
 
     def get_or_compute(self, key: Hashable, compute: Callable[[], Any]) -> CacheEntry:
         """Return the cached entry for ``key``, calling ``compute`` if it is missing or expired."""
-        now, entry = self._clock(), self._entries.get(key)
+        now = self._clock()
+        entry = self._entries.get(key)
         if entry and self._is_fresh(entry, now):
             return entry
         lock = self._locks.setdefault(key, Lock())

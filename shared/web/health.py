@@ -36,7 +36,9 @@ def _readyz() -> tuple[Response, int]:
         snapshot = database[kernel.BUS_STATUS].find_one({"_id": "bus"}, {"oldest": 1})
         mongo = True
     except PyMongoError:
-        workers, snapshot, mongo = [], None, False
+        workers = []
+        snapshot = None
+        mongo = False
     broker = any(worker.get("broker") for worker in workers)
     stopped = sorted({name for worker in workers for name in worker.get("stopped", ())})
     response = jsonify(

@@ -26,7 +26,8 @@ def serve_with_key(text: str, view: Callable[[], Any]) -> Response:
     route = api_keys.route_name(request.method, str(request.url_rule))
     if not (permission := api_keys.permission_for(route)):
         raise api_keys.ClosedToKeys
-    kernel, presented = current_app.extensions["kindhours"], api_keys.parse_key(text)
+    kernel = current_app.extensions["kindhours"]
+    presented = api_keys.parse_key(text)
     g.identity = _authenticate(presented, permission, kernel)
     token = is_key_calling.set(True)
     try:
@@ -53,7 +54,8 @@ def _find_effect(body: Any) -> Effect:
 
 
 def _authenticate(presented: api_keys.PresentedKey, permission: str, kernel: Any) -> Identity:
-    database, now = kernel.database, kernel.clock()
+    database = kernel.database
+    now = kernel.clock()
     key = replica.count_request(database, presented, now)
     if key is None:
         is_new = abs(now - presented.issued_at) < _ARRIVAL

@@ -77,7 +77,8 @@ class RequestMiddleware:
         return headers
 
     def _log_request(self, environ: Environ, status: int, seconds: float) -> None:
-        method, rule = environ["REQUEST_METHOD"], environ["werkzeug.request"].url_rule
+        method = environ["REQUEST_METHOD"]
+        rule = environ["werkzeug.request"].url_rule
         route = rule.rule if rule else "none"
         _histogram(route, method, status).observe(seconds)
         if self._logs_addresses and HELP_PATH.match(environ["PATH_INFO"]):

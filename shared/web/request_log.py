@@ -57,7 +57,8 @@ class RequestLog:
         return response
 
     def _write(self, status: int) -> None:
-        now, identity = self._kernel.clock().astimezone(self._zone), g.get("identity")
+        now = self._kernel.clock().astimezone(self._zone)
+        identity = g.get("identity")
         entry = Entry(
             time=now.isoformat(timespec="seconds"),
             address=request.remote_addr,

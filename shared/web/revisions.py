@@ -74,7 +74,8 @@ def lock_for_edit(key: str) -> None:
     if request.method in ("GET", "HEAD"):
         return
     database = current_app.extensions["kindhours"].database
-    name, owner = f"edit:{digest(key)}", new_id()
+    name = f"edit:{digest(key)}"
+    owner = new_id()
     deadline = time.monotonic() + RETRY_TIMEOUT_SECONDS
     while not leases.acquire(database, name, owner, _LOCK_SECONDS):
         if time.monotonic() > deadline:

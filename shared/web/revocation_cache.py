@@ -16,7 +16,8 @@ class RevocationCache:
     """An in-memory cache of revocations, reloaded every two seconds instead of per request."""
 
     def __init__(self, database: Db, clock: Clock) -> None:
-        self._database, self._clock = database, clock
+        self._database = database
+        self._clock = clock
         self._revoked: dict[str, tuple[float, str]] = {}
         self._checked_at = float("-inf")
 

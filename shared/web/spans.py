@@ -22,7 +22,8 @@ def trace_requests(service: str, app: WsgiApp) -> WsgiApp:
             return app(environ, start_response)
         span = tracer.begin("SERVER", environ.get("HTTP_TRACEPARENT", ""))
         request_id.set(traces.attach(request_id.get(), span.traceparent))
-        route, status = "none", HTTPStatus.INTERNAL_SERVER_ERROR.value
+        route = "none"
+        status = HTTPStatus.INTERNAL_SERVER_ERROR.value
 
         def note_response(line: str, *arguments: Any) -> Any:
             nonlocal route, status

@@ -100,7 +100,8 @@ def build_rows(
 
 
 def _build_row(index: int, line: PersonLine, entry: LineOutcome, context: Context) -> Row:
-    details, refusal = entry.details, entry.refusal
+    details = entry.details
+    refusal = entry.refusal
     parts = _describe_details(details) if details else []
     person = _describe_person(entry.person, None, context) if entry.person else ""
     new_person = t("登记为新人员", "New person")

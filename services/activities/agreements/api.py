@@ -114,7 +114,8 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, AgreementSignerList())
     def accept_agreement(body: JsonDict, activity_id: str) -> JsonDict:
         """Accept the current version after signing up, for yourself or your children."""
-        version, people = body["agreement_version"], body["volunteer_ids"]
+        version = body["agreement_version"]
+        people = body["volunteer_ids"]
         acceptance.accept_agreement(activity_id, version, people, current(), context=context)
         return _list_own(activity_id, context)
 
@@ -124,7 +125,8 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, AgreementSignerList())
     def record_papers(body: JsonDict, activity_id: str) -> JsonDict:
         """Record that people signed the current version on paper."""
-        version, people = body["agreement_version"], body["volunteer_ids"]
+        version = body["agreement_version"]
+        people = body["volunteer_ids"]
         acceptance.record_papers(activity_id, version, people, current(), context=context)
         return _list_all(activity_id, context)
 

@@ -22,7 +22,8 @@ _DATA = ("status", "kind", "organisation_id", "starts_at", "ends_at", "results",
 
 def list_entries(scope: Scope, *, context: Context) -> Iterator[Entry | Notice]:
     """List activities under the day on which they ended."""
-    store, unclosed = context.store, 0
+    store = context.store
+    unclosed = 0
     path = store.copies.known_organisation(scope.organisation_id)["path"]
     names = {row["_id"]: row["name"] for row in store.copies.within_year([path], scope.year)}
     new_year = datetime(scope.year, 1, 1, tzinfo=context.zone)
@@ -30,7 +31,8 @@ def list_entries(scope: Scope, *, context: Context) -> Iterator[Entry | Notice]:
         end = required(activity["ends_at"]) - timedelta(seconds=1)  # midnight ends the day before
         if activity["status"] == "cancelled":
             end = min(end, required(activity["cancelled_at"]))
-        end, host = end.astimezone(context.zone), names[activity["organisation_id"]]
+        end = end.astimezone(context.zone)
+        host = names[activity["organisation_id"]]
         if activity["status"] == "ended":
             unclosed += end.year == scope.year
             continue
@@ -53,7 +55,8 @@ def list_entries(scope: Scope, *, context: Context) -> Iterator[Entry | Notice]:
 def _content(activity_id: str, host: str, context: Context) -> Content:
     store = context.store
     activity = store.activities.require(activity_id)
-    start, end = required(activity["starts_at"]), required(activity["ends_at"])
+    start = required(activity["starts_at"])
+    end = required(activity["ends_at"])
     dates = get_held_dates(activity, context.zone) or (_local(start, context), _local(end, context))
     details = {
         "主办单位": host,

@@ -96,7 +96,8 @@ def pages(context: Context) -> Pages:
     @routes.route("/<string:activity_id>/message", methods=["GET", "POST"])
     @allow("volunteer")
     def message_volunteers(activity_id: str) -> Any:
-        caller, store = current(), context.store
+        caller = current()
+        store = context.store
         activity = get_managed_activity(activity_id, caller, store=store)
         initial = {"shift_id": request.args.get("shift_id", ""), "statuses": ["accepted"]}
         form = Form(initial)
@@ -146,7 +147,9 @@ def _report_decision(
 
 def render_page(activity_id: str, form: Form, context: Context) -> Response:
     """Render the overview, or the people if the query asks for them, with ``form``'s errors."""
-    store, caller, now = context.store, current(), context.clock()
+    store = context.store
+    caller = current()
+    now = context.clock()
     record = get_managed_activity(activity_id, caller, store=store)
     activity = serialise_activity(record, store)
     filters: JsonDict = {key: request.args[key] for key in _FILTERS if request.args.get(key)}
@@ -220,7 +223,8 @@ def _load_roster(activity_id: str, args: JsonDict, context: Context) -> RosterPa
     schema = RosterArgs()
     loaded = schema.load(form_to_json(schema, MultiDict(args)))
     loaded.pop("limit")
-    sort, cursor = loaded.pop("sort"), loaded.pop("cursor")
+    sort = loaded.pop("sort")
+    cursor = loaded.pop("cursor")
     criteria = Criteria(activity_id=activity_id, **loaded)
     return read_roster_page(criteria, sort, cursor, _PAGE_SIZE, current(), context=context)
 

@@ -49,7 +49,9 @@ from shared.security.auth import Identity
 from shared.web import allow, current, current_or_none
 from shared.web.problems import language
 
-_MAX_CARDS, _MAX_NEWS, _MAX_KINDS = 8, 3, 8
+_MAX_CARDS = 8
+_MAX_NEWS = 3
+_MAX_KINDS = 8
 
 _PAGE_SIZE = 12  # with a photo on every card, the page stays within 80 KB
 _PERIOD_LABELS: Mapping[str, Bilingual] = {
@@ -71,7 +73,9 @@ def home_pages(context: Context) -> Pages:
     @routes.get("/")
     @allow("public")
     def show_home() -> Response:
-        store, now, caller = context.store, context.clock(), current_or_none()
+        store = context.store
+        now = context.clock()
+        caller = current_or_none()
         viewer = _load_viewer(context, now)
         step = find_next_step(viewer.sign_ups, now)
         cards = browsing_views.list_upcoming_cards(viewer, store=store, now=now, limit=_MAX_CARDS)
@@ -144,7 +148,8 @@ def search_pages(context: Context) -> Pages:
     @routes.get("/activities")
     @allow("public")
     def show_search_results() -> Response:
-        now, caller = context.clock(), current_or_none()
+        now = context.clock()
+        caller = current_or_none()
         filters = {name: request.args.get(name, "").strip()[:50] for name in _FILTER_NAMES}
         bounds = parse_period(filters["when"], now.astimezone(context.zone))
         args = _build_list_args(filters, bounds, caller, context.store)
@@ -292,7 +297,8 @@ def activity_pages(context: Context) -> Pages:
     routes = Pages("one_activity", __name__, url_prefix="/activities")
 
     def render_page(activity_id: str, form: Form) -> Response:
-        now, caller = context.clock(), current_or_none()
+        now = context.clock()
+        caller = current_or_none()
         stored = get_visible_activity(activity_id, caller, store=context.store)
         activity = sign_ups_views.get_activity_details(stored, caller, context=context, now=now)
         viewer = _load_viewer(context, now)

@@ -57,7 +57,8 @@ class Viewer:
         """Return the requirement that keeps the viewer from signing up for the shift, if any."""
         if self.person is None:
             return None
-        zone, youngest = self.settings.zone, self.settings.youngest_age
+        zone = self.settings.zone
+        youngest = self.settings.youngest_age
         requirements = Requirements(cast(Activity, activity), zone, youngest, self.dissolved_teams)
         return requirements.find_refusal(self.person, shift)
 
@@ -370,7 +371,8 @@ def describe_dates(activity: Activity, *, store: Store, now: datetime) -> Dates:
     shifts = _coming_shifts(activity, now)
     if not shifts:
         return Dates("", "")
-    start, end = shifts[0]["start"], shifts[0]["end"]
+    start = shifts[0]["start"]
+    end = shifts[0]["end"]
     for other in store.series.list_activities(series_of(activity), start):
         if other["_id"] != activity["_id"]:
             shifts += _coming_shifts(other, now)
@@ -388,7 +390,9 @@ def _describe_pattern(shifts: Sequence[ShiftBase]) -> str:
     """Say "every" only if no week or day is left out."""
     days = sorted({shift["start"].astimezone(zone()).date() for shift in shifts})
     gaps = {(later - earlier).days for earlier, later in pairwise(days)}
-    more, last, weekday = len(shifts) - 1, on_day(days[-1]), weekday_name(days[0])
+    more = len(shifts) - 1
+    last = on_day(days[-1])
+    weekday = weekday_name(days[0])
     if gaps == {7}:
         return t(f"每{weekday}，至 {last}", f"Every {weekday} until {last}")
     if gaps == {1}:

@@ -14,7 +14,10 @@ from shared.refusal import NotFound, NotYet
 
 FEED_PATH = "/my/shifts/calendar.ics"
 MAX_REVOCATION_DELAY = timedelta(minutes=30)
-_ID_BYTES, _RENEWAL_BYTES, _GENERATION_BYTES, _MAC_BYTES = 12, 4, 6, 20
+_ID_BYTES = 12
+_RENEWAL_BYTES = 4
+_GENERATION_BYTES = 6
+_MAC_BYTES = 20
 
 
 class CalendarKey(NamedTuple):
@@ -51,7 +54,8 @@ def read_calendar_key(secret: bytes, key: str) -> CalendarKey:
         raw = base64.b64decode(key, altchars=b"-_", validate=True)
     except (binascii.Error, ValueError):
         raise NoSuchCalendar() from None
-    body, mac = raw[:-_MAC_BYTES], raw[-_MAC_BYTES:]
+    body = raw[:-_MAC_BYTES]
+    mac = raw[-_MAC_BYTES:]
     if not hmac.compare_digest(mac, _mac(secret, body)):
         raise NoSuchCalendar()
     counters = body[_ID_BYTES:]

@@ -41,7 +41,8 @@ def open_feed(text: str, *, context: Context) -> str:
 
     Raises NoSuchCalendar, also for an inactive or merged profile, and CalendarPaused.
     """
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     key = read_with_any_key(
         context.settings.code_keys, lambda secret: domain.read_calendar_key(secret, text)
     )

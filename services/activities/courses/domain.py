@@ -26,7 +26,8 @@ def minutes_attended(lesson: Shift, row: SignUp) -> int:
         for interval in row["intervals"]
         if not interval["void"]
     )
-    minutes, counted_until = 0, lesson["start"]
+    minutes = 0
+    counted_until = lesson["start"]
     for start, end in sorted(overlaps):  # the intervals of merged records may overlap
         minutes += max(0, int((end - max(start, counted_until)).total_seconds() // 60))
         counted_until = max(counted_until, end)
@@ -58,10 +59,8 @@ def attendance_status(lesson: Shift, row: SignUp, now: datetime, grace: timedelt
 
 def has_missed_lesson(row: SignUp, now: datetime) -> bool:
     """Return whether an accepted learner failed to attend a lesson that has ended."""
-    is_training, was_present = (
-        get_credit_type(row) == TRAINING,
-        any(not interval["void"] for interval in row["intervals"]),
-    )
+    is_training = get_credit_type(row) == TRAINING
+    was_present = any(not interval["void"] for interval in row["intervals"])
     has_ended = row["end"] <= now and row["status"] in ("accepted", "no_show")
     return is_training and has_ended and not was_present and not row["open"]
 
@@ -73,7 +72,8 @@ def course_result(
 
     ``void`` is true if the learner has not passed. Dates are local.
     """
-    terms, all_lessons = get_course_terms(activity), lessons(activity)
+    terms = get_course_terms(activity)
+    all_lessons = lessons(activity)
     if terms is None:
         return None
     rows_by_shift = {row["shift_id"]: row for row in rows}

@@ -53,7 +53,8 @@ def pages(context: Context) -> Pages:
     @routes.post("/my/courses/<string:activity_id>/leave")
     @allow("volunteer", provisional=True)
     def withdraw_from_course(activity_id: str) -> Any:
-        form, volunteer_id = Form(), current().volunteer_id
+        form = Form()
+        volunteer_id = current().volunteer_id
         if not form.attempt(lambda: leave_course(activity_id, volunteer_id, context=context)):
             return render_page(form)
         count = len(form.result)

@@ -38,7 +38,8 @@ class Learners:
     """Repository of lesson sign-ups and course results."""
 
     def __init__(self, database: Db) -> None:
-        self._rows, self._people = database["sign_ups"], database["people"]
+        self._rows = database["sign_ups"]
+        self._people = database["people"]
         self._activities = database["activities"]
 
     def list_sign_ups(

@@ -34,7 +34,8 @@ def my_courses(volunteer_id: str, *, context: Context, now: datetime) -> JsonDic
     ``passed``: passes, latest first, with the next course if the qualification expires soon.
     ``open``: activities that the earned qualifications make the learner eligible for.
     """
-    store, today = context.store, context.today
+    store = context.store
+    today = context.today
     rows = _group_by(
         store.learners.list_for_person(volunteer_id, now - timedelta(days=366)), "activity_id"
     )
@@ -88,10 +89,8 @@ def _course_progress(
     ]
     if not upcoming or activity["status"] == "cancelled":
         return None
-    terms, total = (
-        courses.get_course_terms(activity) or courses.DEFAULT_TERMS,
-        len(courses.lessons(activity)),
-    )
+    terms = courses.get_course_terms(activity) or courses.DEFAULT_TERMS
+    total = len(courses.lessons(activity))
     return {
         "activity": activity,
         "terms": terms,
@@ -112,7 +111,8 @@ def attendance_sheet(activity: Activity, *, context: Context, now: datetime) -> 
     A learner is {name, number, volunteer_id, cells, attended, passed}. A cell is {standing,
     sign_up_id, attendance_id}, or None for a lesson before the learner joined.
     """
-    lessons, min_percent = courses.lessons(activity), context.settings.lesson_percent
+    lessons = courses.lessons(activity)
+    min_percent = context.settings.lesson_percent
     learners = []
     by_volunteer = _group_by(context.store.learners.list_sign_ups(activity["_id"]), "volunteer_id")
     revoked = {

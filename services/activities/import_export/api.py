@@ -19,5 +19,6 @@ def active_path(context: Context, organisation_id: str) -> str:
 
 def blueprint(context: Context) -> Blueprint:
     """Build the template, upload, job and error sheet routes; see shared.imports.http."""
-    importer, scope_of = ImportActivities(context), partial(active_path, context)
+    importer = ImportActivities(context)
+    scope_of = partial(active_path, context)
     return http.blueprint(importer, scope_of, database=context.store.database, clock=context.clock)

@@ -91,7 +91,8 @@ class Screening:
 def weekly_slots(shift: Shift, zone: tzinfo) -> set[str]:
     """Return the weekly slots that a shift overlaps, such as sat_morning."""
     hour = shift["start"].astimezone(zone).replace(minute=0, second=0, microsecond=0)
-    slots, days = set(), list(WEEKDAYS)
+    slots = set()
+    days = list(WEEKDAYS)
     while hour < min(shift["end"], shift["start"] + WEEK):
         part = "morning" if hour.hour < 12 else "afternoon" if hour.hour < 18 else "evening"
         slots.add(f"{days[hour.weekday()]}_{part}")

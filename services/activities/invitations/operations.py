@@ -83,8 +83,12 @@ def check_open(vacancy: Vacancy, context: Context) -> None:
 def load_screening(
     vacancy: Vacancy, context: Context, session: ClientSession | None = None
 ) -> Screening:
-    activity, shift, now = vacancy.activity, vacancy.shift, context.clock()
-    shift_id, store, sessions = shift["shift_id"], context.store.invitations, [shift]
+    activity = vacancy.activity
+    shift = vacancy.shift
+    now = context.clock()
+    shift_id = shift["shift_id"]
+    store = context.store.invitations
+    sessions = [shift]
     if shift in courses.lessons(activity):
         others = courses.other_upcoming_lessons(activity, shift_id, vacancy.role, now)
         sessions += [find_shift(activity, lesson_id) for lesson_id, _ in others]
@@ -107,7 +111,8 @@ def screen_people(
     """Split people into those who can be invited and those who cannot."""
     screening = load_screening(vacancy, context, session)
     people = context.store.people.get_many(volunteer_ids, session)
-    suitable, skipped = [], []
+    suitable = []
+    skipped = []
     for key in dict.fromkeys(volunteer_ids):
         person = people.get(key)
         if person is None or not vacancy.caller.reaches("organiser", person["organisation_path"]):
@@ -145,7 +150,8 @@ def rank_free_people(
     vacancy: Vacancy, context: Context, *, limit: int, max_ranked: int
 ) -> list[Suggestion]:
     """Return the most suitable of the first ``max_ranked`` people in the caller's scope."""
-    screening, paths = load_screening(vacancy, context), vacancy.caller.paths("organiser")
+    screening = load_screening(vacancy, context)
+    paths = vacancy.caller.paths("organiser")
     staff = {vacancy.caller.volunteer_id, vacancy.activity["person_in_charge_id"]}
     candidates = context.store.invitations.iter_candidates(vacancy.activity, paths, screening.slots)
     suitable = (
@@ -246,7 +252,9 @@ def invite_people(
 
     Raises the errors of check_open.
     """
-    store, command, shift_id = context.store, command_id(), vacancy.shift["shift_id"]
+    store = context.store
+    command = command_id()
+    shift_id = vacancy.shift["shift_id"]
 
     def work(session: ClientSession) -> InvitationResult:
         existing = store.invitations.list_for_shift(shift_id, session)

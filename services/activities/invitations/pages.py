@@ -71,7 +71,8 @@ def pages(context: Context) -> Pages:
         activity = get_managed_activity_by_shift(shift_id, current(), context.store)
         first_role = find_shift(activity, shift_id)["roles"][0]
         role_id = request.args.get("role_id") or first_role["role_id"]
-        vacancy, form = get_vacancy(shift_id, role_id, current(), context), Form(name="invite")
+        vacancy = get_vacancy(shift_id, role_id, current(), context)
+        form = Form(name="invite")
 
         def submit() -> InvitationResult:
             body = form.load(InvitationsInput())
@@ -114,8 +115,10 @@ def pages(context: Context) -> Pages:
 
 
 def _confirmation(result: InvitationResult) -> tuple[str, str]:
-    sent, skipped = len(result["invited"]), len(result["skipped"])
-    zh, en = f"已邀请{sent}人。", f"Invitations sent: {sent}."
+    sent = len(result["invited"])
+    skipped = len(result["skipped"])
+    zh = f"已邀请{sent}人。"
+    en = f"Invitations sent: {sent}."
     if skipped:
         reasons = dict.fromkeys(_OBSTACLES[row["reason"]] for row in result["skipped"])
         zh += f"另有{skipped}人未邀请：{'；'.join(reason.zh for reason in reasons)}。"
@@ -142,7 +145,8 @@ class _Group(NamedTuple):
 
 
 def _render_invite_page(vacancy: Vacancy, form: Form, context: Context) -> Response:
-    listing, is_preview = Form(), "volunteer_ids" in request.form
+    listing = Form()
+    is_preview = "volunteer_ids" in request.form
 
     def list_people() -> tuple[list[invitations_operations.Suggestion], list[Skipped]]:
         if not is_preview:

@@ -33,8 +33,10 @@ class Invitations:
     """Repository of invitations. Their events use the invitee's outbox."""
 
     def __init__(self, database: Db) -> None:
-        self._rows, self._people = database[COLLECTION], database["people"]
-        self._sign_ups, self._activities = database["sign_ups"], database["activities"]
+        self._rows = database[COLLECTION]
+        self._people = database["people"]
+        self._sign_ups = database["sign_ups"]
+        self._activities = database["activities"]
 
     def list_for_shift(
         self, shift_id: str, session: ClientSession | None = None

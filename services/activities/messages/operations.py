@@ -105,7 +105,8 @@ def _build_record(
 
 
 def _build_events(record: Document, rows: Sequence[SignUp]) -> list[Event]:
-    contract, request = CONTRACTS[MessageSent.type], request_id.get()
+    contract = CONTRACTS[MessageSent.type]
+    request = request_id.get()
     return [
         new_event(
             contract,

@@ -44,7 +44,8 @@ def pages(context: Context) -> Pages:
     @routes.get("")
     @allow("volunteer")
     def show_my_shifts() -> Response:
-        now, past = context.clock(), bool(request.args.get("past"))
+        now = context.clock()
+        past = bool(request.args.get("past"))
         query = {"cursor": request.args["cursor"]} if request.args.get("cursor") else {}
         args = {**MineArgs().load(query), "past": past, "limit": _PAGE_SIZE}
         page = sign_ups_views.list_own_sign_ups(

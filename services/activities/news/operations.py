@@ -43,7 +43,8 @@ def write_news(command: WriteNews, *, by: Identity, context: Context) -> str:
 
     Raises NoSuchNews, OutOfScope, PhotoTooLarge, NotAPhoto.
     """
-    store, now = context.store.news, context.clock()
+    store = context.store.news
+    now = context.clock()
     picture = resize_photo(command.picture, LONGEST_SIDE, "picture")[0] if command.picture else None
     if command.news_id:
         before = _get_editable_news(command.news_id, by, context)

@@ -31,8 +31,10 @@ from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Input, Instant, Prose, Text
 
-_MAX_PUBLIC_NEWS, _PAGE_SIZE = 30, 10
-_CARD, _COVER = PreviewSize(144, 144, 2_500), PreviewSize(640, 280, 16_000)
+_MAX_PUBLIC_NEWS = 30
+_PAGE_SIZE = 10
+_CARD = PreviewSize(144, 144, 2_500)
+_COVER = PreviewSize(640, 280, 16_000)
 _WHOLE = PreviewSize(640, 640, 28_000, is_cropped=False)
 
 BASE_PATH = "/office/front"
@@ -40,7 +42,8 @@ _MAX_OFFICE_NEWS = 50
 
 
 def public_pages(context: Context) -> Pages:
-    routes, store = Pages("news", __name__), context.store
+    routes = Pages("news", __name__)
+    store = context.store
 
     @routes.get("/news")
     @allow("public")
@@ -49,7 +52,8 @@ def public_pages(context: Context) -> Pages:
             store=store, now=context.clock(), limit=_MAX_PUBLIC_NEWS
         )
         start = min(max(request.args.get("start", 0, int), 0), max(len(items) - 1, 0))
-        end, title = start + _PAGE_SIZE, t("新闻", "News")
+        end = start + _PAGE_SIZE
+        title = t("新闻", "News")
         return show(
             "news/list.html",
             title=title,
@@ -71,7 +75,8 @@ def public_pages(context: Context) -> Pages:
     def show_item(news_id: str) -> Response:
         item = news_views.get_news_item(news_id, store=store, now=context.clock())
         back = ("/news", t("新闻", "News"))
-        title, path = item["title"], f"/news/{news_id}"
+        title = item["title"]
+        path = f"/news/{news_id}"
         preview = news_views.build_link_preview(
             title, item["text"], path, item["picture"], item["drawing"], site_url=context.url
         )
@@ -152,7 +157,8 @@ def _add_overview_route(routes: Pages, context: Context) -> None:
 
 
 def _render_overview(form: Form, context: Context) -> Response:
-    store, root = context.store, context.store.copies.root()
+    store = context.store
+    root = context.store.copies.root()
     kinds = store.programme.kinds(context.clock())
     places = [(FRONT, t("首页大图", "Home page banner"))]
     return show(

@@ -16,7 +16,8 @@ from pymongo.client_session import ClientSession
 from shared.ids import id_from
 from shared.storage.mongo import Db, Document
 
-NEWS, PICTURES = "news", "pictures"
+NEWS = "news"
+PICTURES = "pictures"
 FRONT = "front"
 INDEXES = {
     NEWS: [IndexModel([("taken_back", ASCENDING), ("shown_from", DESCENDING)])],
@@ -28,7 +29,8 @@ class News:
     """Repository of news items and pictures."""
 
     def __init__(self, database: Db) -> None:
-        self._news, self._pictures = database[NEWS], database[PICTURES]
+        self._news = database[NEWS]
+        self._pictures = database[PICTURES]
 
     def get(self, news_id: str) -> Document | None:
         return self._news.find_one({"_id": news_id})

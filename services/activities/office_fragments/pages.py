@@ -49,7 +49,8 @@ def _earned_qualifications(person: VolunteerReplica) -> list[Document]:
 
 def person_pages(context: Context) -> Pages:
     """Build the fragment, which the volunteers service embeds in the profile page."""
-    routes, store = Pages("person_part", __name__, url_prefix="/activities/parts"), context.store
+    routes = Pages("person_part", __name__, url_prefix="/activities/parts")
+    store = context.store
 
     @routes.get("/people/<string:volunteer_id>")
     @allow("coordinator")

@@ -6,7 +6,8 @@ from typing import Any
 from services.activities.context import Context
 from services.activities.sign_ups.domain import enrolment
 
-_MAX_ACTIVITIES, _MAX_MEMBERS = 5, 1000
+_MAX_ACTIVITIES = 5
+_MAX_MEMBERS = 1000
 
 
 def get_team_overview(team_id: str, *, context: Context, now: datetime) -> dict[str, Any]:

@@ -16,7 +16,8 @@ def pages(context: Context) -> Pages:
     @routes.get("/activities/parts/own-links")
     @allow("volunteer")
     def list_own_links() -> Response:
-        caller, store = current(), context.store
+        caller = current()
+        store = context.store
         generation = store.generations.get_for_caller(caller)
         code = store.kiosk_codes.get_state(
             caller.volunteer_id, generation, context.settings.code_keys

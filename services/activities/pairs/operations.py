@@ -35,7 +35,8 @@ def can_be_checked(row: SignUp, checker: Identity, now: datetime) -> bool:
 
 def open_check(shift_id: str, volunteer_id: str, by: Identity, *, context: Context) -> None:
     """Raises NoSuchShift, OutOfScope, NothingToCheck."""
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     get_managed_activity_by_shift(shift_id, by, store)
     row = store.sign_ups.get_for_shift(shift_id, volunteer_id)
     if row and is_retry(row):
@@ -52,7 +53,8 @@ def open_check(shift_id: str, volunteer_id: str, by: Identity, *, context: Conte
 
 def list_paired(shift_id: str, by: Identity, *, context: Context) -> list[str]:
     """Return the people on the shift whom the caller can check. Raises NoSuchShift, OutOfScope."""
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     get_managed_activity_by_shift(shift_id, by, store)
     paired = store.people.find_paired(store.sign_ups.volunteer_ids_for_shift(shift_id))
     rows = store.sign_ups.get_many(id_from(shift_id, key) for key in paired).values()

@@ -30,9 +30,11 @@ _ORIGINAL_ONLY_FIELDS = ("origin", "ended_for", "shared_with", "contact_dropped_
 
 def split(row: SignUp) -> Parts:
     """Separate a combined sign-up into the original ones, by the profile each was made for."""
-    holder, origins = row["volunteer_id"], row.get("attendance_origins", {})
+    holder = row["volunteer_id"]
+    origins = row.get("attendance_origins", {})
     common = _without(row, (*_DERIVED_FIELDS, *originals.OWN_FIELDS))
-    opened, places = row["open"], originals.separate(row)
+    opened = row["open"]
+    places = originals.separate(row)
     owners = {key: origins.get(key, holder) for key in _attendance_ids(row)}
     shown = _without(originals.record(row, holder), (*questions.FORM_FIELDS, "guardian_id"))
     parts = {}

@@ -38,7 +38,8 @@ class MergedSignUps:
 
     def __init__(self, database: Db) -> None:
         self._writer = SignUpWriter(database)
-        self._rows, self._ids = database[sign_ups.COLLECTION], database[COLLECTION]
+        self._rows = database[sign_ups.COLLECTION]
+        self._ids = database[COLLECTION]
         self._people = database["people"]
 
     def list_for_people(

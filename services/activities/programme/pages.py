@@ -142,7 +142,8 @@ def _describe_period(start: datetime | None, end: datetime | None) -> str:
 
 
 def _build_header(activity: Activity, tab: str, context: Context) -> ActivityHeader:
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     counters = {row["_id"]: row for row in store.places.list_for_activities([activity["_id"]])}
     early = timedelta(minutes=context.settings.check_in_opens_minutes)
     shift = find_current_shift(activity, now, early)
@@ -157,7 +158,8 @@ def _build_header(activity: Activity, tab: str, context: Context) -> ActivityHea
         manages=current().reaches("organiser", activity["organisation_path"]),
         now=now,
     )
-    primary, tabs = _primary_action(state), _tabs(state, tab)
+    primary = _primary_action(state)
+    tabs = _tabs(state, tab)
     if primary and primary.href == state.url + _TABS[tab][0]:
         primary = None
     period = describe_held_dates(activity) or _describe_period(
@@ -226,7 +228,9 @@ def _copy(state: _Situation) -> Action:
 
 
 def _more_actions(state: _Situation) -> list[Action]:
-    activity, stage, manages = state.activity, state.stage, state.manages
+    activity = state.activity
+    stage = state.stage
+    manages = state.manages
     public_url = f"/activities/{activity['_id']}"
     void = (
         t("恢复活动", "Restore activity") if stage == "voided" else t("作废活动", "Void activity")
@@ -309,7 +313,8 @@ def _cancellations(state: _Situation) -> list[Action]:
 
 
 def _tabs(state: _Situation, current_tab: str) -> list[Link]:
-    activity, stage = state.activity, state.stage
+    activity = state.activity
+    stage = state.stage
     has_people = stage != "draft"
     is_repeated = bool(state.later_weeks or activity.get("series") or len(state.shifts) > 1)
     is_shown = {

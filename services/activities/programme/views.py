@@ -135,7 +135,8 @@ def _serialise(
     contacts: Mapping[str, Document],
     organisations: Mapping[str, Document],
 ) -> ActivityView:
-    in_charge, organisation_id = row["person_in_charge_id"], row["organisation_id"]
+    in_charge = row["person_in_charge_id"]
+    organisation_id = row["organisation_id"]
     base: ActivityBase = fill_defaults(row)
     return {
         **base,
@@ -236,10 +237,8 @@ def add_counts(rows: Sequence[Activity], store: Store, now: datetime) -> dict[st
     """Serialise activities with their totals, keyed by id."""
     ids = [row["_id"] for row in rows]
     ended_ids = [row["_id"] for row in rows if row["ends_at"] and row["ends_at"] <= now]
-    still_in, forgotten = (
-        store.organiser_queries.count_still_checked_in(ids, now),
-        store.organiser_queries.count_forgotten_check_outs(ended_ids),
-    )
+    still_in = store.organiser_queries.count_still_checked_in(ids, now)
+    forgotten = store.organiser_queries.count_forgotten_check_outs(ended_ids)
     by_id: dict[str, CountedActivity] = {}
     for activity in serialise_activities(rows, store):
         key = activity["activity_id"]

@@ -9,7 +9,8 @@ from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
 MAX_UNASSIGNED = 50
-_MAX_PLAN_ITEMS, _MAX_SAMPLED = 200, 200
+_MAX_PLAN_ITEMS = 200
+_MAX_SAMPLED = 200
 
 
 def list_unassigned(
@@ -21,7 +22,9 @@ def list_unassigned(
     linked to the last activity of the same kind. Links to another year's items do not count. Both
     lists are empty if the year has no open plan items.
     """
-    store, now, paths = context.store, context.clock(), by.paths("organiser")
+    store = context.store
+    now = context.clock()
+    paths = by.paths("organiser")
     items = [
         item
         for item in store.copies.open_cases(TASK, paths, _MAX_PLAN_ITEMS)

@@ -176,8 +176,11 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, RosterAnswer())
     def get_roster_page(args: JsonDict) -> RosterPage:
         """List roster rows. The first page includes counts by status."""
-        sort, cursor, limit = args.pop("sort"), args.pop("cursor"), args.pop("limit")
-        criteria, caller = Criteria(**args), current()
+        sort = args.pop("sort")
+        cursor = args.pop("cursor")
+        limit = args.pop("limit")
+        criteria = Criteria(**args)
+        caller = current()
         return read_roster_page(criteria, sort, cursor, limit, caller, context=context)
 
     @routes.get("/export")
@@ -186,7 +189,8 @@ def blueprint(context: Context) -> Blueprint:
     @sends(routes, *CONTENT_TYPES.values())
     def download_roster(args: JsonDict) -> Response:
         """Export a roster as XLSX or CSV (UTF-8 with BOM)."""
-        sort, file_format = args.pop("sort"), args.pop("format")
+        sort = args.pop("sort")
+        file_format = args.pop("format")
         table = export_roster(
             Criteria(**args), sort, file_format, current(), language(), context=context
         )

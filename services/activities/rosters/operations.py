@@ -82,7 +82,8 @@ def read_own_people(
 
     It is a roster by person, with a roster's access rules and log.
     """
-    since, statuses = context.clock() - timedelta(days=365), ("accepted", "no_show")
+    since = context.clock() - timedelta(days=365)
+    statuses = ("accepted", "no_show")
     criteria = Criteria(organisation_id=organisation_id, since=since, statuses=statuses, text=text)
     access = authorise_roster(criteria, by, context=context)
     people, is_complete = context.store.rosters.list_people(access.query)

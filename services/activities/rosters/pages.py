@@ -137,7 +137,8 @@ def _add_search_route(routes: Pages, context: Context) -> None:
     @routes.get("")
     @allow("volunteer")
     def search_rosters() -> Response:
-        filters, caller = read_filters(request.args), current()
+        filters = read_filters(request.args)
+        caller = current()
         cursor = request.args.get("cursor", "")
         choices = roster_choices(
             caller,
@@ -148,14 +149,17 @@ def _add_search_route(routes: Pages, context: Context) -> None:
         )
         if not filters and "show" not in request.args:
             filters = _default_filters(caller, choices, context.today)
-        form, options = Form(filters), _filter_options(choices, filters)
+        form = Form(filters)
+        options = _filter_options(choices, filters)
 
         def search() -> RosterPage:
             params = to_api_params(filters, context.settings) | (
                 {"cursor": cursor} if cursor else {}
             )
             args = RosterArgs().load(params | {"limit": str(_PAGE_SIZE)})
-            sort, after, limit = args.pop("sort"), args.pop("cursor"), args.pop("limit")
+            sort = args.pop("sort")
+            after = args.pop("cursor")
+            limit = args.pop("limit")
             return read_roster_page(Criteria(**args), sort, after, limit, caller, context=context)
 
         page = form.result if (filters or "show" in request.args) and form.attempt(search) else None
@@ -189,7 +193,8 @@ def _add_search_route(routes: Pages, context: Context) -> None:
 
 def _default_filters(caller: Identity, choices: Choices, today: date) -> dict[str, Any]:
     """Return this week in the caller's organisations or first team, if they have either."""
-    week, paths = _week_filters(today) | {"sort": "start"}, caller.paths("organiser")
+    week = _week_filters(today) | {"sort": "start"}
+    paths = caller.paths("organiser")
     if "/" in paths and choices.organisations:
         return week | {"organisation_id": choices.organisations[0]["_id"]}
     if paths:
@@ -280,7 +285,8 @@ def _summarise(page: RosterPage) -> str:
 
 def _join_team_names(page: RosterPage, store: Store) -> dict[str, str]:
     """Return each row's teams as one text, by sign-up id."""
-    names, comma = team_names(page["items"], store=store), t("、", ", ")
+    names = team_names(page["items"], store=store)
+    comma = t("、", ", ")
     return {
         row["sign_up_id"]: comma.join(names[key] for key in row["team_ids"] if key in names)
         for row in page["items"]
@@ -296,10 +302,12 @@ def _add_people_route(routes: Pages, context: Context) -> None:
     @routes.get("/people")
     @allow("organiser")
     def list_own_people() -> Response:
-        caller, text = current(), request.args.get("q", "").strip()
+        caller = current()
+        text = request.args.get("q", "").strip()
         search = RosterArgs().load({"q": text} if text else {}).get("text")
         root = context.store.copies.root() if "/" in caller.paths("organiser") else None
-        scope, page = root["_id"] if root else None, max(0, request.args.get("page", 0, type=int))
+        scope = root["_id"] if root else None
+        page = max(0, request.args.get("page", 0, type=int))
         part = slice(page * _PAGE_SIZE, (page + 1) * _PAGE_SIZE)
         people, total, is_complete = read_own_people(scope, search, part, caller, context=context)
         period = t("近一年", "in the past year") if is_complete else t("近期", "recently")
@@ -328,7 +336,8 @@ def _add_export_route(routes: Pages, context: Context) -> None:
         def work() -> bytes:
             params = to_api_params(read_filters(request.args), context.settings)
             args = ExportArgs().load(params | {"format": kind})
-            sort, file_format = args.pop("sort"), args.pop("format")
+            sort = args.pop("sort")
+            file_format = args.pop("format")
             return export_roster(
                 Criteria(**args), sort, file_format, current(), language(), context=context
             )
@@ -355,7 +364,8 @@ def _add_saved_view_routes(routes: Pages, store: Store) -> None:
     @routes.post("/views")
     @allow("volunteer")
     def save_view() -> Response:
-        saved_filters, form = _join_statuses(read_filters(request.form)), Form()
+        saved_filters = _join_statuses(read_filters(request.form))
+        form = Form()
 
         def work() -> None:
             view = ViewInput().load({"name": request.form.get("name", ""), "words": saved_filters})

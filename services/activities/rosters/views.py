@@ -12,7 +12,8 @@ from shared.security.auth import Identity, name_with_key
 from shared.storage.mongo import Document
 from shared.storage.saved_views import SavedView
 
-LOOK_BACK, LOOK_AHEAD = timedelta(days=60), timedelta(days=90)
+LOOK_BACK = timedelta(days=60)
+LOOK_AHEAD = timedelta(days=90)
 MAX_CHOICES = 300
 
 

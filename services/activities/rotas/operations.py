@@ -77,7 +77,8 @@ def read_rota(activity_id: str, by: Identity, form: str = "page", *, context: Co
         for week in store.series.list_activities(series_id, activity["starts_at"])
         if week["status"] not in ("draft", "cancelled") and can_manage_activity(by, week)
     ]
-    weeks, later = managed[:MAX_ROTA_WEEKS], managed[MAX_ROTA_WEEKS:]
+    weeks = managed[:MAX_ROTA_WEEKS]
+    later = managed[MAX_ROTA_WEEKS:]
     shifts = [
         RotaShift(
             week["_id"],
@@ -93,7 +94,8 @@ def read_rota(activity_id: str, by: Identity, form: str = "page", *, context: Co
     columns = {shift.shift_id: index for index, shift in enumerate(shifts)}
     people: dict[str, RotaPerson] = {}
     for row in store.rosters.list_for_rota(list(columns), _STATUSES):
-        key, column = row["volunteer_id"], columns[row["shift_id"]]
+        key = row["volunteer_id"]
+        column = columns[row["shift_id"]]
         if key not in people:
             people[key] = RotaPerson(
                 key, row["number"], row["name"], row["name_key"], [None] * len(shifts)
@@ -115,7 +117,8 @@ def export_rota(
     activity_id: str, by: Identity, form: str, language: str, *, context: Context
 ) -> bytes:
     """Return the rota as "csv" or "xlsx". Raises the errors of read_rota."""
-    rota, index = read_rota(activity_id, by, form, context=context), int(language != "zh")
+    rota = read_rota(activity_id, by, form, context=context)
+    index = int(language != "zh")
 
     def text(cell: RotaCell | None) -> str:
         if cell is None:

@@ -51,7 +51,8 @@ class ShiftPeople(NamedTuple):
 
 def read_shift_people(shift_id: str, caller: Identity, *, context: Context) -> ShiftPeople:
     """Return a shift's people. Raises NoSuchRoster, OutOfScope."""
-    store, criteria = context.store, Criteria(shift_id=shift_id)
+    store = context.store
+    criteria = Criteria(shift_id=shift_id)
     access = authorise_roster(criteria, caller, context=context)
     groups = [
         store.schedule.list_people(shift_id, EXPECTED_STATUSES, "name_key", MAX_PEOPLE),

@@ -59,7 +59,8 @@ class Schedule:
     """Read access to shifts across activities. Voided activities are left out."""
 
     def __init__(self, database: Db) -> None:
-        self._rows, self._sign_ups = database[COLLECTION], database["sign_ups"]
+        self._rows = database[COLLECTION]
+        self._sign_ups = database["sign_ups"]
         self._places = database[places.COLLECTION]
 
     def _match(self, query: ShiftQuery) -> Document | None:
@@ -132,7 +133,8 @@ class Schedule:
 
     def get_counts(self, counter_ids: list[str]) -> dict[str, Document]:
         """Return only the counts of these counters, by id."""
-        query, fields = {"_id": {"$in": counter_ids}}, ("taken", "waiting", "applied")
+        query = {"_id": {"$in": counter_ids}}
+        fields = ("taken", "waiting", "applied")
         rows = self._places.find(query, fields, batch_size=len(counter_ids) + 1)
         return {row["_id"]: row for row in rows} if counter_ids else {}
 

@@ -49,7 +49,8 @@ def list_shifts(
         caller.must_reach("organiser", organisation["path"])
         query = ShiftQuery(since, until, [organisation["path"]])
     activities = context.store.schedule.list_shifts(query, MAX_SHIFTS + 1)
-    now, rows = context.clock(), _with_counts(activities, context)
+    now = context.clock()
+    rows = _with_counts(activities, context)
     shifts = [schedule_shift(activity, shift, now) for activity, shift in rows]
     return PeriodShifts(shifts[:MAX_SHIFTS], len(shifts) <= MAX_SHIFTS)
 
@@ -59,7 +60,8 @@ def list_short_shifts(
 ) -> list[ScheduledShift]:
     """Return the short shifts of the period's first MAX_SHIFTS activities, soonest first."""
     query = ShiftQuery(since, until, caller.paths("organiser"), caller.holder_id, is_published=True)
-    now, activities = context.clock(), context.store.schedule.list_activities(query, MAX_SHIFTS)
+    now = context.clock()
+    activities = context.store.schedule.list_activities(query, MAX_SHIFTS)
     understaffed = (
         schedule_shift(activity, shift, now)
         for activity, shift in _with_counts(activities, context)

@@ -67,7 +67,8 @@ def find_activities(
 
     Anyone may open an upcoming activity. The others must be the volunteer's or within ``paths``.
     """
-    rows, entries = database["activities"], database[COLLECTION]
+    rows = database["activities"]
+    entries = database[COLLECTION]
     upcoming: Document = {"status": "published", "ends_at": {"$gt": now}}
     ids = [key for word in words for key in _soonest_ids(entries, word, upcoming, limit)]
     activities = _load(rows, ids, upcoming, ASCENDING, limit)

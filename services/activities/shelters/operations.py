@@ -49,7 +49,8 @@ def _erase_duty(key: str, place_id: str, context: Context, session: ClientSessio
 
 def _erase_activity(key: str, place_id: str, context: Context, session: ClientSession) -> None:
     """Notify nobody: a message would tell the readers of the old address what it now is."""
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     activity = store.activities.get(key, session)
     if activity is None or activity.get("place_id") != place_id:
         return

@@ -83,7 +83,9 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def enter_completed_sheet(shift_id: str) -> Response:
         """Enter a completed sheet: who signed, and any times that differ from the defaults."""
-        form, pasted, is_preview = Form(), PeopleList(), False
+        form = Form()
+        pasted = PeopleList()
+        is_preview = False
         get_managed_activity_by_shift(shift_id, current(), store)
 
         def submit() -> list[LineOutcome]:

@@ -14,7 +14,9 @@ BLANK_LINES = 8
 """Number of blank rows for people who are not on the list."""
 
 _RENDER_LOCK = Lock()
-_TOP, _BOTTOM, _LINE = 16.0, 275.0, 9.5
+_TOP = 16.0
+_BOTTOM = 275.0
+_LINE = 9.5
 _WIDTHS = (10.0, 42.0, 20.0, 25.0, 25.0, 56.0)  # millimetres
 _HEADINGS = {
     "zh": ("序号", "姓名", "电话尾号", "签到时间", "签退时间", "签名"),

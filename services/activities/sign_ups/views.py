@@ -234,7 +234,8 @@ def list_signers(
     """Return the people who are signed up or have accepted a version, the pending ones first."""
     if not activity.get("agreements"):
         return []
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     signed_up = {
         *store.sign_ups.list_volunteer_ids(
             activity["_id"], agreements.BOUND_STATUSES, volunteer_ids
@@ -250,7 +251,8 @@ def list_signers(
     accepted: dict[str, list[AcceptanceView]] = {key: [] for key in signed_up}
     for row in consents.acceptances:
         other = people.get(row["guardian_id"] or row["recorded_by"] or "")
-        name, is_valid = other["name"] if other else None, consents.is_valid(row)
+        name = other["name"] if other else None
+        is_valid = consents.is_valid(row)
         view = AcceptanceView(row["_id"], row["version"], row["method"], name, row["at"], is_valid)
         accepted.setdefault(consents.holder_id(row["volunteer_id"]), []).append(view)
     signers = [

@@ -60,12 +60,14 @@ def offer_place(sign_up_id: str, caller: Identity, *, context: Context) -> SignU
     Raises NoSuchSignUp, NotOpen, NotOfferable, FamilyStaysTogether, OfferedTooOften,
     TokenOutdated.
     """
-    store, volunteer_id = context.store, caller.volunteer_id
+    store = context.store
+    volunteer_id = caller.volunteer_id
     generation = store.generations.get_for_caller(caller)
 
     def work(session: ClientSession) -> SignUp:
         transaction = TransactionContext(store, context.settings, context.clock(), session)
-        row, now = _get_own(sign_up_id, volunteer_id, transaction), transaction.now
+        row = _get_own(sign_up_id, volunteer_id, transaction)
+        now = transaction.now
         if is_retry(row) or stand_ins.is_open(row, now, generation):
             return row
         activity = store.activities.require(row["activity_id"], session)
@@ -92,7 +94,9 @@ def offer_place(sign_up_id: str, caller: Identity, *, context: Context) -> SignU
 
 
 def _check_offerable(row: SignUp, activity: Activity, transaction: TransactionContext) -> None:
-    store, session, now = transaction.store, transaction.session, transaction.now
+    store = transaction.store
+    session = transaction.session
+    now = transaction.now
     eligibility.check_shift_active(activity, find_shift(activity, row["shift_id"]))
     if not stand_ins.can_be_offered(row, now):
         raise stand_ins.NotOfferable()
@@ -104,7 +108,8 @@ def _list_claimants(
     giver: SignUp, activity: Activity, transaction: TransactionContext
 ) -> list[SignUp]:
     """Return the first people on the role's waitlist who could take a single place."""
-    store, session = transaction.store, transaction.session
+    store = transaction.store
+    session = transaction.session
     requirements = load_requirements(activity, transaction)
     able = (
         row
@@ -204,7 +209,8 @@ def list_offers(
     Until the cancellation deadline an offer shows only to the waitlist, and to whoever has the id
     from its link. Without either argument, an activity before its deadline costs no query.
     """
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     public_until = now + timedelta(minutes=activity["withdrawal_minutes"])
     is_due = any(now < shift["start"] < public_until for shift in activity["shifts"])
     if not (is_due or link_id or may_be_waiting) or activity["status"] != "published":

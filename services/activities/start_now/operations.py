@@ -60,7 +60,8 @@ def start_activity(message: StartActivity, *, context: Context) -> Activity:
 
     Raises StartOutOfRange, AlreadyFinished, NotComplete and the errors of draft_activity.
     """
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     activity = _build(message, now, context) | {"status": "published", "published_at": now}
 
     def work(session: ClientSession) -> Activity:

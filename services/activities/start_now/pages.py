@@ -19,7 +19,8 @@ from shared.pages import Form, Pages, done, show, t, zone
 from shared.parsing.times_of_day import parse_time_of_day
 from shared.web import allow, current
 
-_USUAL_LENGTH, _USUAL_PLACES = timedelta(hours=4), 50
+_USUAL_LENGTH = timedelta(hours=4)
+_USUAL_PLACES = 50
 
 
 def pages(context: Context, propose: Callable[[], JsonDict] = dict) -> Pages:
@@ -29,7 +30,8 @@ def pages(context: Context, propose: Callable[[], JsonDict] = dict) -> Pages:
     @routes.route("/organise/now", methods=["GET", "POST"])
     @allow("organiser")
     def start_now() -> Any:
-        caller, store = current(), context.store
+        caller = current()
+        store = context.store
         organisations = organisation_options(caller, store)
         form = Form(_default_values([option[0] for option in organisations], context) | propose())
         if form.sent and _is_over_or_long_begun(form, context):

@@ -60,7 +60,8 @@ def _republish_closed(database: Db, progress: Progress) -> None:
 
     The revision stays, so an event repeated after an interruption changes nothing.
     """
-    rows, closed = database[activities.COLLECTION], {"status": "closed", "summary": {"$gt": ""}}
+    rows = database[activities.COLLECTION]
+    closed = {"status": "closed", "summary": {"$gt": ""}}
     total = rows.count_documents(closed)
     for done, row in enumerate(rows.find(closed), 1):
         data = activity_data(cast(Activity, row))

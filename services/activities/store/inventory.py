@@ -20,7 +20,8 @@ from shared.storage.powers import Power
 
 def _erase_reasons(database: Db, record_ids: Sequence[str]) -> None:
     """Erase reasons for cancelling."""
-    rows, person = database["sign_ups"], {"$in": record_ids}
+    rows = database["sign_ups"]
+    person = {"$in": record_ids}
     rows.update_many({"volunteer_id": person, "status": "withdrawn"}, {"$set": {"reason": None}})
     is_merged = {"originals.0": {"$exists": True}}
     rows.update_many(
@@ -32,7 +33,8 @@ def _erase_reasons(database: Db, record_ids: Sequence[str]) -> None:
 
 def _erase_guardians_responses(database: Db, record_ids: Sequence[str]) -> None:
     """Erase what a guardian answered on their children's sign-ups, and nothing else there."""
-    rows, person = database["sign_ups"], {"$in": record_ids}
+    rows = database["sign_ups"]
+    person = {"$in": record_ids}
 
     def erase(key: str, session: ClientSession) -> None:
         if child := cast(SignUp | None, rows.find_one({"_id": key}, session=session)):

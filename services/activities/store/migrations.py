@@ -65,7 +65,8 @@ def _record_guardian_origins(database: Db, guardian: Document) -> None:
 def _convert_merged(document: Document) -> Document:
     """Build the update that replaces ``displaced``, and shows the responses and family in it."""
     row = cast(SignUp, document)
-    holder, best = row["volunteer_id"], originals.best_origin(row)
+    holder = row["volunteer_id"]
+    best = originals.best_origin(row)
     shown = originals.record(row, best)
     if best != holder:
         shown["shared_with"] = holder  # nothing says who last edited these responses

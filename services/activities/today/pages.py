@@ -21,7 +21,8 @@ from shared.pages.words import clock, when
 from shared.security.auth import Identity
 from shared.web import allow, current
 
-_MAX_RUNNING, _MAX_SHORT = 3, 4
+_MAX_RUNNING = 3
+_MAX_SHORT = 4
 
 
 class ShiftRow(NamedTuple):

@@ -21,7 +21,8 @@ from shared.people.namesakes import Namesakes
 from shared.security.auth import Identity
 
 _MAX_COUNT = 200
-_MAX_PARTS, _MAX_NAMES = 6, 3
+_MAX_PARTS = 6
+_MAX_NAMES = 3
 APPLICATION = TaskKind(
     "application",
     Bilingual("报名申请", "Applications"),
@@ -67,7 +68,8 @@ def list_tasks(by: Identity, *, context: Context, by_activity: bool = False) -> 
     With ``by_activity``, the applications to one activity are the parts of one task, and the
     activities that one person has left are one task.
     """
-    store, paths = context.store, by.paths("organiser")
+    store = context.store
+    paths = by.paths("organiser")
     awaiting = store.overview.list_awaiting(paths, now(), _MAX_COUNT)
     flagged = store.sign_up_sync.list_flagged_activities(paths, now(), _MAX_COUNT)
     leaderless = store.overview.list_without_person_in_charge(paths, _MAX_COUNT)
@@ -125,8 +127,10 @@ def _activity_task(
         replace(_application_task(group, namesakes), title=_join(map(namesakes.label, group)))
         for group in groups[:_MAX_PARTS]
     ]
-    first, people = groups[0][0], {row["volunteer_id"]: row for group in groups for row in group}
-    title, count = first["activity_title"], f"{len(people)}{'+' if is_capped else ''}"
+    first = groups[0][0]
+    people = {row["volunteer_id"]: row for group in groups for row in group}
+    title = first["activity_title"]
+    count = f"{len(people)}{'+' if is_capped else ''}"
     names = t("、", ", ").join([row["name"] for row in people.values()][:_MAX_NAMES])
     applicants = agree(f"{count} [person|people]", len(people))
     task = APPLICATION.task(
@@ -146,9 +150,11 @@ def _join(names: Iterable[str]) -> str:
 
 
 def _application_task(group: Sequence[SignUp], namesakes: Namesakes) -> Task:
-    row, page = group[0], f"/organise/{group[0]['activity_id']}"
+    row = group[0]
+    page = f"/organise/{group[0]['activity_id']}"
     names = _join(map(namesakes.label, group))
-    title, chosen = row["activity_title"], {"people": row["_id"], "pending": row["_id"]}
+    title = row["activity_title"]
+    chosen = {"people": row["_id"], "pending": row["_id"]}
     accept = Action(t("通过", "Accept"), f"{page}/decide", {**chosen, "verdict": "accept"})
     decline = Action(
         t("不通过", "Decline"),
@@ -170,7 +176,8 @@ def _application_task(group: Sequence[SignUp], namesakes: Namesakes) -> Task:
 
 
 def _ineligible_task(activity: FlaggedActivity) -> Task:
-    title, count = activity.title, activity.people
+    title = activity.title
+    count = activity.people
     people = agree(f"{count} [person is|people are] no longer eligible", count)
     return INELIGIBLE.task(
         activity.activity_id,
@@ -182,7 +189,8 @@ def _ineligible_task(activity: FlaggedActivity) -> Task:
 
 
 def _duty_task(duty: Unconfirmed) -> Task:
-    title, count = duty.title, duty.seats
+    title = duty.title
+    count = duty.seats
     changes = agree(f"{count} [change is|changes are] not confirmed", count)
     return UNCONFIRMED_DUTY.task(
         duty.duty_id,
@@ -240,7 +248,8 @@ def _successor_tasks(activities: Sequence[Activity], context: Context) -> Iterat
 
 def _leaderless_task(activity: Activity) -> Task:
     shifts = (row for row in activity["shifts"] if row["cancelled"] is None and row["end"] > now())
-    start, title = min((shift["start"] for shift in shifts), default=None), activity["title"]
+    start = min((shift["start"] for shift in shifts), default=None)
+    title = activity["title"]
     return LEADERLESS.task(
         activity["_id"],
         t(f"“{title}”需要新的负责人", f"{title} needs a new person in charge"),

@@ -41,7 +41,8 @@ def count_shifts(
 ) -> Iterator[CountedShift]:
     """Count the activity's shifts that were open for sign-up."""
     for shift in (shift for shift in activity["shifts"] if _was_offered(activity, shift)):
-        key, day = shift["shift_id"], day_of(shift)
+        key = shift["shift_id"]
+        day = day_of(shift)
         roles: list[RoleView] = [
             {
                 **role,
@@ -52,7 +53,8 @@ def count_shifts(
             }
             for role in shift["roles"]
         ]
-        staffing, place = count_staffing(roles), locate(day[:4] + activity["organisation_path"])
+        staffing = count_staffing(roles)
+        place = locate(day[:4] + activity["organisation_path"])
         counts = {"needed": staffing.needed, "filled": staffing.filled}
         if all(get_credit_type(role) != TRAINING for role in roles):
             absent = sum(holders[key, role["role_id"], "no_show"] for role in roles)
@@ -73,7 +75,8 @@ def count_shifts(
 
 def _was_offered(activity: Activity, shift: Shift) -> bool:
     """Check whether people could sign up for the shift, and it was not called off."""
-    published_at, cancelled_at = activity["published_at"], activity.get("cancelled_at")
+    published_at = activity["published_at"]
+    cancelled_at = activity.get("cancelled_at")
     if shift["cancelled"] is not None or published_at is None or shift["end"] <= published_at:
         return False
     return activity["status"] != "cancelled" or bool(cancelled_at and shift["end"] <= cancelled_at)

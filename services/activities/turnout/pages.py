@@ -17,7 +17,8 @@ from shared.web import allow, current
 
 
 def pages(context: Context) -> Pages:
-    routes, figures = Pages("turnout", __name__), TurnoutFigures(context)
+    routes = Pages("turnout", __name__)
+    figures = TurnoutFigures(context)
 
     def requested_overview() -> Overview:
         args = load_query(OverviewArgs())

@@ -74,7 +74,8 @@ class Turnout:
     """How well shifts were staffed."""
 
     def __init__(self, database: Db) -> None:
-        self._database, self._shifts = database, database[COLLECTION]
+        self._database = database
+        self._shifts = database[COLLECTION]
         self._activities = database[activities.COLLECTION]
         self._sign_ups = database[sign_ups.COLLECTION]
         self.series = StoredSeries(database)
@@ -115,7 +116,8 @@ class Turnout:
             holding | {"status": "no_show"}, session=session, hint=_BY_STATUS
         )
         for row in counters:
-            shift, role = row["shift_id"], row["role_id"]
+            shift = row["shift_id"]
+            role = row["role_id"]
             holders[shift, role, "accepted"] = row["taken"] - holders[shift, role, "no_show"]
         return holders
 
@@ -150,7 +152,8 @@ class Turnout:
         """Count everything afresh. Nothing else may write meanwhile."""
         for name in (COLLECTION, SERIES):
             self._database[name].delete_many({})
-        ids, done = [row["_id"] for row in self._activities.find({}, ["_id"])], 0
+        ids = [row["_id"] for row in self._activities.find({}, ["_id"])]
+        done = 0
         for batch in in_batches(ids):
             counted = self.count(batch, self.recount_holders(batch), _local_day(zone))
             self._add([*counted.values()], (), None)

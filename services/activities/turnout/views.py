@@ -50,7 +50,8 @@ class TurnoutFigures:
 
     def overview(self, organisation_id: str | None, year: int | None, by: Identity) -> Overview:
         """Return a year's measures. Raises NotFound, OutOfScope, YearNotBegun."""
-        home, today = self._authorise(organisation_id, by), self._context.today
+        home = self._authorise(organisation_id, by)
+        today = self._context.today
         with one_snapshot(self._context.store.database):
             return self._overview(home, year or year_in_review(today))
 
@@ -75,7 +76,8 @@ class TurnoutFigures:
     def _overview(self, organisation: Document, year: int) -> Overview:
         context = self._context
         scope = overview_scope(organisation, year, context.today, context.store.copies)
-        root, trees = organisation["_id"], (scope.current, scope.previous)
+        root = organisation["_id"]
+        trees = (scope.current, scope.previous)
         latest = self._adjustments([series_id(tree.year, root) for tree in trees])
         current, previous = (
             context.store.turnout.series.of_units(tree.year, root, tree.units, latest)
@@ -95,7 +97,9 @@ class TurnoutFigures:
 
     def _adjustments(self, series: list[str]) -> Tally:
         """Return what depends on the time: a shift and its no-shows count as soon as it ends."""
-        context, now, tally = self._context, self._context.clock(), Tally()
+        context = self._context
+        now = self._context.clock()
+        tally = Tally()
         closes_by = now + timedelta(minutes=context.settings.check_out_closes_minutes)
         add_shifts(tally, context.store.turnout.list_unfinished(series, context.today, now), -1)
         add_shifts(tally, context.store.turnout.list_unmarked(series, now, closes_by))
@@ -103,7 +107,9 @@ class TurnoutFigures:
 
     def _week(self, path: str) -> WeekFilled:
         root = path.split("/")[-2]
-        context, today, turnout = self._context, self._context.today, self._context.store.turnout
+        context = self._context
+        today = self._context.today
+        turnout = self._context.store.turnout
         next_monday = today + timedelta(days=7 - today.weekday())
         days = [next_monday - timedelta(days=back) for back in range(7 * _TREND_WEEKS, 0, -1)]
         years = turnout.series.of_years({day.year for day in days}, root)

@@ -48,7 +48,9 @@ def void_activity(message: VoidActivity, *, context: Context) -> Activity:
     Raises StillAhead if people may still be planning to attend, CoordinatorNeeded if an organiser
     would change everyone's hours, and NoSuchActivity, OutOfScope, WrongStatus, NotVoided.
     """
-    store, now, key = context.store, context.clock(), message.activity_id
+    store = context.store
+    now = context.clock()
+    key = message.activity_id
     activity = get_activity_in_scope(key, message.by, store)
     if is_retry(activity):
         return activity
@@ -92,7 +94,8 @@ def apply_voiding(events: Sequence[Event], *, context: Context) -> None:
 
 
 def _apply_batch(activity_id: str, context: Context, session: ClientSession) -> int:
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     activity = store.activities.require(activity_id, session)
     transition = (
         voiding_domain.void_sign_up if activity["voided"] else voiding_domain.restore_sign_up

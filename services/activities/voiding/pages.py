@@ -20,8 +20,11 @@ def pages(context: Context) -> Pages:
     @routes.route("/<string:activity_id>/void", methods=["GET", "POST"])
     @allow("organiser")
     def void_or_restore(activity_id: str) -> Response:
-        form, caller, store = Form(), current(), context.store
-        undo, back = request.form.get("action") == "restore", f"/organise/{activity_id}"
+        form = Form()
+        caller = current()
+        store = context.store
+        undo = request.form.get("action") == "restore"
+        back = f"/organise/{activity_id}"
 
         def submit() -> None:
             body = form.load(ReasonAndConsent())

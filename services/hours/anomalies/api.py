@@ -124,7 +124,9 @@ def blueprint(context: Context) -> Blueprint:
     def get_findings(args: JsonDict) -> JsonDict:
         """List anomalies in your organisations, newest first."""
         query = FindingFilter((), args["kind"], args["status"])
-        organisation_id, cursor, limit = args["organisation_id"], args["cursor"], args["limit"]
+        organisation_id = args["organisation_id"]
+        cursor = args["cursor"]
+        limit = args["limit"]
         return findings_in_scope(
             organisation_id, query, cursor, limit, by=current(), store=context.store
         )

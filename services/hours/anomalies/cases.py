@@ -32,7 +32,8 @@ def _freeze(change: CaseChange) -> None:
     Defaults to all volunteers whose hours are in the anomaly. Raises NotInFinding, or OutOfScope
     for a person in another organisation.
     """
-    row, copies = change.record, change.context.store.copies
+    row = change.record
+    copies = change.context.store.copies
     selected_ids = row["decision"].pop("volunteer_ids")
     volunteer_ids = list(dict.fromkeys(selected_ids)) or row["people"]
     people = copies.people(volunteer_ids, change.session)
@@ -40,7 +41,8 @@ def _freeze(change: CaseChange) -> None:
         raise NotInFinding(field="volunteer_ids")
     for person in people.values():
         change.by.must_reach("coordinator", person["organisation_path"])
-    frozen, freezes = [], CaseRepository.joining(change, FREEZES)
+    frozen = []
+    freezes = CaseRepository.joining(change, FREEZES)
     for volunteer_id in volunteer_ids:
         if freezes.count({"volunteer_id": volunteer_id, "lifted": None}, by=SYSTEM):
             continue

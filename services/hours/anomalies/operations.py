@@ -24,19 +24,19 @@ def detect(*, context: Context, limits: Thresholds) -> int:
 
     Finding ids are deterministic, so interrupted or concurrent scans create no duplicates.
     """
-    now, last = context.clock(), context.store.findings.scan_state()
+    now = context.clock()
+    last = context.store.findings.scan_state()
     day = local_day(now, context.zone).isoformat()
-    requested_at, scanned_at = last.get("asked_at"), last.get("at")
+    requested_at = last.get("asked_at")
+    scanned_at = last.get("at")
     if last.get("day") == day and not (requested_at and scanned_at and requested_at >= scanned_at):
         return 0
     since = now - timedelta(days=limits.days)
     lines = context.store.detector_queries.since(since, context.store.traces.since(since))
     paths = current_paths(context.store.database, {line.organisation_path for line in lines})
     lines = [line._replace(organisation_path=paths[line.organisation_path]) for line in lines]
-    attended, objected = (
-        context.store.detector_queries.attended(lines),
-        context.store.detector_queries.objected(lines),
-    )
+    attended = context.store.detector_queries.attended(lines)
+    objected = context.store.detector_queries.objected(lines)
     anomalies = run_detectors(lines, limits, context.zone, attended=attended, objected=objected)
     new = _save_findings(anomalies, now, context.store)
     context.store.findings.record_scan(day, now)

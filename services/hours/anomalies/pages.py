@@ -49,7 +49,8 @@ def pages(context: OfficeContext) -> Pages:
     @routes.get("")
     @allow("coordinator")
     def list_anomalies() -> Response:
-        by, args = current(), load_query(FindingArgs())
+        by = current()
+        args = load_query(FindingArgs())
         query = FindingFilter((), args["kind"], args["status"] or "open")
         list_args = (args["organisation_id"], query, args["cursor"], args["limit"])
         page = findings_in_scope(*list_args, by=by, store=context.store)

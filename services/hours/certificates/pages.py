@@ -193,7 +193,8 @@ def _certifiable_activities(
             form.wrong(name, t("请选择日期。", "Choose a date."))
     if len(days) < 2:
         return []
-    volunteer_id, today = current().volunteer_id, context.today
+    volunteer_id = current().volunteer_id
+    today = context.today
     try:
         return activities_to_certify(volunteer_id, DateRange(*days), today, context=context)
     except CertificatePeriodInvalid as error:
@@ -265,7 +266,8 @@ def verification_pages(context: Context) -> Pages:
 
 def _render(result: Mapping[str, Any], zone: ZoneInfo) -> Response:
     lang = language()
-    labels, state = PAGE_LABELS[lang], result["state"]
+    labels = PAGE_LABELS[lang]
+    state = result["state"]
     since = result.get("since")
     params = {
         "since": f"{since.astimezone(zone):%Y-%m-%d %H:%M}" if since else "",
@@ -370,7 +372,8 @@ def _load_signatories(
 
 
 def _submit_forms(forms: dict[str, Form], context: OfficeContext) -> bool:
-    issuer, revoke = forms["issuer"], forms["revoke"]
+    issuer = forms["issuer"]
+    revoke = forms["revoke"]
     kwargs: dict[str, Any] = {"by": current(), "context": context}
 
     def save_signatories() -> Any:

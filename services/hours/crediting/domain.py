@@ -64,7 +64,8 @@ def _interacts(claim: Claim, journal: Journal) -> bool:
         or claim.session.shift_id == journal["shift_id"]
     ):
         return True
-    claim_window, journal_window = claim.record["window"], journal["window"]
+    claim_window = claim.record["window"]
+    journal_window = journal["window"]
     return bool(
         claim_window["start"] < journal_window["end"]
         and journal_window["start"] < claim_window["end"]

@@ -108,7 +108,8 @@ def _allocate(
     interacting = interacting_claims(fresh, summaries, days)
     journals = _load_affected_journals(interacting, store, session) if interacting else []
     if journals and (moved := with_current_holders(fresh, journals)) != fresh:
-        fresh, journals = moved, _load_affected_journals(moved, store, session)
+        fresh = moved
+        journals = _load_affected_journals(moved, store, session)
     credited: defaultdict[str, dict[str, Claim]] = defaultdict(dict)
     for active in unreversed_claims(journals):
         credited[active.volunteer_id][active.attendance_id] = active
@@ -251,7 +252,8 @@ def credit_held(volunteer_ids: Iterable[str], credit: Credit, *, context: Contex
 
 def release_held_hours(*, context: Context) -> None:
     """Publish today's ``identity_required``, and credit the hours that it no longer holds."""
-    store, book = context.store, context.store.rules.book()
+    store = context.store
+    book = context.store.rules.book()
 
     def credit(events: Sequence[Event]) -> list[Outcome]:
         outcomes = credit_attendance(events, context=context)
@@ -280,7 +282,8 @@ def apply_voiding(events: Sequence[Event], *, context: Context) -> None:
 
 
 def _update_back_entry(entry_id: str, context: Context, session: ClientSession) -> None:
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     entry = store.back_entries.get(entry_id, session)
     reason = store.copies.lock_void_reason(entry["activity_id"], session)
     last = max(store.journals.chains([entry_id], session), key=entry_number)

@@ -13,14 +13,12 @@ from typing import Any, Self
 from services.hours.rules.domain.book import Source
 from shared.time.working_days import WorkingDays
 
-CLOSE, APPROVE, CHECK, DECIDE, LONG_DAY, OBJECTION = (
-    "close_activity",
-    "approve_back_entry",
-    "check_correction",
-    "decide_correction",
-    "approve_long_day",
-    "decide_objection",
-)
+CLOSE = "close_activity"
+APPROVE = "approve_back_entry"
+CHECK = "check_correction"
+DECIDE = "decide_correction"
+LONG_DAY = "approve_long_day"
+OBJECTION = "decide_objection"
 _RESPONSIBLE_ROLES = {CLOSE: "organiser", CHECK: "organiser"}
 REMINDER_DAYS = 3
 """Working days before the deadline at which a reminder is sent."""

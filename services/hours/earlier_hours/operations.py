@@ -73,7 +73,8 @@ def move_imported_hours(
     If the merge was undone, transfer them back. ``volunteer_ids`` lists every profile that may have
     these hours now. Safe to rerun.
     """
-    store, at = context.store, context.clock()
+    store = context.store
+    at = context.clock()
     active = store.imported.unreversed(volunteer_ids, session)
     origins = set(map(origin_of, active))
     people = store.copies.people(origins, session)
@@ -103,18 +104,22 @@ def _split(events: Sequence[Event], pace: Pace) -> Iterator[Sequence[Event]]:
         rows += len(event["data"]["rows"])
         if rows >= limit or end == len(events):
             yield events[start:end]
-            start, rows = end, 0
+            start = end
+            rows = 0
 
 
 def _apply_decisions(events: Sequence[Event], context: Context, session: ClientSession) -> None:
     """Credit the rows that are not in the ledger yet, and reverse those of reversed imports."""
-    at, postings = context.clock(), []
+    at = context.clock()
+    postings = []
     last = context.store.imported.last_of(
         (entry_id_of(event["data"], row) for event in events for row in event["data"]["rows"]),
         session,
     )
     for event in events:
-        decision, credited, reversals = event["data"], [], []
+        decision = event["data"]
+        credited = []
+        reversals = []
         supplementary_keys = find_supplementary_keys(decision["rows"])
         for row in decision["rows"]:
             entry_id = entry_id_of(decision, row)
@@ -156,7 +161,8 @@ def _write(
     new_stars: dict[str, int] = {}
     for person in filter(thresholds.get, people):
         account = accounts.get(volunteer_account(person), {})
-        change, announced = changes[volunteer_account(person)], account.get("star", 0)
+        change = changes[volunteer_account(person)]
+        announced = account.get("star", 0)
         reached = star_for_minutes(account.get("minutes", 0) + change.minutes, thresholds[person])
         if change.minutes > 0 and reached > announced:
             change.star = new_stars[person] = reached
@@ -203,9 +209,11 @@ def _build_event(posting: ImportPosting, new_stars: Mapping[str, int], at: datet
     if "merged_ids" in first:
         data["merged_ids"] = first["merged_ids"]
     if first["kind"] == IMPORT:
-        contract, data["star"] = CONTRACTS[EarlierHoursCredited.type], new_stars.get(person)
+        contract = CONTRACTS[EarlierHoursCredited.type]
+        data["star"] = new_stars.get(person)
     else:
-        contract, data["reason"] = CONTRACTS[EarlierHoursReversed.type], first["reason"]
+        contract = CONTRACTS[EarlierHoursReversed.type]
+        data["reason"] = first["reason"]
     return new_event(
         contract, person, data, event_id=new_id(), at=at, request_id=posting.request_id
     )

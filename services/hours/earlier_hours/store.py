@@ -30,12 +30,14 @@ class ImportedJournals:
     ) -> dict[str, ImportedJournal]:
         """Return the last journal of each row that has been posted, by entry id."""
         last: dict[str, ImportedJournal] = {}
-        remaining, number = list(entry_ids), 0
+        remaining = list(entry_ids)
+        number = 0
         while remaining:
             query = {"_id": {"$in": [journal_id(entry_id, number) for entry_id in remaining]}}
             step = last_in_chains(self._rows.find(query, session=session))
             last |= step
-            remaining, number = list(step), number + 1
+            remaining = list(step)
+            number = number + 1
         return last
 
     def list_for_volunteer(self, volunteer_id: str) -> list[ImportedJournal]:

@@ -29,7 +29,8 @@ from shared.sole_decisions.waivers import Waiver, decide_alone, waive
 from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
 
-APPROVED, DECLINED = "approved", "declined"
+APPROVED = "approved"
+DECLINED = "declined"
 _OUTCOMES = {APPROVED: ("已批准", "Approved"), DECLINED: ("已驳回", "Rejected")}
 
 
@@ -97,7 +98,8 @@ def _must_be_undecided(row: Document, decision: Decision, context: Context) -> N
     if not row["decisions"]:
         raise NothingWaits
     last = row["decisions"][-1]
-    approver, outcome = context.store.copies.person(last["by"]), _OUTCOMES[last["decision"]]
+    approver = context.store.copies.person(last["by"])
+    outcome = _OUTCOMES[last["decision"]]
     raise with_decision(NothingWaits(), approver, outcome, last["at"], context.zone)
 
 
@@ -150,7 +152,8 @@ def _recount_day(
     days = DailyLimits(context.store.rules.book(), context.zone)
     midnight = datetime.combine(day, datetime.min.time(), context.zone)
     reach = timedelta(minutes=2 * REACH)
-    first, last = midnight - reach, midnight + timedelta(days=1) + reach
+    first = midnight - reach
+    last = midnight + timedelta(days=1) + reach
     journals = context.store.recounts.between([volunteer_id], first, last, session)
     claims: dict[str, Claim] = {claim.attendance_id: claim for claim in unreversed_claims(journals)}
     recount_ids = {

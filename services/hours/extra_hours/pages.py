@@ -95,7 +95,8 @@ def office_pages(context: OfficeContext) -> Pages:
     @allow("coordinator")
     def review_day(volunteer_id: str, day: str) -> Response:
         """Show a day's extra hours, and approve or reject them."""
-        by, service_day = current(), _parse_day(day)
+        by = current()
+        service_day = _parse_day(day)
         row = read_long_day(volunteer_id, service_day, by=by, context=context)
         form = Form({"decision": "approve"})
         if form.sent and form.attempt(lambda: _decide(form, volunteer_id, service_day, context)):

@@ -79,7 +79,8 @@ class Approvals:
     """Repository of extra-hours approvals."""
 
     def __init__(self, database: Db) -> None:
-        self._rows, self._replicas = database[COLLECTION], Replicas(database)
+        self._rows = database[COLLECTION]
+        self._replicas = Replicas(database)
 
     def approved_limits(
         self, days: Iterable[tuple[str, date]], session: ClientSession | None = None

@@ -13,7 +13,8 @@ def find_requiring_hosts(records: Iterable[Mapping[str, Any]], context: Context)
     """Return the ids of those of the records' organisations that require an ID first, today."""
     paths = {row["organisation_id"]: row["organisation_path"] for row in records}
     paths |= {key: row["path"] for key, row in context.store.copies.organisations(paths).items()}
-    book, today = context.store.rules.book(), context.today
+    book = context.store.rules.book()
+    today = context.today
     return {key for key, path in paths.items() if book.rules_for(path, today).identity_required}
 
 
@@ -24,7 +25,8 @@ def list_hold_reasons(records: Sequence[Document], context: Context) -> list[Hol
     """
     if not records:
         return []
-    copies, requiring = context.store.copies, find_requiring_hosts(records, context)
+    copies = context.store.copies
+    requiring = find_requiring_hosts(records, context)
     people = copies.people({row["volunteer_id"] for row in records})
     holder_ids = {key: person.get("merged_into") or key for key, person in people.items()}
     people |= copies.people(set(holder_ids.values()) - people.keys())

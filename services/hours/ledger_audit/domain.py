@@ -109,7 +109,8 @@ class LedgerVerifier:
         if not _is_readable(block):
             yield f"block {block['_id']} was changed: it cannot be read"
             return
-        chain, number = block["chain"], block["number"]
+        chain = block["chain"]
+        number = block["number"]
         if block["_id"] != block_id(chain, number):
             yield f"block {block['_id']} claims to be number {number} of {chain}"
         self._link(chain, number, block["previous"], block["digest"])
@@ -189,7 +190,8 @@ def _gaps(name: str, chain: _Chain) -> Iterator[str]:
     before = chain.head
     for number, (previous, head) in sorted(chain.unlinked.items()):
         if number > before.number + 1:
-            first, last = block_id(name, before.number + 1), block_id(name, number - 1)
+            first = block_id(name, before.number + 1)
+            last = block_id(name, number - 1)
             yield (
                 f"block {first} is missing"
                 if first == last

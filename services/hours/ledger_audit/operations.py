@@ -113,7 +113,8 @@ def _find_wrong_heads(
         stored = heads(store.database, book, session)
         last = last_blocks(store.database, book, session)
         for chain in sorted(stored.keys() | last.keys()):
-            before, after = stored.get(chain), last.get(chain, Head())
+            before = stored.get(chain)
+            after = last.get(chain, Head())
             if before != after:
                 yield book, chain, before, after
 

@@ -56,8 +56,10 @@ def _prepare_transfer(change: CaseChange) -> Record | None:
     Raises ToItself (source and receiver are the same), NoSuchOrganisation, ReceiverClosed,
     TransferAsked (one is already pending), NotActive.
     """
-    copies, volunteer_id = change.context.store.copies, change.by.volunteer_id
-    from_id, to_id = change.record["from_id"], change.record["to_id"]
+    copies = change.context.store.copies
+    volunteer_id = change.by.volunteer_id
+    from_id = change.record["from_id"]
+    to_id = change.record["to_id"]
     if (
         from_id == to_id
         and change.context.store.custody.custodian(volunteer_id, from_id) == from_id
@@ -227,7 +229,9 @@ def _prepare_succession(change: CaseChange) -> None:
     Raises ToItself, NoSuchOrganisation, OutOfScope, ReceiverClosed, HasSuccessor, InACircle (a
     cycle of successors), CannotHandOver.
     """
-    store, from_id, to_id = change.context.store, change.record["from_id"], change.record["to_id"]
+    store = change.context.store
+    from_id = change.record["from_id"]
+    to_id = change.record["to_id"]
     if from_id == to_id:
         raise ToItself(field="to_organisation_id")
     for field, key in (("from_organisation_id", from_id), ("to_organisation_id", to_id)):

@@ -15,7 +15,8 @@ from shared.pages.words import minutes
 from shared.web import allow, current
 
 HREF = "/hours/transfer"
-_MAX_SEARCH_RESULTS, _MAX_REQUESTS = 20, 200
+_MAX_SEARCH_RESULTS = 20
+_MAX_REQUESTS = 200
 
 
 def pages(context: Context) -> Pages:
@@ -26,7 +27,8 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def request_transfer() -> Response:
         """Request a transfer. Submitting gives consent; the receiving organisation then decides."""
-        by, form = current(), Form({"q": request.args.get("q", "")})
+        by = current()
+        form = Form({"q": request.args.get("q", "")})
 
         def act() -> None:
             CaseRepository(TRANSFERS, context).create(form.load(create_schema(TRANSFERS)), by=by)
@@ -43,7 +45,9 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def withdraw(transfer_id: str) -> Response:
         """Withdraw the caller's request."""
-        by, form, transfers = current(), Form(), CaseRepository(TRANSFERS, context)
+        by = current()
+        form = Form()
+        transfers = CaseRepository(TRANSFERS, context)
         if form.attempt(lambda: transfers.apply(transfer_id, "withdraw", by=by)):
             return done(HREF, "转移申请已撤回。", "Request withdrawn.")
         return _render_page(form, context)
@@ -52,8 +56,10 @@ def pages(context: Context) -> Pages:
 
 
 def _render_page(form: Form, context: Context) -> Response:
-    store, by = context.store, current()
-    volunteer_id, search_term = by.volunteer_id, request.values.get("q", "").strip()[:100]
+    store = context.store
+    by = current()
+    volunteer_id = by.volunteer_id
+    search_term = request.values.get("q", "").strip()[:100]
     rows = CaseRepository(TRANSFERS, context).own_page(by=by, limit=_MAX_REQUESTS)["items"]
     recorded = {
         row["_id"]: row["minutes"] for row in store.volunteer_totals.organisations(volunteer_id)

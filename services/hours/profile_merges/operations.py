@@ -153,9 +153,11 @@ def _move_imported(origin: str, context: Context, session: ClientSession) -> Non
 
 def _move_wallet(origin: str, context: Context, session: ClientSession) -> None:
     """Transfer the duplicate's time credits. A frozen wallet waits until it is unfrozen."""
-    store, at = context.store, context.clock()
+    store = context.store
+    at = context.clock()
     merge = store.merges.lock(origin, session)
-    name, target = volunteer_wallet(origin), volunteer_wallet(merge.holder)
+    name = volunteer_wallet(origin)
+    target = volunteer_wallet(merge.holder)
     wallet = store.wallets.find(name, session)
     own_minutes = wallet["minutes"]
     lines: defaultdict[str, int] = defaultdict(int)

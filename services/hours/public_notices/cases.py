@@ -48,7 +48,8 @@ def _open_objection(change: CaseChange) -> Record | None:
 
     Raises NoSuchJournal, OwnLine (the caller's own entry), NotOfTheOrganisation, NotInNotice.
     """
-    store, key = change.context.store, change.record["journal_id"]
+    store = change.context.store
+    key = change.record["journal_id"]
     change.record["_id"] = id_from("objection", key, change.by.volunteer_id)
     objections = CaseRepository.joining(change, OBJECTIONS)
     if existing := objections.find_one({"_id": change.record["_id"]}, by=SYSTEM):
@@ -65,7 +66,8 @@ def _open_objection(change: CaseChange) -> Record | None:
     subject |= origin_field(journal)
     organisation = {name: journal[name] for name in ("organisation_id", "organisation_path")}
     change.record |= subject | organisation
-    minutes, reason = journal["lines"][0]["minutes"], change.record["reason"]
+    minutes = journal["lines"][0]["minutes"]
+    reason = change.record["reason"]
     change.publish(CreditHeld, **subject, journal_id=key, minutes=minutes, reason=reason)
     return None
 
@@ -81,14 +83,16 @@ def _must_not_have_recorded(record: Record, by: Identity, context: Any) -> Waive
         *journal.get("also_recorded_by", ()),
         approved_by,
     ):
-        path, subjects = context.store.copies.path_of(record), [record["volunteer_id"]]
+        path = context.store.copies.path_of(record)
+        subjects = [record["volunteer_id"]]
         return waive(NeedsAnotherPerson(), by, path, context, excluding=subjects)
     return None
 
 
 def _reverse_credit(change: CaseChange) -> None:
     """Reverse the credit, unless it is already reversed, and release the hold."""
-    store, key = change.context.store, change.record["journal_id"]
+    store = change.context.store
+    key = change.record["journal_id"]
     journal: Journal | None = store.journals.find(key, change.session)
     chain = store.journals.chains([journal["attendance_id"]], change.session) if journal else []
     if journal := active_successor(key, chain):

@@ -57,13 +57,15 @@ def _process_chain(chain: str, context: Context) -> int:
 
 def _group_blocks(blocks: list[Block]) -> Iterator[list[Block]]:
     """Group consecutive blocks to share round trips: live check-outs leave many small ones."""
-    group, size = [], 0
+    group = []
+    size = 0
     for block in blocks:
         group.append(block)
         size += block["count"]
         if size >= _JOURNALS_PER_GROUP or block is blocks[-1]:
             yield group
-            group, size = [], 0
+            group = []
+            size = 0
 
 
 def _process_blocks(blocks: list[Block], context: Context) -> None:
@@ -119,7 +121,8 @@ def _recompute_deadlines(context: Context) -> None:
     """Update open notices after an upgrade or an administrator changed the calendar."""
     store = context.store
     store.calendar.publish_changes(context.clock())
-    days, rules = store.calendar.days(), store.rules.book()
+    days = store.calendar.days()
+    rules = store.rules.book()
     while batches := store.notices.outdated(days.fingerprint(), _DEADLINES_PER_WRITE):
         store.notices.set_deadlines(
             {batch["_id"]: compute_deadline(batch, rules, days, context.zone) for batch in batches}

@@ -84,7 +84,8 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def object_to_entry(journal_id: str) -> Response:
         """Object to an entry, which holds it until a coordinator decides."""
-        by, form = current(), Form()
+        by = current()
+        form = Form()
 
         def act() -> None:
             body = form.load(type(create_schema(OBJECTIONS))(only=("reason",)))

@@ -60,7 +60,8 @@ def public_notice(
     """
     path = _authorised_path(organisation_id, by, context.store)
     first = _LINES.position(cursor) or {"batch": None, "offset": 0}
-    before, skip = first["batch"], max(0, first["offset"])
+    before = first["batch"]
+    skip = max(0, first["offset"])
     items: list[dict[str, Any]] = []
     for batch in context.store.notices.within(path, before, limit + 1):
         lines = batch["lines"][skip if batch["_id"] == before else 0 :]

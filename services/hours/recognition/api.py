@@ -19,7 +19,8 @@ from shared.web import allow, current
 from shared.web.schema_fields import Day
 from shared.web.schemas import CursorArgs, Id, Input, Prose, WholeNumber
 
-_MAX_MINUTES, _MAX_PARTICIPANTS = 1_000 * 60, 500
+_MAX_MINUTES = 1_000 * 60
+_MAX_PARTICIPANTS = 500
 
 
 class OfArgs(CursorArgs):
@@ -46,7 +47,8 @@ def blueprints(context: Context) -> list[Blueprint]:
 
 
 def _build_blueprint(kind: CaseType, context: Context) -> Blueprint:
-    name, record_schema = kind.collection, schemas.response_schema(kind)
+    name = kind.collection
+    record_schema = schemas.response_schema(kind)
     routes = Blueprint(name, __name__, url_prefix=f"/api/v1/{name}", description=kind.title[1])
     _add_read_routes(routes, kind, context, schemas.page_schema(record_schema))
     case_routes = CaseRoutes(routes, kind, context, response=record_schema)

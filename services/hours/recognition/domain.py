@@ -4,7 +4,8 @@ from datetime import date
 
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 
-ORGANISER, SERVED = "organiser", "served"
+ORGANISER = "organiser"
+SERVED = "served"
 _EARLIEST_DATE = date(1950, 1, 1)
 
 

@@ -51,7 +51,8 @@ def star_pages(context: Context) -> Pages:
     @allow("volunteer")
     def apply() -> Response:
         """Apply for the star rating the caller qualifies for."""
-        form, by = Form(), current()
+        form = Form()
+        by = current()
         if form.attempt(lambda: CaseRepository(STARS, context).create({}, by=by)):
             return done(
                 "/stars",
@@ -71,7 +72,8 @@ def honour_pages(context: Context) -> Pages:
     @allow("volunteer")
     def list_my_records() -> Response:
         """Show the latest records of each kind, or paginate one kind with ``?kind=``."""
-        by, kind = current(), request.args.get("kind", "")
+        by = current()
+        kind = request.args.get("kind", "")
         kinds = {kind: RECORDS[kind]} if kind in RECORDS else RECORDS
         after = cursor() if kind in RECORDS else None
         records = {
@@ -95,7 +97,8 @@ def honour_pages(context: Context) -> Pages:
 
 
 def _render_stars(form: Form, context: Context) -> Response:
-    by, today = current(), context.today
+    by = current()
+    today = context.today
     account: Any = context.store.accounts.find_for_volunteer(by.volunteer_id) or {"minutes": 0}
     star = get_star_rating(by.volunteer_id, account, today, store=context.store)
     return show(
@@ -194,7 +197,8 @@ def _shared_pages(context: OfficeContext) -> Pages:
 
 def _submit_training(form: Form, preview: Preview, context: OfficeContext) -> list[Document] | None:
     """Record the training. A list of anything but volunteer numbers is previewed first."""
-    body, directory = form.load(TrainingForm()), context.directory(current())
+    body = form.load(TrainingForm())
+    directory = context.directory(current())
     pasted = split_people(form.value("numbers"), limit=_MAX_PARTICIPANTS, field_name="numbers")
     if not pasted.lines:
         raise EmptyList(field="numbers")
@@ -214,7 +218,9 @@ def _submit_training(form: Form, preview: Preview, context: OfficeContext) -> li
     digest = id_from(*people)
     needs_preview = pasted.ignored or any(line != person["number"] for line, person in rows)
     if needs_preview and form.value("confirmed") != digest:
-        preview.rows, preview.ignored, preview.digest = rows, pasted.ignored, digest
+        preview.rows = rows
+        preview.ignored = pasted.ignored
+        preview.digest = digest
         return None
     with rename_error_fields(volunteer_ids="numbers"):
         return record_training(body, people, by=current(), context=context)

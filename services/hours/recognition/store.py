@@ -37,7 +37,8 @@ from shared.storage.outbox import outbox_entry
 from shared.storage.rows import days_within, find_newest, indexes_by, unique_active_index
 from shared.storage.subtrees import in_subtrees
 
-HONOURS, EVALUATIONS = "honours", "evaluations"
+HONOURS = "honours"
+EVALUATIONS = "evaluations"
 _BY_DAY = IndexModel([("organisation_id", ASCENDING), ("date", ASCENDING)], name="days")
 RECORD_INDEXES = {
     HONOURS: [*indexes_by("volunteer_id", outbox=True), _BY_DAY],

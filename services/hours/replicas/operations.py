@@ -55,7 +55,8 @@ def replicate_training(events: Sequence[Event], *, store: Store) -> None:
 
 
 def _to_training_record(event: Event) -> Mapping[str, Any]:
-    data, at = event["data"], datetime.fromisoformat(event["time"])
+    data = event["data"]
+    at = datetime.fromisoformat(event["time"])
     lessons = f"到课{data['attended']}/{data['lessons']}节"
     qualification = f"，获得{data['qualification']}" if data["qualification"] else ""
     return {

@@ -98,7 +98,9 @@ def blueprint(context: Context) -> Blueprint:
         Returns people, service, training, awards and evaluations (Order 67, article 4) as five
         Excel sheets or a zip of five CSV files. Each export is logged.
         """
-        first, last, kind = args["first"], args["last"], args["format"]
+        first = args["first"]
+        last = args["last"]
+        kind = args["format"]
         organisation = log_export(
             args["organisation_id"], first, last, kind, by=current(), context=context
         )

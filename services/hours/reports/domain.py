@@ -17,13 +17,11 @@ from services.hours.rules.domain.values import DAY
 from shared.refusal import Invalid
 
 Columns = tuple[tuple[str, str], ...]
-PERSON, SERVICE, TRAINING, AWARD, EVALUATION = (
-    "person",
-    "service",
-    "training",
-    "award",
-    "evaluation",
-)
+PERSON = "person"
+SERVICE = "service"
+TRAINING = "training"
+AWARD = "award"
+EVALUATION = "evaluation"
 KINDS = (PERSON, SERVICE, TRAINING, AWARD, EVALUATION)
 IMPORTED = "imported"
 """A sixth table, present only if the period has imported hours."""
@@ -36,7 +34,9 @@ TITLES = {
     EVALUATION: ("服务评价", "evaluations"),
 }
 _VOLUNTEER_COLUMNS: Columns = (("志愿者编号", "number"), ("姓名", "name"))
-_UNIT, _DATE, _ACTIVITY = ("单位", "unit"), ("日期", "date"), ("活动名称", "activity")
+_UNIT = ("单位", "unit")
+_DATE = ("日期", "date")
+_ACTIVITY = ("活动名称", "activity")
 _VALUE_LABELS = {
     "female": ("女", "female"),
     "male": ("男", "male"),
@@ -48,7 +48,8 @@ _VALUE_LABELS = {
     True: ("是", "yes"),
     False: ("否", "no"),
 }
-MAX_DAYS, MAX_ROWS = 366, 200_000
+MAX_DAYS = 366
+MAX_ROWS = 200_000
 
 Key = tuple[str, str, int]
 _SHARED_FIELDS: Final = (

@@ -158,7 +158,8 @@ class Export:
         )
 
     def _record_rows(self, repository: Records, *fields: str) -> Iterator[Row]:
-        first, last = self.days.first.isoformat(), self.days.last.isoformat()
+        first = self.days.first.isoformat()
+        last = self.days.last.isoformat()
         records = repository.between(list(self.units), first, last)
         while batch := list(islice(records, _BATCH_SIZE)):
             yield from self._with_volunteer_columns(

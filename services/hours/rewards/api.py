@@ -27,7 +27,8 @@ from shared.web.conditions import unmet_conditions_field
 from shared.web.revisions import Tagged, etag, if_match
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, TypedCode, WholeNumber
 
-_MAX_MINUTES, _MAX_STOCK = 1_500 * 60, 1_000_000
+_MAX_MINUTES = 1_500 * 60
+_MAX_STOCK = 1_000_000
 
 
 class _Terms(Input):

@@ -7,7 +7,9 @@ from typing import Any
 
 from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 
-RESERVED, HANDED_OVER, GIVEN_BACK = "reserved", "handed_over", "given_back"
+RESERVED = "reserved"
+HANDED_OVER = "handed_over"
+GIVEN_BACK = "given_back"
 _CODE_ALPHABET = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ"  # no look-alike characters
 
 
@@ -78,7 +80,8 @@ class PaymentReclaimed(Conflict):
 class PayerFrozen(Conflict):
     """Raised at collection while the wallet is frozen. The reason is not for the counter."""
 
-    zh, en = "该志愿者的时间币已冻结。", "The volunteer's time credits are frozen."
+    zh = "该志愿者的时间币已冻结。"
+    en = "The volunteer's time credits are frozen."
 
 
 class PriceChanged(Conflict):

@@ -122,7 +122,8 @@ def reserve_offer(
     NoSuchOffer, OfferNotForVolunteer (another organisation's reward), NotOnOffer, PriceChanged,
     NotEnoughService, SoldOut, InsufficientBalance, WalletFrozen.
     """
-    key, code = command_id(), new_code()
+    key = command_id()
+    code = new_code()
     person = context.store.copies.person(by.volunteer_id)
     if person is None:
         raise NotYet
@@ -131,7 +132,8 @@ def reserve_offer(
         if existing := context.store.reservations.find(key, session):
             return existing
         context.store.copies.require_spender(by, session)
-        offer, at = context.store.offers.get(offer_id, session), context.clock()
+        offer = context.store.offers.get(offer_id, session)
+        at = context.clock()
         _must_be_eligible(offer, person, context.store)
         must_be_open(offer, at)
         if minutes not in (None, offer["minutes"]):
@@ -200,7 +202,8 @@ def _build_reservation(
 
 
 def _pay(row: Document, store: Store, session: ClientSession) -> None:
-    wallet, shop = volunteer_wallet(row["volunteer_id"]), shop_wallet(row["organisation_id"])
+    wallet = volunteer_wallet(row["volunteer_id"])
+    shop = shop_wallet(row["organisation_id"])
     payment = build_time_credit_journal(
         f"redeem:{row['_id']}",
         REDEEM,
@@ -252,7 +255,8 @@ def hand_over(reservation_id: str, code: str, *, by: Identity, context: Context)
 
     def write(session: ClientSession) -> Document:
         row = context.store.reservations.get(reservation_id, session)
-        path, is_owner = context.store.copies.path_of(row), row["volunteer_id"] == by.volunteer_id
+        path = context.store.copies.path_of(row)
+        is_owner = row["volunteer_id"] == by.volunteer_id
         by.must_reach("organiser", path)
         waiver = waive(OwnReservation(), by, path, context) if is_owner else None
         if is_retry(row):
@@ -320,7 +324,8 @@ def refund_in_transaction(
     """Refund in the open transaction; ``by`` is None for an expiry. Raises NotReserved."""
     if row["status"] not in (RESERVED, HANDED_OVER):
         raise NotReserved
-    wallet, shop = volunteer_wallet(origin_of(row)), shop_wallet(row["organisation_id"])
+    wallet = volunteer_wallet(origin_of(row))
+    shop = shop_wallet(row["organisation_id"])
     lines = {wallet: row["minutes"], shop: -row["minutes"]}
     key = f"give_back:{row['_id']}"
     refund = build_time_credit_journal(
@@ -337,7 +342,8 @@ def refund_in_transaction(
 
 def expire_reservations(*, context: Context) -> int:
     """Refund each overdue reservation in its own transaction and return the count."""
-    now, refunded = context.clock(), 0
+    now = context.clock()
+    refunded = 0
 
     def write(key: str, session: ClientSession) -> int:
         row = context.store.reservations.get(key, session)

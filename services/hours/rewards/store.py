@@ -25,7 +25,8 @@ from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
 from shared.storage.repeats import push_command_id
 from shared.storage.rows import indexes_by, page_newest
 
-OFFERS, RESERVATIONS = "offers", "reservations"
+OFFERS = "offers"
+RESERVATIONS = "reservations"
 INDEXES = {
     OFFERS: indexes_by("organisation_id"),
     RESERVATIONS: [

@@ -143,7 +143,8 @@ def plan_recount(
 def rebuild_claim(claim: Claim, source: Source, zone: tzinfo) -> Claim:
     """Rebuild an active credit's claim under the rules of ``source``."""
     record = claim.record
-    begins, ends = to_epoch_minute(record["shift_start"]), to_epoch_minute(record["shift_end"])
+    begins = to_epoch_minute(record["shift_start"])
+    ends = to_epoch_minute(record["shift_end"])
     rules = rules_for_record(record, begins, source, zone)
     check_out = to_epoch_minute(record["check_out_at"])
     start, end = rules.window(claim.check_in, check_out, begins, ends)

@@ -149,10 +149,8 @@ def authorise_apply(trial: Document, by: Identity, context: Context) -> Waiver |
 
     Raises SamePersonTwice, TrialNotCounted, ApproverWouldGain.
     """
-    path, waiver = (
-        (context.store.copies.organisation(trial["organisation_id"]) or trial)["path"],
-        None,
-    )
+    path = (context.store.copies.organisation(trial["organisation_id"]) or trial)["path"]
+    waiver = None
     if by.volunteer_id == trial["by"]:
         waiver = waive(SamePersonTwice(), by, path, context)
     if trial["state"] == COUNTING:
@@ -165,7 +163,8 @@ def authorise_apply(trial: Document, by: Identity, context: Context) -> Waiver |
 
 def recount_by_rules(*, context: Context) -> int:
     """Process queued simulations for a short time and return the number of steps run."""
-    until, steps = time.monotonic() + _TIME_BUDGET_SECONDS, 0
+    until = time.monotonic() + _TIME_BUDGET_SECONDS
+    steps = 0
     while time.monotonic() < until and (trial := context.store.trials.next(context.clock())):
         if trial["state"] == COUNTING:
             _simulate_step(trial, context)
@@ -248,7 +247,8 @@ def _apply_step(trial: Document, context: Context, at: datetime) -> None:
         claims_by_person = _load_claims(people, trial, context, session)
         entries: list[Entry] = []
         differences: list[int] = []
-        cursor, carried = trial["cursor"], current["carried"]
+        cursor = trial["cursor"]
+        carried = current["carried"]
         for person in people:
             allocation, complete = _recount_volunteer(
                 person, claims_by_person.get(person, {}), trial, days, context.store, session
@@ -260,7 +260,8 @@ def _apply_step(trial: Document, context: Context, at: datetime) -> None:
             if not complete:
                 break
             differences.append(carried)
-            cursor, carried = person, 0
+            cursor = person
+            carried = 0
             if sum(len(entry.allocation.postings) for entry in entries) >= MAX_CHANGES_PER_STEP:
                 break
         changes: Document = {"cursor": cursor, "carried": carried}
@@ -332,7 +333,8 @@ def _load_claims(
     people: Iterable[str], trial: Document, context: Context, session: ClientSession | None = None
 ) -> dict[str, dict[str, Claim]]:
     """Load the volunteers' active claims in the period, plus a margin for nearby claims."""
-    scope, reach = _scope(trial), timedelta(minutes=2 * REACH) + timedelta(days=2)
+    scope = _scope(trial)
+    reach = timedelta(minutes=2 * REACH) + timedelta(days=2)
     first = datetime.combine(scope.first, datetime.min.time(), context.zone) - reach
     last = datetime.combine(scope.last, datetime.min.time(), context.zone) + reach
     claims_by_person: defaultdict[str, dict[str, Claim]] = defaultdict(dict)

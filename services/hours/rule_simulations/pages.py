@@ -71,7 +71,8 @@ def pages(context: OfficeContext) -> Pages:
     @routes.get("")
     @allow("coordinator")
     def show_simulations() -> Response:
-        by, args = current(), load_query(OrganisationArgs())
+        by = current()
+        args = load_query(OrganisationArgs())
         units, organisation_id = context.select_organisation(
             by, "coordinator", args["organisation_id"]
         )
@@ -130,7 +131,8 @@ def _add_result_routes(routes: Pages, context: OfficeContext) -> None:
     @allow("coordinator")
     def show_results(key: str) -> Response:
         """Show a simulation's results, and apply its rules on request."""
-        by, form = current(), Form()
+        by = current()
+        form = Form()
         trial = read_simulation(key, by=by, store=context.store)
         if form.sent and form.attempt(lambda: _apply(form, key, context)):
             message = (

@@ -35,8 +35,12 @@ from shared.storage import paging
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
 
-COLLECTION, LINES = "trials", "trial_lines"
-COUNTING, COUNTED, APPLYING, APPLIED = "counting", "counted", "applying", "applied"
+COLLECTION = "trials"
+LINES = "trial_lines"
+COUNTING = "counting"
+COUNTED = "counted"
+APPLYING = "applying"
+APPLIED = "applied"
 
 _ID_PREFIX = volunteer_account("")
 _ID_UPPER_BOUND = _ID_PREFIX[:-1] + ";"
@@ -189,7 +193,8 @@ class RecountQueries:
         session: ClientSession | None = None,
     ) -> list[Journal]:
         """Return the volunteers' journals with a check-in from ``first`` until before ``last``."""
-        volumes, moment = {volume_of(to_epoch_minute(last))}, first
+        volumes = {volume_of(to_epoch_minute(last))}
+        moment = first
         while moment < last:
             volumes.add(volume_of(to_epoch_minute(moment)))
             moment += _MONTH

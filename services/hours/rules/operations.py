@@ -36,7 +36,8 @@ def set_rules(
     """
     organisation = context.store.copies.known_organisation(organisation_id)
     by.must_reach("coordinator", organisation["path"])
-    validated, now = validate_rules(values), context.clock()
+    validated = validate_rules(values)
+    now = context.clock()
     today = now.astimezone(context.zone).date()
     if first <= today:
         raise RuleTooEarly(field="from", earliest=today + timedelta(days=1))
@@ -63,7 +64,8 @@ def confirm_rules(row_id: str, *, by: Identity, context: Context) -> Document:
     Raises NoSuchRule, OutOfScope, SamePersonTwice (a second person is required), RuleTakenBack
     (withdrawn), RuleInForce.
     """
-    row, now = context.store.rules.find(row_id), context.clock()
+    row = context.store.rules.find(row_id)
+    now = context.clock()
     if row is None:
         raise NoSuchRule
     organisation = context.store.copies.organisation(row["organisation_id"])
@@ -86,7 +88,8 @@ def withdraw_rules(row_id: str, *, by: Identity, context: Context) -> Document:
 
     Raises NoSuchRule, OutOfScope, RuleInForce.
     """
-    row, now = context.store.rules.find(row_id), context.clock()
+    row = context.store.rules.find(row_id)
+    now = context.clock()
     if row is None:
         raise NoSuchRule
     organisation = context.store.copies.organisation(row["organisation_id"])

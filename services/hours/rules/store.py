@@ -70,7 +70,8 @@ class RuleRows:
 
     def publish_changes(self, at: datetime) -> None:
         """Publish the rules for counting minutes if they differ from the last published ones."""
-        key, database = counting_rules.COLLECTION, self._rows.database
+        key = counting_rules.COLLECTION
+        database = self._rows.database
         state = self.book().counting_state()
 
         def publish(session: ClientSession) -> None:

@@ -86,7 +86,8 @@ def read_rule_change(key: str, *, by: Identity, store: Store) -> Document:
 
 def find_undecided_upgrade(by: Identity, *, context: Context) -> str | None:
     """Return the caller's top organisation, if it has yet to decide on requiring an ID first."""
-    rules, today = context.store.rules, context.today.isoformat()
+    rules = context.store.rules
+    today = context.today.isoformat()
     tops = (path for path in by.paths(COORDINATOR) if path.count("/") == 2)
     for path in tops:
         if rules.book().defaults.identity_required and rules.is_upgrade_undecided(

@@ -17,7 +17,8 @@ _CACHE_TTL = timedelta(minutes=1)
 
 def pages(context: Context) -> Pages:
     """Build the page and the fragment, which share statistics cached for one minute."""
-    routes, cache = Pages("public", __name__), TtlCache(context.clock, _CACHE_TTL)
+    routes = Pages("public", __name__)
+    cache = TtlCache(context.clock, _CACHE_TTL)
 
     def load_statistics() -> dict[str, Any]:
         now = context.clock().astimezone(context.zone)

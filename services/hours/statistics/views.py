@@ -22,7 +22,10 @@ from shared.storage.mongo import Document, one_snapshot
 READER = "organiser"
 _SUMS = ("minutes", "back_minutes", "attendances")
 
-_MONTHS, _MAX_HONOURS, _MAX_TEAMS, _YEAR = 12, 20, 50, timedelta(days=365)
+_MONTHS = 12
+_MAX_HONOURS = 20
+_MAX_TEAMS = 50
+_YEAR = timedelta(days=365)
 
 
 def totals_by_month(
@@ -32,7 +35,8 @@ def totals_by_month(
 
     Raises NoSuchOrganisation, OutOfScope.
     """
-    roots, rows = _roots(organisation_id, by, store), []
+    roots = _roots(organisation_id, by, store)
+    rows = []
     for year, months in period.by_year().items():
         ids = _ids(store.copies.within_year(roots, year))
         rows += store.accounts.issued_totals(ids, months.first, months.last, "month")
@@ -145,7 +149,8 @@ def year_totals(organisation_id: str, year: int, by: Identity, *, store: Store) 
         latest = store.counts.tally_latest([*{*ids, *former_ids}])
         series = store.counts.series.of_units(year, organisation_id, (), latest)
         earlier = store.counts.series.of_units(year - 1, organisation_id, (), latest)
-    counts, members = read_counts(series.total), store.memberships.count(ids, year)
+    counts = read_counts(series.total)
+    members = store.memberships.count(ids, year)
     days = (f"{year}-01-01", f"{year}-12-31")
     statistics = {
         "organisation_id": organisation_id,

@@ -106,7 +106,8 @@ class Store:
         partition: str = "0",
         rules: Rules | None = None,
     ) -> None:
-        record, time_credits = Chain(RECORD, partition), Chain(TIME_CREDITS, partition)
+        record = Chain(RECORD, partition)
+        time_credits = Chain(TIME_CREDITS, partition)
         self.database = database
         self.journals = Journals(database, record)
         self.imported = ImportedJournals(database)

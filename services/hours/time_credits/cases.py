@@ -36,11 +36,9 @@ def _freeze(change: CaseChange) -> Record | None:
 
     Raises NoSuchVolunteer, OutOfScope, OwnWallet, AlreadyFrozen.
     """
-    store, volunteer_id, reason = (
-        change.context.store,
-        change.record["volunteer_id"],
-        change.record["reason"],
-    )
+    store = change.context.store
+    volunteer_id = change.record["volunteer_id"]
+    reason = change.record["reason"]
     person = _get_wallet_owner(volunteer_id, change.by, change.context)
     in_force = {"volunteer_id": volunteer_id, "lifted": None}
     if last := CaseRepository.joining(change, FREEZES).find_one(in_force, by=SYSTEM):
@@ -58,7 +56,8 @@ def _freeze(change: CaseChange) -> Record | None:
 
 
 def _unfreeze(change: CaseChange) -> None:
-    volunteer_id, reason = change.record["volunteer_id"], change.record["lifted"]["reason"]
+    volunteer_id = change.record["volunteer_id"]
+    reason = change.record["lifted"]["reason"]
     change.publish(PurseUnfrozen, volunteer_id=volunteer_id, reason=reason)
     change.context.store.wallets.unfreeze(volunteer_wallet(volunteer_id), change.session)
 

@@ -100,7 +100,8 @@ def earning_journals(
 ) -> list[TimeCreditJournal]:
     """Award time credits for (hours entry, minutes) pairs; donate any above a wallet's cap."""
     store = context.store
-    book, today = store.rules.book(), now.astimezone(context.zone).date()
+    book = store.rules.book()
+    today = now.astimezone(context.zone).date()
     people = store.copies.people({credit["volunteer_id"] for credit, _ in amounts}, session)
     wallets = store.wallets.get_many([volunteer_wallet(key) for key in people], session)
     earned_ids = store.time_credit_journals.existing_ids(
@@ -188,7 +189,8 @@ def expire_minutes(*, context: Context) -> int:
     expiry_periods = [row.values.get("expire_months") for row in book.rows]
     if not book.defaults.expire_months and not any(expiry_periods):
         return 0
-    now, expired_count = context.clock(), 0
+    now = context.clock()
+    expired_count = 0
     after = volunteer_wallet("")
     while batch := context.store.wallets.list_funded_ids(after, _BATCH_SIZE):
         expired_count += context.store.transaction(partial(_expire, batch, context, now))
@@ -197,7 +199,8 @@ def expire_minutes(*, context: Context) -> int:
 
 
 def _expire(names: Sequence[str], context: Context, now: datetime, session: ClientSession) -> int:
-    book, today = context.store.rules.book(), now.astimezone(context.zone).date()
+    book = context.store.rules.book()
+    today = now.astimezone(context.zone).date()
     wallets = context.store.wallets.get_many(names, session)
     people = context.store.copies.people([name.partition(":")[2] for name in names], session)
     journals: list[TimeCreditJournal] = []
@@ -360,5 +363,6 @@ def move_minutes(
 
 def minutes_received_event(journal: TimeCreditJournal, data: Mapping[str, Any]) -> Event:
     """Build ``minutes_received`` for a transfer from another volunteer."""
-    request_id, key = current_request.get(), journal["_id"]
+    request_id = current_request.get()
+    key = journal["_id"]
     return build_event(MinutesReceived, new_id(), key, journal["at"], dict(data), request_id)

@@ -69,7 +69,8 @@ def _add_team_route(routes: Pages, context: Context) -> None:
     @allow("volunteer")
     def show_team_wallet(team_id: str) -> Response:
         """Show a team's wallet, which its leader can donate to the organisation."""
-        by, form = current(), Form()
+        by = current()
+        form = Form()
         team_record = must_reach_team(team_id, by, store=context.store)
         organisation_name = (
             context.store.copies.organisation(team_record["organisation_id"]) or {}
@@ -104,7 +105,8 @@ def _add_gift_routes(routes: Pages, context: Context) -> None:
     @allow("volunteer")
     def donate() -> Response:
         """Donate to the caller's organisation or one of their teams."""
-        by, form = current(), Form()
+        by = current()
+        form = Form()
 
         def give(body: dict[str, Any]) -> None:
             donate_minutes(**body, by=by, context=context)
@@ -121,7 +123,8 @@ def _add_gift_routes(routes: Pages, context: Context) -> None:
     @allow("volunteer")
     def transfer() -> Response:
         """Transfer time credits to another volunteer by volunteer number."""
-        by, form = current(), Form()
+        by = current()
+        form = Form()
 
         def give(body: dict[str, Any]) -> None:
             transfer_minutes(**body, by=by, context=context)

@@ -82,6 +82,7 @@ def blueprint(context: Context) -> Blueprint:
 
 def require_root_administrator(store: Store) -> Identity:
     """Return the caller, who must administer the root organisation: the calendar is site-wide."""
-    by, root = current(), store.copies.root()
+    by = current()
+    root = store.copies.root()
     by.must_reach("administrator", root["path"] if root else "/")
     return by

@@ -102,7 +102,8 @@ def _ask(title: str, day: date, exception: dict[str, str]) -> Response:
 
 
 def _save_exception(form: Form, context: OfficeContext) -> date:
-    by, body = require_root_administrator(context.store), form.load(ExceptionForm())
+    by = require_root_administrator(context.store)
+    body = form.load(ExceptionForm())
     context.store.calendar.set_override(**body, by=by.volunteer_id, at=context.clock())
     day: date = body["day"]
     return day

@@ -46,7 +46,8 @@ def pages(context: Context) -> Pages:
 
 def _years_to_offer(shown: int, context: Context) -> list[int]:
     """Return this year, and the recent years that are shown or have hours."""
-    this_year, volunteer_id = context.today.year, current().volunteer_id
+    this_year = context.today.year
+    volunteer_id = current().volunteer_id
     return [
         year
         for year in range(this_year, this_year - _YEARS_OFFERED, -1)

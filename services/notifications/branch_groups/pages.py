@@ -25,15 +25,18 @@ def pages(context: Context) -> Pages:
     @allow("administrator", secret=True)
     def edit_group() -> Response:
         """Show the branch's group, and carry out the submitted form."""
-        choice, by = choose_branch(context.store.database), current().volunteer_id
+        choice = choose_branch(context.store.database)
+        by = current().volunteer_id
         title = t(LOCAL_SETTINGS.zh, LOCAL_SETTINGS.en)
         if (branch := choice.chosen) is None:
             return show("branch_page.html", title=title, choice=choice)
         lock_for_edit(branch.id)
-        channel, url = group_of(branch.id), f"{_HERE}?organisation_id={branch.id}"
+        channel = group_of(branch.id)
+        url = f"{_HERE}?organisation_id={branch.id}"
         group = describe_group(branch.id, context)
         edit = EditForm({"language": group["language"] or "zh"}, "group")
-        test, off = Form(name="test"), Form(name="off")
+        test = Form(name="test")
+        off = Form(name="off")
         if edit.sent and edit.attempt(
             lambda: save_group(channel, edit.load(GroupInput()), context)
         ):

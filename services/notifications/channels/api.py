@@ -58,10 +58,8 @@ def _template_fields() -> dict[str, fields.Field[str]]:
         declared[f"{topic.name}_template"] = _optional("[A-Za-z0-9_-]+", "ngqIpbwh8bUfcSsECmog…")
         for part in topic.parts:
             types = FIELD_TYPES[part]
-            pattern, example = (
-                f"({'|'.join(types)})[0-9]+",
-                " / ".join(f"{kind}1" for kind in types),
-            )
+            pattern = f"({'|'.join(types)})[0-9]+"
+            example = " / ".join(f"{kind}1" for kind in types)
             declared[f"{topic.name}_{part}"] = _optional(pattern, example)
     return declared
 
@@ -88,7 +86,8 @@ class WeChatInput(Input):
 
     @validates_schema
     def _check_complete(self, values: JsonDict, **_: object) -> None:
-        required, errors = [t("必填，请填写。", "This field is required.")], {}
+        required = [t("必填，请填写。", "This field is required.")]
+        errors = {}
         if bool(values["file_name"]) != bool(values["file_content"]):
             errors["file_content" if values["file_name"] else "file_name"] = required
         for topic in TOPICS.values():
@@ -177,7 +176,8 @@ def blueprint(context: Context) -> Blueprint:
         def put(self, body: JsonDict) -> Tagged:
             """Replace the settings. A different app ID voids all volunteers' links."""
             require_root_administrator()
-            secrets, by = {name: body.pop(name) for name in WECHAT_SECRETS}, current().volunteer_id
+            secrets = {name: body.pop(name) for name in WECHAT_SECRETS}
+            by = current().volunteer_id
             configure_channel(WECHAT, body, secrets, by=by, context=context)
             return describe()
 

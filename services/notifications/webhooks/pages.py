@@ -237,7 +237,8 @@ def _endpoint_row(view: views.EndpointView) -> EndpointRow:
 
 
 def _delivery_row(delivery: Delivery, endpoint: Endpoint) -> DeliveryRow:
-    payload, (label, tone) = delivery["payload"], _STATES[delivery["state"]]
+    payload = delivery["payload"]
+    (label, tone) = _STATES[delivery["state"]]
     due_at = delivery["due_at"] if endpoint["state"] == "active" else None
     return DeliveryRow(
         id=delivery["_id"],

@@ -109,7 +109,8 @@ def _exchange(
 
 def _connect(destination: Destination, deadline: float) -> socket.socket:
     """Connect to the first of the checked addresses that accepts. Raises OSError."""
-    port, proxy = destination.port, proxy_for(destination.host, destination.port)
+    port = destination.port
+    proxy = proxy_for(destination.host, destination.port)
     if proxy and not destination.addresses:
         return sockets.connect(destination.host, port, _CONNECT_SECONDS, proxy)
     failure: OSError = ConnectionError()
@@ -133,7 +134,8 @@ class _LimitedReader(io.RawIOBase):
     """A socket, as HTTPResponse uses it, that refuses an overlong response."""
 
     def __init__(self, stream: socket.socket) -> None:
-        self._stream, self._remaining = stream, _MAX_RESPONSE_BYTES
+        self._stream = stream
+        self._remaining = _MAX_RESPONSE_BYTES
 
     def makefile(self, _mode: str) -> io.BufferedIOBase:
         return io.BufferedReader(self)

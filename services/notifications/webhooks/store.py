@@ -32,7 +32,9 @@ from shared.storage.mongo import Db, Document
 from shared.storage.repeats import command_id_field, push_command_id
 from shared.storage.writes import delete_in_batches, insert_new
 
-ENDPOINTS, DELIVERIES, LOG = "webhook_endpoints", "webhook_deliveries", "webhook_log"
+ENDPOINTS = "webhook_endpoints"
+DELIVERIES = "webhook_deliveries"
+LOG = "webhook_log"
 INDEXES = [
     IndexModel(
         [("endpoint_id", ASCENDING), ("state", ASCENDING), ("due_at", ASCENDING)], name="due"

@@ -35,7 +35,8 @@ _PLAN_FIELDS = ("chapter", "title", "first_month", "last_month", "unit", "owner_
 
 def list_papers(scope: Scope, context: Context) -> Iterator[Entry | Notice]:
     """List the organisation's registers, and the plans and reports of it and those below it."""
-    store, year = context.store, scope.year
+    store = context.store
+    year = scope.year
     home = store.copies.known_organisation(scope.organisation_id)
     registers = [*_registers(home, scope, context), *archive_entries(scope, context)]
     yield from registers

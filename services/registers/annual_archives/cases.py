@@ -86,7 +86,8 @@ def _confidential_entries(
 
 def _load_content(case_type: CaseType, case_id: str, by: Identity, context: Context) -> Content:
     cases = CaseRepository(case_type, context)
-    case, history = cases.get(case_id, by=by), full_history(cases, case_id, by)
+    case = cases.get(case_id, by=by)
+    history = full_history(cases, case_id, by)
     records = [case, *(entry.values for entry in history)]
     names = Names(case_type, records, context, [entry.by for entry in history])
     values = [(field, case.get(field.stored_name)) for field in case_type.fields]
@@ -140,7 +141,8 @@ def _related_sections(
         yield facts(
             "项目成果", {row.target.zh: amount(row.value) + row.target.unit for row in results}
         )
-        where, names = {"project_id": case["_id"], "status": "open"}, Names(EXPENSES, (), context)
+        where = {"project_id": case["_id"], "status": "open"}
+        names = Names(EXPENSES, (), context)
         expenses = CaseRepository(EXPENSES, context).iterate(where, by=by)
         fields = [field for field in EXPENSES.fields if field.name != "project_id"]
         rows = [

@@ -23,13 +23,15 @@ _LAST_FILING_MONTH = 6  # a year is filed in the first half of the next
 
 def blueprints(context: Context) -> list[Pages]:
     """Return the routes of the page and of this service's packages."""
-    routes, archives = Pages("archives", __name__, url_prefix=URL), Archives("office", context)
+    routes = Pages("archives", __name__, url_prefix=URL)
+    archives = Archives("office", context)
 
     @routes.route("", methods=["GET", "POST"])
     @allow("coordinator")
     def show_archives() -> Response:
         """Show the form and earlier exports. On POST, start building both ZIP files."""
-        by, today = current(), context.today
+        by = current()
+        today = context.today
         chosen = request.values.get("organisation_id") or None
         organisation = resolve_organisation(chosen, by, context=context)
         fonds, retention = archives.last_settings(organisation["_id"])

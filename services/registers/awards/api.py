@@ -28,7 +28,8 @@ from shared.cases.routes import CaseRoutes, routes
 from shared.web import allow, current, sends
 from shared.web.schemas import Input
 
-_WORD, _EXCEL = MIME_TYPES["docx"], MIME_TYPES["xlsx"]
+_WORD = MIME_TYPES["docx"]
+_EXCEL = MIME_TYPES["xlsx"]
 
 
 class AwardPaperArgs(Input):
@@ -58,10 +59,8 @@ class AwardObjectionReceipt(Schema):
 
 
 def blueprints(context: Context) -> list[Blueprint]:
-    rounds, nominations = (
-        routes(ROUNDS, context, "awards"),
-        routes(NOMINATIONS, context, "nominations"),
-    )
+    rounds = routes(ROUNDS, context, "awards")
+    nominations = routes(NOMINATIONS, context, "nominations")
     _add_notice_routes(rounds, context)
     _add_paper_routes(rounds, nominations, context)
     return [rounds, nominations, _objection_routes(context)]

@@ -33,7 +33,9 @@ _PRIVATE_NUMBER = re.compile(r"(?<!\d)((86)?1[3-9]\d([ -]?\d{4}){2}|\d{17}[\dXx]
 PENDING = ("nominated", "reviewed", "vetted", "on_notice")
 """The states of a nomination that has not been decided."""
 ACTIVE = (*PENDING, "awarded")
-MAX_NOMINATIONS, MAX_PER_VOLUNTEER, MAX_OPEN_OBJECTIONS = 500, 5, 100
+MAX_NOMINATIONS = 500
+MAX_PER_VOLUNTEER = 5
+MAX_OPEN_OBJECTIONS = 100
 BACKGROUND = ("ethnicity", "political_status", "education", "career")
 """The personal details that only the nomination form needs. They are never published."""
 FAMILY_SUFFIX = "家庭"
@@ -317,7 +319,8 @@ def unmet_rules(award: Record, nomination: Record, held: Sequence[HeldHonour]) -
         yield NomineeHoursTooLow(hours=award["min_hours"])
     if award["min_age"] or award["max_age"]:
         age = age_range(nomination["birth_date"] or "", date.fromisoformat(award["nominate_by"]))
-        lowest, highest = award["min_age"] or 0, award["max_age"] or age.oldest
+        lowest = award["min_age"] or 0
+        highest = award["max_age"] or age.oldest
         if age.oldest < lowest or age.youngest > highest:
             yield NomineeAgeOutside(age=age.label)
         elif age.youngest < lowest or age.oldest > highest:

@@ -37,7 +37,9 @@ from shared.storage.outbox import FIELD
 from shared.storage.rows import indexes_by
 from shared.storage.subtrees import in_subtrees
 
-ROUNDS, NOMINATIONS, OBJECTIONS = "awards", "nominations", "award_objections"
+ROUNDS = "awards"
+NOMINATIONS = "nominations"
+OBJECTIONS = "award_objections"
 INDEXES: Indexes = {
     ROUNDS: indexes_by("organisation_id", outbox=True),
     NOMINATIONS: [
@@ -81,7 +83,9 @@ def reassign_reviews(database: Db) -> int:
 
     Each goes to the organisation of the same level. If none is left, the host reviews.
     """
-    rows, replicas, changed = database[NOMINATIONS], Replicas(database), 0
+    rows = database[NOMINATIONS]
+    replicas = Replicas(database)
+    changed = 0
     fields = ("status", "host_id", "organisation_path", "pending_levels")
     for row in rows.find({"status": "nominated"}, fields).to_list():
         pending = row["pending_levels"]
@@ -147,14 +151,16 @@ class Awards:
 
     def with_merged_records(self, person_ids: Sequence[str]) -> list[str]:
         """Return the ids of all records of these people."""
-        people, ids = self._database["people"], {*person_ids}
+        people = self._database["people"]
+        ids = {*person_ids}
         for field in ("merge_chain", "merged_ids"):
             ids |= {*filter(None, people.distinct(field, {"_id": {"$in": [*ids]}}))}
         return sorted(ids)
 
     def pending_nominations_of(self, person_ids: Iterable[str]) -> list[str]:
         """Return the undecided nominations that rest on these people's service records."""
-        nominations, pending = self._database[NOMINATIONS], {"status": {"$in": PENDING}}
+        nominations = self._database[NOMINATIONS]
+        pending = {"status": {"$in": PENDING}}
         if not nominations.find_one(pending, {"_id": 1}):  # as for most of the year
             return []
         ids = {"$in": self.with_merged_records([*person_ids])}
@@ -191,7 +197,8 @@ def _erase_details(database: Db, nomination: Document, session: ClientSession) -
     files = Attachments(database, FILES, None)
     for attachment_id in nomination.get("_files", ()):
         files.delete(ObjectId(attachment_id), session)
-    values, status = {**_ERASED, "_files": {}}, nomination["status"]
+    values = {**_ERASED, "_files": {}}
+    status = nomination["status"]
     if status in PENDING:
         values |= {"status": "withdrawn", "notice_from": None}
     elif status in OFFICE_NOTES and (decision := nomination.get(status)):

@@ -117,7 +117,8 @@ class Cases:
     """Queries on plan items, calls for proposals and expenses, none of which is confidential."""
 
     def __init__(self, database: Db) -> None:
-        self._database, self._tasks = database, database[TASKS]
+        self._database = database
+        self._tasks = database[TASKS]
 
     def _newest(self, collection: str, query: Document) -> list[Document]:
         rows = self._database[collection].find(query, {FIELD: 0}, limit=MAX_LISTED)

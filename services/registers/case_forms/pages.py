@@ -34,14 +34,16 @@ def pages(path: str, kind: CaseType, context: Context) -> Pages:
     @allow("organiser")
     def edit_form_fields() -> Response:
         """Show the form's fields, and hide, add or remove fields on POST."""
-        home, by = selected_organisation(context), current()
+        home = selected_organisation(context)
+        by = current()
         lock_for_edit(f"{home['_id']}/{path}")
         office_form = kind.form_settings(home["path"], context)
         hidden = [field.name for field in optional if field.name in office_form.hidden]
         ticked = EditForm(
             {"fields": [field.name for field in optional if field.name not in hidden]}, "fields"
         )
-        added, removed = Form(name="own"), Form(name="remove")
+        added = Form(name="own")
+        removed = Form(name="remove")
         href = f"/desk/{path}/asked?organisation_id={home['_id']}"
         if request.method == "POST":
             by.must_reach("coordinator", home["path"])

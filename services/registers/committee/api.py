@@ -119,7 +119,8 @@ def blueprints(context: Context) -> list[Blueprint]:
     @committee.response(200, CommitteeRoster())
     def get_roster(args: JsonDict) -> JsonDict:
         """List an organisation's members and delegates who were in office on a day."""
-        by, day = current(), args["day"] or context.today.isoformat()
+        by = current()
+        day = args["day"] or context.today.isoformat()
         organisation = resolve_organisation(args["organisation_id"], by, context=context)
         term = rosters.term_on(rosters.list_terms(organisation["_id"], by, context), day)
         items = rosters.list_members(term["_id"], by, context, day) if term else []

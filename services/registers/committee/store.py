@@ -22,7 +22,9 @@ from shared.storage.mongo import Db, Document, transaction
 from shared.storage.rows import indexes_by, titled_index
 from shared.storage.subtrees import in_subtrees
 
-TERMS, MEMBERS, DUTIES = "committee_terms", "committee_members", "committee_duties"
+TERMS = "committee_terms"
+MEMBERS = "committee_members"
+DUTIES = "committee_duties"
 CONTACTS = "committee_contacts"
 INDEXES: Indexes = {
     CONTACTS: indexes_by("holder_id", "volunteer_id"),

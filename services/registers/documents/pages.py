@@ -34,9 +34,11 @@ def sheet_cells(
     """Format a row. A total row labels only its sums. ``title_column`` heads it on a phone."""
     cells = []
     for position, (head, value) in enumerate(zip(table.heads, row, strict=False)):
-        text, style = "" if value is None else str(value), ""
+        text = "" if value is None else str(value)
+        style = ""
         if isinstance(value, int | float):
-            text, style = f"{value:,.2f}" if "元" in head or "yuan" in head else text, "number"
+            text = f"{value:,.2f}" if "元" in head or "yuan" in head else text
+            style = "number"
         elif text[4:5] == "-":  # a date
             style = "text-nowrap"
         elif text[:1].isdigit() and "人次" in text:
@@ -45,7 +47,8 @@ def sheet_cells(
             style = "short"
         is_labelled = not is_total or (text and (style == "number" or position > 1))
         if position == (0 if is_total else title_column) and style != "number":
-            style, is_labelled = f"{style} sheet-title", False
+            style = f"{style} sheet-title"
+            is_labelled = False
         elif not is_total and head in _ROW_NUMBER_HEADS:
             style += " row-number"
         elif not is_total and value == 0:

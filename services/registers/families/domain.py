@@ -39,7 +39,8 @@ CHILD_TYPES = frozenset(
         "migrant_child",
     )
 )
-ADULT_AGE, CONSENT_AGE = 18, 14
+ADULT_AGE = 18
+CONSENT_AGE = 14
 
 MAX_HOURS = 8
 MAX_LENGTH = timedelta(hours=MAX_HOURS)

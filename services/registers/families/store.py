@@ -23,8 +23,11 @@ from shared.cases.indexes import LONGEST_WAITING_FIRST, NEWEST_FIRST, case_index
 from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
 
-SOURCES, RETURNS = "_sources", "_returns"
-REGRANTS, CONFIRMED, DECLINED = "regrants", "confirmed_ids", "declined_ids"
+SOURCES = "_sources"
+RETURNS = "_returns"
+REGRANTS = "regrants"
+CONFIRMED = "confirmed_ids"
+DECLINED = "declined_ids"
 WHOLE_TEAM: Filter = {
     "status": "open",
     "family_id": {"$ne": None},

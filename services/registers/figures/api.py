@@ -290,7 +290,8 @@ def case_statistics_blueprint(context: Context) -> Blueprint:
 
 def parse_statistics_query(args: JsonDict, context: Context) -> CaseStatistics:
     """Raises UnknownCaseType, NoOrganisation, OutOfScope."""
-    by, types = current(), counted_types()
+    by = current()
+    types = counted_types()
     entry = types.get(args["type"] or next(iter(types), ""))
     if entry is None:
         raise UnknownCaseType(field="type", types=", ".join(types))

@@ -193,7 +193,8 @@ def count_unit(events: Sequence[Event], what: str, *, context: Context) -> None:
 
 def move_series(*, context: Context) -> int:
     """Count service where each year's tree now puts it; return the number of changed histories."""
-    store, changed = context.store, 0
+    store = context.store
+    changed = 0
     if not (places := store.histories.outdated_places()):
         return 0
     while True:

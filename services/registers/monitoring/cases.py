@@ -59,7 +59,8 @@ def _on_save(change: CaseChange) -> None:
 
 
 def _check_source(change: CaseChange) -> None:
-    record, context = change.record, change.context
+    record = change.record
+    context = change.context
     home = context.store.copies.known_organisation(record["organisation_id"])
     usable = usable_indicators(home, context, with_retired=True, session=change.session)
     source = usable.get(record["source"])
@@ -73,7 +74,8 @@ def _check_source(change: CaseChange) -> None:
 
 
 def _check_room(change: CaseChange, span: Span) -> None:
-    record, store = change.record, change.context.store
+    record = change.record
+    store = change.context.store
     store.indicators.lock(f"monitoring-{record['organisation_id']}", change.session)
     others = [
         (row["title"], row["area"], Span.of(row))

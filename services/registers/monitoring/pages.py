@@ -85,16 +85,20 @@ def blueprints(context: Context) -> list[Pages]:
 
 def _table_page(year: int, context: Context) -> Response:
     """Show the plan that the query names, or else the latest that includes the year."""
-    by, args, this_year = current(), load_query(PlanArgs()), context.today.year
+    by = current()
+    args = load_query(PlanArgs())
+    this_year = context.today.year
     home = resolve_organisation(args["organisation_id"], by, context=context)
     records = list_monitored(context.store.database, home["_id"])
-    spans, span = sorted({*map(Span.of, records)}), Span(year, args["end_year"]).validated()
+    spans = sorted({*map(Span.of, records)})
+    span = Span(year, args["end_year"]).validated()
     back = BackLink(plan_url(home["_id"], span), t("工作计划", "Work plan"))
     if not span.end_year:
         span = max((other for other in spans if year in other.years), default=span)
     own = [record for record in records if Span.of(record) == span]
     rows = views.monitoring_rows(own, home, by, context)
-    is_excel, title = request.args.get("format") == "xlsx", t("两规监测", "Monitoring")
+    is_excel = request.args.get("format") == "xlsx"
+    title = t("两规监测", "Monitoring")
     tables = views.monitoring_tables(rows, this_year, language(), has_numbers=is_excel)
     table = tables[0] if tables else Table(title, [t("指标", "Indicator")], [])
     return table_response(
@@ -119,7 +123,8 @@ def _values_page(year: int, context: Context) -> Response:
     records = views.monitored_in(home, year, context) if year <= context.today.year else []
     typed = {f"value_{row['_id']}": row for row in records if not row["source"]}
     stored = {name: domain.entered_values(row).get(year) for name, row in typed.items()}
-    form, url = EditForm(stored), _table_url(home["_id"], Span(year))
+    form = EditForm(stored)
+    url = _table_url(home["_id"], Span(year))
 
     def save() -> None:
         values = {

@@ -109,7 +109,8 @@ def monitoring_tables(
     rows: Sequence[MonitoringRow], last_year: int, language: str, *, has_numbers: bool = False
 ) -> list[Table]:
     """Build a table for each plan. Values are text, which Word does not round, or numbers."""
-    english, tables = language == "en", []
+    english = language == "en"
+    tables = []
 
     def cell(value: float | None) -> Cell:
         return "–" if value is None else value if has_numbers else str(value)

@@ -11,7 +11,8 @@ from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
 from shared.storage.rows import indexes_by
 
-NOTICES, RETURNS = "office_notices", "returns"
+NOTICES = "office_notices"
+RETURNS = "returns"
 INDEXES: Indexes = {
     NOTICES: [
         *indexes_by("organisation_id", "task_id", outbox=True),
@@ -47,7 +48,8 @@ class Returns:
     """Queries on notices and returns. Each is one round trip."""
 
     def __init__(self, database: Db) -> None:
-        self._notices, self._returns = database[NOTICES], database[RETURNS]
+        self._notices = database[NOTICES]
+        self._returns = database[RETURNS]
 
     def of_notice(self, notice_id: str, session: ClientSession | None = None) -> list[Return]:
         return self._find({"notice_id": notice_id}, session)

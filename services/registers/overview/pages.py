@@ -28,7 +28,8 @@ from shared.web import allow, current
 
 
 def pages(context: Context) -> Pages:
-    routes, figures = Pages("overview", __name__), OverviewFigures(context)
+    routes = Pages("overview", __name__)
+    figures = OverviewFigures(context)
 
     def requested_overview() -> Overview:
         args = load_query(OverviewArgs())
@@ -37,7 +38,9 @@ def pages(context: Context) -> Pages:
     @routes.get(HREF)
     @allow("organiser")
     def show_overview() -> Response:
-        args, by, today = load_query(OverviewArgs()), current(), context.today
+        args = load_query(OverviewArgs())
+        by = current()
+        today = context.today
         home = resolve_organisation(args["organisation_id"], by, context=context, role="organiser")
         year = args["year"] or year_in_review(today)
         if year > today.year:
@@ -70,7 +73,8 @@ def pages(context: Context) -> Pages:
     @allow("organiser")
     def show_today_figures() -> Response:
         """Render the strip at the address that earlier releases embedded."""
-        by, requested = current(), load_query(OverviewArgs())["organisation_id"]
+        by = current()
+        requested = load_query(OverviewArgs())["organisation_id"]
         home = resolve_organisation(requested, by, context=context, role="organiser")
         week = include_fragment(f"/activities/parts/week-filled?organisation_id={home['_id']}")
         return Response(_render_figures(home, by, week, context))
@@ -88,7 +92,8 @@ def cards(context: Context) -> CardSources:
 
 def _render_figures(home: Document, by: Identity, week: Markup, context: Context) -> str:
     """Render the strip, or nothing for an office without recent hours or a plan."""
-    numbers, year = OverviewFigures(context).today(home, by), context.today.year
+    numbers = OverviewFigures(context).today(home, by)
+    year = context.today.year
     if "plans" in current_site().hidden_areas:
         numbers = numbers._replace(plan=PlanProgress(0, 0, 0))
     if numbers.is_empty:

@@ -70,15 +70,18 @@ class OverviewFigures:
 
     def overview(self, organisation_id: str | None, year: int | None, by: Identity) -> Overview:
         """Return a year's measures. Raises NoOrganisation, OutOfScope, YearNotBegun."""
-        context, today = self._context, self._context.today
+        context = self._context
+        today = self._context.today
         home = resolve_organisation(organisation_id, by, context=context, role="organiser")
         return self._overview(home, year or year_in_review(today))
 
     def today(self, organisation: Document, by: Identity) -> TodayFigures:
         """Return Today's figures for an organisation that the caller may read."""
-        context, today = self._context, self._context.today
+        context = self._context
+        today = self._context.today
         years = context.store.series.of_years([today.year, today.year - 1], organisation["_id"])
-        current, previous = years[today.year], years[today.year - 1]
+        current = years[today.year]
+        previous = years[today.year - 1]
         last_day = year_before(today)
         same_days = slots_of(Period(last_day.replace(day=1).isoformat(), last_day.isoformat()))
         months = [(previous, month) for month in range(today.month, 13)]
@@ -101,7 +104,8 @@ class OverviewFigures:
         )
 
     def _overview(self, organisation: Document, year: int) -> Overview:
-        context, today = self._context, self._context.today
+        context = self._context
+        today = self._context.today
         scope = overview_scope(organisation, year, today, context.store.copies)
         # The year itself is taken whole, as in the work report: imported hours may have no day.
         last_year = Period(f"{year - 1}-01-01", scope.previous.last_day.isoformat())

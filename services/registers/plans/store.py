@@ -26,7 +26,8 @@ from shared.storage.mongo import Db, Document
 from shared.storage.names import contains_any
 from shared.storage.outbox import FIELD
 
-PLANS, DRAFTS = "plans", "plan_drafts"
+PLANS = "plans"
+DRAFTS = "plan_drafts"
 INDEXES: Indexes = {
     PLANS: [IndexModel([("organisation_id", ASCENDING), ("year", ASCENDING)], name="years")],
     DRAFTS: [ExpiryIndex("at", 7 * 24 * 3600)],
@@ -87,7 +88,9 @@ class Plans:
     """Stored plans and drafts, and the items of plans that last several years."""
 
     def __init__(self, database: Db) -> None:
-        self._plans, self._drafts, self._tasks = database[PLANS], database[DRAFTS], database[TASKS]
+        self._plans = database[PLANS]
+        self._drafts = database[DRAFTS]
+        self._tasks = database[TASKS]
 
     def get(
         self, organisation: Document, span: Span, session: ClientSession | None = None
@@ -158,10 +161,8 @@ class Plans:
 
     def spans_of(self, organisation_ids: Iterable[str]) -> list[tuple[str, Span]]:
         """List the organisation and years of each plan that has a text or items."""
-        query, fields = (
-            {"organisation_id": {"$in": [*organisation_ids]}},
-            ["organisation_id", *Span._fields],
-        )
+        query = {"organisation_id": {"$in": [*organisation_ids]}}
+        fields = ["organisation_id", *Span._fields]
         rows = (
             *self._plans.find(query | {"blocks.is_removed": False}, fields),
             *self._tasks.find(query | {"status": {"$ne": "void"}}, fields),

@@ -33,8 +33,11 @@ DueRecords = dict[tuple[str, str], list[tuple[Document, str]]]
 
 def send_reminders(*, context: Context) -> int:
     """Publish due reminders and return their count. Rerunning sends no duplicates."""
-    at, tasks, places = context.clock(), _unscheduled_tasks(context), _idle_places(context)
-    projects, calls = _due_projects(context), _due_calls(context)
+    at = context.clock()
+    tasks = _unscheduled_tasks(context)
+    places = _idle_places(context)
+    projects = _due_projects(context)
+    calls = _due_calls(context)
     for kind, event, due in (
         (TASKS, TasksDue, tasks),
         (PROJECTS, ProjectsDue, projects),
@@ -75,7 +78,8 @@ def _due_projects(context: Context) -> DueRecords:
 
 
 def _due_calls(context: Context) -> DueRecords:
-    today, records = context.today, defaultdict(list)
+    today = context.today
+    records = defaultdict(list)
     for call in _find(CALLS, case_store.calls_with_deadlines(today.isoformat()), context):
         day = next_deadline(call, today.isoformat())
         if day <= (today + DEADLINE_NOTICE).isoformat() and (call.get("reminded") or "") < day:

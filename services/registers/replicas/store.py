@@ -100,7 +100,8 @@ class Replicas(volunteers.Replicas):
     def coordinators_by_organisation(self, organisation_ids: Iterable[str]) -> dict[str, list[str]]:
         """Map those organisations that have active coordinators or administrators to their ids."""
         staff: dict[str, list[str]] = {}
-        ids, names = {*organisation_ids}, ("coordinator", "administrator")
+        ids = {*organisation_ids}
+        names = ("coordinator", "administrator")
         wanted = {"role": {"$in": names}, "organisation_id": {"$in": [*ids]}}
         query = {"roles": {"$elemMatch": wanted}, "status": "active"}
         for person in self.kept["people"].rows.find(query, ["roles"]) if ids else ():
@@ -115,7 +116,8 @@ class Replicas(volunteers.Replicas):
 
     def team_members(self, team_ids: Sequence[str]) -> list[Document]:
         """Return the members of these teams, by volunteer number."""
-        query, fields = {"team_ids": {"$in": team_ids}}, ["number", "name", "status", "team_ids"]
+        query = {"team_ids": {"$in": team_ids}}
+        fields = ["number", "name", "status", "team_ids"]
         return list(self.kept["people"].rows.find(query, fields).sort("number")) if team_ids else []
 
     def active_teams(self, paths: Sequence[str]) -> list[Document]:

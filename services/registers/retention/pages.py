@@ -26,8 +26,10 @@ def retention_pages(context: Context) -> Pages:
     @allow("coordinator")
     def list_retention() -> Response:
         """List each type's cases at one stage. Later pages are those of one ``type``."""
-        stage, only = request.args.get("stage", ""), request.args.get("type")
-        stage, cursor = stage if stage in STAGES else "due", request.args.get("cursor") or None
+        stage = request.args.get("stage", "")
+        only = request.args.get("type")
+        stage = stage if stage in STAGES else "due"
+        cursor = request.args.get("cursor") or None
         sections = []
         for entry in [REGISTERED[only]] if only in REGISTERED else REGISTERED.values():
             cases = CaseRepository(entry.case_type, context)

@@ -113,7 +113,8 @@ def _own_only(link: CaseLink, user: Identity, context: Context) -> Filter:
 def _find_by_number(number: CaseNumber, user: Identity, context: Context) -> Iterator[Hit]:
     """Yield only number, type and state. A confidential case needs access to its content."""
     for link in NUMBERED:
-        case_type, prefix = link.case_type, link.case_type.number_prefix
+        case_type = link.case_type
+        prefix = link.case_type.number_prefix
         if prefix and number.prefix in ("", prefix) and user.has(case_type.policy.read_role):
             where = {"number": {"$in": number.candidates(prefix)}}
             cases = CaseRepository(case_type, context)
@@ -124,7 +125,8 @@ def _find_by_number(number: CaseNumber, user: Identity, context: Context) -> Ite
             )
             for case in page["items"]:
                 if case.has_content or not case_type.confidential:
-                    href, label = f"{link.url}/{case['_id']}", t(*case_type.label())
+                    href = f"{link.url}/{case['_id']}"
+                    label = t(*case_type.label())
                     state = format_state(case_type, case, context)
                     yield hit(case["number"], href, label, status=state, is_exact=True)
 

@@ -28,7 +28,8 @@ def team_fragment(context: Context) -> Pages:
     @routes.get("/teams/<string:team_id>")
     @allow("coordinator")
     def show_team_statistics(team_id: str) -> Response:
-        by, record = current(), context.store.copies.teams([team_id]).get(team_id)
+        by = current()
+        record = context.store.copies.teams([team_id]).get(team_id)
         if record is None or not by.reaches("coordinator", record["organisation_path"]):
             raise OutOfScope  # the fragment then renders empty
         everywhere = {"path": "/", "level": ""}  # include other organisations' activities

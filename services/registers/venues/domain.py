@@ -115,7 +115,8 @@ def _comparable(name: str) -> str:
     return "".join(unicodedata.normalize("NFKC", name).casefold().split())
 
 
-_LATITUDES, _LONGITUDES = (3.0, 54.0), (73.0, 136.0)
+_LATITUDES = (3.0, 54.0)
+_LONGITUDES = (73.0, 136.0)
 _DEGREES = re.compile(r"\s*(\d{1,3}(?:\.\d{1,9})?)\s*[,，;\s]\s*(\d{1,3}(?:\.\d{1,9})?)\s*")
 
 

@@ -43,7 +43,8 @@ class VenuePages(CasePages):
     detail_template = "venues/office_venue.html"
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
-        key, today = case["_id"], self.context.today
+        key = case["_id"]
+        today = self.context.today
         usage = venue_usage([key], period_of(today.year), context=self.context)[key]
         figures = [
             DetailRow(

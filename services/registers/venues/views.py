@@ -40,7 +40,8 @@ def session_cells(venues: Sequence[Record], _by: Identity, context: Context) -> 
 
 def venue_events(venue: Record, by: Identity, context: Context) -> list[TimelineEvent]:
     """List this and last year's activities at a venue, held within the caller's area."""
-    copies, year = context.store.copies, context.today.year
+    copies = context.store.copies
+    year = context.today.year
     home = copies.path_of(venue)
     paths = [path for path in by.paths("coordinator") if home.startswith(path)]
     if not paths:

@@ -310,7 +310,8 @@ def _add_photo_routes(routes: Blueprint, context: Context) -> None:
 
 
 def _requested_report(context: Context) -> Report:
-    args, year = WhichArgs().load(request.args), (request.view_args or {})["year"]
+    args = WhichArgs().load(request.args)
+    year = (request.view_args or {})["year"]
     return load_report(year, args["half"], args["organisation_id"], context)
 
 
@@ -356,7 +357,8 @@ def photo_response(report: Report, photo_id: str) -> Response:
 
 def serialise_report(report: Report) -> JsonDict:
     """Serialise the report for the API."""
-    sent, paper = report.record["sent"], paper_of(report, language())
+    sent = report.record["sent"]
+    paper = paper_of(report, language())
     sections = paper["sections"] if sent else report.live_sections(language())
     return {
         "organisation_id": report.organisation["_id"],

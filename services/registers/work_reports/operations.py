@@ -154,8 +154,11 @@ def reword_sentence(report: EditableReport, edit: SentenceEdit) -> Document:
 
 def _pieces(report: EditableReport, edit: SentenceEdit) -> list[Piece]:
     """Return the text to store, or [] to keep generating it."""
-    name, language, labels = edit.name or "", edit.language, report.labels[edit.language]
-    text, stored = edit.text.replace("\r\n", "\n"), report.edited(name, language)
+    name = edit.name or ""
+    language = edit.language
+    labels = report.labels[edit.language]
+    text = edit.text.replace("\r\n", "\n")
+    stored = report.edited(name, language)
     paragraphs = {row.name: row.pieces for row in report.draft(language).paragraphs()}
     if name and not (name in paragraphs or name in report.record["texts"] or topics_in(name)):
         raise NoSuchSentence

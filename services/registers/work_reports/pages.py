@@ -102,7 +102,8 @@ def pages(context: Context) -> Pages:
         args = load_query(DueArgs())
         year, half = default_period(context.today)
         if args["year"]:
-            year, half = args["year"], args["half"]
+            year = args["year"]
+            half = args["half"]
         organisation = resolve_organisation(args["organisation_id"], current(), context=context)
         return redirect(report_url(organisation["_id"], year, half), 303)  # type: ignore[return-value]
 
@@ -152,7 +153,8 @@ def default_period(today: date) -> tuple[int, int | None]:
 
 
 def _submitted_form(report: Report) -> Form:
-    name, kind = request.form.get("name"), request.form.get("form", "")
+    name = request.form.get("name")
+    kind = request.form.get("form", "")
     if kind == "layout":
         return _layout_form(report)
     for section in report.live_sections(language()) if name and not report.record["sent"] else ():
@@ -194,8 +196,10 @@ def report_url(organisation_id: str, year: int, half: int | None) -> str:
 
 def render_report_page(report: Report, form: Form, context: Context) -> Response:
     """Render the page; ``form`` is the submitted form, if any."""
-    locale, sent = language(), report.record["sent"]
-    paper, editable = paper_of(report, locale), report.is_own and not sent
+    locale = language()
+    sent = report.record["sent"]
+    paper = paper_of(report, locale)
+    editable = report.is_own and not sent
     sections = report.live_sections(locale) if editable else paper["sections"]
     clauses = clauses_by_name(report.sentences)
     unclear = unclear_years([report.organisation["path"]], report.by, context)
@@ -382,7 +386,9 @@ def _sentence_view(
 
 def _merged_drafts(report: Report, context: Context) -> list[tuple[str, str]]:
     """Return (organisation name, URL) for each draft that a merged organisation typed."""
-    copies, year, half = context.store.copies, report.year, report.half
+    copies = context.store.copies
+    year = report.year
+    half = report.half
     ids = copies.with_predecessors([report.organisation["_id"]])[1:] if report.is_own else []
     return [
         (row["name"], report_url(key, year, half))
@@ -393,7 +399,9 @@ def _merged_drafts(report: Report, context: Context) -> list[tuple[str, str]]:
 
 def _submitted_below(report: Report, context: Context) -> list[tuple[str, str]]:
     """Return (organisation name, URL) for each report submitted by a lower organisation."""
-    path, year, half = report.organisation["path"], report.year, report.half
+    path = report.organisation["path"]
+    year = report.year
+    half = report.half
     ids = [row["organisation_id"] for row in context.store.reports.sent_below(path, year, half)]
     names = context.store.copies.organisations(ids)
     return [(names[key]["name"], report_url(key, year, half)) for key in ids if key in names]

@@ -128,8 +128,10 @@ class Items:
     """The records named in a work report. Each method is one round trip."""
 
     def __init__(self, database: Db) -> None:
-        self._lines, self._venues = database[COLLECTION], database["places"]
-        self._projects, self._tasks = database["projects"], database["tasks"]
+        self._lines = database[COLLECTION]
+        self._venues = database["places"]
+        self._projects = database["projects"]
+        self._tasks = database["tasks"]
         self._nominations = database["nominations"]
 
     def former(self, ids: Collection[str]) -> tuple[list[Document], list[Document]]:
@@ -197,7 +199,8 @@ class Items:
         fields = ("what", "ids", "kind", "path", "day", "people")
         totals: dict[str, ActivityTotals] = {}
         for row in self._lines.find(query, fields, hint="held", batch_size=_BATCH_SIZE):
-            key, day = row["ids"][0], row["day"]
+            key = row["ids"][0]
+            day = row["day"]
             blank = row | {"_id": key, "first": day, "last": day, "sessions": 0, "guests": 0}
             total = totals.setdefault(key, cast(ActivityTotals, blank))
             total["first"], total["last"] = min(total["first"], day), max(total["last"], day)

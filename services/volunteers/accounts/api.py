@@ -283,7 +283,9 @@ def recovery_blueprint(context: Context) -> Blueprint:
     @routes.response(204)
     def reset_password(fields: JsonDict) -> None:
         """Reset your password with a code and sign out of all devices."""
-        phone, code, new = fields["phone"], fields["code"], fields["new_password"]
+        phone = fields["phone"]
+        code = fields["code"]
+        new = fields["new_password"]
         ending = fields.get("id_ending", "")
         recover_password(
             phone, code, new, id_ending=ending, address=client_network(), context=context
@@ -425,7 +427,9 @@ def _add_sms_routes(routes: Blueprint, context: Context) -> None:
     def enter_sign_in_code(fields: JsonDict) -> JsonDict:
         """Sign in with the code. The session is limited: it opens no powers."""
         client = Client(client_network(), device())
-        phone, code, password = fields["phone"], fields["code"], fields.get("password")
+        phone = fields["phone"]
+        code = fields["code"]
+        password = fields.get("password")
         result = sign_in_with_sms(phone, code, "/", client, password=password, context=context)
         if not isinstance(result, Choice):
             return asdict(result)
@@ -443,5 +447,6 @@ def _add_sms_routes(routes: Blueprint, context: Context) -> None:
     @routes.response(201, SignedAnswer())
     def choose_own_profile(fields: JsonDict) -> JsonDict:
         """Open one of the profiles on a shared phone, or a dormant one."""
-        secret, client = fields.pop("choice_token"), Client(client_network(), device())
+        secret = fields.pop("choice_token")
+        client = Client(client_network(), device())
         return asdict(choose_profile(secret, client, **fields, context=context)[0])

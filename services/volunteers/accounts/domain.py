@@ -19,8 +19,10 @@ from shared.time.births import is_full_date
 
 MIN_LENGTH = 8
 MAX_LENGTH = 128
-_NAME, _BIRTH_DATE = ("姓名", "name"), ("出生日期", "date of birth")
-_PHONE, _ID_NUMBER = ("手机号", "phone number"), ("证件号码", "ID number")
+_NAME = ("姓名", "name")
+_BIRTH_DATE = ("出生日期", "date of birth")
+_PHONE = ("手机号", "phone number")
+_ID_NUMBER = ("证件号码", "ID number")
 _VOLUNTEER_NUMBER = ("志愿者编号", "volunteer number")
 
 # Passwords common in China or specific to this product, which global dictionaries may lack.
@@ -40,7 +42,8 @@ COMMON_PASSWORDS = tuple(_BLOCKLIST_TEXT.split())
 
 _LOOKALIKES = str.maketrans("@4310$5", "aaeioss")
 # Shorter matches can occur by chance: they are allowed but add nothing to a password's strength.
-_CERTAIN_LETTERS, _CERTAIN_DIGITS = 6, 8
+_CERTAIN_LETTERS = 6
+_CERTAIN_DIGITS = 8
 _MIN_PART = 4
 
 FREE_ATTEMPTS = 5
@@ -57,11 +60,13 @@ MAX_RESET_CODE_ATTEMPTS = 5
 FREE_CODES = 3
 FREE_CODES_PER_IP = 200  # a village meeting shares one address
 MAX_CODE_DELAY_SECONDS = 3600
-CODES_PER_RECIPIENT_A_DAY, CODES_PER_IP_A_DAY = 10, 300
+CODES_PER_RECIPIENT_A_DAY = 10
+CODES_PER_IP_A_DAY = 300
 RESEND_SECONDS = 60
 
 DORMANT_DAYS = 90  # carriers reissue a number no sooner than this after it was given up
-ID_ENDING_LENGTH, ID_GUESSES_A_DAY = 6, 5
+ID_ENDING_LENGTH = 6
+ID_GUESSES_A_DAY = 5
 
 # The first match wins: user agents of earlier entries also contain the later tokens.
 _BROWSERS = {

@@ -60,7 +60,8 @@ class Confirmation(TypedDict):
 
 def describe_confirmation(person: Volunteer, user: Identity, store: Store) -> Confirmation:
     """Describe the user's own confirmation. Only her present password shows the check number."""
-    is_pending, number = evidence.needs_confirmation(person), evidence.get_check_number(person)
+    is_pending = evidence.needs_confirmation(person)
+    number = evidence.get_check_number(person)
     # Setting a password ends every session, so one that still exists began with the present one.
     session = store.sessions.find_own(user.session_id, person["_id"]) if number else None
     return {
@@ -79,7 +80,8 @@ def _has_office_in(colleague: Volunteer, county: Organisation) -> bool:
 
 def _list_confirmers(person: Volunteer, store: Store) -> list[Confirmer]:
     """Return the nearest offices with the rank, preferring staff who took no part."""
-    path, participants = person["organisation_path"], evidence.list_participants(person)
+    path = person["organisation_path"]
+    participants = evidence.list_participants(person)
     staff = [
         row
         for row in store.people.list_coordinators_over(path)

@@ -46,7 +46,9 @@ def create_key(
 
     Raises OutOfScope, OrganisationClosed, ExpiryInvalid, TooManyKeys, KeyNameTaken.
     """
-    store, now, key_id = context.store, context.clock(), command_id()
+    store = context.store
+    now = context.clock()
+    key_id = command_id()
     organisation = store.organisations.get_active(organisation_id, field="organisation_id")
     creator = store.people.get_actor(actor.volunteer_id)
     if not roles.can_grant(creator["grants"], "administrator", organisation["path"]):
@@ -56,10 +58,8 @@ def create_key(
     if not 0 <= (expires_on - context.today).days <= MAX_DAYS:
         raise ExpiryInvalid(field="expires_on")
     active = [row for row in store.api_keys.list_unrevoked() if status_of(row, now) == "active"]
-    siblings, name = (
-        [row for row in active if row["organisation_id"] == organisation_id],
-        redact(name),
-    )
+    siblings = [row for row in active if row["organisation_id"] == organisation_id]
+    name = redact(name)
     if len(siblings) >= MAX_ACTIVE:
         raise TooManyKeys(most=MAX_ACTIVE)
     namesakes = [row for row in siblings if row["name"].casefold() == name.casefold()]
@@ -99,7 +99,8 @@ def revoke_key(key_id: str, *, actor: Identity, context: Context) -> None:
 
 def revoke_void_keys(*, context: Context) -> None:
     """Revoke the active keys whose creator could no longer create them."""
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     for key in store.api_keys.list_unrevoked():
         if status_of(key, now) == "active":
             creator = store.people.get(key["created_by"])

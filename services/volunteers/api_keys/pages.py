@@ -87,7 +87,8 @@ def _describe_use(use: Document) -> UseLine:
     path = use["path"].removeprefix("/api/v1")
     route = f"{use['method']} {_ID.sub('{id}', path)}"
     not_saved = _NOT_SAVED.get((route, use.get("effect", "")))
-    record_id, page = _ID.search(path), _RECORD_PAGES.get(path.split("/")[1])
+    record_id = _ID.search(path)
+    page = _RECORD_PAGES.get(path.split("/")[1])
     return UseLine(
         text=str(not_saved or USE_LABELS.get(route) or route),
         href=page.format(record_id[0]) if page and record_id else "",
@@ -115,7 +116,8 @@ def pages(context: Context) -> Pages:
     @routes.route("/new", methods=["GET", "POST"])
     @allow("administrator", secret=True)
     def create_key() -> Response:
-        by, expires_on = current(), context.today + _PROPOSED_VALIDITY
+        by = current()
+        expires_on = context.today + _PROPOSED_VALIDITY
         form = Form({"permissions": list(READ_ONLY), "expires_on": expires_on.isoformat()})
 
         def create() -> operations.IssuedKey:

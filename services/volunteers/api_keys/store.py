@@ -15,7 +15,8 @@ from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry, outbox_entry
 
-COLLECTION, USES = replica.COLLECTION, "api_key_uses"
+COLLECTION = replica.COLLECTION
+USES = "api_key_uses"
 INDEXES = {
     **replica.INDEXES,
     USES: [

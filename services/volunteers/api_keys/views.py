@@ -42,7 +42,8 @@ def list_keys(by: Identity, *, context: Context) -> list[KeyRow]:
 def serialise_keys(keys: Sequence[ApiKey], context: Context) -> list[KeyRow]:
     units = context.store.organisations.find_many(key["organisation_id"] for key in keys)
     unit_names = {unit["_id"]: unit["name"] for unit in units}
-    names, rows = context.store.people.names(key["created_by"] for key in keys), []
+    names = context.store.people.names(key["created_by"] for key in keys)
+    rows = []
     for key in keys:
         revocation = key.get("revocation")
         rows.append(

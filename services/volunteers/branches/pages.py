@@ -37,7 +37,8 @@ def pages(context: Context) -> Pages:
             return show("branch_page.html", title=title, choice=choice)
         lock_for_edit("site")
         [view] = describe_branches([branch], context)
-        own, url = view["own"], f"{LOCAL_SETTINGS.href}?organisation_id={branch.id}"
+        own = view["own"]
+        url = f"{LOCAL_SETTINGS.href}?organisation_id={branch.id}"
         values = {name: own[name] for name in BranchFields().fields}
         form = EditForm(values | {"shows_all_areas": own["hidden_areas"] == []}, record=own)
         if form.sent and form.attempt(

@@ -21,7 +21,8 @@ class BranchView(TypedDict):
 
 
 def describe_branches(branches: Sequence[Branch], context: Context) -> list[BranchView]:
-    records, budget = context.store.site.get_all(), context.store.sms_counts.load_budget()
+    records = context.store.site.get_all()
+    budget = context.store.sms_counts.load_budget()
     views = []
     for branch in branches:
         own = records.get(branch.id) or empty_branch(branch.id)

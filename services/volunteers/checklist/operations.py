@@ -9,7 +9,8 @@ from shared.security.auth import Identity
 
 def read_checklist(by: Identity, *, context: Context) -> Checklist:
     """Return the stored choices and the steps that records show to be done. Raises OutOfScope."""
-    store, root = context.store, context.store.organisations.root()
+    store = context.store
+    root = context.store.organisations.root()
     by.must_reach("administrator", root["path"])
     is_open, skipped = store.setup.get_checklist()
     imports = store.earlier_hours.list_imports(None)

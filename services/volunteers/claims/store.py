@@ -48,7 +48,8 @@ class Claims:
     """The claim repository."""
 
     def __init__(self, database: Db, people: People) -> None:
-        self._documents, self._people = database[COLLECTION], people
+        self._documents = database[COLLECTION]
+        self._people = people
         self._rows = cast(Collection[Claim], self._documents)
 
     def add(self, claim: Claim) -> None:
@@ -57,7 +58,8 @@ class Claims:
 
     def recognise(self, account: Volunteer, at: datetime) -> None:
         """File a claim for each record that may be the account owner's. Safe to repeat."""
-        key, root_id = account["_id"], split_path(account["organisation_path"])[0]
+        key = account["_id"]
+        root_id = split_path(account["organisation_path"])[0]
         namesakes = {"ancestors": root_id, "sort_name": account["sort_name"]}
         alike = [namesakes, *([{"phone": account["phone"]}] if account["phone"] else [])]
         matches = [
@@ -91,7 +93,8 @@ class Claims:
         self, claim: Claim, session: ClientSession | None = None
     ) -> tuple[Volunteer, Volunteer | None]:
         """Return the claim's record and the claimant's account, if she has one."""
-        record, account_id = self._people.get(claim["record_id"], session), claim["account_id"]
+        record = self._people.get(claim["record_id"], session)
+        account_id = claim["account_id"]
         return record, self._people.get(account_id, session) if account_id else None
 
     def list_for_profile(

@@ -29,7 +29,8 @@ from shared.web.schema_fields import Day
 from shared.web.schemas import Id, Input, Instant, Prose, QueryNumber, Text, WholeNumber
 
 PAGING = ("cursor", "limit")
-MAX_TITLE_LENGTH, MAX_TEXT_LENGTH = 40, 500
+MAX_TITLE_LENGTH = 40
+MAX_TEXT_LENGTH = 500
 
 
 class CalendarDay(Day):
@@ -145,7 +146,8 @@ def blueprint(context: Context) -> Blueprint:
     @sends(routes, "text/csv", XLSX)
     def export_volunteers(args: JsonDict) -> Response:
         """Export the matching volunteers with their totals. This is logged."""
-        filters, kind = build_search(args, current(), context), args["format"]
+        filters = build_search(args, current(), context)
+        kind = args["format"]
         data = export_directory(filters, kind, language(), actor=current(), context=context)
         return file_response(
             data, f"volunteers-{context.today}", kind, f"志愿者名册-{context.today}"

@@ -70,13 +70,15 @@ class DirectoryRow(TypedDict):
 
 def serialise_rows(people: Sequence[Volunteer], context: Context) -> list[DirectoryRow]:
     """Serialise search results, with masked phone numbers."""
-    store, today = context.store, context.today
+    store = context.store
+    today = context.today
     organisations = store.organisations.find_many({row["organisation_id"] for row in people})
     nodes = {row["_id"]: row for row in organisations}
     teams = store.teams.names({team_id for row in people for team_id in row["team_ids"]})
     rows: list[DirectoryRow] = []
     for person in people:
-        service, age = person.get("service"), age_range(person["birth_date"], today)
+        service = person.get("service")
+        age = age_range(person["birth_date"], today)
         rows.append(
             {
                 "volunteer_id": person["_id"],
@@ -231,7 +233,8 @@ def send_office_message(
 
     Raises TooManyResults, NoRecipients, RecipientsChanged, RoleNotYours.
     """
-    store, message_id = context.store, command_id()
+    store = context.store
+    message_id = command_id()
     sender = store.people.get_actor(actor.volunteer_id)
     organisation = store.organisations.get(sender["organisation_id"])["name"]
 
@@ -284,7 +287,8 @@ def _build_events(message: OfficeMessage, organisation: str, ids: list[str]) -> 
 
 def replicate_service(events: Sequence[Event], *, context: Context) -> None:
     """Apply the events. The latest state wins, so order and duplicates do not matter."""
-    store, records = context.store, context.store.service_records
+    store = context.store
+    records = context.store.service_records
     states = []
     for event in events:
         if event["type"] == CoursePassed.type:

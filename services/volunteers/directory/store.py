@@ -38,7 +38,8 @@ class OfficeMessages:
     """The repository of group messages and of each recipient's daily count."""
 
     def __init__(self, database: Db) -> None:
-        self._rows, self._people = database[COLLECTION], database[people.COLLECTION]
+        self._rows = database[COLLECTION]
+        self._people = database[people.COLLECTION]
 
     def find(self, message_id: str, session: ClientSession) -> OfficeMessage | None:
         row = self._rows.find_one({"_id": message_id}, WITHOUT_OUTBOX, session=session)

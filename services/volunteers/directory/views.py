@@ -75,7 +75,8 @@ def build_search(args: Mapping[str, Any], actor: Identity, context: Context) -> 
         organisation = final_successor(given["organisation_id"], context.store.organisations.get)
         filters["organisation_path"] = organisation["path"]
     if "qualification" in given or "validity" in given:
-        name, validity = given.get("qualification"), given.get("validity", "valid")
+        name = given.get("qualification")
+        validity = given.get("validity", "valid")
         filters["qualification"] = QualificationFilter(name, validity, today)
     if "min_age" in given:
         filters["born_until"] = add_months(today, -12 * given["min_age"])

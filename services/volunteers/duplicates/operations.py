@@ -101,12 +101,10 @@ def apply_merge(
     ``by`` is the coordinator, or None if a code proved a claim. None of the duplicate's powers pass
     to the survivor. Raises MergeTooLarge.
     """
-    store, at, duplicate_id, into = (
-        context.store,
-        context.clock(),
-        duplicate["_id"],
-        survivor["_id"],
-    )
+    store = context.store
+    at = context.clock()
+    duplicate_id = duplicate["_id"]
+    into = survivor["_id"]
     absorbed = duplicate.get("merged_ids", [])
     for person in (store.people.get(key, session) for key in absorbed):
         chain = duplicates_domain.chain_changes(person, [*person["merge_chain"], into])
@@ -188,7 +186,8 @@ def _note_merge(
     session: ClientSession,
 ) -> VolunteerChanges:
     """Record that the survivor's account now stands for the duplicate too, on one person's word."""
-    at, record_id = context.clock(), duplicate["_id"]
+    at = context.clock()
+    record_id = duplicate["_id"]
     if by is None:
         changes: VolunteerChanges = {"phone_proved_at": at}
         if has_powers(survivor, context.store, session):
@@ -248,7 +247,9 @@ def separate(
     duplicate: Volunteer, reason: str, actor: Identity, context: Context, session: ClientSession
 ) -> Volunteer:
     """Check and write an undo within the caller's transaction; see ``undo_merge``."""
-    store, at, duplicate_id = context.store, context.clock(), duplicate["_id"]
+    store = context.store
+    at = context.clock()
+    duplicate_id = duplicate["_id"]
     duplicates_domain.check_not_closed(duplicate)
     if not (before := duplicate.get("before_merge")):
         raise duplicates_domain.NotMerged()
@@ -357,7 +358,8 @@ def _save(
     notices: Sequence[OutboxEntry] = (),
 ) -> None:
     """Save the changes with their history entry, access log entry and notification."""
-    key, at = person["_id"], step["at"]
+    key = person["_id"]
+    at = step["at"]
     other = store.people.get(step["other_id"], session)
     data = {"volunteer_id": key, "number": numbers.get_own_number(other)}
     events = [outbox_entry(notification, key, data, at=at)] if notification else []

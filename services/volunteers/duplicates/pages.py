@@ -78,7 +78,8 @@ def pages(context: Context) -> Pages:
         person = view_volunteer(volunteer_id, actor=current(), context=context)
         if into := request.args.get("into"):
             return _render_comparison(person, into, Form(), context)
-        text, candidates = request.args.get("q", "").strip(), list[VolunteerSummary]()
+        text = request.args.get("q", "").strip()
+        candidates = list[VolunteerSummary]()
         form = Form({"q": redact(text)})
         if text and form.attempt(partial(_find_other, person, text, candidates, context)):
             return _render_comparison(person, form.result, Form(), context)
@@ -207,7 +208,8 @@ def _compare(survivor: Volunteer, duplicate: Volunteer, context: Context) -> lis
 def _describe(person: Volunteer, context: Context) -> tuple[dict[str, str], dict[str, str]]:
     """Return the identifying details and the others, by label."""
     profile = serialise_profile(person, context.settings, context.clock())
-    names, join = profile_context(profile, context.store), t("、", ", ").join
+    names = profile_context(profile, context.store)
+    join = t("、", ", ").join
     identifying = {
         t("姓名", "Name"): profile["name"],
         t("性别", "Gender"): sex_label(profile["sex"]),

@@ -87,17 +87,17 @@ def pages(context: Context) -> Pages:
     @routes.route("/<string:import_id>", methods=["GET", "POST"])
     @allow("coordinator")
     def review(import_id: str) -> Response:
-        by, form, href = current(), Form(), f"{_URL}/{import_id}"
+        by = current()
+        form = Form()
+        href = f"{_URL}/{import_id}"
         record = decisions.get_import(import_id, by, context=context)
         if form.sent and form.attempt(lambda: _decide(import_id, form, context)):
             return done(href, "已处理。", "Decision saved.")
         if request.args.get("format") == "csv":
             data = rows_as_csv(record, by, language(), context=context)
             return file_response(data, "earlier-hours", "csv", "历史时长")
-        running, after = (
-            record["status"] in ("approving", "reversing"),
-            request.args.get("after", ""),
-        )
+        running = record["status"] in ("approving", "reversing")
+        after = request.args.get("after", "")
         rows = (
             [] if running else list(read_rows(record, by, after, _PAGE_SIZE + 1, context=context))
         )
@@ -218,7 +218,8 @@ def _status_badge(record: HoursImport) -> Badge:
 
 def _count_progress(record: HoursImport) -> tuple[int, int]:
     """Return the volunteers processed and those in all, while crediting or reversing."""
-    credited, total = record["credited_people"], record["summary"]["people"]
+    credited = record["credited_people"]
+    total = record["summary"]["people"]
     return credited if record["status"] == "approving" else total - credited, total
 
 

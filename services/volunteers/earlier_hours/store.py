@@ -26,7 +26,8 @@ from shared.storage.mongo import Db, Document
 from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
 from shared.storage.repeats import push_command_id
 
-IMPORTS, ROWS = "hour_imports", "earlier_hours"
+IMPORTS = "hour_imports"
+ROWS = "earlier_hours"
 INDEXES = {
     IMPORTS: [IndexModel("status")],
     ROWS: [
@@ -88,7 +89,8 @@ class EarlierHours:
     def __init__(self, database: Db) -> None:
         self._imports = cast("Collection[HoursImport]", database[IMPORTS])
         self._rows = cast("Collection[VolunteerRows]", database[ROWS])
-        self._people, self._credits = database[people.COLLECTION], database[CREDITS]
+        self._people = database[people.COLLECTION]
+        self._credits = database[CREDITS]
 
     def find_people(
         self, numbers: Sequence[str], phones: Sequence[str], indexes: Sequence[str]

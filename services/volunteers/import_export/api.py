@@ -33,7 +33,8 @@ def active_path(context: Context, organisation_id: str) -> str:
 
 def blueprints(context: Context) -> list[Blueprint]:
     """Build the template, upload, job and error sheet routes. See shared.imports.http."""
-    database, clock = context.store.database, context.clock
+    database = context.store.database
+    clock = context.clock
     return [
         *(
             http.blueprint(

@@ -86,7 +86,8 @@ def overview_pages(
     context: Context, organisations: Callable[[], list[tuple[str, str]]]
 ) -> list[Pages]:
     """Build /office/move-in and /office/move-out."""
-    routes, exporter = Pages("moving", __name__, url_prefix="/office"), build_exporter(context)
+    routes = Pages("moving", __name__, url_prefix="/office")
+    exporter = build_exporter(context)
 
     @routes.get("/move-in")
     @allow("coordinator")

@@ -35,10 +35,8 @@ class ImportLookups:
 
     def __init__(self, database: Db) -> None:
         self._people = database[COLLECTION]
-        self._organisations, self._teams = (
-            database[tree.COLLECTION],
-            database[teams_store.COLLECTION],
-        )
+        self._organisations = database[tree.COLLECTION]
+        self._teams = database[teams_store.COLLECTION]
 
     def imported(self, keys: Sequence[str]) -> set[str]:
         """Return the external keys that have already been imported."""

@@ -64,7 +64,8 @@ def _change_all(
     store = context.store
 
     def work(session: ClientSession) -> None:
-        at, changed_ids = context.clock(), []
+        at = context.clock()
+        changed_ids = []
         for key in dict.fromkeys(volunteer_ids):
             person = store.people.get(key, session)
             actor.must_reach("coordinator", person["organisation_path"])

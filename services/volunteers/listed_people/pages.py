@@ -38,7 +38,8 @@ def pages(context: Context) -> Pages:
     def confirm_entries() -> Response:
         form = Form()
         if form.sent and (ids := _apply(form, operations.confirm_entries, context)):
-            zh, en = f"已确认 {len(ids)} 人。", f"People confirmed: {len(ids)}."
+            zh = f"已确认 {len(ids)} 人。"
+            en = f"People confirmed: {len(ids)}."
             return done(request.form.get("then") or CONFIRM_URL, zh, en)
         return _render("confirmation", form, context)
 
@@ -48,7 +49,8 @@ def pages(context: Context) -> Pages:
         form = Form()
         if form.sent and (ids := _apply(form, operations.state_adults, context)):
             undo = Undo(WITHDRAW_URL, {"volunteer_id": " ".join(ids)})
-            zh, en = f"已确认 {len(ids)} 人已成年。", f"Confirmed as adults: {len(ids)}."
+            zh = f"已确认 {len(ids)} 人已成年。"
+            en = f"Confirmed as adults: {len(ids)}."
             then = request.args.get("then")
             url = safe_local_url(then) if then else ADULTS_URL
             return done(url, zh, en, undo=undo if len(ids) <= _MAX_UNDONE else None)
@@ -68,7 +70,8 @@ def pages(context: Context) -> Pages:
         form = Form()
         saved = _save_numbers(form, context) if form.sent else 0
         if saved and form.status == 200:
-            zh, en = f"已保存 {saved} 人的证件号码。", f"ID numbers saved: {saved}."
+            zh = f"已保存 {saved} 人的证件号码。"
+            en = f"ID numbers saved: {saved}."
             return done(ID_NUMBERS_URL, zh, en)
         return _render("identity", form, context, saved)
 
@@ -79,7 +82,8 @@ def _apply(form: Form, operation: Callable[..., None], context: Context) -> list
     """Run the operation on the ticked people and return their ids, or none if it was refused."""
     ids = [*dict.fromkeys(" ".join(request.form.getlist("volunteer_id")).split())]
     if not ids:
-        form.status, form.trouble = 422, t("请至少勾选一人。", "Tick at least one person.")
+        form.status = 422
+        form.trouble = t("请至少勾选一人。", "Tick at least one person.")
         return []
 
     def run() -> None:
@@ -97,8 +101,10 @@ def _save_numbers(form: Form, context: Context) -> int:
         if name.startswith(_NUMBER_FIELD) and text.strip()
     }
     if not 0 < len(numbers) <= MAX_PEOPLE:
-        zh, en = f"请填写1至{MAX_PEOPLE}个号码。", f"Enter between 1 and {MAX_PEOPLE} numbers."
-        form.status, form.trouble = 422, t(zh, en)
+        zh = f"请填写1至{MAX_PEOPLE}个号码。"
+        en = f"Enter between 1 and {MAX_PEOPLE} numbers."
+        form.status = 422
+        form.trouble = t(zh, en)
         return 0
     add = partial(operations.add_id_number, actor=current(), context=context)
     for name, number in numbers.items():
@@ -111,7 +117,8 @@ def _save_numbers(form: Form, context: Context) -> int:
 
 def _render(lack: Lack, form: Form, context: Context, saved: int = 0) -> Response:
     template, title = _PAGES[lack]
-    cursor, then = request.args.get("cursor"), request.args.get("then")
+    cursor = request.args.get("cursor")
+    then = request.args.get("then")
     rows, next_cursor = list_people(lack, cursor, current(), context)
     if rows:
         log_list_access([row.volunteer_id for row in rows], actor=current(), context=context)

@@ -110,13 +110,15 @@ def add_outline(text: str, parent_id: str, *, actor: Identity, context: Context)
         context.store.organisations.lock(session)
         top = context.store.organisations.get_active(parent_id, session, field="rows")
         actor.must_reach("administrator", top["path"])
-        ancestors, created = [top], 0
+        ancestors = [top]
+        created = 0
         for line in lines:
             parent = ancestors[line.depth]
             node = context.store.organisations.find_child(parent["_id"], line.name, session)
             try:
                 if node is None:
-                    node, created = _create_from_line(line, parent, context, session), created + 1
+                    node = _create_from_line(line, parent, context, session)
+                    created = created + 1
                 elif parse_area_code(node["level"], line.code, is_district) not in (
                     None,
                     node.get("code"),
@@ -211,7 +213,8 @@ def change_organisation(
 def _cascade(
     node: Organisation, changes: OrganisationChanges, store: Store, session: ClientSession
 ) -> None:
-    path, closing = changes.get("path", node["path"]), changes.get("status") == "closed"
+    path = changes.get("path", node["path"])
+    closing = changes.get("status") == "closed"
     if not closing and path == node["path"]:
         return
     if (

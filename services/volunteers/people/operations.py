@@ -58,7 +58,8 @@ def give_to_duplicate(
 
     An undo then leaves the entry with the person whom the coordinator named.
     """
-    people, source_id = context.store.people, None
+    people = context.store.people
+    source_id = None
     for key in (duplicate["_id"], *duplicate["merge_chain"]):
         person = people.get(key, session)
         changes = inheritance.give(person, entry, until or inheritance.NEVER, source_id)
@@ -108,7 +109,8 @@ def log_list_access(volunteer_ids: Sequence[str], *, actor: Identity, context: C
 def log_reads(events: Iterable[Event], action: str, *, context: Context) -> None:
     """Store other services' reads, each under its event's id, so that a redelivery adds nothing."""
     for event in events:
-        data, at = event["data"], datetime.fromisoformat(event["time"])
+        data = event["data"]
+        at = datetime.fromisoformat(event["time"])
         context.store.accesses.record_once(
             event["id"],
             data["reader_id"],
@@ -235,7 +237,8 @@ def renew_identity_keys(*, store: Store, limit: int = 2000) -> int:
 def forget_past_states(*, context: Context) -> int:
     """Compact events older than the retention period; return the number of messages removed."""
     states = PastStates(context.store.database)
-    cutoff, total = context.clock() - timedelta(days=context.settings.past_states_days), 0
+    cutoff = context.clock() - timedelta(days=context.settings.past_states_days)
+    total = 0
     for _ in range(_MAX_BATCHES):
         compacted = states.compact(cutoff, BATCH_SIZE)
         total += compacted

@@ -151,7 +151,8 @@ def _guardian_tasks(merged_ids: list[str], by: Identity, context: Context) -> It
 
 
 def _guardian_task(child: Volunteer, guardian: Volunteer, detail: str) -> Task:
-    href, names = f"/office/people/{child['_id']}/guardians", (guardian["name"], child["name"])
+    href = f"/office/people/{child['_id']}/guardians"
+    names = (guardian["name"], child["name"])
     question = t("已核实{}是{}的监护人？", "Have you checked that {} is {}'s guardian?")
     values = {"guardian_id": guardian["_id"]}
     return GUARDIAN.task(

@@ -20,7 +20,8 @@ def collect_replies(events: Sequence[Event], *, context: Context, amqp_uri: str)
     """Process the reply events. Redelivery finishes an interrupted request."""
     store = context.store
     for event in events:
-        reply, service = dict(event["data"]), event["type"].partition(".")[0]
+        reply = dict(event["data"])
+        service = event["type"].partition(".")[0]
         request_id = reply.pop("request_id")
         request = store.data_requests.add_reply(request_id, service, cast(Reply, reply))
         if request and request["replies"].keys() >= REPLIES.keys():

@@ -42,12 +42,10 @@ RETENTION = timedelta(days=7)
 def request_download(*, actor: Identity, context: Context) -> DataRequest:
     """Ask every service for the caller's data, replacing an earlier copy. Raises TooManyTries."""
     require_owner(actor, context)
-    store, at, volunteer_id, request_id = (
-        context.store,
-        context.clock(),
-        actor.volunteer_id,
-        command_id(),
-    )
+    store = context.store
+    at = context.clock()
+    volunteer_id = actor.volunteer_id
+    request_id = command_id()
     store.throttles.count("data download", volunteer_id, at=at)
 
     def work(session: ClientSession) -> DataRequest:
@@ -145,7 +143,9 @@ def delete_on_request(
 def _delete(
     person: Volunteer, received: str, actor: Identity, context: Context, session: ClientSession
 ) -> DataRequest:
-    store, at, volunteer_id = context.store, context.clock(), person["_id"]
+    store = context.store
+    at = context.clock()
+    volunteer_id = person["_id"]
     if earlier := store.data_requests.find(volunteer_id, "erasure", session):
         return earlier
     if person.get("merged_into"):
@@ -185,7 +185,8 @@ def _delete(
 def _erase_record(
     person: Volunteer, actor: Identity, context: Context, session: ClientSession
 ) -> Volunteer:
-    vault, at = context.store.vault, context.clock()
+    vault = context.store.vault
+    at = context.clock()
     leaving = prepare_leaving(person, actor, context, session)
     document = erasure.archive_document(person, vault.decrypt(person["identity"], person["_id"]))
     blank: VolunteerChanges = {
@@ -305,7 +306,8 @@ def hash_deleted_accounts(*, context: Context) -> None:
 def _archived_documents(person: Volunteer, context: Context) -> list[documents.IdentityDocument]:
     """Return every document that the archived number could be. The archive omits its type."""
     archived = read_archive(context.store.vault.decrypt(person["identity"], person["_id"]))
-    number, candidates = archived.identity_number if archived else None, []
+    number = archived.identity_number if archived else None
+    candidates = []
     for kind in documents.KINDS:
         with suppress(Invalid):
             candidates.append(documents.parse_document(kind, number or ""))

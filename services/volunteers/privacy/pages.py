@@ -42,7 +42,8 @@ def _add_own_routes(routes: Pages, context: Context) -> None:
     @allow("volunteer")
     def my_data() -> Response:
         """Request a copy of the caller's data, show its progress or send it as a file."""
-        form, actor = Form(), current()
+        form = Form()
+        actor = current()
         if detour := _ask_for_fresh_code(context):
             return detour
         if form.sent and form.attempt(lambda: request_download(actor=actor, context=context)):
@@ -66,7 +67,8 @@ def _add_own_routes(routes: Pages, context: Context) -> None:
     @allow("volunteer", secret=True)
     def delete_my_account() -> Response:
         """Explain what is erased and what stays, and delete the caller's account."""
-        form, actor = Form(), current()
+        form = Form()
+        actor = current()
         if detour := _ask_for_fresh_code(context):
             return detour
 
@@ -148,10 +150,8 @@ def _add_deletion_routes(routes: Pages, context: Context) -> None:
         """Compare an ID number with the archived one, which is never displayed."""
         person = view_volunteer(volunteer_id, actor=current(), context=context)
         store.throttles.count("archived number", volunteer_id, at=context.clock())
-        owner, url = (
-            privacy_views.archived_identity(person, store),
-            f"/office/people/{volunteer_id}/delete",
-        )
+        owner = privacy_views.archived_identity(person, store)
+        url = f"/office/people/{volunteer_id}/delete"
         if owner and owner.identity_number in number_variants(
             request.form.get("identity_number", "")
         ):

@@ -230,7 +230,8 @@ def me_blueprint(context: Context) -> Blueprint:
     @routes.response(204)
     def update_password(fields: JsonDict) -> None:
         """Change your password and sign out of all devices."""
-        old, new = fields["old_password"], fields["new_password"]
+        old = fields["old_password"]
+        new = fields["new_password"]
         change_password(old, new, actor=current(), context=context)
 
     @routes.put("/password")

@@ -151,7 +151,8 @@ def _save(
     change_type = "qualifications" if set(changes) <= _QUALIFICATION_FIELDS else "details"
     if "reached_by" in changes:
         context.store.reset_codes.invalidate(person["_id"])
-    store, at = context.store, context.clock()
+    store = context.store
+    at = context.clock()
 
     def write(session: ClientSession | None = None) -> Volunteer:
         saved = store.people.change(
@@ -184,7 +185,9 @@ def _replace_childrens_phone(
     child's own only if she entered it herself and had proved the old one, which opened the child's
     account anyway. Staff change it only for children in their scope.
     """
-    store, at, old = context.store, context.clock(), before["phone"]
+    store = context.store
+    at = context.clock()
+    old = before["phone"]
     is_proved = before.get("phone_proved_at") and not evidence.needs_confirmation(before)
     by = evidence.get_editor(guardian, "phone") or (None if is_proved else guardian["_id"])
     for child_id in store.people.find_child_ids(guardian) if old else ():
@@ -276,7 +279,8 @@ def _parse_identity_fields(
         guardian = parse_guardian(patch["guardian"], context.settings, at)
         if not _is_same_guardian(guardian, person["guardian"]):
             updates["guardian"] = guardian
-    born, sex = patch.get("birth_date", person["birth_date"]), patch.get("sex", person["sex"])
+    born = patch.get("birth_date", person["birth_date"])
+    sex = patch.get("sex", person["sex"])
     born = check_personal_details(
         document,
         born,
@@ -315,7 +319,8 @@ def link_guardian(child_id: str, guardian_id: str, *, actor: Identity, context: 
         coordinator = store.people.get(actor.volunteer_id, session)
         if actor.volunteer_id == child_id or may_be_same_person(guardian, coordinator):
             waiver = waive(attributes.OwnGuardianLink(), actor, child["organisation_path"], context)
-        links, at = child.get("guardian_links", []), context.clock()
+        links = child.get("guardian_links", [])
+        at = context.clock()
         links = [
             row for row in links if row["guardian_id"] != guardian_id or not row.get("is_own_word")
         ]
@@ -344,7 +349,8 @@ def unlink_guardian(child_id: str, guardian_id: str, *, actor: Identity, context
     store = context.store
 
     def work(session: ClientSession) -> None:
-        child, at = store.people.get(child_id, session), context.clock()
+        child = store.people.get(child_id, session)
+        at = context.clock()
         actor.must_reach("coordinator", child["organisation_path"])
         links = child.get("guardian_links", [])
         remaining = [link for link in links if link["guardian_id"] != guardian_id]

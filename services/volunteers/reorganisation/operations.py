@@ -51,7 +51,8 @@ class Placement:
     """Reassigns volunteers and teams to organisations. Raises Changed on a concurrent edit."""
 
     def __init__(self, context: Context, session: ClientSession | None = None) -> None:
-        self._context, self._session = context, session
+        self._context = context
+        self._session = session
         self._nodes: dict[str, Organisation] = {}
 
     def node(self, key: str) -> Organisation:
@@ -144,7 +145,8 @@ def _update_roles(old_path: str, placement: Placement, store: Store) -> int:
 
 def merge_organisation(data: Mapping[str, Any], *, context: Context) -> Outcome:
     """Handle ``successor_changed``. A redelivery resumes an interrupted handover."""
-    key, store = data["organisation_id"], context.store
+    key = data["organisation_id"]
+    store = context.store
 
     def change_tree(session: ClientSession) -> None:
         store.organisations.lock(session)
@@ -166,7 +168,8 @@ def merge_organisation(data: Mapping[str, Any], *, context: Context) -> Outcome:
     except (MovedUnderItself, OrganisationClosed) as refusal:  # the tree has changed meanwhile
         return Poison(f"cannot merge or restore organisation {key}: {refusal.en}")
     publish_cascaded_changes(context=context)
-    placement, handovers = Placement(context), Handovers(store.database)
+    placement = Placement(context)
+    handovers = Handovers(store.database)
     try:
         for team in handovers.candidates("teams", key):
             placement.update_team(team)
@@ -192,7 +195,8 @@ def _revoke(
     node: Organisation, merger: Merger, context: Context, session: ClientSession
 ) -> Organisation:
     """Put the organisation back. Its name and area code may have been reused since."""
-    placement, handovers = Placement(context, session), Handovers(context.store.database)
+    placement = Placement(context, session)
+    handovers = Handovers(context.store.database)
     changes: OrganisationChanges = {"merger": None}
     parent = None
     if merger["parent_id"]:

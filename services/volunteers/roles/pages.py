@@ -108,7 +108,8 @@ def pages(context: Context) -> Pages:
     @allow("coordinator")
     def list_data_accesses(volunteer_id: str) -> Response:
         """List the volunteer data that a role holder has accessed."""
-        actor, args = current(), parse_query(CursorArgs(), "cursor")
+        actor = current()
+        args = parse_query(CursorArgs(), "cursor")
         person = authorise_access_audit(volunteer_id, actor=actor, context=context)
         results = people_views.list_by_actor(
             volunteer_id, context.store, paths=actor.paths("coordinator"), **args
@@ -129,7 +130,8 @@ def pages(context: Context) -> Pages:
         candidates: list[VolunteerSummary] = []
         form = Form({"number": request.args.get("number", ""), "role": "organiser"})
         if picker.submit_unless_search(form, lambda: _grant(form, candidates)):
-            name, role = form.result["name"], labels.ROLES[form.value("role").strip()]
+            name = form.result["name"]
+            role = labels.ROLES[form.value("role").strip()]
             return done(
                 "/office/grants",
                 f"已授予 {name} {role.zh}角色，15分钟内生效；本人重新登录立即生效。",

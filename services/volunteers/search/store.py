@@ -33,12 +33,11 @@ _FEW = 200  # holders of an ability, who are quicker to sort than to meet in the
 
 def find_people(database: Db, filters: Search) -> list[Volunteer]:
     """Return the directory's first people for a name, phone or number, without reading the rest."""
-    people, abilities = database["people"], list[Document]()
+    people = database["people"]
+    abilities = list[Document]()
     if filters.q:
-        condition, abilities = (
-            name_condition(filters.q),
-            abilities_named(people, filters.q, filters),
-        )
+        condition = name_condition(filters.q)
+        abilities = abilities_named(people, filters.q, filters)
     elif filters.phone_tail:
         condition = phone_condition(filters.phone_tail)
     else:
@@ -57,9 +56,11 @@ def _first_named(
 ) -> list[Document]:
     """Sort the matches in their index, and load only the first."""
     [field], paths, limit = condition, tuple(filters.paths), filters.limit
-    query, index = in_subtrees("organisation_path", paths) | condition, SCOPED_INDEXES[field]
+    query = in_subtrees("organisation_path", paths) | condition
+    index = SCOPED_INDEXES[field]
     if any("/" not in path.strip("/") for path in paths):
-        query, index = condition, _UNSCOPED_INDEXES[field]
+        query = condition
+        index = _UNSCOPED_INDEXES[field]
     keys: list[Document] = [{"$match": query}, {"$project": _ORDER}, {"$sort": _ORDER}]
     load: list[Document] = [
         {"$lookup": {"from": people.name, "localField": "_id", "foreignField": "_id", "as": "row"}},
@@ -77,7 +78,8 @@ def _first_named(
 
 def _holder_ids(people: Collection[Document], ability: Document, filters: Search) -> list[str]:
     """Return all holders of a rare ability, or the first of a common one."""
-    scope, rows = in_subtrees("organisation_path", filters.paths), list[Document]()
+    scope = in_subtrees("organisation_path", filters.paths)
+    rows = list[Document]()
     for part in ability.get("$or", [ability]):
         [field], query = part, {"$and": [scope, part, ability]}
         rows += people.find(query, ["_id"], hint=SCOPED_INDEXES[field], limit=_FEW)
@@ -107,7 +109,8 @@ def find_organisations(
     database: Db, words: Sequence[str], paths: Sequence[str], limit: int
 ) -> list[Document]:
     """Return active organisations by name or area code, in tree order."""
-    scope, code = {**in_subtrees("path", paths), "status": "active"}, words[0].replace(" ", "")
+    scope = {**in_subtrees("path", paths), "status": "active"}
+    code = words[0].replace(" ", "")
     fields = {"$project": dict.fromkeys(("name", "code", "parent_id", "path"), 1)}
     stages: list[Document] = [
         {"$match": scope | _named(words)},

@@ -20,12 +20,15 @@ from shared.security.auth import Identity
 
 def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
     """Search within the organisations that the user coordinates, and log the people shown."""
-    store, paths = context.store, user.paths("coordinator")
+    store = context.store
+    paths = user.paths("coordinator")
     if not paths:
         return []
     words = [redact(word) for word in query.spellings()]
     term = parse_search_term(words[0])
-    people, teams, units = list[Volunteer](), [], []
+    people = list[Volunteer]()
+    teams = []
+    units = []
     if query.includes("people"):
         filters = Search(
             paths=paths,

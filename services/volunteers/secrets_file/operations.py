@@ -57,7 +57,9 @@ def download_secrets(
 
     Raises the errors of require_file, confirm_password and check_one_time_code.
     """
-    store, by, at = context.store, actor.volunteer_id, context.clock()
+    store = context.store
+    by = actor.volunteer_id
+    at = context.clock()
     content = require_file(actor, context, is_example=is_example)
     confirm_password(password, actor=actor, context=context, always=True)
     if (person := store.people.get(by)).get("second_factor"):

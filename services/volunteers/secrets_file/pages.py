@@ -22,7 +22,9 @@ def pages(context: Context) -> Pages:
     @routes.route(SECRETS_URL, methods=["GET", "POST"])
     @allow("administrator", secret=True)
     def save_secrets() -> Response:
-        form, actor, obstacle = Form(), current(), _find_obstacle(context)
+        form = Form()
+        actor = current()
+        obstacle = _find_obstacle(context)
 
         def download() -> str:
             body = form.load(SecretsFileInput())

@@ -37,7 +37,8 @@ def parse_police_filing(text: str) -> str:
         zh = "请删去连字符等多余内容，“公网安备”后只填数字和“号”"
         en = "Remove hyphens and other additions: only the digits and 号 follow 公网安备"
     elif (count := len(match[1])) != 14:
-        zh, en = f"应有14位数字，现为{count}位", f"It needs 14 digits rather than {count}"
+        zh = f"应有14位数字，现为{count}位"
+        en = f"It needs 14 digits rather than {count}"
     else:
         return f"{compact}号"
     raise PoliceFilingUnreadable(field="police_filing", cause_zh=zh, cause_en=en)

@@ -71,7 +71,8 @@ def bootstrap_installation(plan: BootstrapPlan, *, context: Context) -> Bootstra
 
     Raises a Refusal if the plan is invalid, and AlreadySetUp after set-up in the browser.
     """
-    store, at = context.store, context.clock()
+    store = context.store
+    at = context.clock()
     tree: dict[str, Organisation] = {}
     new_nodes = list(_missing_nodes(plan.tree, None, (), tree, store, at))
     ids = [first_person_id(person, context) for person in plan.people]
@@ -140,7 +141,8 @@ def build_first_person(
     planned: InitialAccount, tree: Mapping[str, Organisation], context: Context
 ) -> Volunteer:
     """Validate a person and build the record with roles and password. Needs no database."""
-    at, organisation = context.clock(), tree[planned.organisation]
+    at = context.clock()
+    organisation = tree[planned.organisation]
     registration = Registration(
         **planned.registration,
         organisation_id=organisation["_id"],
@@ -205,7 +207,9 @@ def set_up_office(token: str, form: OfficeSetup, *, context: Context) -> Volunte
     An organisation without an administrator, which a failed ``first-people`` of an earlier release
     left behind, is adopted. Raises AlreadySetUp, SetupLinkInvalid and refusals that name a field.
     """
-    store, at, person_id = context.store, context.clock(), command_id()
+    store = context.store
+    at = context.clock()
+    person_id = command_id()
 
     def work(session: ClientSession) -> Volunteer:
         store.organisations.lock(session)
@@ -249,7 +253,8 @@ def change_site(
     is set. Raises OutOfScope, PhotoTooLarge, NotAPhoto, PoliceFilingUnreadable, SharesAboveLimit.
     """
     actor.must_reach("administrator", context.store.organisations.root()["path"])
-    changes, budget = dict(fields), context.store.sms_counts.load_budget()
+    changes = dict(fields)
+    budget = context.store.sms_counts.load_budget()
     if (total := changes.get("sms_code_limit", budget.total)) < budget.total:
         replace(budget, total=total).check()
     if number := changes.get("police_filing"):

@@ -59,7 +59,8 @@ def setup_pages(context: Context) -> Pages:
     @allow("public", secret=True)
     def setup() -> Response:
         """Create the organisation and its administrator, and sign the administrator in."""
-        token, form = request.args.get("token", ""), Form()
+        token = request.args.get("token", "")
+        form = Form()
         root = context.store.organisations.find_root()
         schema = StaffPage() if root else SetupPage()
         if form.sent and form.attempt(lambda: _submit(token, form, schema, context)):

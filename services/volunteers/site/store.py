@@ -46,7 +46,8 @@ DEFAULTS: Document = {
 
 SETUP = "setup"
 LINK_HOURS = 24
-_COMPLETED, _CHECKLIST = "completed", "checklist"
+_COMPLETED = "completed"
+_CHECKLIST = "checklist"
 
 
 def empty_branch(branch_id: str) -> Document:

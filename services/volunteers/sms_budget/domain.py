@@ -7,8 +7,10 @@ from functools import cached_property
 from services.volunteers.records.domain.types import Volunteer
 from shared.refusal import Invalid
 
-DEFAULT_LIMIT, MAX_LIMIT = 1_000, 100_000
-TOTAL, COMMON = "", "common"
+DEFAULT_LIMIT = 1_000
+MAX_LIMIT = 100_000
+TOTAL = ""
+COMMON = "common"
 """The names of two counters. A branch's counter is named by its id."""
 
 
@@ -45,7 +47,8 @@ class SmsBudget:
     @cached_property
     def shares(self) -> dict[str, int]:
         """The codes a day by counter. Fixed shares shrink if they have ceased to fit the tree."""
-        shares, promised = dict(self.fixed), sum(self.fixed.values())
+        shares = dict(self.fixed)
+        promised = sum(self.fixed.values())
         if promised > self._available:
             shares = {key: max(1, n * self._available // promised) for key, n in shares.items()}
         equal = (self.total - sum(shares.values())) // (len(self._automatic) + 1)
@@ -71,7 +74,8 @@ class SmsBudget:
 
         Anybody can register any number in any county, so strangers get only half of a share.
         """
-        counter, share = self.counter_of(branch_id), self.share_of(branch_id)
+        counter = self.counter_of(branch_id)
+        share = self.share_of(branch_id)
         if counter == TOTAL:
             return {TOTAL: self.total}
         kind, part = ("strangers", max(1, share // 2)) if is_stranger else ("members", share)

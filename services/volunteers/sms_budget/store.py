@@ -59,9 +59,11 @@ class SmsCounts(WindowLimiter):
 
     def spend(self, people: Sequence[Volunteer], day: date, at: datetime) -> bool:
         """Count a code against the first of these people's shares with room. False if none has."""
-        budget, spending = self.load_budget(), self.load_spending(day)
+        budget = self.load_budget()
+        spending = self.load_spending(day)
         options = _list_limits(budget, people) or [budget.limits("", is_stranger=True)]
-        is_allowed, counted = bool(people), []
+        is_allowed = bool(people)
+        counted = []
         for name, limit in next(filter(spending.allows, options), options[0]).items():
             key = _key(name, day) if is_allowed else _UNSENT
             hits = self.hit(key, at, _LIFETIME).hits

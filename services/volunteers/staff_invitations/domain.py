@@ -44,7 +44,8 @@ class OwnInvitation(Forbidden):
 
 
 class InvitersPhone(Invalid):
-    zh, en = "这是邀请人的手机号，请填写您本人的。", "This is the inviter's phone. Enter your own."
+    zh = "这是邀请人的手机号，请填写您本人的。"
+    en = "This is the inviter's phone. Enter your own."
 
 
 def status_of(

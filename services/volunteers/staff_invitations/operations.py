@@ -46,7 +46,9 @@ def invite(
     role: str, organisation_id: str, *, actor: Identity, context: Context
 ) -> IssuedInvitation:
     """Create an invitation and its link. Raises RoleNotYours, OrganisationClosed."""
-    store, at, invitation_id = context.store, context.clock(), command_id()
+    store = context.store
+    at = context.clock()
+    invitation_id = command_id()
     organisation = store.organisations.get_active(organisation_id, field="organisation_id")
     inviter = store.people.get_actor(actor.volunteer_id)
     roles.check_can_grant(inviter["grants"], role, organisation["path"])
@@ -140,7 +142,8 @@ def register_by_invitation(token: str, details: StaffDetails, *, context: Contex
 
     Raises InvitationInvalid, InvitersPhone, IdentityNumberNeeded and the errors of registration.
     """
-    store, person_id = context.store, command_id()
+    store = context.store
+    person_id = command_id()
 
     def write(session: ClientSession) -> Volunteer:
         invitation = store.invitations.find_by_token(token, session)

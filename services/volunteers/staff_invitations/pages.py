@@ -45,7 +45,8 @@ def office_pages(context: Context) -> Pages:
     @routes.route("", methods=["GET", "POST"])
     @allow("coordinator", secret=True)
     def invite_colleague() -> Response:
-        by, form = current(), Form()
+        by = current()
+        form = Form()
 
         def invite() -> operations.IssuedInvitation:
             return operations.invite(**form.load(StaffInvitationInput()), actor=by, context=context)
@@ -95,7 +96,8 @@ def invitee_pages(context: Context) -> Pages:
     @routes.route(operations.PAGE, methods=["GET", "POST"])
     @allow("public", secret=True)
     def show_invitation() -> Response:
-        token, form = request.args.get("token") or cookies.get(_COOKIE) or "", Form()
+        token = request.args.get("token") or cookies.get(_COOKIE) or ""
+        form = Form()
         if form.sent and form.attempt(lambda: _register(token, form, context)):
             person = context.store.people.get(form.result.volunteer_id)
             next_url = with_phone_proof("/office", person, context)
@@ -128,7 +130,8 @@ def _register(token: str, form: Form, context: Context) -> SessionTokens:
 
 
 def _show_invitation(token: str, form: Form, context: Context) -> Response:
-    title, caller = t("工作邀请", "Invitation to the office"), current_or_none()
+    title = t("工作邀请", "Invitation to the office")
+    caller = current_or_none()
     try:
         offer = operations.open_invitation(token, context)
     except InvitationInvalid as refusal:

@@ -26,8 +26,10 @@ class Invitations:
     """The repository. It stores only hashes of tokens, so a backup holds no usable link."""
 
     def __init__(self, database: Db, key: str) -> None:
-        self._rows, self._key = cast(Collection[Invitation], database[COLLECTION]), key.encode()
-        self._people, self._organisations = People(database), Organisations(database)
+        self._rows = cast(Collection[Invitation], database[COLLECTION])
+        self._key = key.encode()
+        self._people = People(database)
+        self._organisations = Organisations(database)
 
     def derive_token(self, invitation_id: str) -> str:
         """Derive the token with the service's secret, so that a retry returns the same link."""

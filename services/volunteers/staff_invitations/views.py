@@ -35,13 +35,13 @@ def list_invitations(by: Identity, *, context: Context) -> list[InvitationRow]:
     invitations = store.invitations.newest(in_scope, MAX_LISTED)
     inviters = {key: store.people.get(key) for key in {row["by"] for row in invitations}}
     names = store.people.names(row["used_by"] or row["revoked_by"] for row in invitations)
-    grants, rows = store.people.get(by.volunteer_id)["grants"], []
+    grants = store.people.get(by.volunteer_id)["grants"]
+    rows = []
     for row in invitations:
-        unit, inviter = units[row["organisation_id"]], inviters[row["by"]]
-        status, ended_by = (
-            status_of(row, inviter, unit, context.clock()),
-            row["used_by"] or row["revoked_by"],
-        )
+        unit = units[row["organisation_id"]]
+        inviter = inviters[row["by"]]
+        status = status_of(row, inviter, unit, context.clock())
+        ended_by = row["used_by"] or row["revoked_by"]
         rows.append(
             InvitationRow(
                 invitation_id=row["_id"],

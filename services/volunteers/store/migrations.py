@@ -106,7 +106,8 @@ def _opted_out_by_merge(database: Db, person_ids: set[str]) -> set[str]:
     states: dict[str, set[tuple[int, bool, int]]] = defaultdict(set)
     for event in _events(database) if person_ids else ():
         if event["type"] in _STATE_TYPES and (data := event["data"])["volunteer_id"] in person_ids:
-            accepts, merges = data.get("accepts_invitations", True), data.get("merged_ids", ())
+            accepts = data.get("accepts_invitations", True)
+            merges = data.get("merged_ids", ())
             states[data["volunteer_id"]].add((data["revision"], accepts, len(merges)))
     came_with_merge = {
         person_id: merges_after > merges_before
@@ -215,8 +216,10 @@ def _publication(person: Volunteer, purpose: str, at: datetime) -> Document:
 
 def index_pinyin_with_names(database: Db, progress: Progress) -> None:
     """Add each name's pinyin to its pieces, and drop the index that only the pinyin had."""
-    rows, named = database["people"], {"name": {"$type": "string"}, "pinyin.0": {"$exists": True}}
-    total, done = rows.count_documents(named), 0
+    rows = database["people"]
+    named = {"name": {"$type": "string"}, "pinyin.0": {"$exists": True}}
+    total = rows.count_documents(named)
+    done = 0
     people = rows.find(named, ["name"]).sort("_id")
     while batch := list(islice(people, 1_000)):
         pieces = {row["_id"]: name_search_fields(row["name"])["name_pieces"] for row in batch}

@@ -65,7 +65,8 @@ def own_team_pages(context: Context) -> Pages:
     @routes.route("", methods=["GET", "POST"])
     @allow("volunteer")
     def show_own_teams() -> Response:
-        caller, form = current(), Form()
+        caller = current()
+        form = Form()
 
         def leave() -> Volunteer:
             team_id = form.load(TeamPage())["team_id"]
@@ -92,7 +93,8 @@ def team_pages(context: Context) -> Pages:
     def render_page(
         team_id: str, form: Form, candidates: Sequence[VolunteerSummary] = ()
     ) -> Response:
-        team, href = get_managed_team(team_id, context.store), f"/office/teams/{team_id}"
+        team = get_managed_team(team_id, context.store)
+        href = f"/office/teams/{team_id}"
         members = None
         if form.sent or request.args.get("tab") != "activities":
             members = _search(context.store, team_id=team_id)
@@ -178,7 +180,8 @@ def _add_join_route(routes: Pages, actions: TeamActions) -> None:
             if "volunteer_id" in request.form:
                 volunteer_id = form.load(MemberPage())["volunteer_id"]
             else:
-                text, context = form.load(WhoPage())["who"], actions.context
+                text = form.load(WhoPage())["who"]
+                context = actions.context
                 volunteer_id = find_volunteer_id(text, "who", candidates, context)
                 named_id = context.store.people.named_id(volunteer_id, text, context.today)
                 if named_id != volunteer_id:
@@ -213,10 +216,8 @@ def _add_leaders_route(routes: Pages, actions: TeamActions) -> None:
 
         def change() -> Team:
             values = form.load(MemberPage())
-            volunteer_id, current_ids = (
-                values["volunteer_id"],
-                actions.context.store.teams.get(team_id)["leader_ids"],
-            )
+            volunteer_id = values["volunteer_id"]
+            current_ids = actions.context.store.teams.get(team_id)["leader_ids"]
             others = [leader_id for leader_id in current_ids if leader_id != volunteer_id]
             leader_ids = [*others, volunteer_id] if values["leads"] else others
             return change_team(team_id, {"leader_ids": leader_ids}, **actions.operation_kwargs())

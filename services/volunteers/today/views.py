@@ -131,8 +131,10 @@ def _claim_tasks(by: Identity, context: Context) -> list[Task]:
 
 
 def _claim_task(claim: claims_views.ClaimSummary, names: dict[str, str], by: Identity) -> Task:
-    href, check = f"{CLAIM.href}/{claim['claim_id']}", claim["check"]
-    finding, actions = "", None
+    href = f"{CLAIM.href}/{claim['claim_id']}"
+    check = claim["check"]
+    finding = ""
+    actions = None
     if check and check["is_same"]:
         finding = t("{}已当面核对", "{} checked in person").format(names[check["by"]])
         if check["by"] != by.volunteer_id:
@@ -220,7 +222,8 @@ def _unknown_age_task(by: Identity, context: Context) -> Iterator[Task]:
 
 def _setup_tasks(by: Identity, context: Context) -> Iterator[Task]:
     """Yield what the caller's own account and the top organisation still lack."""
-    person, paths = context.store.people.get(by.volunteer_id), by.paths("administrator")
+    person = context.store.people.get(by.volunteer_id)
+    paths = by.paths("administrator")
     root = context.store.organisations.root() if paths else None
     is_top = root is not None and root["path"] in paths
     for limit in list_reached_limits(by, is_top=is_top, context=context):
@@ -256,13 +259,15 @@ def _setup_tasks(by: Identity, context: Context) -> Iterator[Task]:
 
 
 def _sms_limit_task(limit: ReachedLimit, context: Context) -> Task:
-    key, href = "sms_code_limit", "/office/settings#sms-codes"
+    key = "sms_code_limit"
+    href = "/office/settings#sms-codes"
     label = t("调整上限", "Change the limit")
     detail = t("志愿者今天收不到验证码", "Volunteers get no more codes today")
     if limit.is_for_strangers:
         detail = t("未验证过的手机号今天收不到验证码", "Unverified numbers get no more codes today")
     if branch := limit.branch:
-        key, detail = f"{key}_{branch.id}", f"{branch.name} · {detail}"
+        key = f"{key}_{branch.id}"
+        detail = f"{branch.name} · {detail}"
         href = f"{LOCAL_SETTINGS.href}?organisation_id={branch.id}#sms-codes"
         label = t("查看份额", "See the share")
     title = t("今天的短信验证码已达上限", "Today's limit of SMS codes is reached")
@@ -272,7 +277,8 @@ def _sms_limit_task(limit: ReachedLimit, context: Context) -> Task:
 
 def _secrets_task(context: Context) -> Iterator[Task]:
     """Ask for the secrets to be saved, unless the checklist on the same page does."""
-    offer, step = load_offer(context.store.database), STEPS["secrets"]
+    offer = load_offer(context.store.database)
+    step = STEPS["secrets"]
     if not offer or offer["confirmed_at"]:
         return
     is_open, skipped = context.store.setup.get_checklist()

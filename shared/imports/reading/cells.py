@@ -43,5 +43,6 @@ def edit_cells(sheets: Mapping[str, Sheet], edits: Mapping[str, str]) -> dict[st
                 field="mapping", zh=f"表格没有单元格 {address}", en=f"there is no cell {address}"
             )
         line.cells.extend([""] * (position + 1 - len(line.cells)))
-        replaced[address], line.cells[position] = line.cells[position], clean_cell(text)
+        replaced[address] = line.cells[position]
+        line.cells[position] = clean_cell(text)
     return replaced

@@ -42,7 +42,8 @@ class MayBeTitle(Invalid):
 
 
 class MayBeTotal(Invalid):
-    zh, en = "该行可能是其他行的合计。", "This row may be the total of other rows."
+    zh = "该行可能是其他行的合计。"
+    en = "This row may be the total of other rows."
 
 
 def is_ditto(text: str) -> bool:
@@ -53,7 +54,8 @@ class RowBuilder:
     """Turns a layout's ``data`` into rows. It may add questions and skipped lines to the layout."""
 
     def __init__(self, layout: Layout, columns: Sequence[Column], field_map: FieldMap) -> None:
-        self._layout, self._field_map = layout, field_map
+        self._layout = layout
+        self._field_map = field_map
         self._columns = {column.name: column for column in columns}
         used = {
             heading: self._columns[layout.fields[heading.name]]
@@ -69,7 +71,8 @@ class RowBuilder:
         self._blank_is_same_person = self._is_usual_to_leave_names_blank()
 
     def rows(self) -> Iterator[Row]:
-        layout, previous = self._layout, None
+        layout = self._layout
+        previous = None
         sections: dict[int, str] = {}
         stated = self._stated(sections)
         data = {line.number for line in layout.data}
@@ -78,7 +81,8 @@ class RowBuilder:
                 time.sleep(0)  # yield to a worker's other green threads
             if title := layout.sections.get(line.number):
                 sections = _open_section(sections, title)
-                stated, previous = self._stated(sections), None
+                stated = self._stated(sections)
+                previous = None
             elif layout.skipped.get(line.number) == TOTAL_ROW:
                 previous = None
             elif line.number in data or line.hidden or layout.skipped[line.number] == BY_CHOICE:
@@ -225,20 +229,24 @@ class RowBuilder:
 
 def _open_section(sections: Mapping[int, str], title: str) -> dict[int, str]:
     """Return the open titles by style. A title closes the last of its style and those below it."""
-    style, styles = numbering_style(title), list(sections)
+    style = numbering_style(title)
+    styles = list(sections)
     kept = styles[: styles.index(style)] if style in sections else styles
     return {key: sections[key] for key in kept} | {style: title}
 
 
 def _ask_about_line(row: Row) -> Question:
-    place, text = row.place, row.beginning()[:30]
-    zh, en = f"{place:zh}只有“{text}”。这是什么？", f"Row {place} has only “{text}”. What is it?"
+    place = row.place
+    text = row.beginning()[:30]
+    zh = f"{place:zh}只有“{text}”。这是什么？"
+    en = f"Row {place} has only “{text}”. What is it?"
     uses = {SECTION: ("小标题", "A section title"), **_KEEP, SKIP: ("备注，跳过", "A note to skip")}
     return ask_to_choose(f"row {row.reference}", zh, en, uses, ("rows", row.reference))
 
 
 def _ask_about_total(row: Row) -> Question:
-    zh, en = f"{row.place:zh}是合计，还是一条记录？", f"Is row {row.place} a total or a record?"
+    zh = f"{row.place:zh}是合计，还是一条记录？"
+    en = f"Is row {row.place} a total or a record?"
     uses = {SKIP: ("合计，跳过", "A total to skip"), **_KEEP}
     question = ask_to_choose(f"row {row.reference}", zh, en, uses, ("rows", row.reference))
     return question._replace(group=("这些行都是合计，跳过", "These rows are all totals: skip them"))
@@ -247,12 +255,14 @@ def _ask_about_total(row: Row) -> Question:
 def _ask_about_blanks(name: str) -> Question:
     zh = f"有些行的“{name}”是空的。这些行与上一行是同一人吗？如有小计行，请先跳过。"
     en = f"“{name}” is blank in some rows. Are they about the person above? Skip any subtotals."
-    yes, no = ("是同一人", "Yes, the same person"), ("不是，是漏填了", "No, the name is missing")
+    yes = ("是同一人", "Yes, the same person")
+    no = ("不是，是漏填了", "No, the name is missing")
     return ask_to_choose(f"blanks in {name}", zh, en, {ABOVE: yes, EMPTY: no}, ("blanks", name))
 
 
 def _ask_about_merged(layout: Layout, heading: Heading, span: Sequence[int]) -> Question:
-    name, cell = heading.name, layout.address(span[0], heading.position)
+    name = heading.name
+    cell = layout.address(span[0], heading.position)
     zh = f"“{name}”列的 {cell} 合并了 {len(span)} 行。这个数是这几行的合计，还是每行都是这个数？"
     en = f"Cell {cell} of “{name}” is merged across {len(span)} rows. What does its amount mean?"
     labels = {

@@ -12,7 +12,9 @@ from shared.imports.units import is_unit
 from shared.spreadsheets import Merge, Sheet
 from shared.spreadsheets.columns import unique_name
 
-_SEARCHED_LINES, _MAX_LINES, _MAX_GROUP_LENGTH = 50, 5, 16
+_SEARCHED_LINES = 50
+_MAX_LINES = 5
+_MAX_GROUP_LENGTH = 16
 _NUMBER = re.compile(r"[\d\s.,:/+-]+")
 _SUBTITLE = re.compile(r"[(（].*(?:\d{4}|季度|半年).*[)）]|\d{4}年度?第?[一二三四1-4]季度")
 _OTHER_PERSON = re.compile(r"(?:监护人|家长|紧急联系人|配偶|推荐人|父亲|母亲)(?:信息|情况)?")
@@ -36,7 +38,8 @@ class HeaderFinder:
     """Finds headers in one sheet. ``field_of`` returns the field of a known heading."""
 
     def __init__(self, sheet: Sheet, field_of: Callable[[str], str | None]) -> None:
-        self._lines, self._field_of = sheet.lines, field_of
+        self._lines = sheet.lines
+        self._field_of = field_of
         self._merges: dict[int, dict[int, Merge]] = defaultdict(dict)
         for merge in sheet.merged:
             self._merges[merge.top][merge.left] = merge
@@ -51,7 +54,8 @@ class HeaderFinder:
         wide = [index for index, width in enumerate(widths) if 2 * width > max(widths)]
         first = next((index for index in wide if not _has_blanks(self._lines[index].cells)), None)
         first = min(wide, default=0) if first is None else first
-        best, best_score = Header(first, first), (0, False)
+        best = Header(first, first)
+        best_score = (0, False)
         forms = {*filter(self._is_form, range(len(widths)))}
         captions = (index for index in range(first) if widths[index] == 1)  # 金额单位：元
         forms.update(index for index in captions if _has_blanks(self._lines[index].cells))
@@ -59,14 +63,16 @@ class HeaderFinder:
             for header in (Header(index, last) for last in range(index, len(self._lines))[:2]):
                 known = len(self.fields_in(header)) if forms.isdisjoint(header) else 0
                 if known and (score := (known, header.first == header.last)) > best_score:
-                    best, best_score = header, score
+                    best = header
+                    best_score = score
         earlier = (at for at in range(best.first) if at not in forms and self.is_header(at))
         start = next(earlier, None)  # a first table with fewer columns than a later one
         return self.extend(best if start is None else Header(start, start), floor=0)
 
     def _is_form(self, index: int) -> bool:
         """Check for labels and their values in turn, shortly above a header of other fields."""
-        cells, own = self._lines[index].cells, self.fields_in(Header(index, index))
+        cells = self._lines[index].cells
+        own = self.fields_in(Header(index, index))
         texts = [text for text in cells if text]
         if not own or "name" in own or len(texts) % 2 or any(map(self._field_of, texts[1::2])):
             return False
@@ -90,7 +96,8 @@ class HeaderFinder:
 
     def is_record_under(self, header: Header, index: int) -> bool:
         """Check for a record that lists headings, such as the details that a person lacks."""
-        line, key = self._lines[index], self._key_position(header)
+        line = self._lines[index]
+        key = self._key_position(header)
         if line.number > self._lines[index - 1].number + 1 or not any(line.cells[key : key + 1]):
             return False
         key_field = self._field_of(self._name(self.parts(header)[key]))
@@ -120,12 +127,15 @@ class HeaderFinder:
         grid = [line.cells + [""] * (width - len(line.cells)) for line in lines]
         columns: list[Parts] = [()] * width
         for depth, line in enumerate(lines):
-            group, end, parent = "", -1, columns[0]
+            group = ""
+            end = -1
+            parent = columns[0]
             for position, text in enumerate(grid[depth]):
                 has_subheading = any(cells[position] for cells in grid[depth + 1 :])
                 if text:
                     merge = self._merges[line.number].get(position)
-                    group, parent = text, columns[position]
+                    group = text
+                    parent = columns[position]
                     end = merge.right if merge else width if has_subheading else position
                 elif position <= end and has_subheading and columns[position] == parent:
                     columns[position] += (group,)
@@ -162,7 +172,8 @@ class HeaderFinder:
 
     def _continues(self, header: Header) -> bool:
         """Check whether the next line holds subheadings or units."""
-        lines, line = self._lines[header.first : header.last + 1], self._lines[header.last + 1]
+        lines = self._lines[header.first : header.last + 1]
+        line = self._lines[header.last + 1]
         merges = [merge for item in lines for merge in self._merges[item.number].values()]
         texts = [text for text in line.cells if text]
         if any(merge.bottom >= line.number for merge in merges):
@@ -179,8 +190,10 @@ class HeaderFinder:
 
     def _has_groups_above(self, header: Header) -> bool:
         """Check whether the line above groups columns, and is not a title or a form's blanks."""
-        line, top = self._lines[header.first - 1], self._lines[header.first]
-        merges, texts = self._merges[line.number].values(), [text for text in line.cells if text]
+        line = self._lines[header.first - 1]
+        top = self._lines[header.first]
+        merges = self._merges[line.number].values()
+        texts = [text for text in line.cells if text]
         if any(merge.bottom >= top.number for merge in merges):
             return True
         people = set(filter(_PERSON_GROUP.fullmatch, texts))

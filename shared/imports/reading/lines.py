@@ -126,7 +126,8 @@ class LineSorter:
         }
 
     def run(self) -> None:
-        layout, tail = self._layout, list[Line]()
+        layout = self._layout
+        tail = list[Line]()
         layout.possible_totals = set()
         for line in layout.below:
             if line.number % 1_000 == 0:

@@ -25,7 +25,8 @@ from shared.refusal import Invalid
 
 _SAMPLE_SIZE = 50
 _MOBILE = re.compile(r"(?:\+?86)?[ -]?1(?:[ -]?[\d*]){10}")
-_PERIOD, _MADE = "period", "made"
+_PERIOD = "period"
+_MADE = "made"
 
 
 class ColumnsMissing(Invalid):
@@ -49,7 +50,8 @@ def propose_fields(layout: Layout, index: HeadingIndex) -> None:
 
 def propose_statements(layout: Layout, columns: Sequence[Column]) -> None:
     """Read the captions for fields that have no column, and those that the user assigned."""
-    chosen, present = layout.choices.headings, {*layout.fields.values(), *layout.choices.constants}
+    chosen = layout.choices.headings
+    present = {*layout.fields.values(), *layout.choices.constants}
     months = _find_bare_months(layout)
     titles = [text for text in layout.titles if months.get(text) != _MADE]
     unconfirmed = {text for text, meaning in months.items() if meaning not in (_PERIOD, _MADE)}
@@ -234,7 +236,8 @@ def _choose_statement(layout: Layout, column: Column) -> None:
         layout.stated[column.name] = [statements[text]]
         return
     name = layout.sheet_name
-    zh, en = (f"工作表“{name}”的名称和标题", f"The name and title of sheet “{name}”")
+    zh = f"工作表“{name}”的名称和标题"
+    en = f"The name and title of sheet “{name}”"
     zh, en = (zh, en) if name else ("表格标题", "The lines of the title")
     zh += f"中的“{column.zh}”不一致：{'、'.join(statements)}。以哪个为准？"
     en += f" disagree on “{column.en}”: {', '.join(statements)}. Which is right?"
@@ -268,9 +271,11 @@ def _ask_for_missing(layout: Layout, column: Column) -> Question:
         for heading in _likeliest_first(layout, column, candidates)
         if _could_hold(layout, heading, column)
     ]
-    zh, en = "它在哪一列？", "Which column holds it?"
+    zh = "它在哪一列？"
+    en = "Which column holds it?"
     if column.same_for_all:
-        zh, en = f"应按什么导入？{column.zh_help}", f"What should it be? {column.en_help}"
+        zh = f"应按什么导入？{column.zh_help}"
+        en = f"What should it be? {column.en_help}"
     return Question(
         f"missing {column.name}",
         f"没有找到“{column.zh}”。{zh}",

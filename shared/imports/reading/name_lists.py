@@ -130,7 +130,8 @@ class _NameColumn:
     ) -> None:
         self._has_note = has_note
         self._subject = subject
-        self._layout, self._column = layout, column
+        self._layout = layout
+        self._column = column
         heading = layout.headings_of(column.name)[0]
         self._heading = heading.name
         self._personal = [name for name, field in layout.fields.items() if field in _PERSONAL]

@@ -113,7 +113,8 @@ def _starts_with(pattern: re.Pattern[str], heading: Heading) -> bool:
 
 
 def _names_another(layout: Layout, heading: Heading, own: Heading) -> bool:
-    title, lines = _whole(heading), layout.data[:_SAMPLE_SIZE]
+    title = _whole(heading)
+    lines = layout.data[:_SAMPLE_SIZE]
     if _NO_SECOND_PERSON.search(title) or _starts_with(_DETAIL, heading):
         return False
     if heading.name in layout.fields and not _PERSON.fullmatch(title):
@@ -150,7 +151,8 @@ def _ask_whose(
     layout: Layout, own: Heading, name: Heading, block: Sequence[Heading], *, is_looked_up: bool
 ) -> None:
     """Settle the details after another's name whose headings do not say whose they are."""
-    fields, is_first = layout.fields, name.position < own.position
+    fields = layout.fields
+    is_first = name.position < own.position
     elsewhere = {fields.get(h.name) for h in layout.headings if h not in block and layout.sample(h)}
     details = [
         heading
@@ -169,10 +171,14 @@ def _ask_whose(
         for h in between
     )
     is_others = repeated or (is_adjacent and _PERSON.fullmatch(_whole(name)) and not is_looked_up)
-    confirmed, key = layout.choices.confirmed, f"details after {name.name}"
-    hers, theirs, ticks = quote_column(layout, own), quote_column(layout, name), []
+    confirmed = layout.choices.confirmed
+    key = f"details after {name.name}"
+    hers = quote_column(layout, own)
+    theirs = quote_column(layout, name)
+    ticks = []
     for heading in details:
-        field, label = fields[heading.name], f"“{heading.label}” ({heading.letter})"
+        field = fields[heading.name]
+        label = f"“{heading.label}” ({heading.letter})"
         other = "guardian_phone" * ((fields.get(name.name), field) == ("guardian_name", "phone"))
         choice = confirmed.get(pair := f"{name.name} / {heading.name}") or confirmed.get(key)
         is_hers = choice == field if choice else not is_others
@@ -180,7 +186,8 @@ def _ask_whose(
         layout.covered.add(heading.name)
         zh = f"{label}是{hers}本人的，不是{theirs}的"
         en = f"{label} is that of {hers}, rather than of {theirs}"
-        on, off = Choices(confirmed={pair: field}), Choices(confirmed={pair: name.label})
+        on = Choices(confirmed={pair: field})
+        off = Choices(confirmed={pair: name.label})
         ticks += [] if choice else [Tick(zh, en, on, off, is_hers, is_hers and field == "phone")]
     if not ticks:
         return

@@ -23,7 +23,9 @@ from shared.people.names import is_full_name
 
 UNUSUAL = "values of "
 """Starts the key that confirms values which do not fit. It holds for one file only."""
-_SAMPLE_SIZE, _MAX_QUOTED, _MAX_EXAMPLES = 200, 40, 3
+_SAMPLE_SIZE = 200
+_MAX_QUOTED = 40
+_MAX_EXAMPLES = 3
 _CARED_FOR = re.compile("(?<![用账])户|儿童|孩|老人|妈|受[助益]|帮扶|慰问")
 _QUALIFIED = re.compile("[(（]|.(?<!联系|移动)(?:电话|手机|联系方式)")
 _OWN_GROUP = re.compile(
@@ -101,7 +103,8 @@ def find_name_columns(layout: Layout, column: Column) -> list[Heading]:
 
 def offer_column(layout: Layout, heading: Heading, column: Column, text: str) -> Tick:
     layout.covered.add(heading.name)
-    on, off = Choices({heading.name: column.name}), Choices({heading.name: ""})
+    on = Choices({heading.name: column.name})
+    off = Choices({heading.name: ""})
     return Tick(*_word_cell(layout, heading, column, text), on, off)
 
 
@@ -112,7 +115,8 @@ def _offer_unused(layout: Layout, column: Column) -> Iterator[Tick]:
     (values, words), is_free = _KINDS[column.name], True
     unused = [] if layout.awaits_person else layout.headings_of("")
     for heading in (h for h in unused if re.search(words, h.label, re.I)):
-        name, texts = heading.name, _sample(layout, heading)
+        name = heading.name
+        texts = _sample(layout, heading)
         fitting = [text for text in texts if re.match(values, re.sub(r"[\s-]", "", text))]
         is_settled = layout.is_chosen(heading) or name in layout.covered or mask_ids(name) != name
         if 2 * len(fitting) > len(texts) and not (is_settled or name in layout.choices.counted):
@@ -138,7 +142,8 @@ def _sample(layout: Layout, heading: Heading) -> list[str]:
 
 
 def _check_column(layout: Layout, heading: Heading, column: Column) -> Tick | None:
-    name, confirmed = heading.name, layout.choices.confirmed
+    name = heading.name
+    confirmed = layout.choices.confirmed
     texts = _sample(layout, heading)
     if not texts or name in layout.disputed or not layout.covered.isdisjoint((name, column.name)):
         return None
@@ -182,7 +187,8 @@ def _check_unit(layout: Layout, heading: Heading, column: Column) -> Tick | None
     unit = layout.units.get(heading.name)
     if not unit or size_of(unit, column.unit) == 1 or not (line := layout.sample(heading)):
         return None
-    key, choices = f"{heading.label} ({unit})", layout.choices
+    key = f"{heading.label} ({unit})"
+    choices = layout.choices
     if (
         key in choices.confirmed
         or heading.name in choices.units
@@ -190,7 +196,8 @@ def _check_unit(layout: Layout, heading: Heading, column: Column) -> Tick | None
     ):
         return None
     zh, en = _word_cell(layout, heading, column, heading.text_in(line))
-    on, off = Choices(confirmed={key: column.name}), Choices(units={heading.name: column.unit})
+    on = Choices(confirmed={key: column.name})
+    off = Choices(units={heading.name: column.unit})
     return Tick(f"单位按标题或备注：{zh}", f"Unit from a title or note: {en}", on, off)
 
 
@@ -198,13 +205,15 @@ def _word_cell(layout: Layout, heading: Heading, column: Column, text: str) -> t
     """Word the reading of one cell, as in 奖励金 100 → 时长 100 小时（E3）."""
     number = next(line.number for line in layout.data if heading.text_in(line) == text)
     text = (mask_secret(text) if column.secret else mask_ids(text))[:_MAX_QUOTED]
-    zh, en = column.zh, column.en
+    zh = column.zh
+    en = column.en
     unit = layout.units.get(heading.name, column.unit)
     if unit and with_unit(text, unit) != text:
         zh += f" {text} {unit}"
         en += f": {text} {dict(unit_options(column.unit)).get(unit, unit)}"
     if own := layout.readings.get(heading.name):
-        zh, en = own[0].replace("{}", zh, 1), own[1].replace("{}", en, 1)
+        zh = own[0].replace("{}", zh, 1)
+        en = own[1].replace("{}", en, 1)
     address = layout.address(number, heading.position)
     if column.name == "title":  # 摘要 上年结转 would read as one phrase
         return (
@@ -220,7 +229,8 @@ def _check_caption(layouts: Sequence[Layout], caption: str, column: Column) -> T
     stated = dict(pair for layout in layouts for pair in _statements(layout, caption, column))
     if not stated:
         return None
-    key, choices = f"{caption} {column.name}", layouts[0].choices
+    key = f"{caption} {column.name}"
+    choices = layouts[0].choices
     wording = digest(*sorted({re.sub(r"\d+", "0", text) for text in stated}))
     if choices.confirmed.get(key) == wording or choices.headings.get(caption) == column.name:
         return None

@@ -27,7 +27,8 @@ def find_tables(
     Without ``known_headings``, the sheet is one table. Headers that the user chose replace all
     that would be detected in their sheet.
     """
-    finder, lines = HeaderFinder(sheet, field_of), sheet.lines
+    finder = HeaderFinder(sheet, field_of)
+    lines = sheet.lines
     chosen = _chosen_tables(lines, name, choices)
     tables = chosen or [(0, finder.first_header())]
     if known_headings is not None and not chosen:
@@ -40,7 +41,8 @@ def find_tables(
         width = max((position for position, own in enumerate(parts, 1) if own), default=0)
         if sheet.name:  # in a CSV file, cells beyond the header come from a stray comma
             width = max(len(line.cells) for line in lines[start:end])
-        first, last = lines[start].number, lines[end - 1].number
+        first = lines[start].number
+        last = lines[end - 1].number
         layout = Layout(
             sheet_name=sheet.name,
             sheet=name,
@@ -138,5 +140,6 @@ def _narrow(layout: Layout, finder: HeaderFinder, parts: Sequence[Parts], block:
 
     letters = f"{column_name(block.start)}:{column_name(block.stop - 1)}"
     own = replace(layout, header=narrow(layout.header), below=narrow(layout.below)).copy()
-    own.label, own.headings = f"{layout.sheet} ({letters})".strip(), finder.headings(parts, block)
+    own.label = f"{layout.sheet} ({letters})".strip()
+    own.headings = finder.headings(parts, block)
     return own

@@ -157,7 +157,8 @@ class _Reader:
     def read_table(self, table: SheetTable) -> None:
         self._read("table", SKIP if table["is_skipped"] else KEEP, ("sheets", table["key"]))
         for index, caption in enumerate(table["captions"]):
-            shown, path = next(iter(caption["fields"]), ""), ("headings", caption["name"])
+            shown = next(iter(caption["fields"]), "")
+            path = ("headings", caption["name"])
             self._read(f"caption_{index}", shown, path, blank_removes=False)
 
     def read_constants(
@@ -166,7 +167,8 @@ class _Reader:
         chosen = Choices.combine(self.added).headings
         fields = {chosen.get(column["name"], column["field"]) for column in table["columns"]}
         for column in (column for column in columns if column.same_for_all):
-            name, path = f"all_{column.name}", ("constants", column.name)
+            name = f"all_{column.name}"
+            path = ("constants", column.name)
             is_changed = self._read(name, shown.get(column.name, ""), path)
             if not (is_changed and (text := self._sent[name].strip())):
                 continue
@@ -177,7 +179,8 @@ class _Reader:
 
     def read_row(self, table: SheetTable, row: SheetRow) -> bool:
         """Read a row's edits and whether to skip it. Return whether anything has changed."""
-        number, label = row["number"], table["label"]
+        number = row["number"]
+        label = table["label"]
         path = ("rows", f"{label}!" * bool(label) + str(number))
         changes = [self._read(f"row_{number}", row.get("choice", ""), path)]
         changes += (

@@ -27,7 +27,8 @@ _WORDS = {
     SECTION: ("作为小标题", "a section title"),
     HEADER: ("作为表头", "a header"),
 }
-_BLANK, _QUOTED = ("（空）", "(empty)"), ("answers", "values")
+_BLANK = ("（空）", "(empty)")
+_QUOTED = ("answers", "values")
 
 
 def label_key(path: Sequence[str], value: str) -> str:
@@ -80,7 +81,8 @@ def list_choices(
     columns: Sequence[Column],
     labels: Mapping[str, list[str]],
 ) -> Iterator[ListedChoice]:
-    by_name, secret = {column.name: column for column in columns}, secret_cells(table, columns)
+    by_name = {column.name: column for column in columns}
+    secret = secret_cells(table, columns)
     twins = {
         heading.name: f"{heading.label} ({heading.letter})"
         for layout in table.layouts

@@ -79,7 +79,8 @@ class OpenQuestions:
             asked = self._asked.setdefault(question.key, _Asked(question))
             is_asked = True
             if row and asked.last != row.place:
-                asked.count, asked.last = asked.count + 1, row.place
+                asked.count = asked.count + 1
+                asked.last = row.place
                 if question.key.startswith("value of "):
                     asked.skips[row.reference] = SKIP
                 if asked.count <= _MAX_LISTED_ROWS:

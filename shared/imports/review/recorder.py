@@ -51,7 +51,8 @@ class ReviewRecorder:
         counts = Counter(layout.sheet for layout in table.layouts)
         indexes: dict[str, int] = {}
         for index, layout in enumerate(table.layouts):
-            describer, label = SheetDescriber(layout, columns, indexes), layout.label
+            describer = SheetDescriber(layout, columns, indexes)
+            label = layout.label
             self.tables.append(describer.table(is_alone=counts[layout.sheet] == 1))
             for page, start in enumerate(range(0, len(layout.below), PAGE_SIZE), 1):
                 lines = layout.below[start : start + PAGE_SIZE]

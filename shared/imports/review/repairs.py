@@ -168,10 +168,12 @@ class Review:
         A table must have content for it, in a column that this job left unused. The preview is
         checked only when it is opened, so that it sees the records that this job creates.
         """
-        job, (file, mapping, _) = self.job, self._upload()
+        job = self.job
+        (file, mapping, _) = self._upload()
         made = read_rules(mapping, self.importer.columns)[1]
         mapping = add_choices(None, Choices(cells=made.cells, counted=made.counted))
-        table, unused = jobs.extract(to, jobs.Upload(file, mapping), False), set(job["ignored"])
+        table = jobs.extract(to, jobs.Upload(file, mapping), False)
+        unused = set(job["ignored"])
         if not any(has_content(item) for item in table.layouts if unused & item.fields.keys()):
             return
         tables = [t for t in self.overview["tables"] if not t["problem"]] if self.overview else []
@@ -196,7 +198,8 @@ class Review:
         replacement = jobs.build_job(self.importer, upload, table, facts, self.now)
         del table
         release_free_memory()
-        rows, new_id = self.database[jobs.COLLECTION], replacement["_id"]
+        rows = self.database[jobs.COLLECTION]
+        new_id = replacement["_id"]
 
         def work(session: ClientSession) -> None:
             update = {

@@ -29,7 +29,8 @@ class SheetDescriber:
     """Describes one table. ``indexes`` numbers the headings of the whole file."""
 
     def __init__(self, layout: Layout, columns: Sequence[Column], indexes: dict[str, int]) -> None:
-        self._layout, self._indexes = layout, indexes
+        self._layout = layout
+        self._indexes = indexes
         self._headings = [*layout.headings, *_unnamed_columns(layout)]
         self._positions = {heading.name: heading.position for heading in layout.headings}
         secret = {column.name for column in columns if column.secret}
@@ -42,7 +43,8 @@ class SheetDescriber:
 
     def table(self, is_alone: bool) -> SheetTable:
         """Describe the table. ``is_alone`` is whether its sheet has no other."""
-        layout, sheets = self._layout, self._layout.choices.sheets
+        layout = self._layout
+        sheets = self._layout.choices.sheets
         titles = [self._line(line, "title") for line in layout.above[-_MAX_HEAD_LINES:]]
         return {
             "key": layout.sheet_name if is_alone else layout.key,
@@ -87,10 +89,12 @@ class SheetDescriber:
         return mask_secret(text) if position in self._secret else mask_ids(text)
 
     def _line(self, line: Line, result: Result) -> SheetRow:
-        layout, is_head = self._layout, result in ("title", "header")
+        layout = self._layout
+        is_head = result in ("title", "header")
         described: SheetRow = {"number": line.number, "cells": [], "result": result}
         for heading in self._headings:
-            text, position = heading.text_in(line), heading.position
+            text = heading.text_in(line)
+            position = heading.position
             shown = mask_ids(text) if is_head else self._mask(text, position)
             described["cells"].append(shown)
             if shown != text:
@@ -105,7 +109,8 @@ class SheetDescriber:
         return described
 
     def _column(self, heading: Heading) -> SheetColumn:
-        layout, name = self._layout, heading.name
+        layout = self._layout
+        name = heading.name
         merged: Mapping[str, str] = {**layout.merged_amounts, **layout.choices.merged}
         return {
             "name": name,
@@ -121,7 +126,8 @@ class SheetDescriber:
         }
 
     def _captions(self) -> list[Caption]:
-        layout, captions = self._layout, list[Caption]()
+        layout = self._layout
+        captions = list[Caption]()
         for name, texts in layout.captions.items():
             shown = " / ".join(texts[:3]) + " …" * (len(texts) > 3)
             text = shown if name == SECTION_TITLE else "".join(texts[:1])

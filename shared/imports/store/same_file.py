@@ -56,14 +56,16 @@ def find_imports(
     importer: Importer, file: bytes, jobs: Collection[Document], **query: object
 ) -> Iterator[EarlierImport]:
     """Yield the jobs that match the query and imported this file, the latest first."""
-    key, query = hashlib.sha256(file).digest(), query | {"state": "done", "file_size": len(file)}
+    key = hashlib.sha256(file).digest()
+    query = query | {"state": "done", "file_size": len(file)}
     for job in jobs.find(query, ["sealed_choices", "file_proof", "finished_at"]).sort("_id", -1):
         sealed = job.get("sealed_choices") or job.get("file_proof")
         if not sealed:  # release 0.5 stored no proof
             continue
         with suppress(InvalidTag, keyring.KeyMissing):  # another file, or a retired key
             encrypted = importer.unseal(sealed, job["_id"])
-            mapping, labels = keyring.decrypt(key, encrypted, job["_id"]), b"{}"
+            mapping = keyring.decrypt(key, encrypted, job["_id"])
+            labels = b"{}"
             if mapping.startswith(_LABELS):
                 labels, _, mapping = mapping.removeprefix(_LABELS).partition(b"\n")
             yield EarlierImport(job["_id"], job["finished_at"], mapping or None, json.loads(labels))

@@ -18,7 +18,8 @@ from shared.pages.navigation import Link
 from shared.web import allow
 from shared.web.problems import language
 
-OFFICE_ROOT, PUBLIC_ROOT = "/office/guide", "/guide"
+OFFICE_ROOT = "/office/guide"
+PUBLIC_ROOT = "/guide"
 _PUBLIC_REFERENCE = ("volunteers", "sign-in", "sign-up", "hours", "personal-data", "organisers")
 _PICTURE_SECONDS = 86_400
 

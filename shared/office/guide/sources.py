@@ -84,12 +84,14 @@ def read_source(name: str, language: str) -> str:
 @cache
 def sections_of(name: str, language: str) -> tuple[Section, ...]:
     lines = read_source(name, language).split("\n")
-    headings, is_code = dict[int, re.Match[str]](), False
+    headings = dict[int, re.Match[str]]()
+    is_code = False
     for number, line in enumerate(lines):
         is_code ^= line.lstrip().startswith("```")
         if not is_code and (match := _HEADING.fullmatch(line)):
             headings[number] = match
-    sections, uses = [], Counter[str]()
+    sections = []
+    uses = Counter[str]()
     for (start, match), end in zip(headings.items(), [*headings, len(lines)][1:], strict=True):
         heading = _plain(match[2])
         slug = re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-")  # as on a git host

@@ -50,7 +50,8 @@ def format_headline(name: str, reading: Reading) -> str:
 
 def compare(name: str, comparison: Comparison, period: str) -> tuple[str, float]:
     """Return a note such as 同比增加19人, and the change. ``period`` names the earlier year."""
-    current, previous = comparison["current"]["value"], comparison["previous"]["value"]
+    current = comparison["current"]["value"]
+    previous = comparison["previous"]["value"]
     if previous is None or not (previous or name in RATES):
         return t(f"{period}无数据", f"No figure for {period}"), 0
     before = format_reading(comparison["previous"])
@@ -60,13 +61,16 @@ def compare(name: str, comparison: Comparison, period: str) -> tuple[str, float]
         return t("同比持平", f"Same as {period}"), 0
     size = format_number(abs(change))
     if name in RATES:
-        up, down = "上升", "下降"
+        up = "上升"
+        down = "下降"
         size = t(f"{size}个百分点", f"{size} point{'' if size == '1' else 's'}")
     elif name == "hours":
-        up, down = "增长", "下降"
+        up = "增长"
+        down = "下降"
         size = f"{format_number(100 * abs(change) / previous)}%"
     else:
-        up, down = "增加", "减少"
+        up = "增加"
+        down = "减少"
         size = t(f"{size}人", size)
     direction = t(up, "up") if change > 0 else t(down, "down")
     return t(f"同比{direction}{size}", f"{direction} {size} on {period} ({before})"), change

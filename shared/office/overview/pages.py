@@ -71,7 +71,8 @@ def pages() -> Pages:
         contributions, missing, query = gathered()
         by_name = {row["name"]: row for part in contributions.values() for row in part["measures"]}
         measures: list[Measure] = [by_name[name] for name in MEASURES if name in by_name]
-        year, units = int(query["year"]), _units(measures, query["organisation_id"])
+        year = int(query["year"])
+        units = _units(measures, query["organisation_id"])
         return fragment(
             "overview/measures.html",
             gaps=[GAPS[service] for service in missing],
@@ -101,7 +102,9 @@ def _has_figures(measure: Measure) -> bool:
 
 
 def _stat(measure: Measure, query: Mapping[str, str]) -> Stat:
-    name, year, last_day = measure["name"], int(query["year"]), measure["last_day"]
+    name = measure["name"]
+    year = int(query["year"])
+    last_day = measure["last_day"]
     is_whole_year = last_day == f"{year}-12-31"
     period = t("上年" if is_whole_year else "上年同期", str(year - 1))
     note, change = compare(name, measure["total"], period)
@@ -119,7 +122,8 @@ def _stat(measure: Measure, query: Mapping[str, str]) -> Stat:
 
 def _records_url(measure: Measure, query: Mapping[str, str]) -> str:
     """Return the list behind a headline figure that the user may open, if there is one."""
-    year, place = query["year"], {"organisation_id": query["organisation_id"]}
+    year = query["year"]
+    place = {"organisation_id": query["organisation_id"]}
     if aggregate := {"hours": "sum:minutes", "volunteers": "different:who"}.get(measure["name"]):
         if query["role"] != "coordinator":
             return "/office/reports?" + urlencode({**place, "year": year})
@@ -138,7 +142,8 @@ def _chart(measure: Measure, year: int) -> Chart:
         texts = [format_reading(reading, with_counts=True) for reading in readings]
         return Series(str(series_year), [reading["value"] for reading in readings], texts)
 
-    name, months = measure["name"], measure["months"]
+    name = measure["name"]
+    months = measure["months"]
     unit = {"hours": t("（小时）", ""), "volunteers": t("（人）", "")}.get(name, t("（%）", " (%)"))
     both_years = [
         series(year - 1, [row["previous"] for row in months]),

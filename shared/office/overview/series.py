@@ -17,7 +17,8 @@ from datetime import date
 from functools import lru_cache
 from typing import NamedTuple
 
-WHOLE_MONTH, WHOLE_YEAR = "99", "9999"
+WHOLE_MONTH = "99"
+WHOLE_YEAR = "9999"
 
 Target = tuple[str, str]
 """A series' id, and "subtree" or "own"."""

@@ -86,6 +86,7 @@ def locator(database: Db) -> Locate:
 
 def find_outdated(database: Db, places: Collection[str]) -> dict[str, str]:
     """Map each place that differs from its year's tree to the right one."""
-    locate, current = locator(database), current_paths(database, {place[4:] for place in places})
+    locate = locator(database)
+    current = current_paths(database, {place[4:] for place in places})
     pairs = ((place, locate(place[:4] + current[place[4:]])) for place in places)
     return {old: new for old, new in pairs if old != new}

@@ -16,7 +16,8 @@ def download_overview(overview: Overview, name: str, title: str) -> Response:
     """Return the workbook, whose Chinese name is ``title``. A cell without a figure is empty."""
     from shared.spreadsheets import fill_sheet, workbook  # imported lazily to save memory
 
-    measures, year = overview["measures"], overview["year"]
+    measures = overview["measures"]
+    year = overview["year"]
     columns = [
         f"{measure_label(measure['name'])} {column_year}{' (%)' * (measure['name'] in RATES)}"
         for measure in measures

@@ -26,7 +26,8 @@ _RETRY_AFTER = {"Retry-After": {"description": "Seconds to wait.", "schema": {"t
 
 def error_statuses(method: str, path: str, operation: JsonDict) -> set[int]:
     parameters = {parameter.get("name") for parameter in operation.get("parameters", ())}
-    is_command, needs_caller = method != "get", operation.get("security") != []
+    is_command = method != "get"
+    needs_caller = operation.get("security") != []
     conditions = {
         400: "requestBody" in operation,
         401: is_command or needs_caller,

@@ -115,7 +115,8 @@ def _complete(path: str, item: JsonDict) -> set[int]:
         responses = {code: row for code, row in operation["responses"].items() if code < "400"}
         responses |= {str(code): {"$ref": f"#/components/responses/Error{code}"} for code in errors}
         operation["responses"] = dict(sorted(responses.items()))
-        operation["operationId"], operation["tags"] = operation_id(method, path), [tag_of(path)]
+        operation["operationId"] = operation_id(method, path)
+        operation["tags"] = [tag_of(path)]
         if "x-api-key-permission" in operation and operation.get("security") != []:
             operation["security"] = [{"bearer": []}, {"apiKey": []}]
         if method != "get":

@@ -124,7 +124,8 @@ def operation_id(method: str, path: str) -> str:
         if not (parameter := _PARAMETER.fullmatch(segment)):
             words.append(segment.replace("-", "_"))
             continue
-        name, singular = parameter[1].removesuffix("_id"), _singular(words[-1])
+        name = parameter[1].removesuffix("_id")
+        singular = _singular(words[-1])
         if singular != words[-1] and name in ("key", singular):
             words[-1] = singular
         else:

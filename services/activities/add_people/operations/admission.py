@@ -158,7 +158,10 @@ class Admission:
         dry_run: bool,
         include_former: bool = False,
     ) -> None:
-        self._activity, self._by, self._context, self._dry_run = activity, by, context, dry_run
+        self._activity = activity
+        self._by = by
+        self._context = context
+        self._dry_run = dry_run
         self._store = context.store
         paths = list_search_paths(activity, by)
         roster_ids = self._store.sign_ups.volunteer_ids_for_shift(shift_id)
@@ -406,7 +409,8 @@ class Admission:
     def _check_attendance(
         self, row: SignUp, came_at: datetime, left_at: datetime | None, session: ClientSession
     ) -> None:
-        rules, person_id = get_check_in_rules(self._context.settings), row["volunteer_id"]
+        rules = get_check_in_rules(self._context.settings)
+        person_id = row["volunteer_id"]
         pairs = self._store.attendance.lock_and_count_check_ins(
             row["activity_id"], [person_id], rules.day(came_at), session
         )

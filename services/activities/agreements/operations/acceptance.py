@@ -30,7 +30,8 @@ def save_agreement(activity_id: str, text: str, by: Identity, *, context: Contex
     Later dates of the series follow if they had the same text and the caller manages them.
     Raises NoSuchActivity, OutOfScope, WrongStatus, TooManyVersions.
     """
-    store, text = context.store, text.replace("\r\n", "\n")
+    store = context.store
+    text = text.replace("\r\n", "\n")
     activity = require_managed_activity(activity_id, by, store=store)
     if is_retry(activity):
         return activity
@@ -131,7 +132,8 @@ def _record(
     store = context.store
 
     def work(session: ClientSession) -> None:
-        activity, now = store.activities.require(activity_id, session), context.clock()
+        activity = store.activities.require(activity_id, session)
+        now = context.clock()
         agreement = agreements.require_current(activity, version)
         signed_up = store.sign_ups.list_volunteer_ids(
             activity_id, agreements.BOUND_STATUSES, volunteer_ids
@@ -149,7 +151,8 @@ def _record(
             for row in store.agreements.list_upcoming_sign_ups(signed_up, now, session)
             if row["activity_id"] in dates
         }
-        people, acceptances = store.people.get_many(signed_up, session), []
+        people = store.people.get_many(signed_up, session)
+        acceptances = []
         for date_id, key in sorted(covered):
             current = required(agreements.get_agreement(dates[date_id]))
             acceptance = agreements.build_acceptance(
@@ -179,7 +182,8 @@ def flag_pending(rows: Iterable[SignUp], context: Context) -> Iterator[SignUp]:
 
 
 def _find_pending(rows: Sequence[SignUp], context: Context) -> set[str]:
-    store, people = context.store.agreements, {row["volunteer_id"] for row in rows}
+    store = context.store.agreements
+    people = {row["volunteer_id"] for row in rows}
     activities = store.get_activities({row["activity_id"] for row in rows})
     consents = store.load_consents(activities, people, context.clock(), context.zone)
     return {

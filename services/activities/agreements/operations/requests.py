@@ -77,7 +77,8 @@ def recheck_requests(*, context: Context) -> None:
 
     It also notes a lapse that preceded its acceptance or an upgrade, before the activity is over.
     """
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     people = store.people.get_many(store.agreements.list_represented(now))
     adults = [
         key
@@ -112,7 +113,8 @@ def update_requests(
 ) -> None:
     """Send these people and their guardians the new requests, and close the settled ones."""
     _cover_duty_days(volunteer_ids, context, session)
-    plan, now = _plan(volunteer_ids, context, session), context.clock()
+    plan = _plan(volunteer_ids, context, session)
+    now = context.clock()
     context.store.people.set_agreement_requests(plan.keys, session)
     events = [
         (data["volunteer_id"], outbox_entry(AgreementRevised, data["volunteer_id"], data, at=now))
@@ -125,7 +127,8 @@ def _cover_duty_days(
     volunteer_ids: Collection[str], context: Context, session: ClientSession
 ) -> None:
     """Extend these families' acceptances to the duty days that they were given afterwards."""
-    store, now = context.store.agreements, context.clock()
+    store = context.store.agreements
+    now = context.clock()
     family = {*volunteer_ids, *context.store.people.list_child_ids(volunteer_ids, session)}
     rows = store.list_upcoming_sign_ups(family, now, session)
     days = store.get_activities({row["activity_id"] for row in rows}, session)
@@ -195,7 +198,9 @@ def _list_owed(
     recipients: People, context: Context, session: ClientSession | None
 ) -> defaultdict[str, dict[str, _Request]]:
     """Return the requests by recipient and key. Only those of ``recipients`` are complete."""
-    store, now, zone = context.store, context.clock(), context.zone
+    store = context.store
+    now = context.clock()
+    zone = context.zone
     family = {*recipients, *store.people.list_child_ids(recipients, session)}
     rows = store.agreements.list_upcoming_sign_ups(family, now, session)
     activities = store.agreements.get_activities({row["activity_id"] for row in rows}, session)

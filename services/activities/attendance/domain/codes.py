@@ -22,7 +22,9 @@ from shared.refusal import Conflict, Invalid, Refusal
 DIGITS = 6
 TOKEN_LENGTH = 39
 _SKEW = timedelta(seconds=2)  # tolerated clock difference between servers
-_SHIFT_BYTES, _STEP_BYTES, _MAC_BYTES = 12, 4, 12
+_SHIFT_BYTES = 12
+_STEP_BYTES = 4
+_MAC_BYTES = 12
 _BODY_BYTES = _SHIFT_BYTES + _STEP_BYTES + 1
 
 T = TypeVar("T")
@@ -101,7 +103,8 @@ class Codes:
             raw = base64.b64decode(token + "=", altchars=b"-_", validate=True)
         except (binascii.Error, ValueError):
             raise CodeNotOurs(field="token") from None
-        body, mac = raw[:_BODY_BYTES], raw[_BODY_BYTES:]
+        body = raw[:_BODY_BYTES]
+        mac = raw[_BODY_BYTES:]
         if not hmac.compare_digest(mac, self._mac(b"token", body)[:_MAC_BYTES]):
             raise CodeNotOurs(field="token")
         code = Code(

@@ -178,7 +178,8 @@ def _check_within_window(
     row: SignUp, interval: Interval, begin: datetime, end: datetime, zone: ZoneInfo
 ) -> None:
     """Check changed times only, because the shift may have moved since the others were recorded."""
-    opens, closes = row["opens_at"], row["closes_at"]
+    opens = row["opens_at"]
+    closes = row["closes_at"]
     for field, time, recorded in (
         ("check_in_at", begin, interval["check_in_at"]),
         ("check_out_at", end, interval["check_out_at"]),

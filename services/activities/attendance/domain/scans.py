@@ -174,7 +174,8 @@ def is_same_site(first: SignUp, second: SignUp) -> bool:
 
 def close_lapsed(row: SignUp, others: Iterable[SignUp]) -> Interval:
     """Close a check-in at the end of its shift, or when her other sign-ups show that she left."""
-    opened, interval = required(row["open"]), auto_close_interval(row)
+    opened = required(row["open"])
+    interval = auto_close_interval(row)
     departures: list[datetime] = []
     for other in others:
         if opened.get("is_bridge"):
@@ -204,7 +205,8 @@ def _read_again(scan: Scan, presumed: Sequence[SignUp]) -> list[Reading]:
 
 
 def _retract(row: SignUp, rules: CheckInRules) -> SignUp:
-    opened, pairs = required(row["open"]), dict(row.get("pairs", {}))
+    opened = required(row["open"])
+    pairs = dict(row.get("pairs", {}))
     if not opened.get("is_bridge"):
         day = rules.day(opened["at"])
         pairs[day] = pairs.get(day, 1) - 1
@@ -213,13 +215,15 @@ def _retract(row: SignUp, rules: CheckInRules) -> SignUp:
 
 def _read_arrival(scan: Scan) -> list[Reading]:
     """Choose between the shift that is running and the one that starts next."""
-    now, rows = scan.now, [row for row in scan.rows if _can_enter(row, scan)]
+    now = scan.now
+    rows = [row for row in scan.rows if _can_enter(row, scan)]
     started = [row for row in rows if row["start"] <= now]
     running = _prefer_named(started[::-1], scan)
     coming = _prefer_named([row for row in rows if row["start"] > now], scan)
     if running is None or coming is None:
         return [_enter("in", row, now) for row in (running, coming) if row]
-    back, early = _enter("in", running, now), _enter("next", coming, now)
+    back = _enter("in", running, now)
+    early = _enter("next", coming, now)
     is_return = any(past["check_out_at"] > running["start"] for past in _list_valid(running))
     if is_return and (bridge := _bridge(running, coming, now)):
         back = Reading("in", coming, now, (*bridge, Move("unsure", coming, now)))
@@ -234,7 +238,8 @@ def _read_arrival(scan: Scan) -> list[Reading]:
 
 def _read_departure(scan: Scan) -> list[Reading]:
     """Check her out of everything at the site, unless she goes on to the next shift."""
-    now, present = scan.now, _list_present(scan)
+    now = scan.now
+    present = _list_present(scan)
     current = ([row for row in present if row["start"] <= now] or present)[-1]
     moves = tuple(
         Move("lapse" if row is not current and now > row["end"] + MARGIN else "out", row, now)
@@ -261,7 +266,8 @@ def _read_after_check_out(scan: Scan) -> list[Reading]:
         return []
     row, last = max(ends, key=lambda end: end[1]["check_out_at"])
     at = last["check_out_at"]
-    elapsed, repeat = scan.now - at, Reading("out", row, at)
+    elapsed = scan.now - at
+    repeat = Reading("out", row, at)
     if elapsed < REPEAT_WINDOW:
         left = [other for other, interval in ends if interval["check_out_at"] == at]
         if onward := _go_on(scan, left, at):
@@ -326,7 +332,8 @@ def _bridge(first: SignUp, second: SignUp, at: datetime) -> tuple[Move, ...]:
 
 def _read_overdue(scan: Scan) -> list[Reading]:
     """Read a scan that is nearer to her next shift than to the one that she never left."""
-    now, last = scan.now, _find_last_attended(scan)
+    now = scan.now
+    last = _find_last_attended(scan)
     if last is None or not last["end"] + MARGIN < now <= last["closes_at"]:
         return []
     arrivals = _read_arrival(scan) if _is_unfinished(last) else []
@@ -337,7 +344,8 @@ def _read_overdue(scan: Scan) -> list[Reading]:
 
 def _read_unscanned_stay(scan: Scan) -> list[Reading]:
     """Read a scan well into shifts that follow the one she attended: did she stay, or come back?"""
-    now, last = scan.now, _find_last_attended(scan)
+    now = scan.now
+    last = _find_last_attended(scan)
     if last is None or (last["open"] and now <= last["end"] + MARGIN):
         return []
     unscanned = _list_unscanned(last, scan)
@@ -357,11 +365,13 @@ def _read_unscanned_stay(scan: Scan) -> list[Reading]:
 
 def _list_unscanned(last: SignUp, scan: Scan) -> list[SignUp]:
     """Return the shifts that have followed ``last`` closely, unless she is known to have left."""
-    came_at, end = max(_list_arrivals(last)), last["end"]
+    came_at = max(_list_arrivals(last))
+    end = last["end"]
     was_elsewhere = any(at > came_at for row in scan.elsewhere for at in _list_arrivals(row))
     if was_elsewhere or _left_at(last, scan) < end - MARGIN:
         return []
-    gap, rows = _LONGEST_GAP if _is_unfinished(last) else MARGIN, []
+    gap = _LONGEST_GAP if _is_unfinished(last) else MARGIN
+    rows = []
     for row in scan.rows:
         is_missed = row["status"] in ("accepted", "no_show") and not row["intervals"]
         handover = end if row["start"] - end <= MARGIN else row["start"]
@@ -374,7 +384,8 @@ def _list_unscanned(last: SignUp, scan: Scan) -> list[SignUp]:
 
 def _stay(rows: Sequence[SignUp], scan: Scan) -> list[Reading]:
     """Return the readings in which she served these shifts from their start."""
-    now, last = scan.now, rows[-1]
+    now = scan.now
+    last = rows[-1]
     moves: tuple[Move, ...] = ()
     for row in rows[:-1]:
         moves += (Move("stayed", row, row["start"]), Move("out", row, row["end"]))

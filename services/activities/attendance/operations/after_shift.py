@@ -24,7 +24,8 @@ def close_forgotten_check_ins(*, context: Context, batch: int = FORGOTTEN_BATCH_
     Each write is conditional on the open interval, so retries, other workers and concurrent
     check-outs cannot close it twice.
     """
-    now, closed_count = context.clock(), 0
+    now = context.clock()
+    closed_count = 0
     late = timedelta(minutes=context.settings.check_out_closes_minutes)
     for _ in range(_MAX_BATCHES):
         rows = context.store.attendance.list_forgotten_check_outs(now, late, batch)

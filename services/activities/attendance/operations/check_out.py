@@ -100,7 +100,8 @@ def _decide(
     departure: _Departure, row: SignUp | None, context: Context
 ) -> CheckOutUpdate | CheckOutView:
     """Return the write that checks the volunteer out, or the result of an earlier check-out."""
-    proof, now = departure.proof, departure.at
+    proof = departure.proof
+    now = departure.at
     if row is None:
         raise NotSignedUp()
     if proof.by_digits and (

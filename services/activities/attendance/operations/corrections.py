@@ -76,7 +76,8 @@ def accept_correction(events: Sequence[Event], *, context: Context) -> list[Outc
 def _apply_event(data: Mapping[str, Any], context: Context) -> Outcome:
     begin, end = (datetime.fromisoformat(data[name]) for name in ("check_in_at", "check_out_at"))
     correction = Correction(data["reason"], begin, end)
-    key, by = data["attendance_id"], data["decided_by"]
+    key = data["attendance_id"]
+    by = data["decided_by"]
     for _ in range(_ATTEMPTS):
         row = context.store.attendance.get_by_attendance_id(key)
         if row is None:

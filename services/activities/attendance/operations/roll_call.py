@@ -82,10 +82,8 @@ def call_roll(roll: Roll, *, context: Context) -> list[Outcome]:
     """Return one outcome per entry, in order. Raises NoSuchShift, OutOfScope, Busy."""
     activity = get_managed_activity_by_shift(roll.shift_id, roll.by, context.store)
     resolved_ids = resolve_roll_call(roll.shift_id, roll.calls, roll.by, context=context)
-    rules, early = (
-        get_check_in_rules(context.settings),
-        timedelta(minutes=context.settings.check_in_opens_minutes),
-    )
+    rules = get_check_in_rules(context.settings)
+    early = timedelta(minutes=context.settings.check_in_opens_minutes)
     processor = _RollCallProcessor(
         context.store, activity["_id"], roll.shift_id, roll.by, context.clock(), rules
     )
@@ -157,7 +155,8 @@ class _RollCallProcessor:
     ) -> dict[str, int] | None:
         if session is None:
             return None
-        people, day = [row["volunteer_id"] for row in rows.values()], self.rules.day(self.now)
+        people = [row["volunteer_id"] for row in rows.values()]
+        day = self.rules.day(self.now)
         return dict(
             self.store.attendance.lock_and_count_check_ins(self.activity_id, people, day, session)
         )
@@ -300,7 +299,8 @@ def undo_call(message: UndoCall, *, context: Context) -> SignUp:
 
     Raises NoSuchSignUp, OutOfScope, OwnAttendance, NothingToUndo, Changed.
     """
-    now, recorder = context.clock(), message.by.volunteer_id
+    now = context.clock()
+    recorder = message.by.volunteer_id
     row, _ = get_managed_sign_up(message.sign_up_id, message.by, context)
     check_not_own_attendance(recorder, row["volunteer_id"])
     if is_retry(row):

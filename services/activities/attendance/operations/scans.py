@@ -114,7 +114,9 @@ class _Recorder:
                 raise ScanOvertaken()
 
     def _write(self, move: Move, session: ClientSession) -> bool:
-        store, scan, row = self.context.store, self.scan, move.row
+        store = self.context.store
+        scan = self.scan
+        row = move.row
         if move.kind == "retract":
             opened = required(row["open"])
             day = None if opened.get("is_bridge") else scan.rules.day(opened["at"])
@@ -170,7 +172,8 @@ def find_retried(rows: Sequence[SignUp]) -> SignUp | None:
 
 def scan_shift_code(shift_id: str, rows: Sequence[SignUp], context: Context) -> Scan:
     """Build the scan of a shift's code. It has no site unless she may use that code now."""
-    now, rules = context.clock(), get_check_in_rules(context.settings)
+    now = context.clock()
+    rules = get_check_in_rules(context.settings)
     for named in rows:
         is_usable = scans.accepts_code(named, now) and not own_code_refusal(named)
         if named["shift_id"] == shift_id and is_usable:
@@ -184,7 +187,8 @@ def record_choice(claim: Claim, action: Action, choice: Choice, *, context: Cont
 
     Raises ChoiceNotOffered and the errors of prove_presence and record_reading.
     """
-    now, store = context.clock(), context.store
+    now = context.clock()
+    store = context.store
     rows = store.attendance.list_around([claim.volunteer_id], now, now)
     row = find_retried(rows)
     if row is None:
@@ -231,7 +235,8 @@ def record_digits(claim: Claim, action: Action, *, context: Context) -> ScanResu
         return ScanResult(retried["_id"])
     named = choose_shift(rows, required(claim.digits), context=context)
     proof = prove_presence(replace(claim, shift_id=named["shift_id"]), now, context=context)
-    claim, scan = replace(claim, proof=proof), scan_shift_code(proof.shift_id, rows, context)
+    claim = replace(claim, proof=proof)
+    scan = scan_shift_code(proof.shift_id, rows, context)
     readings = scans.read_scan(scan)
     must_ask = bool(scans.list_choices(readings))
     agreeing = [
@@ -240,7 +245,8 @@ def record_digits(claim: Claim, action: Action, *, context: Context) -> ScanResu
         if reading.action == action and (reading is readings[0] or reading.choice == "continue")
     ]
     if agreeing:
-        named, must_ask = agreeing[0].row, must_ask and agreeing[0].choice != "continue"
+        named = agreeing[0].row
+        must_ask = must_ask and agreeing[0].choice != "continue"
         record_reading(agreeing[0], scan, claim, is_presumed=must_ask, context=context)
     elif must_ask or (readings and any(row["open"] for row in scan.elsewhere)):
         must_ask = True

@@ -64,7 +64,8 @@ def pages(context: Context) -> Pages:
 
 def _add_code_routes(routes: Pages, context: Context) -> None:
     def render_page(form: Form) -> Response:
-        store, now = context.store, context.clock()
+        store = context.store
+        now = context.clock()
         rows = attendance_views.list_due_sign_ups(
             current().volunteer_id, store=store, now=now, rules=get_check_in_rules(context.settings)
         )
@@ -150,7 +151,9 @@ def _render_scan_page(token: str, form: Form, context: Context) -> Response:
         expired=None,
         choices=[],
     )
-    now, store, volunteer_id = context.clock(), context.store, current().volunteer_id
+    now = context.clock()
+    store = context.store
+    volunteer_id = current().volunteer_id
     try:
         shift_id = get_check_in_codes(context.settings).read_token(token, now).shift_id
     except (CodeExpired, CodeNotOurs) as error:
@@ -168,7 +171,8 @@ def _render_scan_page(token: str, form: Form, context: Context) -> Response:
             refusal=(refusal or CheckOutForgotten()).text(language()),
             activity=None if row else store.activities.get_by_shift(shift_id),
         )
-    choices, reading = scans.list_choices(readings), readings[0]
+    choices = scans.list_choices(readings)
+    reading = readings[0]
     title = t("签到", "Check in") if reading.action == "in" else t("签退", "Check out")
     offered = [choice.choice for choice in choices]
     return page(

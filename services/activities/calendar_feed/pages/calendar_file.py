@@ -11,7 +11,8 @@ from services.activities.sign_ups.domain.records import SignUp
 
 _STATUS = {"accepted": "CONFIRMED", "no_show": "CONFIRMED"}
 _TENTATIVE_STATUSES = ("applied", "waitlisted")
-_FIRST, _LAST = date(2024, 1, 1), date(2038, 1, 1)
+_FIRST = date(2024, 1, 1)
+_LAST = date(2038, 1, 1)
 _REFRESH_INTERVAL = timedelta(hours=1)
 _TITLE_PREFIXES = {"applied": ("待确认：", "Applied: "), "waitlisted": ("候补：", "Waitlist: ")}
 _NAME = ("爱心计时·我的报名", "Kindhours: my shifts")

@@ -119,7 +119,8 @@ def complete_attendance(row: SignUp, times: Times | None, terms: Terms) -> Outco
         intervals.append(added)
     draft: SignUp = {**row, "open": None, "intervals": intervals}
     edited = _edit(draft, times or Times(), terms)
-    results, written = [], []
+    results = []
+    written = []
     for before in intervals:
         key = before["attendance_id"]
         after = edited.get(key) or _recount(row, before, was[key], terms)
@@ -264,8 +265,11 @@ def restore_attendance(row: SignUp, ending: Ending, terms: Terms) -> Outcome:
 
     Raises OwnAttendance if the caller would undo an edit of her own times.
     """
-    by, now = terms.by, terms.now
-    opened, intervals, written = row["open"], [], []
+    by = terms.by
+    now = terms.now
+    opened = row["open"]
+    intervals = []
+    written = []
     origins: SignUpChanges = {}
     for interval in row["intervals"]:
         if not _is_as_ended(interval, ending):

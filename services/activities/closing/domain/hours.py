@@ -72,8 +72,10 @@ def _build_claim(row: SignUp, interval: Interval, rules_for: RulesFor, zone: tzi
     rules = rules_for(row["organisation_path"], row["start"].astimezone(zone).date())
     if interval["checked_in_by"] == BACK_ENTRY:
         rules |= {"grace_before": 0, "grace_after": 0, "travel_minutes": 0, "rounding": "down"}
-    begins, ends = _minute(row["start"]), _minute(row["end"])
-    check_in, check_out = _minute(interval["check_in_at"]), _minute(interval["check_out_at"])
+    begins = _minute(row["start"])
+    ends = _minute(row["end"])
+    check_in = _minute(interval["check_in_at"])
+    check_out = _minute(interval["check_out_at"])
     start, end = hour_counting.clip_window(
         check_in, check_out, begins - rules["grace_before"], ends + rules["grace_after"]
     )

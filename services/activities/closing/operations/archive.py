@@ -72,7 +72,8 @@ def save_activity_results(
 
     Raises NoSuchActivity, OutOfScope, WrongStatus, NotBegun, Changed.
     """
-    activity, now = require_managed_activity(activity_id, by, store=context.store), context.clock()
+    activity = require_managed_activity(activity_id, by, store=context.store)
+    now = context.clock()
     changes = {} if is_retry(activity) else archive_changes(activity, results, summary, seen)
     if not changes:
         return activity

@@ -54,10 +54,8 @@ def close_activity(message: CloseActivity, *, context: Context) -> Activity:
 
     Raises NoSuchActivity, OutOfScope, NotOver, WrongStatus, Changed.
     """
-    activity, now = (
-        get_activity_in_scope(message.activity_id, message.by, context.store),
-        context.clock(),
-    )
+    activity = get_activity_in_scope(message.activity_id, message.by, context.store)
+    now = context.clock()
     if is_retry(activity):
         return activity
     lifecycle.check_closable(activity, now)
@@ -74,7 +72,8 @@ def reopen_activity(activity_id: str, by: Identity, *, context: Context) -> Acti
 
     Raises NoSuchActivity, OutOfScope, WrongStatus.
     """
-    activity, now = get_activity_in_scope(activity_id, by, context.store), context.clock()
+    activity = get_activity_in_scope(activity_id, by, context.store)
+    now = context.clock()
     if is_retry(activity):
         return activity
     lifecycle.check_status(activity, "closed")

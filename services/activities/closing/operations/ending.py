@@ -38,7 +38,8 @@ from shared.refusal import Refusal
 from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
 
-_NOTICE_BATCH_SIZE, _MAX_BATCHES = 200, 50
+_NOTICE_BATCH_SIZE = 200
+_MAX_BATCHES = 50
 _NOTICE_FIELDS = ("absence_notice_at", "is_absence_published")
 
 
@@ -79,7 +80,8 @@ def plan_ending(
     Raises NoSuchActivity, OutOfScope, and the errors of ``domain.ending`` and
     ``domain.attendance``, whose field names the sign-up.
     """
-    activity, now = _load(message.activity_id, message.by, context, session), context.clock()
+    activity = _load(message.activity_id, message.by, context, session)
+    now = context.clock()
     can_close = message.by.reaches("organiser", activity["organisation_path"])
     scope = rules.decide_scope(activity, message.shift_id, message.at, now, can_close=can_close)
     rows = list_expected([shift["shift_id"] for shift in scope.shifts], context, session)
@@ -192,7 +194,8 @@ def undo_ending(activity_id: str, by: Identity, *, context: Context) -> Activity
     """
 
     def work(session: ClientSession) -> Activity:
-        activity, now = _load(activity_id, by, context, session), context.clock()
+        activity = _load(activity_id, by, context, session)
+        now = context.clock()
         if is_retry(activity):
             return activity
         ending = rules.require_undoable_ending(activity, now)
@@ -230,7 +233,8 @@ def _save(
     session: ClientSession,
 ) -> Activity:
     """Store the activity and its sign-ups. These get the new times here, so nobody is notified."""
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     announcement = Announcement.of_changes("endings")
     updated = store.activities.apply(activity, changes, now, announcement, session)
     store.places.set_places(updated, updated["revision"], session)
@@ -248,7 +252,8 @@ def _save(
     )
     for old, shift in zip(activity["shifts"], updated["shifts"], strict=True):
         if old["end"] != shift["end"]:
-            rows, end = store.endings.list_with_other_end(shift, session), ends[shift["shift_id"]]
+            rows = store.endings.list_with_other_end(shift, session)
+            end = ends[shift["shift_id"]]
             store.sign_ups.save_many((Change(row, end, now) for row in rows), session)
     return updated
 
@@ -257,7 +262,8 @@ def _build_change(
     outcome: Outcome, end: SignUpChanges, notice_at: datetime | None, now: datetime
 ) -> Change:
     """Build the change that stores an outcome. A new no-show is notified at ``notice_at``."""
-    after, status = outcome.after, outcome.after["status"]
+    after = outcome.after
+    status = outcome.after["status"]
     fields = end | {"status": status, "open": after["open"], "intervals": after["intervals"]}
     if "attendance_origins" in after:
         fields["attendance_origins"] = after["attendance_origins"]

@@ -74,7 +74,8 @@ def _add_upload_route(routes: Pages, context: Context) -> None:
         form = Form()
         if not form.attempt(lambda: _save_uploads(activity_id, form, context)):
             return summary.render_page(activity_id, context, form=form)
-        url, number = f"/organise/{activity_id}/summary#photos", form.result
+        url = f"/organise/{activity_id}/summary#photos"
+        number = form.result
         if number == 1:
             return done(url, "照片已添加。", "Photo added.")
         return done(url, f"{number}张照片已添加。", f"{number} photos added.")
@@ -85,7 +86,8 @@ def _save_uploads(activity_id: str, form: Form, context: Context) -> int:
 
     With several files, failures are reported on the form. With one, the error propagates.
     """
-    caption, uploads = _read_caption(), request.files.getlist("photo")
+    caption = _read_caption()
+    uploads = request.files.getlist("photo")
     if len(uploads) < 2:
         data = uploads[0].read() if uploads else b""
         add_photo(AddPhoto(activity_id, data, caption, current()), context=context)

@@ -184,7 +184,8 @@ def _render(
     values: Mapping[str, str] = request.form
     if not form.sent and _is_ticked_on_entry(plan):
         message = EndActivity(key, current(), _shift_id(), from_start=True)
-        values, form.first["from_start"] = {"from_start": "on"}, True
+        values = {"from_start": "on"}
+        form.first["from_start"] = True
     is_as_submitted = message is not None or not form.sent
     if message and (message.times or message.from_start):
         edited = replace(message, at=plan.scope.at)

@@ -79,7 +79,8 @@ def _read_time(values: Mapping[str, str], name: str) -> datetime | None:
     text = values.get(name, "").strip()
     if not text or (text == values.get(f"{name}.was")):
         return None
-    shown, time = _read_shown(values, name), parse_time_of_day(text)
+    shown = _read_shown(values, name)
+    time = parse_time_of_day(text)
     if shown is None or time is None:
         raise ValidationError({name: [t("请填写时间，例如 9:30。", "Enter a time, like 9:30.")]})
     typed = datetime.combine(shown.date(), time, zone())

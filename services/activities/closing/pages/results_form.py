@@ -27,7 +27,9 @@ class Amount(fields.Field[int]):
 
     def __init__(self, scale: int, error: Bilingual, unit: str = COUNT) -> None:
         super().__init__(load_default=0)
-        self._scale, self._error, self._unit = scale, error, unit
+        self._scale = scale
+        self._error = error
+        self._unit = unit
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> int:
         number = number_in(str(value), self._unit)

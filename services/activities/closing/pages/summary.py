@@ -35,7 +35,8 @@ def pages(context: Context) -> Pages:
 
 def render_page(activity_id: str, context: Context, *, form: Form | None = None) -> Response:
     """Render the page. ``form`` is a rejected form."""
-    caller, now = current(), context.clock()
+    caller = current()
+    now = context.clock()
     activity = get_managed_activity(activity_id, caller, store=context.store)
     has_ended = bool(activity["ends_at"] and activity["ends_at"] <= now)
     is_editable = lifecycle.is_archive_editable(activity, now)

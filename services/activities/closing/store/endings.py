@@ -42,7 +42,8 @@ class Endings:
         """Return these people's other attendance that may overlap or share a daily limit."""
         if not rows:
             return []
-        first, last = min(row["start"] for row in rows), max(row["end"] for row in rows)
+        first = min(row["start"] for row in rows)
+        last = max(row["end"] for row in rows)
         query = {
             "volunteer_id": {"$in": list({row["volunteer_id"] for row in rows})},
             "start": {"$gt": first - sign_ups.LONGEST_SHIFT - _NEARBY, "$lt": last + _NEARBY},

@@ -25,7 +25,8 @@ from shared.storage.format import Progress
 from shared.storage.mongo import Db, Document, transaction
 from shared.time.clock import system_clock
 
-COLLECTION, FILES = "photos", "photo_files"
+COLLECTION = "photos"
+FILES = "photo_files"
 INDEXES = [
     IndexModel([("activity_id", ASCENDING), ("place", ASCENDING)], unique=True),
     IndexModel([("activity_id", ASCENDING), ("digest", ASCENDING)], unique=True),
@@ -36,7 +37,8 @@ class Photos:
     """Repository of activity photos."""
 
     def __init__(self, database: Db) -> None:
-        self._database, self._rows = database, database[COLLECTION]
+        self._database = database
+        self._rows = database[COLLECTION]
         self._files = Attachments(database, FILES, None)
 
     def list_for_activity(self, activity_id: str) -> list[Document]:
@@ -97,7 +99,8 @@ class Photos:
 
 def move_images_to_attachments(database: Db, progress: Progress) -> None:
     """Migration: move each inline image. An interruption leaves at most one pending copy."""
-    photos, inline = database[COLLECTION], {"data": {"$exists": True}}
+    photos = database[COLLECTION]
+    inline = {"data": {"$exists": True}}
     total = photos.count_documents(inline)
     for done, photo in enumerate(photos.find(inline, batch_size=20), 1):
         _move_image(database, photo)
@@ -105,7 +108,8 @@ def move_images_to_attachments(database: Db, progress: Progress) -> None:
 
 
 def _move_image(database: Db, photo: Document) -> None:
-    files, now = Attachments(database, FILES, None), system_clock()
+    files = Attachments(database, FILES, None)
+    now = system_clock()
     file_id = files.save(photo["data"], {}, now)
 
     def link(session: ClientSession) -> None:

@@ -175,7 +175,8 @@ def _build_line(
     outcome: Outcome, counts: Mapping[str, Counted], holds: Mapping[str, HoldReason]
 ) -> Line:
     row = outcome.after
-    intervals, state = _valid_intervals(row), _get_state(outcome)
+    intervals = _valid_intervals(row)
+    state = _get_state(outcome)
     due = [counts[interval["attendance_id"]] for interval in intervals] if state == "due" else []
     settled = [] if state == "due" else intervals
     opened_at = row["open"]["at"] if row["open"] else None

@@ -32,14 +32,18 @@ def export_learners(activity_id: str, by: Identity, language: str, *, context: C
     Raises NoSuchRoster, OutOfScope.
     """
     criteria = Criteria(activity_id=activity_id, statuses=_ENROLLED_STATUSES)
-    access, label_index = authorise_roster(criteria, by, context=context), int(language == "en")
+    access = authorise_roster(criteria, by, context=context)
+    label_index = int(language == "en")
     rows: dict[str, SignUp] = {}
     for row in context.store.learners.list_sign_ups(activity_id):
         if row["status"] in _ENROLLED_STATUSES:
             rows.setdefault(row["volunteer_id"], row)
-    people, table_rows, unmasked_phones = context.store.people.get_many(rows), [], 0
+    people = context.store.people.get_many(rows)
+    table_rows = []
+    unmasked_phones = 0
     for number, (volunteer_id, row) in enumerate(rows.items(), 1):
-        born, day = people[volunteer_id]["birth_date"], row["start"].astimezone(context.zone).date()
+        born = people[volunteer_id]["birth_date"]
+        day = row["start"].astimezone(context.zone).date()
         ages = age_range(born, day)
         age = ages.label if ages.exact is None else ages.exact
         phone = format_phone(row["phone"], access.whole_phone(row))

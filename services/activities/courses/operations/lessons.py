@@ -88,7 +88,9 @@ def learners_to_enrol(activity: Activity, *, context: Context) -> list[str]:
 
 
 def _enrol_learner(activity_id: str, volunteer_id: str, context: Context) -> None:
-    store, settings, now = context.store, context.settings, context.clock()
+    store = context.store
+    settings = context.settings
+    now = context.clock()
 
     def work(session: ClientSession) -> None:
         activity = store.activities.require(activity_id, session)
@@ -181,7 +183,8 @@ def mark_learner_present(sign_up_id: str, by: Identity, *, context: Context) -> 
 
     Raises NoSuchSignUp, OutOfScope, NotAbsent, OwnAttendance, DatedAfterDeath, Changed.
     """
-    row, recorder = get_absent_sign_up(sign_up_id, by, context=context), by.volunteer_id
+    row = get_absent_sign_up(sign_up_id, by, context=context)
+    recorder = by.volunteer_id
     check_not_own_attendance(recorder, row["volunteer_id"])
     if is_retry(row):
         return row

@@ -128,7 +128,8 @@ def replicate_revocations(events: Sequence[Event], *, context: Context) -> None:
     """Apply the latest decision on each course pass, then recheck the learners' sign-ups."""
     people = context.store.people.get_many({event["data"]["volunteer_id"] for event in events})
     for event in events:
-        data, revoked = event["data"], event["type"] == TrainingRevoked.type
+        data = event["data"]
+        revoked = event["type"] == TrainingRevoked.type
         volunteer_id = data["volunteer_id"]
         for entry in people.get(volunteer_id, {}).get("earned", ()):
             if id_from("course", entry["activity_id"], volunteer_id) == data["training_id"]:
@@ -140,7 +141,8 @@ def replicate_revocations(events: Sequence[Event], *, context: Context) -> None:
 
 def remind_of_expiry(*, context: Context) -> None:
     """Send one reminder per qualification, unless it has been renewed or separately attested."""
-    today, now = context.today, context.clock()
+    today = context.today
+    now = context.clock()
     cutoff = (today + timedelta(days=_NOTICE_DAYS)).isoformat()
     for person in context.store.learners.list_expiring(today.isoformat(), cutoff, _BATCH_SIZE):
         for entry in valid_passes(person):

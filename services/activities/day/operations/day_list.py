@@ -119,7 +119,8 @@ class DayList:
 def get_day(shift_id: str, caller: Identity, *, context: Context) -> Day:
     """Raises NoSuchShift, OutOfScope."""
     activity = get_managed_activity_by_shift(shift_id, caller, context.store)
-    shift, now = find_shift(activity, shift_id), context.clock()
+    shift = find_shift(activity, shift_id)
+    now = context.clock()
     opens_at, closes_at = context.settings.window_of(shift)
     phases = {
         "draft": activity["status"] == "draft",
@@ -145,12 +146,14 @@ def read_list(
     rows, next_cursor = context.store.rosters.page(access.query, "name", search.cursor, PAGE_SIZE)
     counts = context.store.on_site.count_arrivals(day.shift["shift_id"])
     counts["absent"] = counts["expected"] - counts["came"]
-    namesakes, now = Namesakes(rows), context.clock()
+    namesakes = Namesakes(rows)
+    now = context.clock()
     groups: dict[str, list[Person]] = {role["role_id"]: [] for role in day.shift["roles"]}
     groups[""] = []
     paired = context.store.people.find_paired(row["volunteer_id"] for row in rows)
     for row in flag_pending(rows, context):
-        number, is_paired = namesakes.number(row), row["volunteer_id"] in paired
+        number = namesakes.number(row)
+        is_paired = row["volunteer_id"] in paired
         person = _build_person(row, number, is_paired, caller, now, context)
         person = replace(person, version=_fingerprint(person, day.phase))
         groups.setdefault("" if row["status"] in _WAITING else row["role_id"], []).append(person)

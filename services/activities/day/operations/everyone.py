@@ -65,7 +65,9 @@ def undo_everyone(shift_id: str, at: datetime, by: Identity, *, context: Context
     Raises NoSuchShift, OutOfScope, NothingToUndo.
     """
     get_managed_activity_by_shift(shift_id, by, context.store)
-    now, minutes, on_site = context.clock(), context.settings.undo_minutes, context.store.on_site
+    now = context.clock()
+    minutes = context.settings.undo_minutes
+    on_site = context.store.on_site
     day = get_check_in_rules(context.settings).day(at)
     undone = sum(
         is_retry(row)

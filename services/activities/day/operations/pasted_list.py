@@ -25,7 +25,8 @@ from shared.people.names import is_full_name
 from shared.security.auth import Identity
 
 MAX_PEOPLE = 200
-NEW, SKIP = "new", "skip"
+NEW = "new"
+SKIP = "skip"
 
 
 @dataclass(frozen=True, slots=True)

@@ -109,7 +109,8 @@ def _add_actions(routes: Pages, context: Context) -> None:
     @allow("volunteer")
     def check_in_or_out(shift_id: str) -> Response:
         """Check one volunteer in or out. If her role is full, ask whether to exceed it."""
-        form, is_full = Form(), False
+        form = Form()
+        is_full = False
 
         def act() -> None:
             nonlocal is_full
@@ -141,7 +142,8 @@ def _add_actions(routes: Pages, context: Context) -> None:
         form = Form()
         if not form.attempt(lambda: check_in_everyone(shift_id, current(), context=context)):
             return render_day(shift_id, form, context)
-        at, url = form.result.at, f"/onsite/{shift_id}"
+        at = form.result.at
+        url = f"/onsite/{shift_id}"
         undo = Undo(f"{url}/everyone/undo", {"at": at.isoformat()}) if at else None
         return done(url, *_describe_arrivals(form.result), undo=undo)
 
@@ -170,7 +172,8 @@ def day_url(shift_id: str, search: Search) -> str:
 
 def render_day(shift_id: str, form: Form, context: Context, *, is_full: bool = False) -> Response:
     """Render the page, with the errors of ``form``."""
-    day, search = get_day(shift_id, current(), context=context), _read_search()
+    day = get_day(shift_id, current(), context=context)
+    search = _read_search()
     day_list = read_list(day, search, current(), context=context)
     return _show(
         day,
@@ -214,7 +217,8 @@ def _respond(
 def _answer_list(
     shift_id: str, form: Form, context: Context, known: str = "", *, is_full: bool = False
 ) -> Response:
-    day, search = get_day(shift_id, current(), context=context), _read_search()
+    day = get_day(shift_id, current(), context=context)
+    search = _read_search()
     day_list = read_list(day, search, current(), known=known, context=context)
     counts = day_list.counts
     body: JsonDict = {"counts": counts, "phase": day.phase, "is_refused": form.status != 200}
@@ -242,8 +246,10 @@ def _query(search: Search, **changes: str | None) -> str:
 
 
 def _describe_arrivals(arrivals: Arrivals) -> tuple[str, str]:
-    count, refused = arrivals.checked_in, arrivals.refused
-    zh, en = "没有需要签到的人。", "There was nobody to check in."
+    count = arrivals.checked_in
+    refused = arrivals.refused
+    zh = "没有需要签到的人。"
+    en = "There was nobody to check in."
     if arrivals.at:
         zh = f"已为{count}人签到，从{clock(arrivals.at)}起计时。"
         en = f"Checked in at {clock(arrivals.at)}: {count}."

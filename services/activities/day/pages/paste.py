@@ -73,7 +73,8 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def find_or_preview(shift_id: str) -> Response:
         """Search the list for a short text. Preview adding anything that it does not contain."""
-        day, text = get_day(shift_id, current(), context=context), Form().value("text").strip()
+        day = get_day(shift_id, current(), context=context)
+        text = Form().value("text").strip()
         if "\n" not in text and len(text) <= MAX_SEARCH_LENGTH and redact(text) == text:
             found = read_list(day, Search(text), current(), context=context)
             if not (text and day.can_add_people) or found.groups:
@@ -84,7 +85,8 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def add_people(shift_id: str) -> Response:
         """Add the people, or with ``?preview`` only show them. Open questions are asked again."""
-        day, form = get_day(shift_id, current(), context=context), Form()
+        day = get_day(shift_id, current(), context=context)
+        form = Form()
         message = _read_form(day)
         if "preview" in request.args:
             return preview_list(day, message, context)
@@ -101,9 +103,11 @@ def pages(context: Context) -> Pages:
         }
         if any(choice.who != SKIP for choice in choices.values()):
             return preview_list(day, replace(message, choices=choices), context, added=added)
-        zh, en = f"已加入{added}人。", f"People added: {added}."
+        zh = f"已加入{added}人。"
+        en = f"People added: {added}."
         if known:
-            zh, en = f"{zh}{len(known)}人未能加入。", f"{en} Not added: {len(known)}."
+            zh = f"{zh}{len(known)}人未能加入。"
+            en = f"{en} Not added: {len(known)}."
         return done(f"/onsite/{shift_id}", zh, en)
 
     return routes
@@ -144,7 +148,8 @@ def preview_list(
     day: Day, message: AddPastedList, context: Context, *, added: int | None = None
 ) -> Response:
     """Show what adding would do. Its button names the adults and the excess that it confirms."""
-    form, trial = Form(), replace(message, dry_run=True, adults=True, over_places=True)
+    form = Form()
+    trial = replace(message, dry_run=True, adults=True, over_places=True)
     if not form.attempt(lambda: add_pasted_list(trial, context=context)):
         return render_day(message.shift_id, form, context)
     result: PastedResult = form.result
@@ -170,8 +175,10 @@ def preview_list(
 
 def build_row(index: int, line: PastedLine, context: Context) -> Row:
     """Describe an entry and its outcome for a preview."""
-    entry, outcome = line.entry, line.outcome
-    person, details = outcome.person, outcome.details
+    entry = line.entry
+    outcome = line.outcome
+    person = outcome.person
+    details = outcome.details
     options = [(row["_id"], _describe(row, details, context)) for row in outcome.candidates]
     is_question = outcome.status == "choose"
     obstacle = _find_obstacle(details, context) if is_question and details else None

@@ -19,7 +19,8 @@ def build_cells(
     # A course's lessons are taken together, not one by one.
     is_open = can_edit and activity["status"] == "published" and not activity.get("course")
     for shift in activity["shifts"]:
-        start, end = shift["start"].astimezone(zone), shift["end"].astimezone(zone)
+        start = shift["start"].astimezone(zone)
+        end = shift["end"].astimezone(zone)
         if activity.get("voided") or not is_held(activity, shift):
             continue
         for role in shift["roles"]:

@@ -21,7 +21,9 @@ from shared.integer_programs import Constraint, NotSolved, Program, minimise
 
 __all__ = ["Gap", "NotSolved", "Obstacle", "Person", "Shift", "TooLarge", "fill"]
 
-MAX_SHIFTS, MAX_PEOPLE, TIME_LIMIT_SECONDS = 200, 200, 20
+MAX_SHIFTS = 200
+MAX_PEOPLE = 200
+TIME_LIMIT_SECONDS = 20
 _PERIOD_DAYS = (1, 7, 14)
 
 

@@ -172,9 +172,13 @@ class Month:
         has_all_cells: bool = True,
     ) -> None:
         self._has_all_cells = has_all_cells
-        self.duty, self.first, self.cells, self.people = duty, first, cells, people
+        self.duty = duty
+        self.first = first
+        self.cells = cells
+        self.people = people
         self.key = month_key(first)
-        self.closed_days, self.can_edit = closed_days, can_edit
+        self.closed_days = closed_days
+        self.can_edit = can_edit
         self._accompanied_below = accompanied_below
         self.sign_ups = {(row["shift_id"], row["volunteer_id"]): row for row in sign_ups}
         self.cells_by_id = {cell.id: cell for cell in cells}
@@ -423,7 +427,8 @@ class Month:
     def _seat_draft(self) -> None:
         """Seat what was drafted by hand, and then the standing assignments where there is room."""
         for entry in (row for row in self.entries if row["kind"] == "addition"):
-            key, cell = entry["volunteer_id"], self.cells_by_id.get(entry["cell_id"])
+            key = entry["volunteer_id"]
+            cell = self.cells_by_id.get(entry["cell_id"])
             if cell and self._can_appear(key, cell) and self._is_in_force(entry, cell):
                 self.draft(key, cell, is_blocked=entry.get("exchange_id") in self.blocked_exchanges)
         for entry in (row for row in self.entries if row["kind"] == "standing"):

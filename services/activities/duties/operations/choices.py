@@ -29,7 +29,8 @@ def list_choices(
 
     Whether one of the others is free shows only when she is chosen.
     """
-    store, seated = context.store.duties, [seat.volunteer_id for seat in cell.seats]
+    store = context.store.duties
+    seated = [seat.volunteer_id for seat in cell.seats]
     ids = [key for key in month.members if key not in seated]
     if text:
         ids = store.filter_people(text, ids)

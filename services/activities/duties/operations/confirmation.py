@@ -72,7 +72,8 @@ def confirm_month(
         if version not in (None, draft_version(month)):
             raise DraftChanged()
         transaction = TransactionContext(context.store, context.settings, context.clock(), session)
-        changes, notices = month.changes(), Notices(month.duty)
+        changes = month.changes()
+        notices = Notices(month.duty)
         leaving = [(cell, seat) for cell, seat in changes if seat.state == "removing"]
         joining = [pair for pair in changes if pair[1].state == "drafted" and not pair[1].problem]
         _remove(leaving, by, notices, transaction)
@@ -91,7 +92,8 @@ def _remove(
     leaving: Changes, by: Identity, notices: Notices, transaction: TransactionContext
 ) -> None:
     """Free the places for the draft first; the waitlist gets those that it leaves."""
-    store, session = transaction.store, transaction.session
+    store = transaction.store
+    session = transaction.session
     name = organiser_attribution(by.volunteer_id, store, by.key_name).get("done_by_name")
     for cell, seat in leaving:
         row = store.sign_ups.get(required(seat.sign_up_id), session)

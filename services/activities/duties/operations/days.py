@@ -43,7 +43,8 @@ _ATTEMPTS = 5
 
 def keep_duties(*, context: Context) -> None:
     """Create the days of this month and the next, and close those that are over. Idempotent."""
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     for first in (pattern.add_months(context.today, ahead) for ahead in (0, 1)):
         for duty_id in store.duties.ids_without_month(pattern.month_key(first)):
             ensure_month(duty_id, first, context)
@@ -75,7 +76,8 @@ def create_days(
 
     A closed organisation gets none until it is reopened, and a merged one's go to its successor.
     """
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     host = store.copies.final_successor(duty["organisation_id"])
     if host is None or host["status"] != "active":
         return

@@ -99,7 +99,9 @@ def assign(request: SeatRequest, repeat: Repeat, *, context: Context) -> None:
     A clash is no refusal but the seat's problem, because learning of it is a logged look-up.
     Raises UnknownPerson, CellFull, the errors of find_cell and those of ``Month.find_refusal``.
     """
-    key, by, entries = request.volunteer_id, request.by, context.store.duty_entries
+    key = request.volunteer_id
+    by = request.by
+    entries = context.store.duty_entries
 
     def change(month: Month, session: ClientSession) -> None:
         cell = find_cell(month, request.shift_id, request.role_id)
@@ -141,7 +143,8 @@ def unassign(request: SeatRequest, *, onwards: bool, context: Context) -> None:
 
     Raises NotInCell, HasAttendance and the errors of find_cell.
     """
-    key, entries = request.volunteer_id, context.store.duty_entries
+    key = request.volunteer_id
+    entries = context.store.duty_entries
 
     def change(month: Month, session: ClientSession) -> None:
         cell = find_cell(month, request.shift_id, request.role_id)
@@ -192,7 +195,8 @@ def _stop_standing(
     month: Month, volunteer_id: str, cell: Cell, context: Context, session: ClientSession
 ) -> list[Entry]:
     """Return the person's standing assignments to the cell's slot, ended before its day."""
-    day, stopped = cell.day.isoformat(), []
+    day = cell.day.isoformat()
+    stopped = []
     for entry in month.entries_of("standing", volunteer_id):
         if entry["slot"] == cell.slot and last_day_of(entry) >= day:
             last_day = (cell.day - timedelta(days=1)).isoformat()

@@ -48,7 +48,8 @@ def create_duty(fields: Mapping[str, Any], by: Identity, *, context: Context) ->
     ``fields`` follow DutyInput. Raises OutOfScope, the Unknown… errors of a draft activity and
     those of ``pattern``.
     """
-    store, duty_id = context.store, command_id()
+    store = context.store
+    duty_id = command_id()
     path = organisation_path(fields["organisation_id"], by, store)
     by.must_reach("organiser", path)
     if existing := store.duties.get(duty_id):

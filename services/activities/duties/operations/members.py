@@ -131,8 +131,10 @@ def list_everyone(duty: Duty, by: Identity, context: Context) -> list[str]:
 
 def add_members(message: AddMembers, *, context: Context) -> int:
     """Return how many were new. Raises UnknownPerson, UnknownTeam, TooManyMembers."""
-    store, by = context.store, message.by
-    duty, ids = get_editable(message.duty_id, by, context), list(message.volunteer_ids)
+    store = context.store
+    by = message.by
+    duty = get_editable(message.duty_id, by, context)
+    ids = list(message.volunteer_ids)
     people = store.people.get_many(ids)
     for key in ids:
         require_in_scope(people.get(key), by, "volunteer_ids")

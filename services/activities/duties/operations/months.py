@@ -134,7 +134,8 @@ def load_month(
     duty: Duty, first: date, by: Identity, context: Context, also: Collection[str] = ()
 ) -> Month:
     """Load the shifts that the caller manages. Raises MonthTooLarge."""
-    store, can_edit = context.store, by.reaches("organiser", duty["organisation_path"])
+    store = context.store
+    can_edit = by.reaches("organiser", duty["organisation_path"])
     since, until = (
         datetime.combine(day, time(), context.zone) for day in (first, pattern.add_months(first, 1))
     )

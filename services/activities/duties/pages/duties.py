@@ -39,7 +39,9 @@ def pages(context: Context) -> Pages:
     @routes.get("")
     @allow("organiser")
     def list_duties() -> Response:
-        store, paths, today = context.store.duties, current().paths("organiser"), context.today
+        store = context.store.duties
+        paths = current().paths("organiser")
+        today = context.today
         rows = [
             (settings_on(duty, today), _describe_for_list(duty, today))
             for duty in store.list_within(paths)

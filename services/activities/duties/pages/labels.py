@@ -77,7 +77,8 @@ def describe_duty(duty: Duty, day: date, today: date) -> list[str]:
     if is_series(duty):
         return [duty["address"], t("每周重复的活动", "Weekly series")]
     settings = _describe_settings(settings_on(duty, day))
-    first, period = date.fromisoformat(duty["starts_on"]), t("长期", "No end date")
+    first = date.fromisoformat(duty["starts_on"])
+    period = t("长期", "No end date")
     if duty["ends_on"]:
         last = short_date(date.fromisoformat(duty["ends_on"]), today)
         period = t(f"至{last}", f"Until {last}")

@@ -67,7 +67,8 @@ class MonthView:
 
 
 def build_view(month: Month, gaps: list[Gap], today: date) -> MonthView:
-    duty_id, changes = month.duty["_id"], [seat for _, seat in month.changes()]
+    duty_id = month.duty["_id"]
+    changes = [seat for _, seat in month.changes()]
     names = labels.distinct_names(month.people.values())
     columns, weeks = _build_weeks(month, names)
     shown_day = today if pattern.month_key(today) == month.key else month.first
@@ -142,7 +143,8 @@ def _list_members(
     keys = sorted(month.members, key=lambda key: (-month.count(key), month.people[key]["pinyin"]))
     members = []
     for key in keys:
-        limit, count = month.limit(key), month.count(key)
+        limit = month.limit(key)
+        count = month.count(key)
         shifts = str(count) if limit is None else f"{count}/{limit}"
         notes = _describe_member(month, key, today)
         if bar := bars.get(key):

@@ -60,8 +60,11 @@ def adding_pages(context: Context) -> Pages:
     @routes.route("", methods=["GET", "POST"])
     @allow("organiser")
     def add_people(duty_id: str) -> Response:
-        caller, form, url = current(), Form(), _month_url(duty_id, context)
-        duty, paths = get_editable(duty_id, caller, context), caller.paths("organiser")
+        caller = current()
+        form = Form()
+        url = _month_url(duty_id, context)
+        duty = get_editable(duty_id, caller, context)
+        paths = caller.paths("organiser")
 
         def submit() -> int:
             body = form.load(PeopleForm())
@@ -98,7 +101,8 @@ def person_pages(context: Context) -> Pages:
     @allow("organiser")
     def edit_person(duty_id: str, volunteer_id: str) -> Response:
         lock_for_edit(f"{duty_id}/{volunteer_id}")
-        caller, url = current(), _month_url(duty_id, context)
+        caller = current()
+        url = _month_url(duty_id, context)
         month = members.load_members(duty_id, caller, context)
         form = EditForm(members.require_member(month, volunteer_id), "member")
         leave = Form({"first_day": request.args.get("day", "")}, "leave")

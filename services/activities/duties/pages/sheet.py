@@ -26,7 +26,8 @@ def pages(context: Context) -> Pages:
     @routes.post("/<string:duty_id>/sheet")
     @allow("organiser")
     def set_name(duty_id: str) -> Response:
-        form, first = Form(), labels.chosen_month(context)
+        form = Form()
+        first = labels.chosen_month(context)
 
         def save() -> None:
             body = form.load(DutySheetNameInput())
@@ -50,8 +51,10 @@ def pages(context: Context) -> Pages:
 
 def _show(duty_id: str, form: Form, context: Context) -> Response:
     month = open_sheet(duty_id, labels.chosen_month(context), current(), context=context)
-    sheet, url = build_sheet(month, context), f"{labels.PREFIX}/{duty_id}/sheet"
-    picture, warnings = f"{url}.png?month={month.key}&lang={language()}", []
+    sheet = build_sheet(month, context)
+    url = f"{labels.PREFIX}/{duty_id}/sheet"
+    picture = f"{url}.png?month={month.key}&lang={language()}"
+    warnings = []
     if month.has_draft():
         warnings.append(
             t(

@@ -62,7 +62,9 @@ def build_sheet(month: Month, context: Context) -> Sheet:
         lines[cell.day].append(SheetLine(label.strip(), names, _describe_vacancies(cell)))
     for day in month.closed_days:  # a cancellation's reason was written for those signed up
         lines[day].append(SheetLine("", (), _describe_closure(day, context)))
-    days, first, today = sorted(lines), month.first, context.today
+    days = sorted(lines)
+    first = month.first
+    today = context.today
     heading = t(f"{first.year}年{first.month}月值班表", f"Duty sheet, {first:%B} {first.year}")
     host = context.store.copies.final_successor(month.duty["organisation_id"])
     branch_id = branch_id_of(host["path"]) if host else ""

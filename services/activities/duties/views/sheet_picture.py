@@ -8,11 +8,19 @@ from shared.pictures.render_cache import PICTURES
 from shared.refusal import Conflict
 
 MAX_LINES = 160
-_PIXELS, _MARGIN, _NAMES_LEFT = 900, 48, 300
+_PIXELS = 900
+_MARGIN = 48
+_NAMES_LEFT = 300
 _RIGHT = WIDTH - _MARGIN
-_SIZE, _SMALL, _LINE, _PADDING, _GAP = 38, 28, 54, 12, 32
+_SIZE = 38
+_SMALL = 28
+_LINE = 54
+_PADDING = 12
+_GAP = 32
 _TITLE_SIZES = ((68, 1), (52, 1), (48, 2), (36, 3))  # size and lines
-_FOOTER, _RULE, _WEEK_RULE = 110, "#e6e1df", "#a39a97"
+_FOOTER = 110
+_RULE = "#e6e1df"
+_WEEK_RULE = "#a39a97"
 
 
 class SheetTooLongToDraw(Conflict):
@@ -41,7 +49,8 @@ def check_length(sheet: Sheet) -> None:
 
 
 def _arrange(sheet: Sheet, ruler: Canvas) -> list[_Lines]:
-    days, left = [], MAX_LINES
+    days = []
+    left = MAX_LINES
     for day in sheet.days:
         days.append(_arrange_day(day, ruler, THEMES[sheet.colour].main))
         if (left := left - len(days[-1])) < 0:
@@ -72,8 +81,10 @@ def _arrange_day(day: SheetDay, ruler: Canvas, accent: str) -> _Lines:
 
 
 def _draw(sheet: Sheet) -> bytes:
-    ruler, theme = Canvas(_PIXELS, 1), THEMES[sheet.colour]
-    days, width = _arrange(sheet, ruler), _RIGHT - _MARGIN
+    ruler = Canvas(_PIXELS, 1)
+    theme = THEMES[sheet.colour]
+    days = _arrange(sheet, ruler)
+    width = _RIGHT - _MARGIN
     size, title = ruler.fit(sheet.title, _TITLE_SIZES, width)
     header = 190 + len(title) * size * 1.3
     body = sum(len(lines) * _LINE + 2 * _PADDING for lines in days)

@@ -27,7 +27,8 @@ class Unconfirmed(NamedTuple):
 
 def list_unconfirmed(by: Identity, *, context: Context) -> list[Unconfirmed]:
     """List the caller's duties and series in which confirming would change a coming shift."""
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     days = store.duties.list_coming_days(by.paths("organiser"), now, now + NOTICE, _MAX_DAYS)
     titles = {str(day["series"]): day["title"] for day in days}
     if not titles:

@@ -12,7 +12,8 @@ from typing import NamedTuple
 from shared.parsing.numbers import MINUTES, number_in
 from shared.refusal import Invalid
 
-_HALF_DAY, _DAY = 12 * 60, 24 * 60
+_HALF_DAY = 12 * 60
+_DAY = 24 * 60
 # The first and last hour of each period of the day. 晚上12点 means 24:00.
 _DAY_PERIODS = {
     "凌晨": (0, 6), "清晨": (4, 9), "早晨": (4, 10), "早上": (4, 11), "上午": (5, 12),
@@ -164,7 +165,8 @@ def _resolve_single(clock: _ParsedTime) -> int:
 
 def _resolve_range(first: _ParsedTime, second: _ParsedTime) -> tuple[int, int]:
     """Resolve a range to start and end minutes. Raises TimesUnclear."""
-    start, end = first.minutes, second.minutes
+    start = first.minutes
+    end = second.minutes
     if first.has_period and not second.has_period and end <= _HALF_DAY:
         # 晚上7:00-9:00 ends at the first 9:00 after the start.
         return start, next(

@@ -52,7 +52,8 @@ class DayNeeded(Invalid):
 
 
 class DayMissing(Invalid):
-    zh, en = "缺少日期。", "The date is missing."
+    zh = "缺少日期。"
+    en = "The date is missing."
 
 
 class TimesDiffer(Invalid):
@@ -284,7 +285,8 @@ def _build_shifts(rows: Sequence[Values], zone: tzinfo, archived: bool) -> list[
 
 def _shift_times(row: Values, zone: tzinfo) -> Times:
     """Return a shift's start and end. An end at or before the start falls on the next day."""
-    times, hours = row["times"] or (), row["hours"]
+    times = row["times"] or ()
+    hours = row["hours"]
     for period in row["periods"]:
         if not is_day(period):
             raise DayNeeded(field="date", period=period)

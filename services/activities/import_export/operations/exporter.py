@@ -55,7 +55,8 @@ _ENTRY_LABELS = {"member": ("值班人员", "member"), "leave": ("请假", "leav
 
 
 def build_exporter(context: Context) -> Exporter:
-    store, columns = context.store, without(COLUMNS, "starts", "ends", "map", "year")
+    store = context.store
+    columns = without(COLUMNS, "starts", "ends", "map", "year")
 
     def files(scope: ExportScope) -> Iterator[ExportTable | ExportFile]:
         names = OrganisationNames(store.copies.within([scope.path]), scope.organisation_id)
@@ -116,7 +117,8 @@ def _with_attendees(path: str, context: Context) -> Iterator[tuple[Activity, Att
 
 
 def _rows(path: str, names: _Names, context: Context) -> Iterator[Cells]:
-    now, zone = context.clock(), context.settings.zone
+    now = context.clock()
+    zone = context.settings.zone
     settings = SettingCells(context.store, names, path, context.today)
     for activity, attendees in _with_attendees(path, context):
         longitude, latitude = point["coordinates"] if (point := activity["point"]) else (None, None)
@@ -173,7 +175,8 @@ def _held_rows(
 
 
 def _role_cells(activity: Activity, shift: Shift, role: Role, zone: tzinfo) -> Cells:
-    start, end = shift["start"].astimezone(zone), shift["end"].astimezone(zone)
+    start = shift["start"].astimezone(zone)
+    end = shift["end"].astimezone(zone)
     # An import would ask whether the end of 09:00-05:00 is in the afternoon.
     is_long = end - start >= timedelta(days=1) or (end.date() > start.date() and start.hour <= 12)
     parallel = [

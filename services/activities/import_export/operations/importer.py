@@ -73,7 +73,8 @@ class _Scope:
     """The records of a job's organisation that its rows refer to, loaded once."""
 
     def __init__(self, job: Document, context: Context) -> None:
-        store, path = context.store, job["organisation_path"]
+        store = context.store
+        path = job["organisation_path"]
         self.names = OrganisationNames(store.copies.within([path]), job["organisation_id"])
         self.settings = SettingCells(store, self.names, path, context.today)
         self.imported_ids = index_imported(store.database)
@@ -89,7 +90,9 @@ class ImportActivities(Importer):
 
     def __init__(self, context: Context) -> None:
         self._context = context
-        self._store, self._clock, self._settings = context.store, context.clock, context.settings
+        self._store = context.store
+        self._clock = context.clock
+        self._settings = context.settings
         self._scope: _Scope | None = None
         self._first_lists: dict[tuple[str, str], tuple[str, str]] = {}
 
@@ -101,7 +104,8 @@ class ImportActivities(Importer):
 
         Only a planned activity may continue, under the same title, in another sheet or section.
         """
-        number, place = row.values["external_id"], (row.sheet, row.section)
+        number = row.values["external_id"]
+        place = (row.sheet, row.section)
         if number is None:
             return None
         if (row.values["past"] or row.answers.get(_PAST)) == ARCHIVE:
@@ -115,9 +119,12 @@ class ImportActivities(Importer):
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry | None:
         """Build one activity from its rows. Raises parsing and validation errors."""
         scope = self._scope = self._scope or _Scope(job, self._context)
-        values, now = [self._complete(row) for row in rows], self._clock()
-        source, external_id = values[0]["source"] or "", values[0]["external_id"]
-        zone, is_exported = values[0]["timezone"] or self._settings.zone, source == OWN_SOURCE
+        values = [self._complete(row) for row in rows]
+        now = self._clock()
+        source = values[0]["source"] or ""
+        external_id = values[0]["external_id"]
+        zone = values[0]["timezone"] or self._settings.zone
+        is_exported = source == OWN_SOURCE
         try:
             given = activity_from_rows(values, zone, now)
         except NotArchived as error:

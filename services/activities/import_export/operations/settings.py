@@ -35,7 +35,8 @@ from shared.refusal import Invalid
 from shared.storage.mongo import Document
 
 _PREFIX = "setting_"
-_REQUIRED, _OPTIONAL = "必答", "选答"
+_REQUIRED = "必答"
+_OPTIONAL = "选答"
 _PLAIN = (
     *("bodily_risk", "insurance", "bring", "mode", "withdrawal_minutes"),
     *("minimum_age", "maximum_age", "qualifications", "co_hosts"),
@@ -182,7 +183,8 @@ class SettingCells:
 
     def write(self, activity: Activity, zone: tzinfo) -> Cells:
         stored: Mapping[str, Any] = activity
-        form, teams = get_form(activity), self._teams.by_id
+        form = get_form(activity)
+        teams = self._teams.by_id
         person = self._find_person(activity["person_in_charge_id"])
         cells = {
             **{name: stored.get(name) for name in _PLAIN},
@@ -217,7 +219,8 @@ class SettingCells:
         if label := given.get("place_id"):
             fields["place_id"] = self._venues.find(label, "place_id")
         if given.get("location") or "radius" in given:
-            location, radius = given.get("location", False), given.get("radius")
+            location = given.get("location", False)
+            radius = given.get("radius")
             fields["check_in"] = {"location": location, "radius": radius}
         if given.keys() & DEFAULT_TERMS.keys():
             fields["course"] = {
@@ -225,7 +228,8 @@ class SettingCells:
             }
         if text := given.get("agreement"):
             fields["agreements"] = [text]
-        questions, contact = given.get("questions", []), given.get("emergency_contact", "off")
+        questions = given.get("questions", [])
+        contact = given.get("emergency_contact", "off")
         if questions or contact != "off":
             fields["sign_up_form"] = {"questions": questions, "emergency_contact": contact}
         return fields

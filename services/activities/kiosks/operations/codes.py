@@ -34,8 +34,10 @@ def get_code(volunteer_id: str, by: Identity, *, context: Context) -> CodeView:
 
 def issue_code(volunteer_id: str, by: Identity, *, context: Context) -> CodeView:
     """Issue a code, which ends the previous one. Raises OutOfScope, NoCodeForInactive."""
-    person, codes = _get_owner(volunteer_id, by, context), context.store.kiosk_codes
-    keys, generation = context.settings.code_keys, _get_generation(volunteer_id, by, context)
+    person = _get_owner(volunteer_id, by, context)
+    codes = context.store.kiosk_codes
+    keys = context.settings.code_keys
+    generation = _get_generation(volunteer_id, by, context)
 
     def issue(session: ClientSession) -> str | None:
         if (stored := codes.get(volunteer_id, session)) and is_retry(stored):

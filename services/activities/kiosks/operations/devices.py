@@ -52,7 +52,8 @@ def list_venues(by: Identity, *, context: Context) -> list[Document]:
 
 def add_kiosk(place_id: str, name: str, by: Identity, *, context: Context) -> KioskView:
     """Add a kiosk that waits to be paired. Raises UnknownCase, OutOfScope."""
-    store, kiosk_id = context.store, command_id()
+    store = context.store
+    kiosk_id = command_id()
     if venue := store.copies.case(place_id):
         by.must_reach("organiser", venue["organisation_path"])
     check_case(venue, [PLACE], by.paths("organiser"), (), "place_id")
@@ -97,7 +98,8 @@ def revoke_kiosk(kiosk_id: str, by: Identity, *, context: Context) -> KioskView:
 
 def pair_kiosk(pairing_code: str, address: str, *, context: Context) -> str:
     """Exchange a pairing code for the token, once. Raises PairingCodeWrong, TooManyWrongCodes."""
-    kiosks, now = context.store.kiosks, context.clock()
+    kiosks = context.store.kiosks
+    now = context.clock()
     key = context.settings.code_keys[0]
     kiosk = kiosks.get_by_pairing_hash(domain.hash_digits(key, pairing_code))
     if kiosk and now >= kiosk["created_at"] + domain.PAIRING_LIFETIME:
@@ -133,7 +135,9 @@ def _get_in_scope(kiosk_id: str, by: Identity, context: Context) -> Kiosk:
 
 
 def _serialise(kiosks: Sequence[Kiosk], by: Identity, context: Context) -> list[KioskView]:
-    store, now, key = context.store, context.clock(), context.settings.code_keys[0]
+    store = context.store
+    now = context.clock()
+    key = context.settings.code_keys[0]
     venues = store.copies.cases({kiosk["place_id"] for kiosk in kiosks})
     staff = store.people.get_many(
         {person for row in kiosks for person in (row["created_by"], row.get("revoked_by", ""))}

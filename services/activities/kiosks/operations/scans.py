@@ -55,8 +55,10 @@ def record_scan(
 
 
 def _record_scan(token: str, code: str, choice: Choice | None, context: Context) -> Confirmation:
-    store, now = context.store, context.clock()
-    kiosk, digits = authenticate_kiosk(token, context=context).kiosk, clean_code(code)
+    store = context.store
+    now = context.clock()
+    kiosk = authenticate_kiosk(token, context=context).kiosk
+    digits = clean_code(code)
     if len(digits) == domain.VOLUNTEER_NUMBER_DIGITS and digits.isdecimal():
         raise domain.NotAKioskCode
     is_kiosk_code = len(digits) == domain.CODE_DIGITS and digits.isdecimal()
@@ -76,7 +78,8 @@ def _record_scan(token: str, code: str, choice: Choice | None, context: Context)
     if reading.choice == "continue":  # this scan was the answer
         offered = []
     if reading.moves:
-        activity, method = activities[reading.row["activity_id"]], "code" if is_kiosk_code else "qr"
+        activity = activities[reading.row["activity_id"]]
+        method = "code" if is_kiosk_code else "qr"
         claim = _build_claim(reading.row, activity, method, context)
         at = record_reading(reading, scan, claim, is_presumed=bool(offered), context=context)
         reading = reading._replace(at=at)
@@ -112,7 +115,8 @@ def _identify(code: str, context: Context, *, is_kiosk_code: bool) -> VolunteerR
 
 
 def _find_kiosk_code_owner(code: str, context: Context) -> str | None:
-    store, keys = context.store, context.settings.code_keys
+    store = context.store
+    keys = context.settings.code_keys
     if store.generations.is_stale(domain.MAX_REVOCATION_DELAY):
         raise domain.KioskCodesPaused
     owner = store.kiosk_codes.find_owner(code, keys)
@@ -128,7 +132,8 @@ def _build_scan(
 
     Closed shifts do not affect a check-out, so their activities are not read for one.
     """
-    now, rules = context.clock(), get_check_in_rules(context.settings)
+    now = context.clock()
+    rules = get_check_in_rules(context.settings)
     rows = [row for row in rows if rules.day(row["opens_at"]) <= rules.day(now)]
     is_leaving = scans.is_settled_in(rows, now)
     activities = {
@@ -144,7 +149,8 @@ def _build_scan(
 
 def _build_claim(row: SignUp, activity: Activity, method: str, context: Context) -> Claim:
     """Build the kiosk's claim. Released consumers accept no new ``method``."""
-    shift_id, settings = row["shift_id"], context.settings
+    shift_id = row["shift_id"]
+    settings = context.settings
     early = timedelta(minutes=settings.check_in_opens_minutes)
     shared_day = shares_a_day(shift_id, activity["shifts"], early, get_check_in_rules(settings))
     return Claim(row["volunteer_id"], proof=Proof(shift_id, method, shared_day, at_kiosk=True))

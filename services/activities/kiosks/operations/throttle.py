@@ -14,7 +14,8 @@ def count_guess(key: str, context: Context) -> Iterator[None]:
 
     Raises TooManyWrongCodes.
     """
-    attempts, now = context.store.kiosks.attempts, context.clock()
+    attempts = context.store.kiosks.attempts
+    now = context.clock()
     usage = attempts.hit(key, now, WRONG_CODES_WINDOW)
     if usage.hits > MAX_WRONG_CODES:
         remaining = usage.since + WRONG_CODES_WINDOW - now

@@ -62,7 +62,8 @@ def pages(context: Context) -> Pages:
     def submit_code() -> Response:
         try:
             text = Form().load(KioskCodeInput())["code"]
-            token, ticket = cookies.get(cookies.KIOSK) or "", request.form.get("ticket", "")
+            token = cookies.get(cookies.KIOSK) or ""
+            ticket = request.form.get("ticket", "")
             confirmation, ticket = submit_input(token, text, ticket, context=context)
         except ValidationError:
             return _refuse(domain.NoShiftAtKiosk())
@@ -116,11 +117,9 @@ def _refuse(error: Refusal) -> Response:
 
 def _describe(confirmation: Confirmation) -> tuple[str, str]:
     """Return the confirmation in Chinese and English."""
-    name, at, action = (
-        confirmation["masked_name"],
-        clock(confirmation["at"]),
-        confirmation["action"],
-    )
+    name = confirmation["masked_name"]
+    at = clock(confirmation["at"])
+    action = confirmation["action"]
     verb = "签到" if action == "in" else "签退"
     if "stayed_out" in confirmation["choices"]:
         notice = questions.UNFINISHED_NOTICE

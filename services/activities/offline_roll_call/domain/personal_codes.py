@@ -18,7 +18,9 @@ from shared.refusal import Conflict, Invalid
 
 PREFIX = "KH1-"
 CODE_LENGTH = len(PREFIX) + 36
-_PERSON_BYTES, _DAY_BYTES, _MAC_BYTES = 12, 3, 12
+_PERSON_BYTES = 12
+_DAY_BYTES = 3
+_MAC_BYTES = 12
 _BODY_BYTES = _PERSON_BYTES + _DAY_BYTES
 _HASH_LENGTH = 24
 
@@ -73,7 +75,8 @@ class PersonalCodes:
             raw = base64.b64decode(code.removeprefix(PREFIX), altchars=b"-_", validate=True)
         except (binascii.Error, ValueError):
             raise PersonalCodeNotOurs(field="code") from None
-        body, mac = raw[:_BODY_BYTES], raw[_BODY_BYTES:]
+        body = raw[:_BODY_BYTES]
+        mac = raw[_BODY_BYTES:]
         volunteer_id = body[:_PERSON_BYTES].hex()
         if not code.startswith(PREFIX) or not any(
             hmac.compare_digest(mac, self._mac(body, generation))

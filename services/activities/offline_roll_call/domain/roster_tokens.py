@@ -12,7 +12,9 @@ from datetime import UTC, datetime, timedelta
 
 from shared.refusal import Forbidden, Invalid
 
-_ID_BYTES, _TIME_BYTES, _MAC_BYTES = 12, 6, 16
+_ID_BYTES = 12
+_TIME_BYTES = 6
+_MAC_BYTES = 16
 _BODY_BYTES = 2 * _ID_BYTES + _TIME_BYTES
 MAX_TOKEN_LENGTH = 80
 _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
@@ -65,7 +67,8 @@ def read_roster_token(token: str, secret: bytes) -> RosterDownload:
         raw = base64.b64decode(token + "=" * (-len(token) % 4), altchars=b"-_", validate=True)
     except (binascii.Error, ValueError):
         raise NoPreparation(field="prepared") from None
-    body, mac = raw[:_BODY_BYTES], raw[_BODY_BYTES:]
+    body = raw[:_BODY_BYTES]
+    mac = raw[_BODY_BYTES:]
     if not hmac.compare_digest(mac, _mac(body, secret)):
         raise NoPreparation(field="prepared")
     at = _EPOCH + timedelta(milliseconds=int.from_bytes(body[2 * _ID_BYTES :], "big"))

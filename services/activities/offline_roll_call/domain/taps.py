@@ -102,10 +102,8 @@ class ClockReadings:
         """
         by_download_offset = tap.at - (self.phone_prepared_at - self.prepared_at)
         by_sync_offset = tap.at - self.ahead
-        early, late = (
-            min(by_download_offset, by_sync_offset),
-            max(by_download_offset, by_sync_offset),
-        )
+        early = min(by_download_offset, by_sync_offset)
+        late = max(by_download_offset, by_sync_offset)
         if late < self.prepared_at - LATENCY_ALLOWANCE:
             raise TapBeforeRoster(field="at")
         if early > self.sent_at + LATENCY_ALLOWANCE:

@@ -89,10 +89,8 @@ def sync_taps(batch: Batch, *, context: Context) -> SyncResult:
     )
     download.check_matches(batch.shift_id, batch.by.volunteer_id)
     clocks = ClockReadings(download.at, batch.phone_prepared_at, now, batch.phone_sent_at)
-    early, rules = (
-        timedelta(minutes=context.settings.check_in_opens_minutes),
-        get_check_in_rules(context.settings),
-    )
+    early = timedelta(minutes=context.settings.check_in_opens_minutes)
+    rules = get_check_in_rules(context.settings)
     shared_day = shares_a_day(batch.shift_id, activity["shifts"], early, rules)
     sync = SyncContext(
         context.store,

@@ -230,7 +230,8 @@ def _validate_check_in(
     check_within_lifetime(row, at, sync.store, sync.rules.zone, session)
     if any(interval["check_out_at"] > at for interval in row["intervals"]):
         raise LaterRecord()
-    check_in_count, day = None, sync.rules.day(at)
+    check_in_count = None
+    day = sync.rules.day(at)
     if session:
         volunteer_ids = [row["volunteer_id"]]
         check_in_count = sync.store.attendance.lock_and_count_check_ins(

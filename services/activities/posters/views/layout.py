@@ -8,11 +8,15 @@ from shared.pictures.canvas import GREY, INK, THEMES, WHITE, WIDTH, Canvas, Them
 from shared.pictures.render_cache import PICTURES
 
 _PHONE_PIXELS, _PRINT_PIXELS = 1080, 2480  # the latter is 300 dpi on A4
-_HEIGHT, _MARGIN, _FOOTER_TOP = 1414, 64, 1054
+_HEIGHT = 1414
+_MARGIN = 64
+_FOOTER_TOP = 1054
 _TEXT_LEFT = 204
 _TITLE_SIZES = ((92, 1), (76, 1), (72, 2), (60, 2), (52, 3), (42, 3))  # size and lines
 _FACT_SIZES = ((40, 1), (34, 1), (32, 2))
-_LEADING, _NOTE_HEIGHT, _FACT_GAP = 1.3, 42, 24
+_LEADING = 1.3
+_NOTE_HEIGHT = 42
+_FACT_GAP = 24
 
 
 def render_image(poster: Poster) -> bytes:
@@ -42,7 +46,8 @@ def _draw_pdf(poster: Poster) -> bytes:
 
 def _draw_jpeg(poster: Poster, pixels: int) -> bytes:
     """Lay the text out from the bottom, and give the picture the remaining height."""
-    canvas, theme = Canvas(pixels, _HEIGHT), THEMES[poster.colour]
+    canvas = Canvas(pixels, _HEIGHT)
+    theme = THEMES[poster.colour]
     size, title = canvas.fit(poster.title, _TITLE_SIZES, WIDTH - 2 * _MARGIN)
     width = WIDTH - _MARGIN - _TEXT_LEFT
     facts = [(fact, *canvas.fit(fact.text, _FACT_SIZES, width)) for fact in poster.facts]

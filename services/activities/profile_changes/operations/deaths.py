@@ -20,7 +20,8 @@ def void_check_ins_after_death(
 
     The times stay on the roster, in case the date of death is what is wrong.
     """
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     for row in store.merged_sign_ups.list_for_people([person["_id"]], session):
         if (interval := close_interval_early(row, now, _REASON)) is None:
             continue

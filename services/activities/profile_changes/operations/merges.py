@@ -112,7 +112,9 @@ def _move_together(moves: list[_Move], context: Context, session: ClientSession)
 
 def _move_sign_up(move: _Move, context: Context, transaction: TransactionContext) -> list[SignUp]:
     """Move the origin's part of a sign-up to its holder; return the sign-ups to announce."""
-    store, session, (key, origin) = context.store, transaction.session, move
+    store = context.store
+    session = transaction.session
+    (key, origin) = move
     holder = _lock_merge(origin, context, session).holder
     source = store.sign_ups.get(key, session)
     # If the holder is not replicated yet, its own event resumes the merge.
@@ -178,7 +180,9 @@ def _move_children(
     source: SignUp, moved: SignUp, merge: Merge, part: SignUp, transaction: TransactionContext
 ) -> list[SignUp]:
     """Hand the origin's children to the holder; return those whose sign-ups come back with it."""
-    store, session, previous_id = transaction.store, transaction.session, source["volunteer_id"]
+    store = transaction.store
+    session = transaction.session
+    previous_id = source["volunteer_id"]
     is_restored = (
         source["status"] not in rules.ACTIVE_STATUSES
         and previous_id not in merge.chain
@@ -227,7 +231,9 @@ def _review_status(
 
     A place that comes back after it has gone to someone else becomes one on the waitlist.
     """
-    store, session, now = transaction.store, transaction.session, transaction.now
+    store = transaction.store
+    session = transaction.session
+    now = transaction.now
     row = required(store.sign_ups.get(written["_id"], session))
     if row["end"] <= now or row["status"] != written["status"] or row.get("voided"):
         return []
@@ -242,7 +248,8 @@ def _review_status(
 
 def _waitlist_if_overfull(row: SignUp, activity: Activity, transaction: TransactionContext) -> bool:
     """Waitlist an accepted sign-up with its family if the role is overfull; return whether."""
-    store, session = transaction.store, transaction.session
+    store = transaction.store
+    session = transaction.session
     if row["status"] != "accepted" or row["start"] <= transaction.now:
         return False
     counter = store.places.get(records.counter_id(row["shift_id"], row["role_id"]), session)
@@ -267,9 +274,12 @@ def _replace(
     transaction: TransactionContext,
 ) -> SignUp | None:
     """Replace a person's sign-up with the combination of any ``parts``; update their busy times."""
-    store, session, now = transaction.store, transaction.session, transaction.now
+    store = transaction.store
+    session = transaction.session
+    now = transaction.now
     person = store.people.require(volunteer_id, session)
-    busy, row = person["busy"], None
+    busy = person["busy"]
+    row = None
     if old:
         busy = rules.remove_busy_time(busy, old)
     if parts:

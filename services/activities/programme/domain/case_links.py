@@ -7,7 +7,9 @@ from services.activities.programme.domain.records import Activity, ActivityChang
 from shared.contracts.activity_fields import WITHHELD_ADDRESS, is_withheld
 from shared.refusal import Invalid
 
-TASK, PROJECT, PLACE = "task", "project", "place"
+TASK = "task"
+PROJECT = "project"
+PLACE = "place"
 
 
 class UnknownCase(Invalid):

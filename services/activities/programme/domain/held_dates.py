@@ -17,7 +17,8 @@ def get_held_dates(activity: ActivityBase, zone: tzinfo) -> tuple[str, str] | No
     """Return the first and last day, month or year; None if the activity has times or no date."""
     if periods := activity.get("held_in"):
         return periods[0], periods[-1]
-    start, end = activity.get("starts_at"), activity.get("ends_at")
+    start = activity.get("starts_at")
+    end = activity.get("ends_at")
     if activity.get("shifts") or not (start and end):
         return None
     first, last = (moment.astimezone(zone) for moment in (start, end - timedelta(seconds=1)))

@@ -254,7 +254,8 @@ def undo_deadline(activity: Activity, now: datetime) -> datetime | None:
 
 def is_over(activity: Activity, now: datetime) -> bool:
     """Return whether the last shift has ended and no undo could restore a later one."""
-    ends_at, ending = activity["ends_at"], undoable_ending(activity, now)
+    ends_at = activity["ends_at"]
+    ending = undoable_ending(activity, now)
     if ending and not ending["closed"] and any(e > now for e in ending["planned_ends"].values()):
         return False
     return bool(ends_at and ends_at <= now) and undo_deadline(activity, now) is None

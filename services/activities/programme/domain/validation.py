@@ -126,10 +126,12 @@ def span(shifts: Sequence[Shift]) -> ActivityChanges:
 
 def validate_activity(activity: Activity, longest_hours: int, location_people: int) -> None:
     """Raise an error for the first inconsistent field."""
-    opens, closes = activity["opens_at"], activity["closes_at"]
+    opens = activity["opens_at"]
+    closes = activity["closes_at"]
     if opens is not None and closes is not None and closes <= opens:
         raise WindowTurned(field="closes_at")
-    youngest, oldest = activity["minimum_age"], activity["maximum_age"]
+    youngest = activity["minimum_age"]
+    oldest = activity["maximum_age"]
     if youngest is not None and oldest is not None and oldest < youngest:
         raise AgesTurned(field="maximum_age")
     for index, shift in enumerate(activity["shifts"]):

@@ -151,7 +151,8 @@ def find_repeated_role(role: Role, shift: Shift) -> Role | None:
 
 def exceptions_after(old: Activity, new: Activity, *, whole_series: bool) -> list[str]:
     """Return a week's exceptions after an edit of that week alone, or of its series."""
-    before, after = _overridable_values(old), _overridable_values(new)
+    before = _overridable_values(old)
+    after = _overridable_values(new)
     edited = {key for key in before | after if before.get(key) != after.get(key)}
     exceptions = set(old["exceptions"])
     return sorted(exceptions - edited if whole_series else exceptions | edited)
@@ -161,7 +162,10 @@ class _Merge:
     """One week's merge. ``kept`` collects the fields where the edit gave way to an exception."""
 
     def __init__(self, old: Activity, new: Activity, week: Activity, zone: tzinfo) -> None:
-        self.old, self.new, self.week, self.zone = old, new, week, zone
+        self.old = old
+        self.new = new
+        self.week = week
+        self.zone = zone
         self.kept: set[str] = set()
         self.counterparts = self._match_shifts()
         self.distance = self._distance()
@@ -208,7 +212,8 @@ class _Merge:
         def slot_and_roles(shift: Shift) -> Hashable:
             return self._slot(shift), frozenset(role["name"] for role in shift["roles"])
 
-        sources, targets = self.old["shifts"], self.week["shifts"]
+        sources = self.old["shifts"]
+        targets = self.week["shifts"]
         if len(sources) == len(targets) == 1 and "exceptions" not in self.week:
             return {sources[0]["shift_id"]: targets[0]}
         return _match(sources, targets, _origin, slot_and_roles, self._slot)
@@ -232,7 +237,8 @@ class _Merge:
             shift["shift_id"]: shift for shift in _active_shifts(self.week)
         }
         for old in _active_shifts(self.old):
-            new, own = edited.pop(old["shift_id"], None), self.counterparts.get(old["shift_id"])
+            new = edited.pop(old["shift_id"], None)
+            own = self.counterparts.get(old["shift_id"])
             if new == old:
                 continue
             if own is None or own["cancelled"] is not None:
@@ -279,7 +285,8 @@ class _Merge:
         edited = {_id(role): role for role in after}
         merged: dict[str, Record] = {_id(role): role for role in current}
         for old in before:
-            new, own = edited.pop(_id(old), None), counterparts.get(_id(old))
+            new = edited.pop(_id(old), None)
+            own = counterparts.get(_id(old))
             if new and own:
                 merged[_id(own)] = self._role(old, new, own)
             elif own:
@@ -301,7 +308,8 @@ class _Merge:
         }
 
     def _slot(self, shift: Shift) -> tuple[int, time, time]:
-        start, end = shift["start"].astimezone(self.zone), shift["end"].astimezone(self.zone)
+        start = shift["start"].astimezone(self.zone)
+        end = shift["end"].astimezone(self.zone)
         return start.weekday(), start.time(), end.time()
 
     def _days(self, first: datetime, second: datetime) -> timedelta:

@@ -22,7 +22,8 @@ from shared.storage.subtrees import in_subtrees
 _UPCOMING_STATUSES = ("draft", "published")
 _HOST_FIELDS = ("organisation_id", "team_ids", "by_closure")
 _SERIES_FIELDS = ("series", "copied_from", "drafted_under")
-BY_SHIFT_START, BY_STATUS = "shifts.start_1", "status_1_starts_at_1__id_1"
+BY_SHIFT_START = "shifts.start_1"
+BY_STATUS = "status_1_starts_at_1__id_1"
 # An index that ends with the path skips other counties without reading their documents.
 INDEXES = [
     IndexModel(["status", "starts_at", "_id", "organisation_path"], name=BY_STATUS),

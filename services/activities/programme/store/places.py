@@ -191,7 +191,8 @@ class PlaceCounters:
     """The counters of one transaction: locked at first use, changed in memory, written by flush."""
 
     def __init__(self, places: Places, session: ClientSession) -> None:
-        self._places, self._session = places, session
+        self._places = places
+        self._session = session
         self._locked: dict[str, Document] = {}
         self.changed: dict[str, Document] = {}
 

@@ -87,7 +87,8 @@ def index_missing(database: Db, progress: Progress = lambda _done, _total: None)
 
 def move_entries(database: Db) -> int:
     """Follow organisations that moved or merged, and return the number of changed entries."""
-    entries, changed = database[COLLECTION], 0
+    entries = database[COLLECTION]
+    changed = 0
     for _, stored, current in outdated_paths(database, [LOCATED]):
         outdated = {"organisation_path": stored}
         update = {"$set": {"organisation_path": current, "scope": scope_of(current)}}

@@ -45,7 +45,8 @@ def _build_events(
     if after["status"] == "draft":
         return []
     if announcement:
-        contract, data = announcement.contract, activity_data(after, **announcement.extra)
+        contract = announcement.contract
+        data = activity_data(after, **announcement.extra)
     else:
         contract = ActivityRevised
         data = {"activity_id": after["_id"], **{key: after.get(key) for key in _REVISED_FIELDS}}

@@ -108,7 +108,8 @@ def move_sign_up_window(old: Activity, new: Activity, now: datetime) -> Activity
     if old["status"] != "published" or not (old["starts_at"] and new["starts_at"]):
         return {}
     offset = new["starts_at"] - old["starts_at"]
-    opens, closes = old["opens_at"], old["closes_at"]
+    opens = old["opens_at"]
+    closes = old["closes_at"]
     if offset > timedelta(0) and closes and new["closes_at"] == closes:
         return {"closes_at": closes + offset}
     if offset < timedelta(0) and opens and new["opens_at"] == opens and opens > now:

@@ -115,7 +115,9 @@ def copy_activity(message: CopyActivity, *, context: Context) -> Activity:
 
 def build_draft(message: DraftActivity, context: Context) -> Activity:
     """Validate complete fields and build the record. Raises the errors of draft_activity."""
-    fields, by, copied = message.fields, message.by, message.copied
+    fields = message.fields
+    by = message.by
+    copied = message.copied
     path = organisation_path(fields["organisation_id"], by, context.store)
     by.must_reach("organiser", path)
     check_references(fields, by, context.store, before=copied)
@@ -150,7 +152,9 @@ def build_draft(message: DraftActivity, context: Context) -> Activity:
 
 
 def _insert(message: DraftActivity, *, context: Context) -> Activity:
-    activity, store, picture = build_draft(message, context), context.store, message.picture
+    activity = build_draft(message, context)
+    store = context.store
+    picture = message.picture
     if picture is None:
         picture = read_picture(message.copied or {}, store)
 

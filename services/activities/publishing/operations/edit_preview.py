@@ -107,12 +107,11 @@ def _effects_on(
     """Yield each affected sign-up with its newly unmet requirements and its new overlap."""
     rows = list(context.store.sign_up_sync.list_live(new["_id"]))
     people = context.store.people.get_many({row["volunteer_id"] for row in rows})
-    requirements, now = load_requirements(new, context), context.clock()
+    requirements = load_requirements(new, context)
+    now = context.clock()
     for row in rows:
-        target, person = (
-            _fields_after_edit(row, new, context.settings),
-            people.get(row["volunteer_id"]),
-        )
+        target = _fields_after_edit(row, new, context.settings)
+        person = people.get(row["volunteer_id"])
         before = row.get("unmet", [])
         unmet = requirements.unmet(person, row) if person and row["end"] > now else before
         if edit_effects.changes_to_notify(row, target) or unmet != before:

@@ -55,7 +55,8 @@ def apply_change(
     message: ChangeActivity, context: Context, session: ClientSession, *, whole_series: bool = False
 ) -> Activity:
     """Change an activity in an open transaction. Refusals are raised before any write."""
-    now, settings = context.clock(), context.settings
+    now = context.clock()
+    settings = context.settings
     old = get_activity_in_scope(message.activity_id, message.by, context.store, session)
     if is_retry(old):
         return old
@@ -63,7 +64,8 @@ def apply_change(
     if "exceptions" in old:
         new["exceptions"] = weekly_series.exceptions_after(old, new, whole_series=whole_series)
     if old["status"] == "draft":
-        changes, announcement = _changed_fields(old, new), None
+        changes = _changed_fields(old, new)
+        announcement = None
     else:
         changes, announcement = _apply_published_edit(old, new, context.store, now, session)
     if not changes:

@@ -70,14 +70,16 @@ def _hand_over(activity_id: str, context: Context, session: ClientSession) -> No
         "organisation_path": owner["path"],
         "handed_over_from": None if owner["_id"] == origin else origin,
     }
-    now, is_published = context.clock(), old["status"] == "published"
+    now = context.clock()
+    is_published = old["status"] == "published"
     announcement = Announcement.of_changes("organisation_id") if is_published else None
     new = context.store.activities.apply(old, changes, now, announcement, session)
     context.store.sign_up_sync.sync_organisation(new, now, session)
 
 
 def _cancel_or_restore(activity_id: str, context: Context, session: ClientSession) -> None:
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     old = store.activities.require(activity_id, session)
     is_closed = _is_closed(store.copies.final_successor(old["organisation_id"]))
     changes = (

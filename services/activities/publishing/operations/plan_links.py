@@ -50,7 +50,8 @@ def links_for_date(case_ids: Sequence[str], starts_at: datetime, context: Contex
 
     An item without such a match is dropped, which lists the date as unassigned.
     """
-    copies, year = context.store.copies, starts_at.astimezone(context.zone).year
+    copies = context.store.copies
+    year = starts_at.astimezone(context.zone).year
     cases = copies.cases(case_ids)
     outdated = [key for key, case in cases.items() if case["kind"] == TASK and case["year"] < year]
     current = [key for key in case_ids if key not in outdated]

@@ -110,7 +110,8 @@ def _add_cancellation_routes(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/take-back")
     @allow("organiser")
     def undo_last_change(activity_id: str) -> Any:
-        form, message = Form(), UndoLastEdit(activity_id, current())
+        form = Form()
+        message = UndoLastEdit(activity_id, current())
         if not form.attempt(lambda: undo_last_edit(message, context=context)):
             return applicants_pages.render_page(activity_id, form, context)
         return done(
@@ -124,7 +125,8 @@ def _add_management_routes(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/publish")
     @allow("organiser")
     def publish(activity_id: str) -> Any:
-        form, message = Form(), PublishActivity(activity_id, current())
+        form = Form()
+        message = PublishActivity(activity_id, current())
         if not form.attempt(lambda: publish_activity(message, context=context)):
             return applicants_pages.render_page(activity_id, form, context)
         url = f"/organise/{activity_id}"
@@ -133,7 +135,8 @@ def _add_management_routes(routes: Pages, context: Context) -> None:
     @routes.post("/<string:activity_id>/discard")
     @allow("organiser")
     def delete_draft(activity_id: str) -> Any:
-        form, message = Form(), DiscardDraft(activity_id, current())
+        form = Form()
+        message = DiscardDraft(activity_id, current())
 
         def submit() -> str:
             try:
@@ -153,7 +156,8 @@ def _add_management_routes(routes: Pages, context: Context) -> None:
     @allow("organiser")
     def take_over(activity_id: str) -> Any:
         """Make the caller the activity's person in charge."""
-        form, caller = Form(), current()
+        form = Form()
+        caller = current()
         revision = get_managed_activity(activity_id, caller, store=context.store)["revision"]
         fields = {"person_in_charge_id": caller.volunteer_id}
         message = ChangeActivity(activity_id, revision, fields, caller)

@@ -112,9 +112,12 @@ def pages(context: Context) -> Pages:
 
 def _render(tab: _Tab, context: Context) -> Response:
     """Render the activities of the caller's organisations, or with ``all=0`` only her own."""
-    caller, queries, args = current(), context.store.organiser_queries, request.args
+    caller = current()
+    queries = context.store.organiser_queries
+    args = request.args
     caller.require_powers()
-    now, paths = context.clock(), caller.paths("organiser")
+    now = context.clock()
+    paths = caller.paths("organiser")
     owner = queries.owner_filter(caller.holder_id, None)
     if not paths and tab is not _PAST and not queries.has_any(owner):
         raise RoleMissing(role="organiser")
@@ -177,7 +180,8 @@ def _load(
 
 
 def _build_row(activity: CountedActivity, now: datetime, starts_by: datetime) -> Row:
-    url, numbers = f"/organise/{activity['activity_id']}", activity["numbers"]
+    url = f"/organise/{activity['activity_id']}"
+    numbers = activity["numbers"]
     open_shifts = [
         shift
         for shift in activity["shifts"]
@@ -220,7 +224,9 @@ def _build_row(activity: CountedActivity, now: datetime, starts_by: datetime) ->
 
 def _describe_time(activity: CountedActivity) -> tuple[str, str]:
     """Return the first day, and its hours or else the last day."""
-    start, end, shifts = activity["starts_at"], activity["ends_at"], len(activity["shifts"])
+    start = activity["starts_at"]
+    end = activity["ends_at"]
+    shifts = len(activity["shifts"])
     if start is None or end is None:
         return t("还没有场次", "No shifts yet"), ""
     if dates := describe_held_dates(activity):
@@ -230,7 +236,8 @@ def _describe_time(activity: CountedActivity) -> tuple[str, str]:
 
 
 def _pending_tasks(activity: CountedActivity) -> list[Action]:
-    url, numbers = f"/organise/{activity['activity_id']}", activity["numbers"]
+    url = f"/organise/{activity['activity_id']}"
+    numbers = activity["numbers"]
     tasks = (
         (
             numbers["applied"],

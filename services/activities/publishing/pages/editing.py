@@ -48,7 +48,8 @@ def pages(context: Context) -> Pages:
     @allow("organiser")
     def edit_activity(activity_id: str) -> Any:
         lock_for_edit(activity_id)
-        store, caller = context.store, current()
+        store = context.store
+        caller = current()
         activity = get_managed_activity(activity_id, caller, store=store)
         caller.must_reach("organiser", activity["organisation_path"])
         lifecycle.check_status(activity, "draft", "published")
@@ -71,10 +72,8 @@ def _redirect_after_save(weeks: list[WeekOutcome], before: Activity, zone: tzinf
     url = f"/organise/{activity['_id']}"
     if len(weeks) > 1:
         zh, en = summarise_weeks(weeks)
-        zh, en = (
-            f"已修改{zh}，报名者会收到通知。",
-            f"Updated: {en}. Affected volunteers will be notified.",
-        )
+        zh = f"已修改{zh}，报名者会收到通知。"
+        en = f"Updated: {en}. Affected volunteers will be notified."
         if dates := _format_dates([week for week in weeks if week.kept], zone):
             zh += f"以下日期曾单独修改过，那些修改仍然保留：{dates}。"
             en += f" Settings made for a single week were kept on: {dates}."
@@ -104,7 +103,9 @@ def _save_changes(form: ActivityForm, activity: Activity, context: Context) -> A
     loaded = form.load_activity(ActivityFields(), activity)
     fields = complete_fields(form, loaded, activity, context)
     fields.setdefault("shifts", [])
-    key, revision, by = activity["_id"], activity["revision"], current()
+    key = activity["_id"]
+    revision = activity["revision"]
+    by = current()
     with map_errors_to_rows(fields["shifts"], activity["shifts"]):
         change = ChangeActivity(key, revision, fields, by)
         if form.status != 200:  # a bad picture or phone: only look for further errors
@@ -129,11 +130,13 @@ def _publish(
 ) -> list[WeekOutcome]:
     """Publish the edited draft. Later weeks get the edit if asked, and keep their status."""
     flag_blank_fields(form, {**draft, **change.fields})
-    fields, later = change.fields, list[WeekOutcome]()
+    fields = change.fields
+    later = list[WeekOutcome]()
     if form.ticked("following"):
         lifecycle.check_publishable(validate_edit(draft, change, context), context.clock())
         first, *later = change_series(change, context=context)
-        fields, draft = {}, first.activity or draft
+        fields = {}
+        draft = first.activity or draft
     message = PublishDraft(fields, change.by, draft["_id"], draft["revision"])
     return [WeekOutcome(None, "done", publish_draft(message, context=context)), *later]
 
@@ -146,7 +149,8 @@ def _needs_confirmation(form: ActivityForm, change: ChangeActivity, context: Con
         fingerprint += f".{effects.ineligible}"
     if not effects.people or form.value("seen") == fingerprint:
         return False
-    form.effects, form.first["seen"] = effects, fingerprint
+    form.effects = effects
+    form.first["seen"] = fingerprint
     return True
 
 

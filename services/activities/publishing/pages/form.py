@@ -36,7 +36,8 @@ from shared.web.problems import language
 Values = dict[str, Any]  # strings, or lists of strings for multiple-choice fields
 Rows = list[dict[str, Any]]
 _LOCAL_TIME_FORMAT = "%Y-%m-%dT%H:%M"
-MAX_SHIFTS, MAX_ROLES = 40, 12
+MAX_SHIFTS = 40
+MAX_ROLES = 12
 _MULTI_VALUE_FIELDS = ("team_ids", "belongs_to")
 _CONTROL_FIELDS = ("csrf", "command", "form", "do", "boxes", "revision")
 
@@ -94,7 +95,8 @@ class ActivityForm(Form):
         """
         if upload := request.files.get("picture"):
             is_valid = Form.attempt(self, lambda: prepare_picture(upload.read()))
-            picture, self.result = self.result, None
+            picture = self.result
+            self.result = None
             return picture if is_valid else None
         return b"" if self.ticked("remove_picture") else None
 
@@ -250,10 +252,12 @@ def _row_indexes(form_data: Mapping[str, Any], prefix: str) -> list[str]:
 
 def _add_shift(form_data: Mapping[str, Any], _: str) -> Values:
     """Append a copy of the last shift, one day later."""
-    rows, values = row_layout(form_data), dict(form_data)
+    rows = row_layout(form_data)
+    values = dict(form_data)
     if len(rows) >= MAX_SHIFTS:
         return values
-    new, last = len(rows), len(rows) - 1
+    new = len(rows)
+    last = len(rows) - 1
     if not rows:
         return values | default_shift()
     for name in ("start", "end"):
@@ -341,7 +345,8 @@ def plan_and_project_options(
     used = {
         (case["organisation_id"], case["title"]) for case in store.copies.cases(recent).values()
     }
-    paths, selected = identity.paths("organiser"), store.copies.cases(chosen)
+    paths = identity.paths("organiser")
+    selected = store.copies.cases(chosen)
     options = {}
     for kind in (TASK, PROJECT):
         rows = store.copies.open_cases(kind, paths, _MAX_OPTIONS)

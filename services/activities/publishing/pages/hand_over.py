@@ -23,7 +23,8 @@ def pages(context: Context) -> Pages:
     @allow("organiser")
     def hand_over(volunteer_id: str) -> Response:
         """List the activities and hand them over, by default to the kept profile of a merge."""
-        caller, people = current(), context.store.people
+        caller = current()
+        people = context.store.people
         activities = list_in_charge(volunteer_id, caller, context=context)
         person = people.get(volunteer_id) if activities else None
         kept = people.get(person.get("merged_into") or "") if person else None

@@ -68,7 +68,8 @@ def _requested_year(context: Context) -> int:
 
 def _assign(activity_id: str, form: Form, context: Context) -> Any:
     """Link the activity to the selected plan items, keeping projects and other years' items."""
-    by, chosen = current(), form.load(BelongsTo())["belongs_to"]
+    by = current()
+    chosen = form.load(BelongsTo())["belongs_to"]
     activity = get_managed_activity(activity_id, by, store=context.store)
     linked = context.store.copies.cases(activity.get("belongs_to", ()))
     years = {shift["start"].astimezone(context.zone).year for shift in activity["shifts"]}

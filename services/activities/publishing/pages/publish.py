@@ -183,7 +183,8 @@ def _initial_values(copied: Activity | None, context: Context) -> JsonDict:
 def render_form(
     form: ActivityForm, activity: Activity | None, copied: Activity | None, context: Context
 ) -> Response:
-    caller, store = current(), context.store
+    caller = current()
+    store = context.store
     title = t("修改活动", "Edit activity") if activity else t("发布活动", "New activity")
     back = (f"/organise/{activity['_id']}", activity["title"]) if activity else None
     latest = [] if activity or copied else programme_views.list_recent(caller, store=store)

@@ -106,12 +106,11 @@ def pages(context: Context) -> Pages:
 def summarise_weeks(weeks: list[WeekOutcome]) -> tuple[str, str]:
     """Describe in Chinese and English how many weeks succeeded and failed."""
     succeeded = sum(week.status == "done" for week in weeks)
-    zh, en = f"{succeeded}次", f"{succeeded} date{'' if succeeded == 1 else 's'}"
+    zh = f"{succeeded}次"
+    en = f"{succeeded} date{'' if succeeded == 1 else 's'}"
     if failed := len(weeks) - succeeded:
-        zh, en = (
-            f"{zh}（另有{failed}次未完成，请逐个查看）",
-            f"{en} ({failed} failed; check each date)",
-        )
+        zh = f"{zh}（另有{failed}次未完成，请逐个查看）"
+        en = f"{en} ({failed} failed; check each date)"
     return zh, en
 
 

@@ -29,7 +29,8 @@ class Generations:
     """Repository of the accounts' generations. Writes are idempotent and independent of order."""
 
     def __init__(self, database: Db) -> None:
-        self._rows, self._status = database[COLLECTION], database[BUS_STATUS]
+        self._rows = database[COLLECTION]
+        self._status = database[BUS_STATUS]
 
     def replicate(self, events: Sequence[Event]) -> None:
         """Store new generations, and only then the heartbeats that vouch for them."""

@@ -115,7 +115,8 @@ class People(TypedReplica[VolunteerReplica]):
     ) -> dict[str, VolunteerReplica]:
         """Return these profiles and all that are merged with them, keyed by id."""
         people: dict[str, VolunteerReplica] = {}
-        wanted, queried = set(volunteer_ids), set[str]()
+        wanted = set(volunteer_ids)
+        queried = set[str]()
         while ids := [*wanted - queried]:
             query = {
                 "$or": [{"_id": {"$in": ids}}, {"merged_into": {"$in": ids, "$type": "string"}}]
@@ -183,16 +184,19 @@ class People(TypedReplica[VolunteerReplica]):
         The name and personal phone are withheld if she has left, is suspended, is in charge no
         longer, or has her name left off shared lists.
         """
-        rows, contacts = list(activities), {}
+        rows = list(activities)
+        contacts = {}
         people = self.get_many({row["person_in_charge_id"] for row in rows})
         left_off_ids = self._left_off_names.ids() if rows else frozenset()
         for row in rows:
             person = people.get(row["person_in_charge_id"], {"name": "", "phone": None})
-            name, phone = person["name"], row["contact"] or person["phone"]
+            name = person["name"]
+            phone = row["contact"] or person["phone"]
             is_gone = person.get("status", "active") != "active" or row.get("charge_ended")
             if is_gone or ("_id" in person and is_left_off(person, left_off_ids)):
                 is_personal = _normalise_phone(row["contact"]) == _normalise_phone(person["phone"])
-                name, phone = "", None if is_personal else row["contact"]
+                name = ""
+                phone = None if is_personal else row["contact"]
             contacts[row["_id"]] = {"name": name, "phone": phone or "—"}
         return contacts
 

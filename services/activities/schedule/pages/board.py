@@ -117,14 +117,13 @@ def pages(context: Context) -> Pages:
 
 def _render(span: Span, caller: Identity, context: Context) -> Response:
     """Render the page. A shift that cannot be opened leaves its refusal above the grid."""
-    shift_id, lookup = request.args.get("shift", ""), Form()
+    shift_id = request.args.get("shift", "")
+    lookup = Form()
     is_open = bool(shift_id) and lookup.attempt(lambda: open_shift(shift_id, caller, context))
     day = lookup.result.shift.start.astimezone(context.zone).date() if is_open else context.today
     selection = read_selection(span, day)
-    board, role_id = (
-        _build_board(selection, shift_id, caller, context),
-        request.args.get("role", ""),
-    )
+    board = _build_board(selection, shift_id, caller, context)
+    role_id = request.args.get("role", "")
     tab_queries = dict.fromkeys(PATHS.values(), selection.query()) | {
         ROSTER_PATH: board.roster_query
     }
@@ -143,7 +142,9 @@ def _render(span: Span, caller: Identity, context: Context) -> Response:
 
 
 def _build_board(selection: Selection, shift_id: str, caller: Identity, context: Context) -> Board:
-    store, shift_filter, today = context.store, selection.shift_filter, context.today
+    store = context.store
+    shift_filter = selection.shift_filter
+    today = context.today
     since, until = selection.period(context.zone)
     shifts, is_complete = list_shifts(
         caller, since, until, selection.organisation_id, context=context

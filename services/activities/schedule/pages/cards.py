@@ -56,7 +56,9 @@ class Card(NamedTuple):
 def build_cards(
     shifts: Iterable[ScheduledShift], selection: Selection, selected_id: str, zone: tzinfo
 ) -> list[Card]:
-    t, url, first = translator_for(language()), selection.url(), selection.first
+    t = translator_for(language())
+    url = selection.url()
+    first = selection.first
     return [
         Card(
             shift,
@@ -80,8 +82,10 @@ def get_tone(shift: ScheduledShift) -> str:
 
 def _format_hours(shift: ScheduledShift, day: date, zone: tzinfo, t: Translate) -> tuple[str, str]:
     """Format the times as seen from ``day``, in full and briefly: 22:00–06:00 next day."""
-    start, end = shift.start.astimezone(zone), shift.end.astimezone(zone)
-    since, until = f"{start.hour:02}:{start.minute:02}", f"{end.hour:02}:{end.minute:02}"
+    start = shift.start.astimezone(zone)
+    end = shift.end.astimezone(zone)
+    since = f"{start.hour:02}:{start.minute:02}"
+    until = f"{end.hour:02}:{end.minute:02}"
     later = ((end - timedelta(microseconds=1)).date() - day).days
     if later == 1:
         until = t(f"次日{until}", f"{until} next day")

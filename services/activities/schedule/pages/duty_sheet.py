@@ -65,11 +65,9 @@ def pages(context: Context) -> Pages:
 
 def _build_sheet(selection: Selection, caller: Identity, context: Context) -> DutySheet:
     """List the shifts that take place. Raises TooManyShifts, SheetTooLong and access errors."""
-    store, period, shift_filter = (
-        context.store,
-        selection.period(context.zone),
-        selection.shift_filter,
-    )
+    store = context.store
+    period = selection.period(context.zone)
+    shift_filter = selection.shift_filter
     listed, is_complete = list_shifts(caller, *period, selection.organisation_id, context=context)
     if not is_complete:
         raise TooManyShifts(limit=MAX_SHIFTS)

@@ -92,7 +92,8 @@ def build_organisation_rows(
     others = store.copies.organisations(
         key for path, key in ids.items() if path not in scope.organisations
     )
-    parents, rows = set(map(parent_path, scope.organisations)), []
+    parents = set(map(parent_path, scope.organisations))
+    rows = []
     for path, key in ids.items():
         organisation = scope.organisations.get(path) or others.get(key, {})
         is_child = path in scope.organisations and path not in scope.roots
@@ -116,7 +117,8 @@ def build_team_rows(
     for card in cards:
         for key in card.shift.team_ids or [""]:
             by_team[key].append(card)
-    open_to_all, chosen = by_team.pop("", []), selection.shift_filter.team_id
+    open_to_all = by_team.pop("", [])
+    chosen = selection.shift_filter.team_id
     rows = [
         Row(
             teams.get(key, {}).get("name", "–"),
@@ -145,7 +147,8 @@ def _group_by_day(cards: Sequence[Card]) -> dict[date, list[Card]]:
 def _build_cells(
     cards: Sequence[Card], selection: Selection, narrower: dict[str, str]
 ) -> list[Cell]:
-    by_day, limit = _group_by_day(cards), _PER_CELL[selection.span]
+    by_day = _group_by_day(cards)
+    limit = _PER_CELL[selection.span]
     return [
         _build_cell(by_day[day], limit, selection.url("day", date=day.isoformat(), **narrower))
         for day in selection.days
@@ -160,5 +163,6 @@ def _build_cell(cards: list[Card], limit: int | None, href: str) -> Cell:
         cards,
         key=lambda card: (not card.is_selected, not card.shift.is_short, not card.shift.is_held),
     )
-    shown, hidden = sorted(ranked[:limit], key=lambda card: card.shift.start), ranked[limit:]
+    shown = sorted(ranked[:limit], key=lambda card: card.shift.start)
+    hidden = ranked[limit:]
     return Cell(shown, len(hidden), sum(card.shift.is_short for card in hidden), href)

@@ -109,8 +109,10 @@ def build_panel(
 ) -> Panel:
     activity, view, shift = opened
     people = read_shift_people(shift.shift_id, caller, context=context)
-    then, base = selection.url(shift=shift.shift_id), f"/organise/{shift.activity_id}"
-    is_upcoming, missing = shift.state in ("short", "staffed", "not_open"), shift.staffing.missing
+    then = selection.url(shift=shift.shift_id)
+    base = f"/organise/{shift.activity_id}"
+    is_upcoming = shift.state in ("short", "staffed", "not_open")
+    missing = shift.staffing.missing
     message_href = f"{base}/message?{urlencode({'shift_id': shift.shift_id, 'then': then})}"
     sent = list_sent_invitations(shift.shift_id, caller, context) if is_upcoming else []
     pending = Counter(row["role_id"] for row in sent if row["status"] == "pending")

@@ -61,7 +61,8 @@ class Selection:
 
     def period(self, zone: tzinfo) -> tuple[datetime, datetime]:
         """Return the midnights at which the selection starts and ends."""
-        start, end = self.first, self.moved(1).first
+        start = self.first
+        end = self.moved(1).first
         return datetime.combine(start, time(), zone), datetime.combine(end, time(), zone)
 
     def query(self, **changes: str) -> str:
@@ -73,7 +74,8 @@ class Selection:
         return f"{PATHS[span or self.span]}?{self.query(**changes)}"
 
     def label(self) -> str:
-        first, last = self.first, self.last
+        first = self.first
+        last = self.last
         if self.span == "day":
             return on_day(first)
         if self.span == "month":

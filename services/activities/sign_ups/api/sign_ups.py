@@ -216,7 +216,8 @@ def form_blueprint(context: Context) -> Blueprint:
 
         An answer to a removed question stays, unless you send it as "".
         """
-        given, volunteer_id = schemas.to_responses(body), current().volunteer_id
+        given = schemas.to_responses(body)
+        volunteer_id = current().volunteer_id
         row = save_responses(sign_up_id, given, body.keys(), volunteer_id, context=context)
         responses = _responses(row)
         return responses, etag(responses)

@@ -147,7 +147,10 @@ class Consents:
         now: datetime,
         zone: tzinfo,
     ) -> None:
-        self.people, self._activities, self._now, self._zone = people, activities, now, zone
+        self.people = people
+        self._activities = activities
+        self._now = now
+        self._zone = zone
         self.acceptances = [row for row in acceptances if row["volunteer_id"] in people]
         self._guardians: dict[str, set[str]] = {}
         for key, person in people.items():

@@ -35,7 +35,8 @@ def without_guardians_responses(
     shared = [response for own in guardian_rows for response in _responses(own)]
 
     def list_hers(part: SignUp) -> list[Response]:
-        author, responses = part.get("signed_up_by"), list(_responses(part))
+        author = part.get("signed_up_by")
+        responses = list(_responses(part))
         if author == part.get("origin", row["volunteer_id"]):
             return []
         if has_answered or (author in guardian_ids and part.get("guardian_id") in guardian_ids):
@@ -67,7 +68,8 @@ def _responses(part: SignUp) -> Iterator[Response]:
 
 
 def _remove(part: SignUp, is_removed: Callable[[Response], bool]) -> SignUp:
-    contact, answers = part.get("emergency_contact"), part.get("answers", ())
+    contact = part.get("emergency_contact")
+    answers = part.get("answers", ())
     return {
         **part,
         "answers": [item for item in answers if not is_removed((item["question_id"], item))],

@@ -42,7 +42,8 @@ class Review(NamedTuple):
 
 def review(reported: Cover | None, state: RoleState) -> Review:
     """Return the new record and messages. A drop-out counts if it is late or outdates a message."""
-    old, recipient_id = reported.get("vacancy") if reported else None, state.recipient_id
+    old = reported.get("vacancy") if reported else None
+    recipient_id = state.recipient_id
     expected = min(state.places, max(state.taken_before, old["expected"] if old else 0))
     count = max(0, expected - state.taken)
     if reported is None and not (count and state.is_late):

@@ -17,7 +17,10 @@ from shared.contracts.activity_fields import ON_ROSTER
 from shared.fields import field_values
 from shared.language import stored_texts
 
-UPDATED, CANCELLED, RESTORED, RETRY_LATER = "follows", "cancelled", "restored", "later"
+UPDATED = "follows"
+CANCELLED = "cancelled"
+RESTORED = "restored"
+RETRY_LATER = "later"
 _TYPO_SIMILARITY = 0.75
 POSTPONED_REASON = stored_texts.POSTPONED
 

@@ -53,7 +53,8 @@ def lessons_added_since_enrolment(
     """
     if not enrolment_status((row for row in rows if not row.get("left_course")), now):
         return []
-    shift_ids, role_names = {row["shift_id"] for row in rows}, {row["role"] for row in rows}
+    shift_ids = {row["shift_id"] for row in rows}
+    role_names = {row["role"] for row in rows}
     return [
         (shift, role)
         for shift in lessons(activity)

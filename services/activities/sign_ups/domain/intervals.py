@@ -90,7 +90,8 @@ def new_check_in(
 
 def check_in_from_interval(interval: Interval) -> OpenCheckIn:
     """Rebuild the open check-in from which a closed interval was made."""
-    at, by = interval["check_in_at"], interval["checked_in_by"]
+    at = interval["check_in_at"]
+    by = interval["checked_in_by"]
     recorder = next(iter(arrival_recorders(interval)), None)
     key_name = interval.get("api_key") if recorder == interval["recorded_by"] else None
     return new_check_in(interval["attendance_id"], at, by, recorder, key_name)

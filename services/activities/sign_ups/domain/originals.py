@@ -111,7 +111,9 @@ def has_changed(row: SignUp) -> bool:
 
 def separate(row: SignUp) -> Originals:
     """Return each profile's present place and responses."""
-    holder, best, originals = row["volunteer_id"], best_origin(row), _by_origin(row)
+    holder = row["volunteer_id"]
+    best = best_origin(row)
+    originals = _by_origin(row)
     current = record(row, holder)
     if best not in originals:
         return {holder: current}
@@ -146,7 +148,9 @@ def _holders_responses(row: SignUp, originals: Originals) -> SignUpChanges:
 
 def _follow(original: SignUp, current: SignUp, best: SignUp, origins: Collection[str]) -> SignUp:
     """Apply to one original what has happened to the row since it showed ``best``."""
-    part, origin, holder = original.copy(), original["origin"], current["origin"]
+    part = original.copy()
+    origin = original["origin"]
+    holder = current["origin"]
     if original is best:
         # A child may have a new guardian, unless she was merged with her guardian's profile.
         if part.get("guardian_id") not in (None, *origins):
@@ -189,9 +193,11 @@ def succession_fields(
     if not is_replacing and not (source and source.get("originals")):
         return {}
     holder = row["volunteer_id"]
-    parts, best = {holder: record(row, holder)}, holder
+    parts = {holder: record(row, holder)}
+    best = holder
     if source and source.get("originals"):
-        parts, best = _continue(separate(source), row, best_origin(source)), best_origin(source)
+        parts = _continue(separate(source), row, best_origin(source))
+        best = best_origin(source)
     if old and is_replacing:
         parts |= {key: part for key, part in separate(old).items() if key not in parts}
     return {"originals": list(parts.values()), "merged_from": None if best == holder else best}

@@ -143,7 +143,8 @@ def revise_responses(
 
     Raises AnswerMissing, UnknownOption, NotAsked.
     """
-    answers, contact = row.get("answers", []), row.get("emergency_contact")
+    answers = row.get("answers", [])
+    contact = row.get("emergency_contact")
     if "answers" in parts:
         answers = _revise_answers(form, row, responses)
     if "emergency_contact" in parts:
@@ -172,7 +173,9 @@ def _revise_answers(form: SignUpForm, row: SignUp, responses: Responses) -> list
         raise NotAsked()
     answers: list[Answer] = []
     for key in keys:
-        question, stored, text = asked.get(key), answers_to(key, row), texts.get(key)
+        question = asked.get(key)
+        stored = answers_to(key, row)
+        text = texts.get(key)
         if key in responses.settled_ids:
             chosen = [
                 old for old in stored if text in (old["answer"], current_wording(old, question))
@@ -196,7 +199,8 @@ def _revise_answers(form: SignUpForm, row: SignUp, responses: Responses) -> list
 
 
 def _build_answer(question: Question, text: str) -> Answer:
-    key, option_ids = question["question_id"], get_option_ids(question)
+    key = question["question_id"]
+    option_ids = get_option_ids(question)
     answer: Answer = {"question_id": key, "question": question["text"], "answer": text}
     if not option_ids:
         return answer
@@ -215,7 +219,8 @@ def apply_edit(row: SignUp, before: SignUp, after: SignUp) -> SignUpChanges:
 
     If the edit settled on an answer that only another profile gave, ``row`` keeps its own.
     """
-    old, new = before.get("answers", []), after.get("answers", [])
+    old = before.get("answers", [])
+    new = after.get("answers", [])
     added = [answer for answer in new if answer not in old]
     edited = {
         answer["question_id"] for answer in (*added, *old) if answer not in new or answer in added

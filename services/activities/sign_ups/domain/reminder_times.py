@@ -4,7 +4,8 @@ from datetime import datetime, time, timedelta, tzinfo
 
 CANCELLATION_NOTICE = timedelta(hours=12)
 """The minimum time between a reminder and the cancellation deadline."""
-_MORNING, _EVENING = time(8), time(20)
+_MORNING = time(8)
+_EVENING = time(20)
 
 
 def remind_at(

@@ -261,7 +261,8 @@ def export_cells(
     row: SignUp, whole_phone: bool, teams: Mapping[str, str], language: str, zone: tzinfo
 ) -> Sequence[object]:
     """Return a sign-up's export cells in the order of COLUMNS, with local times."""
-    intervals, label_index = valid_intervals(row), 0 if language == "zh" else 1
+    intervals = valid_intervals(row)
+    label_index = 0 if language == "zh" else 1
     ends = [interval["check_out_at"] for interval in intervals]
 
     def format_time(moment: datetime | None) -> str:

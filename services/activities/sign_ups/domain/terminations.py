@@ -16,7 +16,9 @@ from services.activities.sign_ups.domain.records import (
 )
 from shared.language import stored_texts
 
-ACTIVITY, SUSPENSION, LEAVING = "activity", "suspension", "leaving"
+ACTIVITY = "activity"
+SUSPENSION = "suspension"
+LEAVING = "leaving"
 """System causes. Sign-ups are restored when a cancellation or suspension is undone."""
 FAMILY = "family"
 """The cause when one member of a family drops out. These sign-ups are never restored."""

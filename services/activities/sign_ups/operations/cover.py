@@ -83,7 +83,8 @@ def _list_open_offers(
     counters: Sequence[Document], context: Context, session: ClientSession | None
 ) -> defaultdict[str, dict[str, str]]:
     """Return the step that each open offer has reached, by counter and offer id."""
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     offers: defaultdict[str, dict[str, str]] = defaultdict(dict)
     shift_ids = {row["shift_id"] for row in counters if row.get("cover", {}).get("offers")}
     if not shift_ids:

@@ -162,7 +162,9 @@ def _accept(
     together: Collection[str] = (),
 ) -> SignUp:
     """Accept one sign-up. Its notification covers ``lessons`` lessons; 0 sends none."""
-    store, session, now = transaction.store, transaction.session, transaction.now
+    store = transaction.store
+    session = transaction.session
+    now = transaction.now
     shift = find_shift(activity, row["shift_id"])
     eligibility.check_shift_active(activity, shift)
     eligibility.check_not_started(shift, now)
@@ -197,7 +199,8 @@ def _missed_edits(
     row: SignUp, activity: Activity, transaction: TransactionContext
 ) -> SignUpChanges:
     """Return the activity's present details for a declined sign-up, which edits have skipped."""
-    shift, settings = find_shift(activity, row["shift_id"]), transaction.settings
+    shift = find_shift(activity, row["shift_id"])
+    settings = transaction.settings
     role = next((role for role in shift["roles"] if role["role_id"] == row["role_id"]), None)
     if row["status"] != "declined" or role is None:
         return {}

@@ -35,7 +35,8 @@ _ACTIVITIES_AT_ONCE = 20
 def recheck_people(volunteer_ids: Collection[str], *, context: Context) -> None:
     """Recheck these people's sign-ups, and those of the children in their care."""
     if volunteer_ids:
-        store, now = context.store, context.clock()
+        store = context.store
+        now = context.clock()
         rows = [
             *store.sign_up_sync.list_live_for_people(volunteer_ids, now),
             *store.families.list_unfinished(volunteer_ids, now),
@@ -91,7 +92,8 @@ def recheck_everyone(*, context: Context) -> None:
 
 def _recheck(sign_ups: Iterable[SignUp], context: Context) -> None:
     """Find outdated rows with plain reads, then correct them per volunteer and series."""
-    store, rows = context.store, list(sign_ups)
+    store = context.store
+    rows = list(sign_ups)
     if not rows:
         return
     people = store.people.get_many({row["volunteer_id"] for row in rows})
@@ -131,7 +133,8 @@ def _recheck_child(sign_up_id: str, context: Context, session: ClientSession) ->
 
 def _keep_with_guardian(row: SignUp, transaction: TransactionContext) -> None:
     """Let a child who would be alone join another guardian, wait with one, or lose the place."""
-    store, session = transaction.store, transaction.session
+    store = transaction.store
+    session = transaction.session
     bookings = Bookings(store, session)
     if (fields := find_guardian(row, row["status"], bookings)) is not None:
         if fields:
@@ -167,7 +170,8 @@ def _update(
     volunteer_id: str, sign_up_ids: list[str], context: Context, session: ClientSession
 ) -> None:
     """Update the flags. A change that affects several shifts or dates is notified only once."""
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     person = store.people.require(volunteer_id, session)
     store.people.set_busy(volunteer_id, person["busy"], session)  # takes the volunteer's lock
     rows = store.sign_ups.list_by_ids(sign_up_ids, session)
@@ -175,10 +179,12 @@ def _update(
         key: load_requirements(store.activities.require(key, session), context)
         for key in {row["activity_id"] for row in rows}
     }
-    changes, notified = [], []
+    changes = []
+    notified = []
     for row in rows:
         requirements = by_activity[row["activity_id"]]
-        fields, notice = _corrections(row, person, requirements, context), None
+        fields = _corrections(row, person, requirements, context)
+        notice = None
         if "unmet" in fields and (row["activity_id"], fields["unmet"]) not in notified:
             notified.append((row["activity_id"], fields["unmet"]))
             extra = {

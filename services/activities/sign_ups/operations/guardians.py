@@ -38,7 +38,8 @@ def find_guardian(
     """
     if not families.needs_guardian(row):
         return {}
-    current, linked = row.get("guardian_id"), _linked_ids(row, bookings)
+    current = row.get("guardian_id")
+    linked = _linked_ids(row, bookings)
     if not current and not linked:
         return {}
     if linked is None:  # the access token showed the link before its event arrived

@@ -15,7 +15,9 @@ from shared.storage.outbox import outbox_entry
 
 def find_giver(activity_id: str, offer_id: str, transaction: TransactionContext) -> SignUp | None:
     """Return the sign-up behind an open offer, unless a child has since come to depend on it."""
-    store, session, now = transaction.store, transaction.session, transaction.now
+    store = transaction.store
+    session = transaction.session
+    now = transaction.now
     for row in store.sign_ups.list_with_offers(activity_id, now, session):
         if row["stand_in_offer"]["offer_id"] == offer_id:
             is_open = stand_ins.is_open(row, now, store.generations.get(row["volunteer_id"]))

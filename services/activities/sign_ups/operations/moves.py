@@ -118,7 +118,9 @@ def _move_one(
     transaction: TransactionContext,
     context: Context,
 ) -> SignUp:
-    store, session, shift_id = transaction.store, transaction.session, shift["shift_id"]
+    store = transaction.store
+    session = transaction.session
+    shift_id = shift["shift_id"]
     place_id = records.counter_id(shift_id, role["role_id"])
     _reserve_place(place_id, role["name"], message, transaction)
     old_place_id = records.counter_id(row["shift_id"], row["role_id"])
@@ -191,7 +193,9 @@ def _move_to_shift(
     transaction: TransactionContext,
     context: Context,
 ) -> SignUp:
-    store, session, now = transaction.store, transaction.session, transaction.now
+    store = transaction.store
+    session = transaction.session
+    now = transaction.now
     organiser_id = message.by.volunteer_id
     if old and old["status"] in rules.ACTIVE_STATUSES:
         raise rules.AlreadySignedUp()

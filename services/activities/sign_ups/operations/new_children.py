@@ -58,7 +58,8 @@ def _create(
     context: Context,
     session: ClientSession,
 ) -> VolunteerReplica:
-    child_id, age = new_id(), StatedAge(years=child.age, on=context.today.isoformat())
+    child_id = new_id()
+    age = StatedAge(years=child.age, on=context.today.isoformat())
     profile: VolunteerReplica = {
         "_id": child_id,
         "name": child.name,

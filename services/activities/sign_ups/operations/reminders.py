@@ -14,7 +14,8 @@ _MAX_BATCHES = 50  # at most 10,000 rows per run, so that the job releases its l
 
 def remind(*, context: Context, batch: int = BATCH_SIZE) -> int:
     """Send due reminders and return the count, skipping anyone accepted after theirs was due."""
-    now, sent_count = context.clock(), 0
+    now = context.clock()
+    sent_count = 0
     for _ in range(_MAX_BATCHES):
         rows = context.store.reminders.list_due(now, batch)
         activities = context.store.activities.get_many({row["activity_id"] for row in rows})

@@ -131,10 +131,8 @@ def _build_changes(
             row, activity, target, people.get(row["volunteer_id"])
         )
         by_outcome.setdefault(outcome, []).append((row, target))
-    cancelled, restored = (
-        by_outcome.get(edit_effects.CANCELLED, []),
-        by_outcome.get(edit_effects.RESTORED, []),
-    )
+    cancelled = by_outcome.get(edit_effects.CANCELLED, [])
+    restored = by_outcome.get(edit_effects.RESTORED, [])
     changes = [*_cancel_rows(cancelled, activity, context.store, now)]
     changes += _restore_rows(restored, activity, context, now)
     updated = by_outcome.get(edit_effects.UPDATED, [])

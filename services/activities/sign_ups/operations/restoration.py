@@ -61,7 +61,8 @@ def restore_sign_ups(sign_up_ids: Iterable[str], transaction: TransactionContext
     )
     changes = []
     for row, placement in placements:
-        lesson_count, position = lessons[row["_id"]], placement.position
+        lesson_count = lessons[row["_id"]]
+        position = placement.position
         extra: dict[str, Any] = {"restored": True} | ({"position": position} if position else {})
         extra |= {"lessons": lesson_count} if lesson_count > 1 else {}
         if ending_cause(row) == "death":  # the inbox may not know yet that her account is open
@@ -89,7 +90,9 @@ def _try_restore(
     row: SignUp, transaction: TransactionContext, *, allow_accept: bool
 ) -> Placement | None:
     """Return the sign-up's restored placement, or None if it cannot be restored."""
-    store, session, now = transaction.store, transaction.session, transaction.now
+    store = transaction.store
+    session = transaction.session
+    now = transaction.now
     if ended_by(row) != SUSPENSION and ending_cause(row) != "death":
         return None
     activity = store.activities.require(row["activity_id"], session)

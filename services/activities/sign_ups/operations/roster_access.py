@@ -75,7 +75,8 @@ def authorise_roster(
     Raises NoSuchRoster, ChooseRoster, OutOfScope, TailTooLong, ClosedToKeys.
     """
     identity.require_powers()
-    store, criteria = context.store, _limit_for_key(criteria, identity)
+    store = context.store
+    criteria = _limit_for_key(criteria, identity)
     activity = _find_activity(criteria, store)
     organisation_ids: tuple[str, ...] | None = None
     is_manager = activity is not None and can_manage_activity(identity, activity)

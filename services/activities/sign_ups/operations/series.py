@@ -82,7 +82,8 @@ def list_dates(activity: Activity, shift: Shift, context: Context) -> list[Serie
 
 def _list_repeats(activity: Activity, shift: Shift, context: Context) -> list[SeriesDate]:
     """Return the shift and its repeats in later weeks that have not started, even if cancelled."""
-    series, now = context.store.series, context.clock()
+    series = context.store.series
+    now = context.clock()
     return [
         SeriesDate(week, repeat)
         for week in series.list_activities(series.find_series_id(activity), activity["starts_at"])
@@ -198,7 +199,8 @@ def _save_dates(
 ) -> list[SignUp]:
     """Save the sign-ups, with an event for each person's first date of each status."""
     keys = [(pending.row["volunteer_id"], pending.row["status"]) for pending in unsaved]
-    counts, rows = Counter(keys), []
+    counts = Counter(keys)
+    rows = []
     for key, pending in zip(keys, unsaved, strict=True):
         dates = counts.pop(key, 0)
         if dates > 1:
@@ -221,7 +223,8 @@ def leave_series(shift_id: str, volunteer_id: str, *, context: Context) -> list[
         transaction = TransactionContext(context.store, context.settings, context.clock(), session)
         rows = context.store.sign_ups.list_by_ids(weeks, session)
         ended = {row["_id"]: row for row in rows if is_retry(row)}
-        cancellable, refusals = [], {}
+        cancellable = []
+        refusals = {}
         for row in rows:
             if row["status"] in rules.ACTIVE_STATUSES and row["_id"] not in ended:
                 try:

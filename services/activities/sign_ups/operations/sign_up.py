@@ -230,7 +230,8 @@ def prepare_sign_ups(
     The caller must save each result or abort.
     """
     activity = _require_published(bookings.get_activity(message.shift_id))
-    now, children = context.clock(), message.children
+    now = context.clock()
+    children = message.children
     if children:
         role = eligibility.choose_role(find_shift(activity, message.shift_id), message.role_id)
         families.check_role_fits(role, 1 + len(children))
@@ -282,7 +283,8 @@ def _accept_agreement(
     """Record an adult's acceptance. Raises AgreementNotAccepted, AgreementChanged."""
     if message.agreement_version is None and agreements.get_agreement(activity) is None:
         return
-    now, person = context.clock(), records.required(bookings.get_person(message.volunteer_id))
+    now = context.clock()
+    person = records.required(bookings.get_person(message.volunteer_id))
     if agreements.needs_guardian_consent(person, now, context.zone):
         return  # a guardian accepts afterwards
     agreement = agreements.require_current(activity, message.agreement_version)

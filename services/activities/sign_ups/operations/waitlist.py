@@ -45,7 +45,9 @@ def promote_waitlisted(place_id: str, *, context: Context) -> int:
 
 def promote_next(place_id: str, transaction: TransactionContext) -> bool:
     """Promote the first volunteer who can take a free place; return whether there was one."""
-    store, now, session = transaction.store, transaction.now, transaction.session
+    store = transaction.store
+    now = transaction.now
+    session = transaction.session
     counter = store.places.get(place_id, session)
     if counter is None or not _can_promote(counter):
         return False
@@ -99,7 +101,8 @@ def _promote_family(
     row: SignUp, counter: Document, activity: Activity, transaction: TransactionContext
 ) -> bool:
     """Promote the whole family if every member can take a place; return whether it did."""
-    store, session = transaction.store, transaction.session
+    store = transaction.store
+    session = transaction.session
     family = [
         member
         for member in store.sign_ups.list_family(row, session)
@@ -108,7 +111,8 @@ def _promote_family(
     if counter["taken"] + len(family) > counter["places"]:
         return False
     requirements = load_requirements(activity, transaction)
-    bookings, together = Bookings(store, session), {member["volunteer_id"] for member in family}
+    bookings = Bookings(store, session)
+    together = {member["volunteer_id"] for member in family}
     members: list[tuple[VolunteerReplica, SignUp]] = []
     for member in family:
         person = store.people.require(member["volunteer_id"], session)
@@ -131,11 +135,10 @@ def _candidates(
     counter: Document, transaction: TransactionContext
 ) -> Iterator[tuple[VolunteerReplica, list[SignUp]]]:
     """Yield the waitlist in order: each volunteer with the sign-up, or all those of a course."""
-    store, session = transaction.store, transaction.session
-    rows, size = (
-        iter(store.sign_ups.list_waitlisted(counter["shift_id"], counter["role_id"], session)),
-        1,
-    )
+    store = transaction.store
+    session = transaction.session
+    rows = iter(store.sign_ups.list_waitlisted(counter["shift_id"], counter["role_id"], session))
+    size = 1
     while batch := list(islice(rows, size)):
         by_volunteer: dict[str, list[SignUp]] = {row["volunteer_id"]: [] for row in batch}
         if get_credit_type(batch[0]) == TRAINING:
@@ -157,7 +160,9 @@ def _promote(
     transaction: TransactionContext,
 ) -> None:
     """Accept the rows, with one notice for the first. ``held``: other places in the course."""
-    store, session, busy = transaction.store, transaction.session, person["busy"]
+    store = transaction.store
+    session = transaction.session
+    busy = person["busy"]
     fields: SignUpChanges = {
         "status": "accepted",
         "queue": None,
@@ -165,7 +170,8 @@ def _promote(
         "unmet": [],
     }
     extra: dict[str, Any] = {"lessons": len(rows)} if len(rows) > 1 else {}
-    total, terms = len(courses.lessons(activity)), courses.get_course_terms(activity)
+    total = len(courses.lessons(activity))
+    terms = courses.get_course_terms(activity)
     if terms and get_credit_type(rows[0]) == TRAINING and held + len(rows) < total:
         extra |= {"lessons_held": held + len(rows), "lessons_total": total}
         extra["lessons_needed"] = enrolment.required_lesson_count(terms, total)
@@ -183,7 +189,8 @@ def _promote(
 
 def return_to_waitlist(row: SignUp, activity: Activity, transaction: TransactionContext) -> None:
     """Move an accepted volunteer to the end of the waitlist and notify them. Raises Changed."""
-    store, session = transaction.store, transaction.session
+    store = transaction.store
+    session = transaction.session
     place_id = records.counter_id(row["shift_id"], row["role_id"])
     store.places.adjust_counts(place_id, session, taken=-1)
     counter = store.places.claim(place_id, session, allow_accept=False)

@@ -69,7 +69,8 @@ def reserve_time(
 
 def limit_to_visible(query: RosterQuery, caller: Identity, context: Context) -> RosterQuery:
     """Leave the coming shifts that the caller may not see out of a roster, and so of its counts."""
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     rows = store.rosters.list_unfinished(query, now)
     people = store.people.get_many({row["volunteer_id"] for row in rows})
     activities = store.activities.get_many({row["activity_id"] for row in rows})
@@ -134,7 +135,8 @@ def log_look_up(
 
     ``form`` and ``filters`` are as in the roster access log.
     """
-    at, key = context.clock(), {"api_key": caller.key_name} if caller.key else {}
+    at = context.clock()
+    key = {"api_key": caller.key_name} if caller.key else {}
     entry: dict[str, object] = {
         "number": caller.number,
         "scope": activity["organisation_path"],

@@ -133,7 +133,9 @@ def leave_course(activity_id: str, volunteer_id: str, *, context: Context) -> li
         if done := [row for row in rows if is_retry(row)]:
             withdrawn = [row for row in done if row["status"] == "withdrawn"]
             return withdrawn or done
-        cancellable, kept, deadline_error = [], [], None
+        cancellable = []
+        kept = []
+        deadline_error = None
         for row in rows:
             if row["status"] not in rules.ACTIVE_STATUSES:
                 continue
@@ -160,7 +162,8 @@ def check_deadline(
     row: SignUp, activity: Activity, transaction: TransactionContext, zone: tzinfo
 ) -> None:
     """Check the cancellation deadline. Raises NotLive, HasAttendance, TooLateToWithdraw."""
-    store, session = transaction.store, transaction.session
+    store = transaction.store
+    session = transaction.session
     in_charge = store.people.contacts_by_activity([activity])[activity["_id"]]
     if not in_charge["name"]:
         organisation = store.copies.organisation(activity["organisation_id"]) or {"name": ""}
@@ -178,7 +181,8 @@ def release(
     Their family's and children's sign-ups end too, except for those who have already checked in.
     A course or series causes one notification per person. Raises Changed on a concurrent write.
     """
-    store, session = transaction.store, transaction.session
+    store = transaction.store
+    session = transaction.session
     for_family = Termination("withdrawn", FAMILY, dates=termination.dates)
     # The reason for a suspension is private; an organiser's decision applies to the whole family.
     for_relatives = termination if termination.by == "organiser" else for_family
@@ -219,7 +223,8 @@ def give_up(rows: Sequence[SignUp], by: str, transaction: TransactionContext) ->
 
     Nobody is notified: the statuses stay as they were last announced.
     """
-    store, session = transaction.store, transaction.session
+    store = transaction.store
+    session = transaction.session
     endings = {row["_id"]: (row, by) for row in rows}
     for row in rows:
         children = store.families.list_children(row, session, live=False)
@@ -241,7 +246,9 @@ def release_one(
 
 
 def _free_place(change: Change, transaction: TransactionContext) -> SignUp:
-    store, session, row = transaction.store, transaction.session, change.row
+    store = transaction.store
+    session = transaction.session
+    row = change.row
     place_id = records.counter_id(row["shift_id"], row["role_id"])
     store.sign_ups.apply(change, session)
     person = store.people.get(row["volunteer_id"], session)

@@ -38,7 +38,8 @@ def pages(context: Context) -> Pages:
     @allow("volunteer", provisional=True)
     def fill_in_form(shift_id: str) -> Any:
         activity = get_shift_activity(shift_id, context.store)
-        shift, role_id = find_shift(activity, shift_id), request.args.get("role_id")
+        shift = find_shift(activity, shift_id)
+        role_id = request.args.get("role_id")
         roles = [eligibility.choose_role(shift, role_id)] if role_id else shift["roles"]
         is_series = "series" in request.args
         is_course = all(get_credit_type(role) == TRAINING for role in roles)
@@ -95,7 +96,8 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def edit_answers(sign_up_id: str) -> Any:
         lock_for_edit(sign_up_id)
-        volunteer_id, url = current().volunteer_id, f"/my/shifts/{sign_up_id}"
+        volunteer_id = current().volunteer_id
+        url = f"/my/shifts/{sign_up_id}"
         row = get_own_sign_up(sign_up_id, volunteer_id, store=context.store)
         activity = context.store.activities.require(row["activity_id"])
         asked = questions.get_form(activity)

@@ -34,10 +34,8 @@ def pages(context: Context) -> Pages:
         if form.sent and form.attempt(lambda: _submit_move(sign_up_id, form, full, context)):
             sign_up = form.result
             back = f"/onsite/{sign_up['shift_id']}#p-{sign_up['_id']}"
-            zh, en = (
-                f"{row['name']}已调到{sign_up['role']}。",
-                f"{row['name']} has been moved to {sign_up['role']}.",
-            )
+            zh = f"{row['name']}已调到{sign_up['role']}。"
+            en = f"{row['name']} has been moved to {sign_up['role']}."
             return done(back, zh, en)
         activity = serialise_activity(
             context.store.activities.require(row["activity_id"]), context.store

@@ -56,7 +56,8 @@ def _has_left_today(row: SignUp, now: datetime) -> bool:
 
 
 def _time(row: SignUp, now: datetime) -> str:
-    start, end = row["start"], row["end"]
+    start = row["start"]
+    end = row["end"]
     names = {0: t("今天", "Today"), 1: t("明天", "Tomorrow")}
     until = when(end) if _days_until(end, start) else clock(end)
     return f"{names.get(_days_until(start, now)) or day(start)} {clock(start)}–{until}"

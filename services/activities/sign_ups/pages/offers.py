@@ -72,7 +72,8 @@ class Offers:
         return f"/activities/shifts/{shift['shift_id']}/form?child=1" if fits else ""
 
     def _is_open(self, shift: ShiftDetails) -> bool:
-        opens_at, closes_at = self.activity["opens_at"], self.activity["closes_at"]
+        opens_at = self.activity["opens_at"]
+        closes_at = self.activity["closes_at"]
         return (
             self.activity["status"] == "published"
             and (opens_at is None or opens_at <= self.now)

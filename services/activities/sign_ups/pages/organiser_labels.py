@@ -27,8 +27,10 @@ MARKS: Mapping[str, Bilingual] = {mark: Bilingual(*label) for mark, label in FLA
 
 def summarise_bulk_action(verb: Bilingual, number: int, refused: list[str]) -> tuple[str, str]:
     """Summarise a bulk action in Chinese and English, quoting the first three errors."""
-    zh, en = f"{verb.zh}{number}人。", f"{number} {verb.en}."
+    zh = f"{verb.zh}{number}人。"
+    en = f"{number} {verb.en}."
     if refused:
         details = "；".join(refused[:3]) + ("……" if len(refused) > 3 else "")
-        zh, en = f"{zh}未完成{len(refused)}人：{details}", f"{en} {len(refused)} failed: {details}"
+        zh = f"{zh}未完成{len(refused)}人：{details}"
+        en = f"{en} {len(refused)} failed: {details}"
     return zh, en

@@ -28,7 +28,8 @@ def pages(context: Context) -> Pages:
     def edit_questions(activity_id: str) -> Any:
         lock_for_edit(activity_id)
         activity = get_managed_activity(activity_id, current(), store=context.store)
-        form, url = EditForm(get_form(activity), record=activity), f"/organise/{activity_id}"
+        form = EditForm(get_form(activity), record=activity)
+        url = f"/organise/{activity_id}"
         if form.sent and form.attempt(
             lambda: save_form(activity_id, _load(form), current(), context=context)
         ):
@@ -65,7 +66,8 @@ def pages(context: Context) -> Pages:
 
 def _load(form: Form) -> JsonDict:
     """Validate the rows that are not blank. Options are split by line, so may contain commas."""
-    data, rows = form.submitted, {}
+    data = form.submitted
+    rows = {}
     for number in range(MAX_QUESTIONS):
         prefix = f"questions.{number}"
         text = data.get(f"{prefix}.text", "").strip()

@@ -38,8 +38,10 @@ class Agreements:
     """Repository of agreements and their acceptances."""
 
     def __init__(self, database: Db) -> None:
-        self._rows, self._activities = database[COLLECTION], database["activities"]
-        self._sign_ups, self._people = database[sign_ups.COLLECTION], People(database)
+        self._rows = database[COLLECTION]
+        self._activities = database["activities"]
+        self._sign_ups = database[sign_ups.COLLECTION]
+        self._people = People(database)
 
     def add_version(self, activity_id: str, text: str, session: ClientSession) -> None:
         """Append a version. No activity event carries it, so the revision stays."""

@@ -33,7 +33,8 @@ class Bookings:
     """The people, counters and sign-ups of one transaction, including its unsaved changes."""
 
     def __init__(self, store: "Store", session: ClientSession) -> None:
-        self._store, self._session = store, session
+        self._store = store
+        self._session = session
         self.counters = PlaceCounters(store.places, session)
         self._activities: dict[str, Activity | None] = {}
         self._people: dict[str, VolunteerReplica | None] = {}

@@ -60,7 +60,8 @@ class Change:
 
     @cached_property
     def changed_names(self) -> list[str]:
-        row, fields = self.row, self.fields
+        row = self.row
+        fields = self.fields
         return [key for key in PUBLISHED_FIELDS if fields.get(key, row.get(key)) != row.get(key)]
 
     @cached_property
@@ -85,7 +86,8 @@ class Change:
 
     def _sign_up_events(self) -> Iterator[OutboxEntry]:
         """Yield the notice, and SignUpChanged unless the notice says all that a copy needs."""
-        after, names = self.after, self.changed_names
+        after = self.after
+        names = self.changed_names
         has_left = "organisation_id" in names and not self.is_new
         previous = {"previous_organisation_path": self.row["organisation_path"]} if has_left else {}
         is_place_changed = not _PLACE_FIELDS.isdisjoint(names)
@@ -105,10 +107,13 @@ class Change:
 
     def _attendance_events(self) -> Iterator[OutboxEntry]:
         """Yield an event for each new, revised or reassigned interval."""
-        after, source = self.after, self.source or self.row
-        own, brought = _revisions(self.row), _revisions(source)
+        after = self.after
+        source = self.source or self.row
+        own = _revisions(self.row)
+        brought = _revisions(source)
         for interval in after["intervals"]:
-            key, revision = interval["attendance_id"], interval["revision"]
+            key = interval["attendance_id"]
+            revision = interval["revision"]
             # The hours service publishes back-entries.
             if own.get(key) == revision or interval["checked_in_by"] == BACK_ENTRY:
                 continue
@@ -135,7 +140,8 @@ def blank_sign_up(sign_up_id: str, person: VolunteerReplica) -> SignUp:
 
 def attendance_event(row: SignUp, interval: Interval, at: datetime) -> OutboxEntry:
     """Build an interval's event, with the evidence of ``row``'s open check-in if it closes that."""
-    data, opened = attendance_data(row, interval), row["open"]
+    data = attendance_data(row, interval)
+    opened = row["open"]
     if opened and opened["attendance_id"] == interval["attendance_id"]:
         data |= get_device_data(opened)
     return outbox_entry(AttendanceRecorded, row["_id"], data, at=at)

@@ -9,8 +9,10 @@ from datetime import datetime, timedelta
 
 from shared.time.clock import Clock
 
-LIVE_COUNTS_TTL, TOTALS_TTL = timedelta(seconds=2), timedelta(seconds=10)
-_MIN_PEOPLE, _MAX_ENTRIES = 1000, 200
+LIVE_COUNTS_TTL = timedelta(seconds=2)
+TOTALS_TTL = timedelta(seconds=10)
+_MIN_PEOPLE = 1000
+_MAX_ENTRIES = 200
 MINUTE_TOTALS = ("minutes", "credited")
 Counts = dict[str, int]
 
@@ -22,12 +24,14 @@ class CountCache:
     """
 
     def __init__(self, clock: Clock, ttl: timedelta) -> None:
-        self._clock, self._ttl = clock, ttl
+        self._clock = clock
+        self._ttl = ttl
         self._entries: dict[Hashable, tuple[datetime, Counts]] = {}
 
     def get_or_compute(self, key: Hashable, count: Callable[[], Counts]) -> Counts:
         """Return a copy of the cached counts, calling ``count`` if they are missing or stale."""
-        now, cached = self._clock(), self._entries.get(key)
+        now = self._clock()
+        cached = self._entries.get(key)
         if cached and timedelta() <= now - cached[0] < self._ttl:
             return dict(cached[1])
         counts = count()

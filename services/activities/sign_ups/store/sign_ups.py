@@ -161,7 +161,8 @@ class SignUps(SignUpWriter):
 
     def delete_emergency_contacts(self, ended_before: datetime) -> None:
         """Delete the contacts of shifts that are over, also those that are kept for an undo."""
-        ended, shown = {"end": {"$lte": ended_before}}, {"emergency_contact": ""}
+        ended = {"end": {"$lte": ended_before}}
+        shown = {"emergency_contact": ""}
         self.annotate(
             {**_HAS_ORIGINAL_CONTACT, **ended},
             {"$unset": {**shown, "originals.$[].emergency_contact": ""}},

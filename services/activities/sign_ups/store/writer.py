@@ -40,7 +40,8 @@ def build_update(change: Change) -> Document:
     if change.open_until:
         fields["open.until"] = change.open_until
     if change.closed_interval:
-        pushed["intervals"], fields["open"] = change.closed_interval, None
+        pushed["intervals"] = change.closed_interval
+        fields["open"] = None
     if revised := change.revised_interval:
         fields[f"intervals.{change.after['intervals'].index(revised)}"] = revised
     update = {"$set": fields, "$push": pushed, "$currentDate": {"changed_at": True}}
@@ -54,7 +55,9 @@ def unchanged_filter(change: Change) -> Document:
     the contested fields that the change overwrites.
     """
     row = change.row
-    opened, ended, intervals = row["open"], row.get("ended"), row["intervals"]
+    opened = row["open"]
+    ended = row.get("ended")
+    intervals = row["intervals"]
     return {
         "_id": row["_id"],
         "revision": row["revision"],

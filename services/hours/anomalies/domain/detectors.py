@@ -64,7 +64,8 @@ class Thresholds:
 def is_valid_threshold(name: str, value: object) -> bool:
     """Return whether ``name`` is a threshold and ``value`` is within its range."""
     known = {field.name for field in fields(Thresholds)}
-    low, high = int(name not in _ZERO_ALLOWED), _MAX_VALUES.get(name, 1_000_000)
+    low = int(name not in _ZERO_ALLOWED)
+    high = _MAX_VALUES.get(name, 1_000_000)
     return name in known and type(value) is int and low <= value <= high
 
 
@@ -152,10 +153,8 @@ def _night_minutes(line: CreditRow, limits: Thresholds, zone: tzinfo) -> int:
     if line.minutes <= 0:
         return 0
     wraps = limits.night_from > limits.night_until
-    day, last = (
-        local_day(line.check_in_at, zone) - timedelta(days=1),
-        local_day(line.check_out_at, zone),
-    )
+    day = local_day(line.check_in_at, zone) - timedelta(days=1)
+    last = local_day(line.check_out_at, zone)
     seconds = 0.0
     while day <= last:
         begin = datetime.combine(day, time(limits.night_from), zone)
@@ -176,7 +175,8 @@ def detect_favouritism(lines: Iterable[CreditRow], limits: Thresholds) -> Iterat
         for line in group:
             minutes[line.volunteer_id] += line.minutes
         top_recipients = dict(minutes.most_common(limits.friends))
-        total, top_minutes = minutes.total(), sum(top_recipients.values())
+        total = minutes.total()
+        top_minutes = sum(top_recipients.values())
         if total <= 0 or min(top_recipients.values()) < limits.friends_minutes:
             continue
         if top_minutes * 100 >= total * limits.friends_share:

@@ -48,7 +48,9 @@ def print_certificates(request: PrintRequest, *, by: Identity, context: Context)
     of SKIP_REASONS. Also raises NoSuchVolunteer, OutOfScope, CertificatePeriodInvalid,
     PrintTooLong, IssuerNotReplicated, CertificatePreviewOutdated and TooManyCertificates.
     """
-    store, print_id, at = context.store, command_id(), context.clock()
+    store = context.store
+    print_id = command_id()
+    at = context.clock()
     people = load_people(request.volunteer_ids, by=by, context=context)
     if existing := store.prints.find(print_id, by.volunteer_id):
         return existing

@@ -65,8 +65,10 @@ class NotSigned(ValueError):
 
 def text_to_sign(certificate: Mapping[str, Any], key_id: str) -> str:
     """Return the text to sign: eight lines of content and the prefix of the signature line."""
-    back_minutes, imported = certificate["back_minutes"], certificate.get("imported_minutes", 0)
-    language, period = certificate["language"], stated_period(certificate)
+    back_minutes = certificate["back_minutes"]
+    imported = certificate.get("imported_minutes", 0)
+    language = certificate["language"]
+    period = stated_period(certificate)
     values = {
         **{key: certificate[key] for key in ("_id", "issued_on", "minutes")},
         "period": _PERIODS[language].format(*period) if period else _NO_PERIOD[language],

@@ -113,7 +113,8 @@ def draft_certificates(
 
     Raises NothingToCertify, TooManyServices, IssuerUnprepared, IssuerNotReplicated.
     """
-    drafts, today = [], at.astimezone(context.zone).date()
+    drafts = []
+    today = at.astimezone(context.zone).date()
     for issuer, services in gather_services(request, person["_id"], context=context).items():
         if (count := len(services.lines) + len(services.imported)) > MAX_SERVICES:
             raise TooManyServices(field="from", found=count, most=MAX_SERVICES)

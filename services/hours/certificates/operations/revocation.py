@@ -44,7 +44,8 @@ def revoke_certificate(number: str, reason: str, *, by: Identity, context: Conte
         return certificate
     if certificate.get("revoked"):
         raise AlreadyRevoked
-    at, mark = context.clock(), decide_alone(waiver, "certificate", number)
+    at = context.clock()
+    mark = decide_alone(waiver, "certificate", number)
     revoked = {"at": at, "by": by.volunteer_id, "reason": reason, **mark}
     event = certificate_event(CertificateRevoked, certificate, reason, at=at)
     if not context.store.certificates.issued.revoke(number, revoked, event):

@@ -43,7 +43,8 @@ def list_issued(
     A ``term``, which is a certificate's number or names its holder, is searched for in all the
     caller's organisations. Raises CursorInvalid.
     """
-    copies, paths = context.store.copies, by.paths("coordinator")
+    copies = context.store.copies
+    paths = by.paths("coordinator")
     if not term and (organisation := copies.organisation(organisation_id)):
         by.must_reach("coordinator", organisation["path"])
         paths = [organisation["path"]]

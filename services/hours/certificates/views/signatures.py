@@ -90,7 +90,8 @@ def _verify(signed: SignedText, key: Ed25519PublicKey) -> None:
 
 def get_public_key(key_id: str, *, store: Store) -> dict[str, Any]:
     """Return {key_id, organisation_id, name, pem}. Raises NoSuchKey."""
-    key, owner = store.keys.public(key_id), store.keys.owner(key_id)
+    key = store.keys.public(key_id)
+    owner = store.keys.owner(key_id)
     if key is None or owner is None:
         raise NoSuchKey
     organisation = store.copies.organisation(owner) or {}

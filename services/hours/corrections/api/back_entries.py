@@ -61,7 +61,8 @@ def blueprint(context: Context) -> Routes:
     @routes.response(201, schemas.BackEntry())
     def post_back_entry(body: dict[str, Any]) -> dict[str, Any]:
         """Submit a back-entry for another volunteer who could not check in."""
-        reason, presence = body.pop("reason"), Presence(**body)
+        reason = body.pop("reason")
+        presence = Presence(**body)
         back_entry = file_back_entry(presence, reason, by=current(), context=context)
         return with_conditions(serialise_submission(back_entry, store=store), current(), context)
 

@@ -103,7 +103,8 @@ def must_be_within_shift(
 
     Raises IntervalBackwards, IntervalAhead, IntervalOutside.
     """
-    check_in, check_out = record["check_in_at"], record["check_out_at"]
+    check_in = record["check_in_at"]
+    check_out = record["check_out_at"]
     if check_out <= check_in:
         raise refusals.IntervalBackwards(field="check_out_at")
     if check_out > now:

@@ -63,7 +63,8 @@ def file_back_entry(presence: Presence, reason: str, *, by: Identity, context: C
 
     if existing := context.store.transaction(find_existing):
         return existing
-    record, now = attendance_fields(activity, presence), context.clock()
+    record = attendance_fields(activity, presence)
+    now = context.clock()
     rules = rules_for_shift(record, context)
     if not rules.back_entry_allowed:
         raise BackEntryOff
@@ -88,7 +89,8 @@ def _authorise_filing(
     presence: Presence, by: Identity, context: Context
 ) -> tuple[Document, Waiver | None]:
     """Return the shift's activity. Raises NoSuchShift, OutOfScope, OwnHours, NoSuchVolunteer."""
-    store, waiver = context.store, None
+    store = context.store
+    waiver = None
     activity = store.copies.activity_for_shift(presence.shift_id)
     if activity is None:
         raise NoSuchShift(field="shift_id")

@@ -70,7 +70,8 @@ def must_be_uninvolved(
     Merged profiles count as one person, except for steps that grant nothing.
     """
     copies = context.store.copies
-    volunteer_id, actor_id = record["volunteer_id"], earlier_actor_id
+    volunteer_id = record["volunteer_id"]
+    actor_id = earlier_actor_id
     if follows_merges:
         volunteer_id = kept_profile(copies, volunteer_id)["_id"]
         actor_id = actor_id and kept_profile(copies, actor_id)["_id"]
@@ -100,7 +101,8 @@ def back_entry_conditions(
 def correction_conditions(
     request: Document, context: Context, session: ClientSession | None = None
 ) -> Iterator[Unmet]:
-    checker_id, journals = (request["check"] or {}).get("by"), context.store.journals
+    checker_id = (request["check"] or {}).get("by")
+    journals = context.store.journals
     yield from _look_up_conditions(request, checker_id, context, session)
     if not request["attendance_id"]:
         if unreversed_claims(journals.at_shift(request, session)):

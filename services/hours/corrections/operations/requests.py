@@ -182,7 +182,8 @@ def _record_for_shift(
 
 
 def _submission_events(request: Document, store: Store, at: datetime) -> list[OutboxEntry]:
-    volunteer_id, key = request["volunteer_id"], request["_id"]
+    volunteer_id = request["volunteer_id"]
+    key = request["_id"]
     events = [
         outbox_entry(CorrectionFiled, key, correction_event_data(request, volunteer_id), at=at)
     ]
@@ -310,7 +311,8 @@ def record_decision(
 
 def _apply_correction(request: Document, transaction: DecisionTransaction) -> Document | None:
     """Create and return the back-entry, or None if the activities service makes the correction."""
-    context, session = transaction.context, transaction.session
+    context = transaction.context
+    session = transaction.session
     if context.store.copies.lock_void_reason(request["activity_id"], session) is not None:
         raise NotTakenPlace
     key = request["attendance_id"]

@@ -80,7 +80,8 @@ def attach_proof(
     """
     record = _get_own_record(key, by, repository)
     upload = prepare_proof(upload)
-    kind, sha256 = detect_media_type(upload), hashlib.sha256(upload.data).hexdigest()
+    kind = detect_media_type(upload)
+    sha256 = hashlib.sha256(upload.data).hexdigest()
     if record["proof"] and record["proof"]["sha256"] == sha256:
         return record
     must_be_open(record, "filed", "checked")
@@ -130,7 +131,8 @@ def encrypt_proofs(*, context: Context) -> int:
 
 
 def _encrypt_file(old: Document, context: Context) -> None:
-    at, metadata = context.clock(), old["metadata"]
+    at = context.clock()
+    metadata = old["metadata"]
     encrypted_id = context.store.proofs.save(
         b"".join(context.store.proofs.read(old["_id"])), metadata, at
     )

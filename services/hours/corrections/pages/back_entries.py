@@ -42,7 +42,8 @@ from shared.web.problems import language
 from shared.web.schemas import CursorArgs, Id
 
 HREF = LIST_URL
-WAITING, ALL = "waiting", "all"
+WAITING = "waiting"
+ALL = "all"
 _STATES = ("filed", "approved", "declined", "withdrawn")
 
 
@@ -61,10 +62,12 @@ def pages(context: OfficeContext) -> Pages:
     @routes.get("")
     @allow("organiser")
     def list_back_entries() -> Response:
-        by, args = current(), load_query(ListArgs())
+        by = current()
+        args = load_query(ListArgs())
         if args["state"] == WAITING and not by.has("coordinator"):
             args["state"] = "filed"
-        query, page = _build_query(args), (args["cursor"], args["limit"])
+        query = _build_query(args)
+        page = (args["cursor"], args["limit"])
         batches = list_batches(
             query.organisation_id,
             query.status,
@@ -95,7 +98,8 @@ def pages(context: OfficeContext) -> Pages:
     @allow("organiser")
     def review_back_entry(key: str) -> Response:
         """Show a back-entry, and approve or reject it."""
-        by, back_entries = current(), context.store.back_entries
+        by = current()
+        back_entries = context.store.back_entries
         entry = read_submission(key, by=by, repository=back_entries, context=context)
         forms = {name: Form(name=name) for name in ("approve", "decline")}
         if _submit_decision(forms, key, context):
@@ -160,7 +164,8 @@ def href(row: Any) -> str:
 
 
 def _submit_decision(forms: dict[str, Form], key: str, context: OfficeContext) -> bool:
-    approve, decline = forms["approve"], forms["decline"]
+    approve = forms["approve"]
+    decline = forms["decline"]
     kwargs: dict[str, Any] = {"by": current(), "context": context}
     if approve.sent:
         return approve.attempt(

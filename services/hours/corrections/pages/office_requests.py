@@ -52,7 +52,8 @@ def pages(context: OfficeContext) -> Pages:
     @routes.get("")
     @allow("organiser")
     def list_requests() -> Response:
-        by, args = current(), load_query(ListArgs())
+        by = current()
+        args = load_query(ListArgs())
         state = args["state"] or ("checked" if by.has("coordinator") else "filed")
         query = SubmissionFilter(args["organisation_id"], None if state == ALL else state)
         page = (args["cursor"], args["limit"])
@@ -74,7 +75,8 @@ def pages(context: OfficeContext) -> Pages:
     @allow("organiser")
     def review_request(key: str) -> Response:
         """Show a correction request, and record its check or decision."""
-        by, corrections = current(), context.store.corrections
+        by = current()
+        corrections = context.store.corrections
         correction = read_submission(key, by=by, repository=corrections, context=context)
         times = {name: correction[name] for name in ("check_in_at", "check_out_at")}
         forms = {"check": Form(name="check"), "decide": Form(times, name="decide")}
@@ -114,7 +116,8 @@ def _submit_review(forms: dict[str, Form], key: str, context: OfficeContext) -> 
 
     The status selects the next request to review. It is empty if nothing was applied.
     """
-    check, decide = forms["check"], forms["decide"]
+    check = forms["check"]
+    decide = forms["decide"]
     kwargs: dict[str, Any] = {"by": current(), "context": context}
     if check.sent and check.attempt(
         lambda: check_correction(key, check.load(CheckBody())["finding"], **kwargs)

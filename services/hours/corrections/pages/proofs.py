@@ -30,7 +30,8 @@ def add_proof_pages(routes: Pages, repository: Submissions, context: OfficeConte
     @routes.post("/<string:key>/proof")
     @allow("organiser")
     def upload_proof(key: str) -> Response:
-        form, record_url = Form(name="proof"), request.path.removesuffix("/proof")
+        form = Form(name="proof")
+        record_url = request.path.removesuffix("/proof")
         if form.attempt(lambda: _attach(key, repository, context)):
             return done(record_url, "证明材料已上传。", "Evidence uploaded.")
         return show(

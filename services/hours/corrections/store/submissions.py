@@ -33,7 +33,8 @@ from shared.storage.outbox import FIELD, OutboxEntry, outbox_index
 from shared.storage.repeats import push_command_id
 from shared.storage.subtrees import in_subtrees
 
-BACK_ENTRIES, CORRECTIONS = "back_entries", "corrections"
+BACK_ENTRIES = "back_entries"
+CORRECTIONS = "corrections"
 _ORDER = paging.by_time("filed_at", DESCENDING)
 _COMMON = [
     IndexModel(

@@ -30,7 +30,8 @@ def routes(context: Context) -> Pages:
     @allow("administrator")
     def confirm() -> Response:
         """Confirm the time that the form showed."""
-        by, now = require_root_administrator(context.store), context.clock()
+        by = require_root_administrator(context.store)
+        now = context.clock()
         try:
             shown = ClockConfirmation().load({"time": request.form.get("time")})["time"]
         except ValidationError:

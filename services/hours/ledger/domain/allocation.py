@@ -68,17 +68,16 @@ def allocate(
     near = [*changed_claims, *(standing[key] for key in again if key in standing)]
     postings = []
     for key in {**standing, **changes}:
-        old, new = standing.get(key), after.get(key)
+        old = standing.get(key)
+        new = after.get(key)
         if key in changes:
             if new or old:
                 postings.append(Posting(key, new, counts.get(key, Count(0)), old, True))
         elif new and counts[key] != new.count and _is_within_reach(new, near):
             postings.append(Posting(key, new, counts[key], new, key in again))
     sessions = {claim.session for claim in changed_claims}
-    sessions_before, sessions_after = (
-        _attended_sessions(standing.values()),
-        _attended_sessions(after.values()),
-    )
+    sessions_before = _attended_sessions(standing.values())
+    sessions_after = _attended_sessions(after.values())
     attendance_deltas = {
         session: (session in sessions_after) - (session in sessions_before) for session in sessions
     }

@@ -82,7 +82,8 @@ def build_claim(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Claim:
     check_out_at = datetime.fromisoformat(data["check_out_at"])
     shift_start, begins = parse_timestamp(data["shift_start"])
     shift_end, ends = parse_timestamp(data["shift_end"])
-    check_in, check_out = to_epoch_minute(check_in_at), to_epoch_minute(check_out_at)
+    check_in = to_epoch_minute(check_in_at)
+    check_out = to_epoch_minute(check_out_at)
     void = data["void"]
     if not _is_plausible(check_in, check_out, begins, ends):
         _validate_times(check_in_at, check_out_at, shift_start, shift_end, void)

@@ -90,7 +90,8 @@ def explain_in_all_languages(journal: Journal, zone: tzinfo) -> dict[str, str]:
     )
     zh, en = _summaries(times, minutes, zone, is_visit(journal), "evidence" in journal)
     window = journal["window"]
-    start, end = to_epoch_minute(window["start"]), to_epoch_minute(window["end"])
+    start = to_epoch_minute(window["start"])
+    end = to_epoch_minute(window["end"])
     notes = []
     if start < end and not journal["void"]:
         if start > check_in:
@@ -127,8 +128,10 @@ def _render_notes(
 ) -> list[str]:
     """Render the notes. ``times`` are the check-in and both ends of the credited window."""
     _, first, last = _format_times(times, zone, language)
-    rest, travel = journal.get("rest", 0), journal.get("travel", 0)
-    held, limit = journal.get("held", 0), journal.get("limit", 0)
+    rest = journal.get("rest", 0)
+    travel = journal.get("travel", 0)
+    held = journal.get("held", 0)
+    limit = journal.get("limit", 0)
     values = {
         **journal["rules"],
         "start": first,
@@ -155,7 +158,8 @@ def _render_notes(
 def _format_times(times: tuple[int, ...], zone: tzinfo, language: str) -> list[str]:
     """Format minutes since 1970, adding the day where it differs from that of the first."""
     clocks = [to_local_time(minute, zone) for minute in times]
-    today, days = clocks[0][0], _DAYS[language]
+    today = clocks[0][0]
+    days = _DAYS[language]
     return [
         clock if day == today else days.get((day - today).days, f"{day:%m-%d} ") + clock
         for day, clock in clocks
@@ -192,7 +196,9 @@ def _is_corrected(credit: Journal) -> bool:
 
 def _adjustment_note_keys(credit: Journal, minutes: int, inside: int) -> list[str]:
     """Return the note keys for breaks, rounding, travel time and held minutes."""
-    rest, travel, held = credit.get("rest", 0), credit.get("travel", 0), credit.get("held", 0)
+    rest = credit.get("rest", 0)
+    travel = credit.get("travel", 0)
+    held = credit.get("held", 0)
     notes = ["rest"] if rest else []
     if minutes + held - travel != inside - credit["overlap"] - rest:
         notes.append("nearest" if credit["rules"].get("nearest") else "step")

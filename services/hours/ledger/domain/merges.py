@@ -113,12 +113,14 @@ def merge_fields(
     minutes = {post.attendance_id: post.counted.minutes for post in postings if post.credited}
     fields: dict[str, OptionalFields] = {}
     for key in {posting.attendance_id for posting in postings}:
-        old, entry = last[key], next_credit_entry(last[key])
+        old = last[key]
+        entry = next_credit_entry(last[key])
         ids = merged_ids[origin_of(old)] if key in minutes else []
         reversal: OptionalFields = {"merged_ids": ids}
         credit: OptionalFields = {"merged_ids": ids}
         if old["kind"] == "credit" and minutes.get(key) == minutes_of(old):
-            reversal["continued"], credit["continues"] = True, noticed_id(old)
+            reversal["continued"] = True
+            credit["continues"] = noticed_id(old)
         fields |= {journal_id(key, entry - 1): reversal, journal_id(key, entry): credit}
     return fields
 

@@ -142,7 +142,8 @@ def post_journals(
 
     A caller that has the rules passes them as ``book``, which saves checking their version again.
     """
-    store, zone = context.store, context.zone
+    store = context.store
+    zone = context.zone
     postings = [
         (entry, posting, _build_posting(entry, posting, at))
         for entry in entries

@@ -91,7 +91,8 @@ def reverse_credits(
 
 def authorise_reversal(journal: Journal, by: Identity, context: Context) -> Waiver | None:
     """Check that the caller may reverse the journal. Raises OutOfScope, OwnHours, NotACredit."""
-    path, waiver = context.store.copies.path_of(journal), None
+    path = context.store.copies.path_of(journal)
+    waiver = None
     by.must_reach("coordinator", path)
     if journal["volunteer_id"] == by.volunteer_id:
         waiver = waive(OwnHours(), by, path, context)

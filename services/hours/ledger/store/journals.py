@@ -118,10 +118,8 @@ class Journals:
 
     def at_shift(self, record: Mapping[str, Any], session: ClientSession | None) -> list[Journal]:
         """Return the journals for the volunteer and shift in ``record``."""
-        first, last = (
-            to_epoch_minute(record["shift_start"]) - DAY,
-            to_epoch_minute(record["shift_end"]) + DAY,
-        )
+        first = to_epoch_minute(record["shift_start"]) - DAY
+        last = to_epoch_minute(record["shift_end"]) + DAY
         query: Document = {
             "volume": {"$gte": volume_of(first), "$lte": volume_of(last)},
             "volunteer_id": record["volunteer_id"],
@@ -185,7 +183,8 @@ def _nearby_query(claims: Iterable[Claim], reach: int) -> Document:
         spans[day] = (min(low, claim.check_in), max(high, claim.check_in))
     clauses: list[Document] = [{"_id": {"$in": heads}}]
     for day, (low, high) in spans.items():
-        first, last = low - reach, high + 1 + reach
+        first = low - reach
+        last = high + 1 + reach
         clauses.append(
             {
                 "volume": {"$in": list({volume_of(first), volume_of(last)})},

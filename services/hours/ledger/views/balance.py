@@ -12,7 +12,8 @@ from services.hours.store import Store
 from shared.storage.mongo import Document
 
 _MONTHS_A_YEAR = 12
-_EARLIEST, _LATEST = 1990, 2200
+_EARLIEST = 1990
+_LATEST = 2200
 
 
 def get_balance(volunteer_id: str, today: date, *, store: Store) -> dict[str, Any]:

@@ -7,7 +7,9 @@ from services.hours.ledger.domain.explanations import explain
 from services.hours.ledger.domain.journal_types import Evidence, Journal
 from services.hours.ledger.domain.journals import minutes_of
 
-NOTICE, HELD, FINAL = "notice", "held", "final"
+NOTICE = "notice"
+HELD = "held"
+FINAL = "final"
 
 
 class NoticeState(NamedTuple):

@@ -60,7 +60,8 @@ def compare(
     zeros: Numbers = dict.fromkeys(fields, 0)
     for key, group in groupby(merge(left, right, key=itemgetter(0, 1)), itemgetter(0)):
         by_side = {side: numbers for _, side, numbers in group}
-        row, sums = by_side.get(0), by_side.get(1, zeros)
+        row = by_side.get(0)
+        sums = by_side.get(1, zeros)
         numbers = None if row is None else {name: row.get(name, 0) for name in fields}
         if (numbers or zeros) != {name: sums[name] for name in fields}:
             yield Difference(key, numbers, dict(sums))

@@ -27,7 +27,8 @@ def handle_award_events(events: Sequence[Event], *, context: Context) -> None:
 
 
 def _record_honour(event: Event, context: Context) -> None:
-    data, honours = event["data"], CaseRepository(HONOURS, context)
+    data = event["data"]
+    honours = CaseRepository(HONOURS, context)
     _get_person(data["volunteer_id"], context)
     values = {field.name: data[field.name] for field in HONOURS.fields}
     honours.create(values, by=SYSTEM, case_id=data["honour_id"])
@@ -39,7 +40,8 @@ def _record_honour(event: Event, context: Context) -> None:
 
 def _summarise(event: Event, context: Context) -> None:
     """Publish the total hours and training of a nominee, or of a nominated group's members."""
-    request, store = event["data"], context.store
+    request = event["data"]
+    store = context.store
     ids = {Merge.from_person(_get_person(key, context)).holder for key in request["volunteer_ids"]}
     balances = [get_balance(key, context.today, store=store) for key in ids]
     trainings = [row for row in store.trainings.of_volunteers(ids) if not row.get("revoked")]

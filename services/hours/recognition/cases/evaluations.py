@@ -47,7 +47,8 @@ def _prepare_evaluation(change: CaseChange) -> None:
     SpeakerMissing (the beneficiary is not named), NotOverYet, WasNotThere (no recorded attendance),
     AlreadyEvaluated.
     """
-    store, values = change.context.store, change.values
+    store = change.context.store
+    values = change.values
     activity = store.copies.activity(values["activity_id"])
     if activity is None:
         raise NoSuchActivity(field="activity_id")
@@ -85,7 +86,8 @@ def _due_day(activity: Record, context: Any) -> date:
 
 def _activity_choices(by: Identity, context: Any) -> list[tuple[str, str]]:
     """Return the caller's activities that ended in the last three months, as choices."""
-    now, paths = context.clock(), by.paths("organiser")
+    now = context.clock()
+    paths = by.paths("organiser")
     activities = context.store.copies.ended_activities(
         paths, now - _LOOK_BACK, now, _MAX_ACTIVITIES
     )

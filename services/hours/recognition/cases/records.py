@@ -149,7 +149,8 @@ def _award(change: CaseChange) -> None:
 
     Raises OutOfScope, DateImpossible, DatedBeforeBirth, AboutOneself, NoSuchVolunteer.
     """
-    person, values = get_subject(change, "honours"), change.values
+    person = get_subject(change, "honours")
+    values = change.values
     if change.principal != SYSTEM:  # the system records the results of award rounds
         change.by.must_reach("coordinator", person["organisation_path"])
         validate_record_date(first_day(values["date"]), change.today)
@@ -340,10 +341,8 @@ def record_training(
     command = command_id()
 
     def write(session: ClientSession) -> list[Document]:
-        trainings, own_id = (
-            CaseRepository(TRAININGS, context, session),
-            id_from(command, by.volunteer_id),
-        )
+        trainings = CaseRepository(TRAININGS, context, session)
+        own_id = id_from(command, by.volunteer_id)
         if waiver and not trainings.count({"_id": own_id}, by=SYSTEM):  # not on a retry
             decide_alone(waiver, "trainings", own_id, session)
         return [

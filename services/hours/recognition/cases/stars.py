@@ -64,7 +64,8 @@ class StarHoursTooLow(Conflict):
 class StarAlreadyHeld(Conflict):
     """Raised when the applicant has got the rating in another way, such as a merge."""
 
-    zh, en = "该志愿者已有这一星级。", "The volunteer already has this star rating."
+    zh = "该志愿者已有这一星级。"
+    en = "The volunteer already has this star rating."
 
 
 class StarsNowAutomatic(Conflict):
@@ -97,7 +98,8 @@ class WhyMissing(Invalid):
 
 def _prepare_application(change: CaseChange) -> Record | None:
     """Apply for the highest star the caller qualifies for, or return their open application."""
-    store, volunteer_id = change.context.store, change.by.volunteer_id
+    store = change.context.store
+    volunteer_id = change.by.volunteer_id
     person = store.copies.person(volunteer_id)
     if person is None:
         raise NotYet
@@ -136,7 +138,8 @@ def _star_conditions(
     application: Record, context: Context, session: ClientSession | None
 ) -> Iterator[Unmet]:
     """Require an active applicant whose hours earn the star under today's rules."""
-    store, star = context.store, application["star"]
+    store = context.store
+    star = application["star"]
     person = kept_profile(store.copies, application["volunteer_id"], session)
     yield from status_conditions(person)
     path = person.get("organisation_path") or application["organisation_path"]

@@ -36,7 +36,8 @@ def pages(context: OfficeContext) -> Pages:
     @allow("coordinator")
     def export_records() -> Response:
         """Show the export form and log, or download the requested file."""
-        by, today = current(), context.today
+        by = current()
+        today = context.today
         units, organisation_id = context.select_organisation(
             by, "coordinator", request.args.get("organisation_id")
         )
@@ -70,8 +71,11 @@ def pages(context: OfficeContext) -> Pages:
 def _build_export(form: Form, context: OfficeContext) -> tuple[bytes, FileName]:
     """Log the export, then return the file's content and name."""
     body = form.load(ExportArgs())
-    first, last, kind = body["first"], body["last"], body["format"]
-    key, store = new_id(), context.store
+    first = body["first"]
+    last = body["last"]
+    kind = body["format"]
+    key = new_id()
+    store = context.store
     organisation = log_export(
         body["organisation_id"], first, last, kind, by=current(), context=context, key=key
     )
@@ -99,9 +103,11 @@ def _export_log(by: Identity, context: OfficeContext) -> list[LoggedExport]:
     rows = context.store.people.exports(ids, _EXPORT_LOG_ROWS)
     people = context.store.copies.people({row["by"] for row in rows})
     units = context.store.copies.organisations({row["organisation_id"] for row in rows})
-    log, namesakes = [], Namesakes(people.values())
+    log = []
+    namesakes = Namesakes(people.values())
     for row in rows:
-        person, unit = people.get(row["by"], {}), units.get(row["organisation_id"], {})
+        person = people.get(row["by"], {})
+        unit = units.get(row["organisation_id"], {})
         name = namesakes.label(person)
         log.append(
             LoggedExport(

@@ -93,7 +93,8 @@ def pages(context: OfficeContext) -> Pages:
 
 
 def _load_totals(key: str, year: int, context: OfficeContext) -> Totals:
-    by, store = current(), context.store
+    by = current()
+    store = context.store
     statistics, last_year = year_totals(key, year, by, store=store)
     wallets = organisation_wallets(key, by, store=store)
     time_credits = [
@@ -144,7 +145,8 @@ def _kind_rows(statistics: Statistics) -> list[KindRow]:
 
 
 def _stats(statistics: Statistics, last_year: Statistics, overview_url: str) -> list[Stat]:
-    year, registered = statistics["year"] - 1, statistics["registered"]
+    year = statistics["year"] - 1
+    registered = statistics["registered"]
     hours = attendances = t(f"{year}年无数据", f"No figure for {year}")
     if last_year["minutes"]:
         before = _format_hours(last_year["minutes"])
@@ -183,7 +185,8 @@ def _stats(statistics: Statistics, last_year: Statistics, overview_url: str) -> 
 
 
 def _volunteer_details(statistics: Statistics) -> list[tuple[str, str]]:
-    evaluations, average = statistics["evaluations"]["count"], statistics["evaluations"]["average"]
+    evaluations = statistics["evaluations"]["count"]
+    average = statistics["evaluations"]["average"]
     score = t(f" · 平均 {average:.1f}", f" · average {average:.1f}") if average else ""
     return [
         (measure_label("registered"), t("{:,}人", "{:,}").format(statistics["registered"])),

@@ -64,7 +64,8 @@ def pages(context: OfficeContext) -> Pages:
     @routes.get("/reservations")
     @allow("organiser")
     def list_reservations() -> Response:
-        by, args = current(), load_query(ListArgs())
+        by = current()
+        args = load_query(ListArgs())
         units, organisation_id = context.select_organisation(
             by, "organiser", args["organisation_id"]
         )
@@ -86,7 +87,8 @@ def pages(context: OfficeContext) -> Pages:
     @allow("organiser")
     def review_reservation(key: str) -> Response:
         """Show a reservation, and cancel and refund it on request."""
-        row, form = read_reservation(key, by=current(), store=context.store), Form()
+        row = read_reservation(key, by=current(), store=context.store)
+        form = Form()
         if form.sent and form.attempt(lambda: _cancel_reservation(form, key, context)):
             message = (
                 "兑换已取消：物品退回库存，时间币已退还志愿者。",

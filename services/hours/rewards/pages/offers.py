@@ -33,7 +33,8 @@ def pages(context: OfficeContext) -> Pages:
     @routes.get("")
     @allow("organiser")
     def list_rewards() -> Response:
-        by, args = current(), load_query(OrganisationArgs())
+        by = current()
+        args = load_query(OrganisationArgs())
         units, organisation_id = context.select_organisation(
             by, "organiser", args["organisation_id"]
         )

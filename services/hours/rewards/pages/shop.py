@@ -40,7 +40,8 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def reserve(offer_id: str) -> Response:
         """Reserve a reward at the displayed price."""
-        by, form = current(), Form()
+        by = current()
+        form = Form()
 
         def act() -> Any:
             body = form.load(ReserveBody())
@@ -58,7 +59,8 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def cancel_reservation(reservation_id: str) -> Response:
         """Cancel the caller's uncollected reservation for a full refund."""
-        by, form = current(), Form()
+        by = current()
+        form = Form()
         if form.attempt(lambda: refund_reservation(reservation_id, by=by, context=context)):
             return done(
                 _RESERVATIONS_URL,
@@ -71,7 +73,8 @@ def pages(context: Context) -> Pages:
 
 
 def _render_rewards(form: Form, context: Context) -> Response:
-    by, today = current(), context.today
+    by = current()
+    today = context.today
     page = list_available_offers(by, cursor(), PAGE_SIZE, context=context)
     wallet = read_wallet(by.volunteer_id, today, store=context.store)
     total_minutes = get_balance(by.volunteer_id, today, store=context.store)["minutes"]

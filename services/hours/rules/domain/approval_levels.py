@@ -7,7 +7,8 @@ also needs the level above that. Both limits are configurable.
 from collections.abc import Sequence
 from typing import NamedTuple
 
-PARENT, ABOVE = 1, 2
+PARENT = 1
+ABOVE = 2
 
 
 class RequiredApproval(NamedTuple):

@@ -31,7 +31,10 @@ CHOICES: Mapping[str, tuple[object, ...]] = {
     "back_entry_allowed": (False, True),
     "identity_required": (False, True),
 }
-_MAX_STARS, _MAX_WEIGHTS, _MAX_KIND_LENGTH, _MAX_WEIGHT = 20, 100, 50, 1_000
+_MAX_STARS = 20
+_MAX_WEIGHTS = 100
+_MAX_KIND_LENGTH = 50
+_MAX_WEIGHT = 1_000
 
 
 def validate_rules(values: Mapping[str, Any]) -> dict[str, Any]:
@@ -42,7 +45,8 @@ def validate_rules(values: Mapping[str, Any]) -> dict[str, Any]:
     if not values:
         raise RulesEmpty(field="values")
     validated = {key: _validate_value(key, value) for key, value in values.items()}
-    low, high = validated.get("day_limit"), validated.get("day_limit_parent")
+    low = validated.get("day_limit")
+    high = validated.get("day_limit_parent")
     if low and high and low > high:
         raise RuleInvalid(
             field="values.day_limit_parent",

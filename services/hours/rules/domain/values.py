@@ -13,7 +13,8 @@ from typing import Self
 from shared.hour_counting import DAY as DAY
 from shared.hour_counting import Terms, TermsSnapshot, clip_window, required_minutes
 
-DOWN, NEAREST = "down", "nearest"
+DOWN = "down"
+NEAREST = "nearest"
 _DEFAULT_DAY_LIMIT = 8 * 60
 
 
@@ -111,7 +112,8 @@ class Rules:
         self, check_in: int, check_out: int, shift_start: int, shift_end: int
     ) -> tuple[int, int]:
         """Clip an attendance to the shift and its grace periods; empty when start == end."""
-        opens, closes = shift_start - self.grace_before, shift_end + self.grace_after
+        opens = shift_start - self.grace_before
+        closes = shift_end + self.grace_after
         return clip_window(check_in, check_out, opens, closes)
 
     def required_minutes(self, shift_start: int, shift_end: int) -> int:

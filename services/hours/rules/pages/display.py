@@ -150,8 +150,10 @@ def rule_rows(rules: Sequence[Mapping[str, Any]]) -> RuleSections[RuleRow]:
 
 
 def _rule_row(rule: Mapping[str, Any], values: Mapping[str, Any]) -> RuleRow:
-    key, source = rule["key"], rule["source"]
-    origin, period = "", ""
+    key = rule["key"]
+    source = rule["source"]
+    origin = ""
+    period = ""
     if source:
         parent = source["name"] or "?"
         inherited = t(f"沿用{parent}的规定", f"Inherited from {parent}")

@@ -7,17 +7,15 @@ from shared.language.english import agree
 from shared.pages import Bilingual, t
 from shared.pages.words import minutes as format_minutes
 
-MINUTES, HOURS, PERCENT, DAYS, MONTHS, YES, ROUNDING, STARS, WEIGHTS = (
-    "minutes",
-    "hours",
-    "percent",
-    "days",
-    "months",
-    "yes",
-    "rounding",
-    "stars",
-    "weights",
-)
+MINUTES = "minutes"
+HOURS = "hours"
+PERCENT = "percent"
+DAYS = "days"
+MONTHS = "months"
+YES = "yes"
+ROUNDING = "rounding"
+STARS = "stars"
+WEIGHTS = "weights"
 _UNITS = {
     PERCENT: Bilingual("%", "%"),
     DAYS: Bilingual("个工作日", " working day[s]"),

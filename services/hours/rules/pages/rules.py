@@ -62,7 +62,8 @@ def pages(context: OfficeContext) -> Pages:
     @routes.get("")
     @allow("organiser")
     def show_rules() -> Response:
-        by, args = current(), load_query(OrganisationArgs())
+        by = current()
+        args = load_query(OrganisationArgs())
         units, organisation_id = context.select_organisation(
             by, "organiser", args["organisation_id"]
         )
@@ -212,7 +213,8 @@ def _add_review_routes(routes: Pages, context: OfficeContext) -> None:
         row = read_rule_change(key, by=by, store=context.store)
         forms = {name: Form(name=name) for name in ("confirm", "take_back")}
         kwargs: dict[str, Any] = {"by": by, "context": context}
-        confirm, withdraw = forms["confirm"], forms["take_back"]
+        confirm = forms["confirm"]
+        withdraw = forms["take_back"]
         if confirm.sent and confirm.attempt(lambda: confirm_rules(key, **kwargs)):
             remaining = rules_to_confirm(by, 2, context=context)
             return redirect_to_next(

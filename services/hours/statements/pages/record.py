@@ -22,7 +22,10 @@ from shared.pages.words import minutes, stars
 from shared.web import allow, current
 from shared.web.problems import language
 
-_OVERVIEW_ROWS, _PREVIEW_ROWS, _RECORD_ROWS, _MONTHS = 3, 5, 50, 12
+_OVERVIEW_ROWS = 3
+_PREVIEW_ROWS = 5
+_RECORD_ROWS = 50
+_MONTHS = 12
 
 
 class EntryRow(NamedTuple):
@@ -94,7 +97,8 @@ def _load_overview(volunteer_id: str, context: Context) -> dict[str, Any]:
 
 
 def _load_hours(volunteer_id: str, context: Context) -> dict[str, Any]:
-    page, store = (volunteer_id, None, _PREVIEW_ROWS), context.store
+    page = (volunteer_id, None, _PREVIEW_ROWS)
+    store = context.store
     return {
         "rows": _list_latest(volunteer_id, _PREVIEW_ROWS, context),
         "wallet": read_wallet(volunteer_id, context.today, store=store),
@@ -113,7 +117,8 @@ def _load_honours(volunteer_id: str, context: Context) -> dict[str, Any]:
 def _describe_next_star(balance: dict[str, Any]) -> str:
     if not balance["next_star"]:
         return t("已达到最高星级标准", "Enough for the highest star rating")
-    star, missing = balance["next_star"]["star"], minutes(balance["next_star"]["minutes"])
+    star = balance["next_star"]["star"]
+    missing = minutes(balance["next_star"]["minutes"])
     return t(f"距{stars(star)}还差 {missing}", f"{missing} to a {stars(star)} rating")
 
 
@@ -121,7 +126,8 @@ def compare_years(volunteer_id: str, context: Context) -> YearComparison:
     today = context.today
     rows = monthly_hours(volunteer_id, Month(today.year, _MONTHS), 2 * _MONTHS, context=context)
     totals = [row["minutes"] for row in rows]
-    before, now = sum(totals[: today.month]), sum(totals[_MONTHS:])
+    before = sum(totals[: today.month])
+    now = sum(totals[_MONTHS:])
     firsts = [date(today.year, number, 1) for number in range(1, _MONTHS + 1)]
     return YearComparison(
         now,
@@ -136,11 +142,9 @@ def compare_years(volunteer_id: str, context: Context) -> YearComparison:
 
 
 def _describe_change(change: int, today: date) -> str:
-    amount, zh, en = (
-        minutes(abs(change)),
-        f"（截至{today.month}月底）",
-        f"by the end of {today:%B} last year",
-    )
+    amount = minutes(abs(change))
+    zh = f"（截至{today.month}月底）"
+    en = f"by the end of {today:%B} last year"
     if change > 0:
         return t(f"同比增加{amount}{zh}", f"{amount} more than {en}")
     if change < 0:

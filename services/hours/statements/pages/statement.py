@@ -141,11 +141,13 @@ def _summarise(volunteer_id: str, context: Context) -> Summary:
 
 
 def _describe_totals(balance: dict[str, Any]) -> list[str]:
-    count, back_minutes = balance["attendances"], balance["back_minutes"]
+    count = balance["attendances"]
+    back_minutes = balance["back_minutes"]
     totals = [t(f"共 {count} 次服务", f"Attendances: {count}")]
     if back_minutes:
         recorded = balance["minutes"] - balance.get("imported_minutes", 0)
-        checked_in, back_entered = minutes(recorded - back_minutes), minutes(back_minutes)
+        checked_in = minutes(recorded - back_minutes)
+        back_entered = minutes(back_minutes)
         totals.append(
             t(
                 f"签到记录 {checked_in}，补录 {back_entered}",
@@ -165,7 +167,8 @@ def coordinator_pages(context: Context) -> Pages:
         """Show the volunteer's paginated statement."""
         authorise_read(volunteer_id, current(), context=context)
         person = context.store.copies.person(volunteer_id) or {}
-        name, is_active = person.get("name", ""), person.get("status") == "active"
+        name = person.get("name", "")
+        is_active = person.get("status") == "active"
         path = f"/hours/people/{volunteer_id}"
         statement = read_statement(
             volunteer_id, cursor(), PAGE_SIZE, context=context, language=language()

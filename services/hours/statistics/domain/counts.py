@@ -75,10 +75,13 @@ def count_journals(journals: Iterable[CountedJournal], locate: Locate) -> Subjec
 
 
 def _list_entries(journal: CountedJournal, month: str) -> Iterator[tuple[str, str, int]]:
-    minutes, is_imported = journal["lines"][0]["minutes"], journal["kind"] in IMPORTED_KINDS
+    minutes = journal["lines"][0]["minutes"]
+    is_imported = journal["kind"] in IMPORTED_KINDS
     kind = "" if is_imported else ":" + journal["activity_kind"].encode().hex()
-    issuer, slot = f"organisation|{journal['organisation_id']}", month + kind
-    volunteer, served = f"volunteer|{journal['volunteer_id']}", f"volunteers|{_NO_MONTH}|self"
+    issuer = f"organisation|{journal['organisation_id']}"
+    slot = month + kind
+    volunteer = f"volunteer|{journal['volunteer_id']}"
+    served = f"volunteers|{_NO_MONTH}|self"
     yield issuer, f"journals|{slot}|", 1
     yield issuer, f"minutes|{slot}|", minutes
     if is_imported:
@@ -120,7 +123,8 @@ def _add(amounts: Amounts, place: str, entry: str, amount: int) -> None:
 
 def tally_changes(changes: Iterable[tuple[Amounts, Amounts]]) -> Tally:
     """Return what the series gain when subjects go from their old to their new amounts."""
-    tally, local = Tally(), Counter[tuple[str, str, str]]()
+    tally = Tally()
+    local = Counter[tuple[str, str, str]]()
     for old, new in changes:
         for sign, entry, places in _list_differences(old, new):
             name, slot, thing = entry.split("|", 2)
@@ -138,7 +142,8 @@ def tally_changes(changes: Iterable[tuple[Amounts, Amounts]]) -> Tally:
 
 def _list_differences(old: Amounts, new: Amounts) -> Iterator[tuple[int, str, dict[str, int]]]:
     """Yield each changed entry's amounts by place, as they were (-1) and as they are (1)."""
-    were, are = _by_entry(old), _by_entry(new)
+    were = _by_entry(old)
+    are = _by_entry(new)
     for sign, own, other in ((-1, were, are), (1, are, were)):
         yield from ((sign, key, places) for key, places in own.items() if places != other.get(key))
 

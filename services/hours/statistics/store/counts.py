@@ -32,7 +32,8 @@ from shared.replicas.moves import current_paths
 from shared.storage.format import Progress
 from shared.storage.mongo import Db, Document, transaction
 
-SUBJECTS, POSITIONS = "counted_subjects", "counted_blocks"
+SUBJECTS = "counted_subjects"
+POSITIONS = "counted_blocks"
 INDEXES = {SUBJECTS: [IndexModel("places", name="places")]}
 _BATCH_SIZE = 500
 
@@ -44,8 +45,10 @@ class LedgerCounts:
     """Keeps the subjects and the series equal to the journals."""
 
     def __init__(self, database: Db) -> None:
-        self._database, self._journals = database, database[RECORD.journals]
-        self._subjects, self._positions = database[SUBJECTS], database[POSITIONS]
+        self._database = database
+        self._journals = database[RECORD.journals]
+        self._subjects = database[SUBJECTS]
+        self._positions = database[POSITIONS]
         self.series = StoredSeries(database)
 
     def catch_up(self) -> int:
@@ -67,7 +70,8 @@ class LedgerCounts:
                 yield from _in_runs(list(rows.sort("_id")))
 
     def _count_blocks(self, blocks: Sequence[Block]) -> None:
-        added, key = self._count(self._journals_in(blocks, {})), {"_id": blocks[0]["chain"]}
+        added = self._count(self._journals_in(blocks, {}))
+        key = {"_id": blocks[0]["chain"]}
 
         def save(session: ClientSession) -> None:
             position = self._positions.find_one(key, session=session) or {"number": 0}
@@ -84,7 +88,8 @@ class LedgerCounts:
         return self._journals.find(query, JOURNAL_FIELDS, batch_size=len(ids) + 1)
 
     def _count(self, journals: Iterable[Document]) -> Subjects:
-        locate, paths = locator(self._database), dict[str, str]()
+        locate = locator(self._database)
+        paths = dict[str, str]()
 
         def with_known_paths(rows: Iterator[Document]) -> Iterator[Document]:
             while batch := list(islice(rows, _BATCH_SIZE)):
@@ -123,7 +128,8 @@ class LedgerCounts:
 
     def follow_moves(self) -> int:
         """Count subjects where each year's tree now puts them, and return how many moved."""
-        places, total = find_outdated(self._database, self._subjects.distinct("places")), 0
+        places = find_outdated(self._database, self._subjects.distinct("places"))
+        total = 0
 
         def relocate(old: Amounts) -> tuple[Amounts, Amounts]:
             return old, combine((places.get(place, place), old[place]) for place in old)
@@ -164,13 +170,15 @@ class LedgerCounts:
 
 
 def _in_runs(blocks: Sequence[Block]) -> Iterator[list[Block]]:
-    run, size = [], 0
+    run = []
+    size = 0
     for block in blocks:
         run.append(block)
         size += block["count"]
         if size >= _BATCH_SIZE or block is blocks[-1]:
             yield run
-            run, size = [], 0
+            run = []
+            size = 0
 
 
 def _build_write(

@@ -24,7 +24,8 @@ from shared.storage.format import Progress, rewrite
 from shared.storage.mongo import Db, Document, transaction
 from shared.time.periods import last_day
 
-REGISTRATIONS, HEAD_COUNTS = "registrations", "head_counts"
+REGISTRATIONS = "registrations"
+HEAD_COUNTS = "head_counts"
 _BATCH_SIZE = 1_000
 
 Heads = Counter[tuple[str, str]]
@@ -40,13 +41,15 @@ class Memberships:
     """The history of volunteers' organisations."""
 
     def __init__(self, database: Db) -> None:
-        self._rows, self._counts = database[REGISTRATIONS], database[HEAD_COUNTS]
+        self._rows = database[REGISTRATIONS]
+        self._counts = database[HEAD_COUNTS]
 
     def record(self, events: Sequence[Event], zone: tzinfo) -> None:
         """Update the history from volunteer events, which may be repeated or out of order."""
         writes = []
         for event in events:
-            at, person = datetime.fromisoformat(event["time"]), event["data"]
+            at = datetime.fromisoformat(event["time"])
+            person = event["data"]
             change: Document = {"$max": {f"years.{at.astimezone(zone).year}": _state(person)}}
             if event["type"] == VolunteerRegistered.type:
                 if stated := person.get("registered_on"):
@@ -104,7 +107,8 @@ def count_heads(registrations: Iterable[Document]) -> Heads:
     """
     heads = Heads()
     for row in registrations:
-        first, history = row.get("year", 0), sorted(row.get("years", {}).items())
+        first = row.get("year", 0)
+        history = sorted(row.get("years", {}).items())
         if history and history[-1][1].get("undone"):
             continue
         home: str | None = None
@@ -132,7 +136,9 @@ def _state(person: Mapping[str, Any]) -> Document:
 
 def record_initial_memberships(database: Db, progress: Progress) -> None:
     """Migration: start each volunteer's history with their present organisation and status."""
-    people, total, done = database["people"].find(), database["people"].count_documents({}), 0
+    people = database["people"].find()
+    total = database["people"].count_documents({})
+    done = 0
     while batch := list(islice(people, _BATCH_SIZE)):
         database[REGISTRATIONS].bulk_write(
             [

@@ -43,7 +43,8 @@ class ServiceQueries:
 
     def has_attended(self, volunteer_id: str, activity: Document) -> bool:
         """Return whether the volunteer has an active credit for the activity."""
-        first, last = activity["start"] - _A_DAY, activity["end"] + _A_DAY
+        first = activity["start"] - _A_DAY
+        last = activity["end"] + _A_DAY
         query = {
             "volume": {"$in": volumes(first, last)},
             "volunteer_id": volunteer_id,
@@ -70,7 +71,8 @@ class ServiceQueries:
 
 def volumes(first: datetime, last: datetime) -> list[int]:
     """Return the ledger volumes (UTC months) that cover the time range."""
-    months, month = [], datetime(first.year, first.month, 1, tzinfo=first.tzinfo)
+    months = []
+    month = datetime(first.year, first.month, 1, tzinfo=first.tzinfo)
     while month <= last:
         months.append(volume_of(to_epoch_minute(month + _A_DAY)))
         month = (month + timedelta(days=32)).replace(day=1)

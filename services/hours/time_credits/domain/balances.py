@@ -87,7 +87,8 @@ def validated_deltas(
     for journal in journals:
         kind = journal["kind"]
         for line in journal["lines"]:
-            name, minutes = line["purse"], line["minutes"]
+            name = line["purse"]
+            minutes = line["minutes"]
             if minutes < 0:
                 wallet = wallets.get(name, {})
                 _must_allow_debit(kind, name, wallet)

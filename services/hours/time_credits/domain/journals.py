@@ -14,9 +14,14 @@ from services.hours.ledger.domain.imported import ImportedJournal
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.merges import origin_of
 
-EARN, EARN_REVERSAL = "earn", "earn_reversal"
-DONATE, TRANSFER, CAP, EXPIRE = "donate", "transfer", "cap", "expire"
-REDEEM, REFUND = "redeem", "give_back"
+EARN = "earn"
+EARN_REVERSAL = "earn_reversal"
+DONATE = "donate"
+TRANSFER = "transfer"
+CAP = "cap"
+EXPIRE = "expire"
+REDEEM = "redeem"
+REFUND = "give_back"
 MERGE = "merge"  # carries the balance of the wallet in ``refers`` to a merge's survivor, or back
 CARRY = "carry"  # brings the balance of an earlier time bank; see carried.py
 CARRY_REVERSAL = "carry_reversal"

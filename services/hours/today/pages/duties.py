@@ -54,7 +54,8 @@ def build_duty_tasks(duties: Sequence[Duty], by: Identity, context: Context) -> 
             title, details = (_subject(duty, name), [duty.title]) if name else (title, [])
             actions = [Action(t("核查", "Check"), href)] if duty.kind == CHECK else None
         else:
-            details, actions = [t("等待其他同事办理", "Waiting for a colleague")], ()
+            details = [t("等待其他同事办理", "Waiting for a colleague")]
+            actions = ()
         build = partial(kind.task, duty.about, title, *details, unit, href=href, actions=actions)
         if _has_just_arrived_late(duty):
             filed = day(duty.record["filed_at"])
@@ -92,7 +93,8 @@ def _subject(duty: Duty, name: str) -> str:
         date = day(record["shift_start"])
         return t(f"补录{name} {date} 的时长", f"Back-entry for {name} on {date}")
     if duty.kind == LONG_DAY:
-        held, date = minutes(record["held"]), on_day(record["date"])
+        held = minutes(record["held"])
+        date = on_day(record["date"])
         return t(f"{name} {date} 超出上限 {held}", f"{name} is {held} over the limit on {date}")
     if duty.kind == OBJECTION:
         return t(f"{name}的时长被提出异议", f"Objection to {name}'s hours")

@@ -23,7 +23,8 @@ def pages(context: Context) -> Pages:
     @routes.get(URL)
     @allow("organiser")
     def show_queues() -> Response:
-        by, chosen = current(), request.args.get("kind", "")
+        by = current()
+        chosen = request.args.get("kind", "")
         tasks, warning = load_queues(by, context)
         tasks += list_frozen_wallets(by, context)
         queues = kinds.QUEUES if by.has("coordinator") else kinds.ORGANISERS_QUEUES

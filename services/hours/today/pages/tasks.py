@@ -64,7 +64,8 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
 
 def _server_tasks(context: Context) -> Iterator[Task]:
     """Yield the faults that have no banner, and advice if no fault message would reach her."""
-    kind, checks = kinds.SYSTEM_STATUS, load_report(context.store.database, system_clock()).checks
+    kind = kinds.SYSTEM_STATUS
+    checks = load_report(context.store.database, system_clock()).checks
     if faults := [
         str(check.title) for check in checks if check.is_fault and check.is_server_matter
     ]:
@@ -194,10 +195,9 @@ def _case_tasks(
     people = context.store.copies.people({case["volunteer_id"] for case in cases}) if cases else {}
     namesakes = Namesakes(people.values())
     for case in reversed(cases):
-        person, is_own = (
-            people.get(case["volunteer_id"], {}),
-            case["volunteer_id"] == by.volunteer_id
-            and not is_alone(by, case_type.organisation.current_path(case, context), context),
+        person = people.get(case["volunteer_id"], {})
+        is_own = case["volunteer_id"] == by.volunteer_id and not is_alone(
+            by, case_type.organisation.current_path(case, context), context
         )
         yield kind.task(
             case["_id"],
@@ -226,7 +226,8 @@ def _freeze_title(_: CaseView, name: str) -> str:
 def _rule_tasks(by: Identity, context: Context) -> Iterator[Task]:
     """Yield the rule changes to confirm. Each lapses when its first day begins."""
     for row in rules_to_confirm(by, MAX_PER_KIND, context=context):
-        unit, start = row["units"].get(row["organisation_id"], ""), on_day(row["from"])
+        unit = row["units"].get(row["organisation_id"], "")
+        start = on_day(row["from"])
         yield kinds.RULE_CHANGE.task(
             row["_id"],
             t(f"确认{unit}的计时规则变更", f"Confirm the rule change of {unit}"),

@@ -12,9 +12,12 @@ from shared.refusal import NotFound
 from shared.replicas.site import Letterhead, letterhead, load_site
 from shared.web.problems import language
 
-_PIXELS, _HEIGHT, _MARGIN = 900, 1334, 72
+_PIXELS = 900
+_HEIGHT = 1334
+_MARGIN = 72
 _TEXT_WIDTH = WIDTH - 2 * _MARGIN
-_BARS_BOTTOM, _BARS_HEIGHT = 950, 150
+_BARS_BOTTOM = 950
+_BARS_HEIGHT = 150
 
 
 class EmptyYear(NotFound):
@@ -52,7 +55,8 @@ def build_card(review: YearReview, name: str, branch_id: str, context: Context) 
     """Word the card, with ``name`` unless that is empty. Raises EmptyYear."""
     if review.minutes <= 0:
         raise EmptyYear
-    year, imported = review.year, minutes(review.imported_minutes)
+    year = review.year
+    imported = minutes(review.imported_minutes)
     figures = (
         (t("参加活动", "Activities"), t("%d 个", "%d") % review.activities, review.activities),
         (t("最常参加", "Favourite"), review.favourite_kind or "", review.favourite_kind),
@@ -120,7 +124,8 @@ def _draw_figures(canvas: Canvas, card: Card, theme: Theme) -> None:
 
 
 def _draw_months(canvas: Canvas, card: Card, theme: Theme) -> None:
-    step, highest = _TEXT_WIDTH / len(card.months), max(*card.months, 1)
+    step = _TEXT_WIDTH / len(card.months)
+    highest = max(*card.months, 1)
     for number, amount in enumerate(card.months):
         middle = _MARGIN + step * (number + 0.5)
         top = _BARS_BOTTOM - 10 - _BARS_HEIGHT * max(amount, 0) / highest

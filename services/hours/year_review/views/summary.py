@@ -35,7 +35,8 @@ def get_year_review(volunteer_id: str, year: int | None, context: Context) -> Ye
 
     Care visits and imported hours add to the hours only, never to activities or categories.
     """
-    store, today = context.store, context.today
+    store = context.store
+    today = context.today
     year = today.year if year is None else year
     if not FIRST_YEAR <= year <= today.year:
         raise NoSuchYear(field="year", first=FIRST_YEAR)

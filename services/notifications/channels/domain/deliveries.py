@@ -41,13 +41,15 @@ _FOOTERS = {
 Outcome = Literal["sent", "failed", "off"]
 """The result of submitting on one channel; "off" means that the channel is not set up."""
 
-FIRST_RETRY, LONGEST_RETRY = timedelta(seconds=30), timedelta(minutes=2)
+FIRST_RETRY = timedelta(seconds=30)
+LONGEST_RETRY = timedelta(minutes=2)
 # An unnumbered event after this much silence begins a new alert.
 _UNNUMBERED_REPEAT = timedelta(hours=1)
 # Once its events are too old for every channel, a duplicate can do no harm.
 _MEMORY = 2 * EMAIL.max_age
 
-DEFAULT_DAILY_LIMIT, MAX_DAILY_LIMIT = 2, 1000
+DEFAULT_DAILY_LIMIT = 2
+MAX_DAILY_LIMIT = 1000
 _PROVIDER_ZONE = timezone(timedelta(hours=8))
 # At most three an hour, which leaves two of the five that the provider allows by default.
 _SPACING = timedelta(minutes=21)
@@ -125,7 +127,8 @@ class Backoff:
 
     def reset(self) -> None:
         """Reset the back-off after a success."""
-        self.failures, self.until = 0, None
+        self.failures = 0
+        self.until = None
 
 
 def render_delivery(delivery: Delivery, to: str, language: str, url: str | None) -> OutgoingMessage:

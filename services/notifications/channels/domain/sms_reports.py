@@ -14,7 +14,8 @@ ReportResult = Literal["delivered", "failed", "overdue"]
 ReportState = Literal["awaited", "unavailable", ReportResult]
 
 OVERDUE_AFTER = timedelta(minutes=5)
-FIRST_INTERVAL, LATE_INTERVAL = timedelta(seconds=10), timedelta(minutes=5)
+FIRST_INTERVAL = timedelta(seconds=10)
+LATE_INTERVAL = timedelta(minutes=5)
 _MAX_WAIT = timedelta(days=1)
 
 

@@ -51,7 +51,8 @@ RETRY_WINDOW = timedelta(minutes=9)
 """WeChat recognises a repeated ``client_msg_id`` for ten minutes, so no attempt is made later."""
 
 _THING_LENGTH = 20
-_QUIET_FROM, _QUIET_UNTIL = time(21), time(7)
+_QUIET_FROM = time(21)
+_QUIET_UNTIL = time(7)
 _MIN_NOTICE = timedelta(hours=3)
 
 
@@ -69,7 +70,8 @@ class Details(TypedDict):
 
 def details_of(event: Event) -> Details | None:
     """Return the details to send, or None for an event that must stay out of WeChat."""
-    kind, data = event["type"].split(".", 1)[1], event["data"]
+    kind = event["type"].split(".", 1)[1]
+    data = event["data"]
     if kind not in TOPICS or data["activity_id"] == VISIT_ACTIVITY_ID:
         return None
     is_credit = kind == "hours_credited"

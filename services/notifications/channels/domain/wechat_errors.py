@@ -86,7 +86,9 @@ class WeChatError(Exception):
 
     def __init__(self, code: int, address: str = "", cause: tuple[str, str] | None = None) -> None:
         super().__init__(cause[1] if cause else f"errcode {code}")
-        self.code, self.address, self._cause = code, address, cause
+        self.code = code
+        self.address = address
+        self._cause = cause
 
     def explain(self, language: str) -> str:
         if self._cause:

@@ -63,7 +63,8 @@ class ReportChecker:
         if not isinstance(config, Sms):
             self._config = self._source = None
         elif config != self._config:
-            self._config, self._source = config, create_report_source(config)
+            self._config = config
+            self._source = create_report_source(config)
 
     def _wait_for_turn(self) -> None:
         """Space out the requests of all threads, which would otherwise leave in bursts."""
@@ -72,14 +73,18 @@ class ReportChecker:
             self._last_request_at = time.monotonic()
 
     def _check(self, submission: Submission) -> None:
-        now, report, detail, is_refused = self.context.clock(), None, None, self._source is None
+        now = self.context.clock()
+        report = None
+        detail = None
+        is_refused = self._source is None
         try:
             if self._source:
                 self._wait_for_turn()
                 reports = self._source.pull_reports(submission.to, min(submission.at, now))
                 report = find_report(submission, reports)
         except (Refused, ServerDown) as error:
-            detail, is_refused = str(error), isinstance(error, Refused)
+            detail = str(error)
+            is_refused = isinstance(error, Refused)
             logger().warning("sms_report_not_read", delivery=submission.delivery_id, reason=detail)
         if report:
             result: ReportResult = "delivered" if report.is_delivered else "failed"

@@ -94,7 +94,8 @@ def _wechat_settings(
     secrets = wechat_secrets(stored, entered["secret"], is_same_account=is_same)
     secrets["ticket_key"] = stored.get("ticket_key") or new_private_key()
     mode = config.get("push_mode") or (is_same and before.get("push_mode")) or "off"
-    token, key = entered.get("push_token", ""), entered.get("push_key", "")
+    token = entered.get("push_token", "")
+    key = entered.get("push_key", "")
     secrets |= push_secrets(stored if is_same else {}, mode, token, key)
     return config | {"push_mode": mode}, secrets
 

@@ -22,7 +22,8 @@ class LiveStatus(TypedDict):
 
 
 def get_live_status(store: Store, now: datetime) -> LiveStatus:
-    restore, is_held = restore_hold.load(store.database), restore_hold.is_held(store.database)
+    restore = restore_hold.load(store.database)
+    is_held = restore_hold.is_held(store.database)
     return LiveStatus(
         is_live=not is_held,
         backup_at=restore["backup_at"] if restore else None,

@@ -48,7 +48,9 @@ def _apply(event: Event, context: Context, by: Collection[Channel], change: Aler
     """Leave at most one email per open alert, and one SMS for all of them."""
     if (alert := apply_event(change.alerts, event)) is None:
         return
-    queues, now, session = context.store.queues, context.clock(), change.session
+    queues = context.store.queues
+    now = context.clock()
+    session = change.session
     queues[EMAIL.name].cancel_alerts(change.volunteer_id, now, session, alert["number"])
     if is_open(alert) or not due_by_sms(change.alerts, alert["at"]):
         queues[SMS.name].cancel_alerts(change.volunteer_id, now, session)
@@ -76,7 +78,8 @@ def tell_group(events: Sequence[Event], *, context: Context, by: Collection[Chan
 
     The messages name no people.
     """
-    own_groups, messages = context.store.sending.list_branch_groups(), []
+    own_groups = context.store.sending.list_branch_groups()
+    messages = []
     for event in events:
         key = group_of(branch_id_of(event["data"]["organisation_path"])).key
         to = key if key in own_groups else GROUP.key if GROUP in by else None

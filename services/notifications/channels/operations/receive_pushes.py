@@ -21,7 +21,8 @@ from shared.time.clock import system_clock  # WeChat signs the real time, even i
 
 def answer_handshake(query: Mapping[str, str], *, context: Context) -> str:
     """Return the text that WeChat wants back. Raises PushRejected."""
-    account, challenge = _get_account(context), query.get("echostr", "")
+    account = _get_account(context)
+    challenge = query.get("echostr", "")
     check_signature(query, account.push_token, system_clock())
     if not re.fullmatch("[A-Za-z0-9_-]{1,128}", challenge):
         raise PushRejected("no challenge")

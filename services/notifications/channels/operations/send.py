@@ -161,7 +161,8 @@ def _backoff_of(send_context: SendContext, lane: Lane) -> Backoff:
 
 
 def _is_ready(send_context: SendContext, lane: Lane) -> bool:
-    now, backoff = send_context.context.clock(), _backoff_of(send_context, lane)
+    now = send_context.context.clock()
+    backoff = _backoff_of(send_context, lane)
     return (
         not backoff.is_active(now)
         and send_context.deliveries.any_due(now, lane=lane)
@@ -173,7 +174,8 @@ def _send_lane(send_context: SendContext, lane: Lane) -> None:
     """Send one lane over one connection. Notices yield to a new code after each batch."""
     if not _is_ready(send_context, lane):
         return
-    channel, backoff = send_context.channel, _backoff_of(send_context, lane)
+    channel = send_context.channel
+    backoff = _backoff_of(send_context, lane)
     try:
         with send_context.sender.connect() as connection:
             for _ in range(channel.rounds):
@@ -283,7 +285,8 @@ def _send(
 
 def _yield_to_alerts(delivery: Delivery, send_context: SendContext) -> bool:
     """Withhold or postpone a desk member's SMS if an alert may need its place. True if so."""
-    store, now = send_context.context.store, send_context.context.clock()
+    store = send_context.context.store
+    now = send_context.context.clock()
     if not store.inbox.has_any(store.phones.sharing_number(delivery.volunteer_id), DESK_KINDS):
         return False
     allowance = store.sms_allowance(delivery.volunteer_id, send_context.daily_limit, now)
@@ -307,7 +310,8 @@ def _explain_unsent_code(delivery: Delivery, context: Context) -> None:
     The page cannot say so without revealing whose number it is. Nor is anyone else with the number
     notified, who would learn that it belongs to a desk member.
     """
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     messages = [
         build_unsent_code_message(volunteer_id, now, context.zone)
         for volunteer_id in store.phones.sharing_number(delivery.volunteer_id)
@@ -342,7 +346,8 @@ class AlertSender:
 
     def send_due(self) -> None:
         for _ in range(self.channel.rounds):
-            now, by_person = self.context.clock(), defaultdict(list)
+            now = self.context.clock()
+            by_person = defaultdict(list)
             for delivery in self._queue.claim(now, now + _LEASE, _MAX_THREADS, lane="alerts"):
                 by_person[delivery.volunteer_id].append(delivery)
             if not by_person:
@@ -379,7 +384,8 @@ class AlertSender:
         return [alert] if alert and is_open(alert) and not is_stale(delivery, now) else []
 
     def _is_repeat_without_room(self, delivery: Delivery, alerts: list[Alert]) -> bool:
-        store, now = self.context.store, self.context.clock()
+        store = self.context.store
+        now = self.context.clock()
         if any(map(needs_first_sms, alerts)):
             return False
         if not (alerts or self._queue.has_sent_alert(delivery.volunteer_id, delivery.at)):
@@ -388,7 +394,8 @@ class AlertSender:
 
     def _attempt(self, delivery: Delivery, alerts: list[AlertKey]) -> None:
         """Try to send. A failure counts unless a short wait is likely to help."""
-        store, volunteer_id = self.context.store, delivery.volunteer_id
+        store = self.context.store
+        volunteer_id = delivery.volunteer_id
         person, preferences = store.people.look_up([volunteer_id])[volunteer_id]
         if person is None or (self.channel is SMS and not store.phones.is_replicated(volunteer_id)):
             self._retry(delivery, "the person's details have not arrived")
@@ -443,7 +450,8 @@ class AlertSender:
         self, delivery: Delivery, alerts: list[AlertKey], to: str, serial: str | None
     ) -> None:
         """Store the outcome, the finished delivery and the awaited report in one transaction."""
-        store, now = self.context.store, self.context.clock()
+        store = self.context.store
+        now = self.context.clock()
 
         def record(change: AlertsChange) -> None:
             for alert in still_open(change.alerts, alerts):

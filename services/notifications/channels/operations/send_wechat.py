@@ -89,7 +89,8 @@ class WeChatSender:
     _backoff: Backoff = field(default_factory=Backoff)
 
     def send_due(self) -> None:
-        queue, database = self.context.store.wechat_deliveries, self.context.store.database
+        queue = self.context.store.wechat_deliveries
+        database = self.context.store.database
         if not queue.any_due(self.context.clock()) or restore_hold.is_held(database):
             return
         for _ in range(WECHAT.rounds):
@@ -103,7 +104,8 @@ class WeChatSender:
 
     def hand_over_undelivered(self) -> None:
         """Send by SMS what WeChat accepted and then reported as failed. Safe to rerun."""
-        store, now = self.context.store, self.context.clock()
+        store = self.context.store
+        now = self.context.clock()
         if not (failures := store.wechat_pushes.list_failures()):
             return
         submitted = store.wechat_deliveries.find_submitted([result.key for result, _ in failures])
@@ -125,11 +127,14 @@ class WeChatSender:
         except KeyMissing:
             account = None
         if account != self._account:
-            self._account, self._backoff = account, Backoff()
+            self._account = account
+            self._backoff = Backoff()
             self._client = WeChatClient(account) if account else None
 
     def _process(self, delivery: Delivery, content: Content) -> None:
-        store, now, details = self.context.store, self.context.clock(), content.details
+        store = self.context.store
+        now = self.context.clock()
+        details = content.details
         person, preferences = store.people.look_up([delivery.volunteer_id])[delivery.volunteer_id]
         queue = store.wechat_deliveries
         if is_stale(delivery, now) and is_trusted(store.database, now):
@@ -159,8 +164,11 @@ class WeChatSender:
         )
 
     def _send(self, delivery: Delivery, content: Content, language: str) -> None:
-        account, client, topic = self._account, self._client, TOPICS[delivery.kind]
-        store, now = self.context.store, self.context.clock()
+        account = self._account
+        client = self._client
+        topic = TOPICS[delivery.kind]
+        store = self.context.store
+        now = self.context.clock()
         linked = store.wechat_links.open_ids([delivery.volunteer_id], account.id) if account else {}
         if not (account and client and linked and template_of(topic, account.templates)):
             is_unreadable = account is None and WECHAT in store.sending.channels()

@@ -66,7 +66,8 @@ def send_wechat_test(volunteer_id: str, language: str, *, context: Context) -> N
     if account is None:
         raise NotSetUp
     require_live(context.store)
-    client, now = WeChatClient(account), context.clock()
+    client = WeChatClient(account)
+    now = context.clock()
     try:
         client.get_token(now)
     except WeChatError as error:
@@ -77,7 +78,8 @@ def send_wechat_test(volunteer_id: str, language: str, *, context: Context) -> N
     open_id = context.store.wechat_links.open_ids([volunteer_id], account.id).get(volunteer_id)
     if open_id is None:
         raise WechatNotLinked
-    text, test_id = _TEST_TEXT[language], command_id()
+    text = _TEST_TEXT[language]
+    test_id = command_id()
     sample = Details(activity=text, start=now, place=text, minutes=90, path="/", sign_up_id=None)
     errors = {}
     for topic in topics:

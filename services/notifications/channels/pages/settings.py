@@ -178,8 +178,10 @@ def pages(context: Context) -> Pages:
     def send_test_message(by: str) -> Response:
         """Send a test message to the administrator or the group immediately."""
         require_root_administrator()
-        form, user_id = Form(), current().volunteer_id
-        channel, only = _CHANNELS[by], request.form.get("only", "")
+        form = Form()
+        user_id = current().volunteer_id
+        channel = _CHANNELS[by]
+        only = request.form.get("only", "")
         if channel is WECHAT:
             if form.attempt(lambda: send_wechat_test(user_id, language(), context=context)):
                 return done(HERE, "已提交，请在您的微信中查收。", "Submitted. Check your WeChat.")
@@ -197,7 +199,8 @@ def pages(context: Context) -> Pages:
     def turn_off_channel(by: str) -> Response:
         """Turn the channel off."""
         require_root_administrator()
-        form, user_id = Form(), current().volunteer_id
+        form = Form()
+        user_id = current().volunteer_id
         if form.attempt(lambda: disable_channel(_CHANNELS[by], by=user_id, context=context)):
             return done(HERE, "已停用。", "The channel has been turned off.")
         return _render_page(form, context)
@@ -214,7 +217,8 @@ def restore_pages(context: Context) -> Pages:
     def confirm_restored_copy() -> Response:
         """Confirm that this restored copy is the live installation."""
         require_root_administrator()
-        form, user_id = Form(), current().volunteer_id
+        form = Form()
+        user_id = current().volunteer_id
 
         def confirm() -> None:
             choice = form.load(LiveConfirmationInput())

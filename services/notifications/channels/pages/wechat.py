@@ -39,7 +39,8 @@ def pages(context: Context) -> Pages:
     def exchange_code() -> Response:
         """Exchange the code, if this browser asked for it, and pass the ticket on."""
         response = make_response(redirect(FINISH_PATH, 303))
-        secret, code = cookies.get(cookies.PENDING), request.args.get("code", "")
+        secret = cookies.get(cookies.PENDING)
+        code = request.args.get("code", "")
         state = request.args.get("state", "")
         is_own = secret and secrets.compare_digest(state_of(secret).encode(), state.encode())
         is_valid = is_own and 0 < len(code) <= _MAX_CODE_LENGTH

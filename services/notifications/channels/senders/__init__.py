@@ -21,7 +21,8 @@ class ServerDown(Exception):
 
     def __init__(self, message: str, user_error: type[NotTaken] = NotTaken, **facts: str) -> None:
         super().__init__(message)
-        self.user_error, self.facts = user_error, facts
+        self.user_error = user_error
+        self.facts = facts
 
 
 def no_way_out(error: Exception) -> ServerDown | None:

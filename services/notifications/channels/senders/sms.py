@@ -96,7 +96,9 @@ class SmsSender:
         self._client = SmsClient(credential, _REGION, ClientProfile(httpProfile=profile))
         # The library has no option for a session, and reads the proxy settings in its own way.
         transport = self._client.request.conn
-        transport._session, transport.proxy, transport.certification = http.session(), None, True
+        transport._session = http.session()
+        transport.proxy = None
+        transport.certification = True
         # It would repost phone and code to the new address.
         transport._session.hooks["response"].append(_refuse_redirect)
         self._sms = sms
@@ -132,7 +134,8 @@ class SmsSender:
         }
         with _translating_errors(_classify_error):
             (status,) = self._call("SendSms", params)["SendStatusSet"]
-            code, serial = str(status["Code"]), str(status.get("SerialNo") or "")
+            code = str(status["Code"])
+            serial = str(status.get("SerialNo") or "")
         if code != _SUCCESS:
             raise _classify_error(code)
         return serial

@@ -52,7 +52,8 @@ class WeChatClient:
             "client_msg_id": message_id,
             "data": {name: {"value": value} for name, value in values.items()},
         }
-        path, query = "/cgi-bin/message/template/send", {"access_token": self.get_token(now)}
+        path = "/cgi-bin/message/template/send"
+        query = {"access_token": self.get_token(now)}
         try:
             reply = self._call(path, query, body, ("errcode",))
         except WeChatError as error:

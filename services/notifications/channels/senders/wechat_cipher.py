@@ -7,7 +7,9 @@ from cryptography.hazmat.primitives.padding import PKCS7
 
 from services.notifications.channels.domain.wechat_pushes import PushRejected
 
-_RANDOM_BYTES, _LENGTH_BYTES, _PADDING_BITS = 16, 4, 256
+_RANDOM_BYTES = 16
+_LENGTH_BYTES = 4
+_PADDING_BITS = 256
 
 
 def decrypt(encrypted: str, encoded_key: str, app_id: str) -> bytes:

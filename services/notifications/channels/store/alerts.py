@@ -65,7 +65,8 @@ class Alerts:
     """The alerts of all people."""
 
     def __init__(self, database: Db) -> None:
-        self._database, self._rows = database, database[COLLECTION]
+        self._database = database
+        self._rows = database[COLLECTION]
 
     def get(self, volunteer_id: str) -> dict[str, Alert]:
         """Return a person's alerts by case number."""

@@ -157,7 +157,8 @@ class ChannelSettings:
         return self._vault.renew(self._rows)
 
     def _write(self, before: Document, change: Document, codes: bool, stamp: ChangeStamp) -> None:
-        name, revision = before["_id"], before["revision"] + 1
+        name = before["_id"]
+        revision = before["revision"] + 1
         data = {"channel": name, "codes": codes, "by": stamp.by, "revision": revision}
         if name == WECHAT.name:
             data["account"] = change["$set"].get("account")

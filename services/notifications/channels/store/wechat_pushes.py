@@ -17,7 +17,8 @@ from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db
 from shared.storage.writes import insert_new
 
-RESULTS, SIGNATURES = "wechat_results", "wechat_signatures"
+RESULTS = "wechat_results"
+SIGNATURES = "wechat_signatures"
 _PENDING = {"is_pending": True}
 INDEXES: Indexes = {
     RESULTS: [
@@ -32,7 +33,8 @@ class WeChatPushes:
     """The received results and the used signatures."""
 
     def __init__(self, database: Db) -> None:
-        self._results, self._signatures = database[RESULTS], database[SIGNATURES]
+        self._results = database[RESULTS]
+        self._signatures = database[SIGNATURES]
 
     def bind_signature(self, signature: str, content: bytes, now: datetime) -> bool:
         """Tie a signature to its first content. Return False if it came with another before."""

@@ -29,7 +29,8 @@ def pages(context: Context) -> Pages:
     @allow("volunteer")
     def show_inbox() -> Response:
         params = {name: request.args[name] for name in ("cursor", "unread") if name in request.args}
-        args, reader = MessagesArgs().load(params), current()
+        args = MessagesArgs().load(params)
+        reader = current()
         query = inbox_views.InboxQuery(args["unread"], args["cursor"], _PAGE_SIZE)
         page = inbox_views.list_messages(reader, query, store=context.store, language=language())
         months = groupby(page["items"], lambda row: f"{row['at'].astimezone(context.zone):%Y-%m}")

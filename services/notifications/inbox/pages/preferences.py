@@ -37,8 +37,10 @@ def pages(store: Store) -> Pages:
     @allow("volunteer")
     def preferences() -> Response:
         """Show and save the caller's notification settings."""
-        volunteer_id, channels = current().volunteer_id, store.sending.channels()
-        sms_enabled, wechat_enabled = SMS in channels, WECHAT in channels
+        volunteer_id = current().volunteer_id
+        channels = store.sending.channels()
+        sms_enabled = SMS in channels
+        wechat_enabled = WECHAT in channels
         lock_for_edit(volunteer_id)
         effective = inbox_views.get_preferences(volunteer_id, store=store)
         overrides = effective["chosen"]
@@ -53,7 +55,8 @@ def pages(store: Store) -> Pages:
 
         def save_form() -> None:
             data = form.load(Chosen())
-            ticked, default = set(data["email"]), effective["usual_email"]
+            ticked = set(data["email"])
+            default = effective["usual_email"]
             email = {
                 kind: kind in ticked
                 for kind in KINDS

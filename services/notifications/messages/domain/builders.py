@@ -124,12 +124,15 @@ def build_message(event: Event, zone: tzinfo) -> Message:
 
     The event must conform to its contract, and its type must have a template.
     """
-    kind, data = event["type"].split(".", 1)[-1], event["data"]
-    at, texts = datetime.fromisoformat(event["time"]), {}
+    kind = event["type"].split(".", 1)[-1]
+    data = event["data"]
+    at = datetime.fromisoformat(event["time"])
+    texts = {}
     variant = credit_variant(kind, data) or template_variant(kind, data)
     templates = TEMPLATES.get(f"{kind}.{variant}", TEMPLATES[kind])
     for language in LANGUAGES:
-        template, values = templates[language], _placeholders(data, language, zone)
+        template = templates[language]
+        values = _placeholders(data, language, zone)
         if "sign_up_id" in data:
             values |= sign_up_placeholders(data, at, language, zone)
         if "duty_id" in data:
@@ -144,8 +147,10 @@ def build_message(event: Event, zone: tzinfo) -> Message:
         for name in ("activity_id", "shift_id", "sign_up_id", "case_url")
         if name in data
     }
-    previous_email, origin = data.get("email_before"), data.get("merged_from")
-    recipient, is_about_child = data["volunteer_id"], data.get("is_about_child", False)
+    previous_email = data.get("email_before")
+    origin = data.get("merged_from")
+    recipient = data["volunteer_id"]
+    is_about_child = data.get("is_about_child", False)
     rest = (previous_email, origin, is_about_child, list_superseded(data))
     return Message(event["id"], recipient, kind, at, about, texts, *rest)
 
@@ -208,10 +213,12 @@ def build_group_message(event: Event, zone: tzinfo, url: str) -> Message | None:
 
     Returns None if the activity has ended, or if a change leaves status, shifts and address alone.
     """
-    kind, data = event["type"].split(".", 1)[-1], event["data"]
+    kind = event["type"].split(".", 1)[-1]
+    data = event["data"]
     if "voided" in data or "duty_id" in data:  # a correction to the records, or a routine day
         return None
-    at, changes = datetime.fromisoformat(event["time"]), data.get("changes", [])
+    at = datetime.fromisoformat(event["time"])
+    changes = data.get("changes", [])
     ends = [datetime.fromisoformat(shift["end"]) for shift in data["shifts"]]
     if max(ends, default=at) <= at or (changes and not _ANNOUNCED_CHANGES & set(changes)):
         return None
@@ -243,7 +250,8 @@ def _body(data: Mapping[str, Any], language: str, zone: tzinfo, url: str) -> str
 
 def build_code_message(event: Event) -> CodeMessage:
     """Build the reset code message for the event's volunteer."""
-    data, at = event["data"], datetime.fromisoformat(event["time"])
+    data = event["data"]
+    at = datetime.fromisoformat(event["time"])
     texts = {
         language: Text(*(template.format(code=data["code"]) for template in templates))
         for language, templates in _TEMPLATES.items()

@@ -45,7 +45,8 @@ _ADVICE = (
 
 def duty_placeholders(data: Mapping[str, Any], language: str, zone: tzinfo) -> dict[str, str]:
     """Return the ``subject``, a sentence per kind of change, and ``advice`` if a shift remains."""
-    index, sentences = int(language != "zh"), []
+    index = int(language != "zh")
+    sentences = []
     for effect, sentence in _SENTENCES.items():
         if shifts := data.get(effect):
             sentences.append(sentence[index].format(_format_shifts(shifts, language, zone)))

@@ -34,7 +34,8 @@ class MessageTemplate:
 
 def format_time_range(start: datetime, end: datetime, language: str, zone: tzinfo) -> str:
     """Format a time range in ``zone``, repeating the date only if it ends on another day."""
-    local_start, local_end = start.astimezone(zone), end.astimezone(zone)
+    local_start = start.astimezone(zone)
+    local_end = end.astimezone(zone)
     until = f"{local_end:%H:%M}"
     if local_end.date() != local_start.date():
         until = format_datetime(local_end, language)

@@ -19,7 +19,8 @@ _MAX_RETRY_AFTER = timedelta(days=1)
 _PAUSE_AFTER = timedelta(days=3)
 LONGEST_WAIT = timedelta(days=2)
 """More than any wait. A later time was set while the clock was wrong."""
-GONE, _TOO_MANY_REQUESTS = 410, 429
+GONE = 410
+_TOO_MANY_REQUESTS = 429
 
 
 class Reply(NamedTuple):

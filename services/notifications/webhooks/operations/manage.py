@@ -65,7 +65,9 @@ def add_endpoint(new: NewEndpoint, *, by: Identity, context: Context) -> IssuedS
 
     Raises NotFound, OutOfScope, TooManyWebhooks, WebhookUrlInUse and the errors of the URL.
     """
-    endpoints, key, now = context.store.webhook_endpoints, command_id(), context.clock()
+    endpoints = context.store.webhook_endpoints
+    key = command_id()
+    now = context.clock()
     organisation = context.store.copies.known_organisation(new.organisation_id)
     by.must_reach("administrator", organisation["path"])
     if endpoints.get(key):
@@ -114,7 +116,8 @@ def rotate_secret(
     ``revision`` is the ``secret_revision`` that the caller saw. Raises Changed if it is stale, and
     PreviousSecretInUse if it is missing although a secret would end.
     """
-    endpoints, key = context.store.webhook_endpoints, command_id()
+    endpoints = context.store.webhook_endpoints
+    key = command_id()
     vault = endpoints.vault
 
     def change(endpoint: Endpoint, _: ClientSession) -> JsonDict:
@@ -177,7 +180,9 @@ def resend(endpoint_id: str, delivery_id: str, *, by: Identity, context: Context
 
 def send_test(endpoint_id: str, *, by: Identity, context: Context) -> Delivery:
     """Send a test now, even to a paused endpoint, and return the result. It is not retried."""
-    deliveries, test_id, now = context.store.webhook_deliveries, command_id(), context.clock()
+    deliveries = context.store.webhook_deliveries
+    test_id = command_id()
+    now = context.clock()
     endpoint = get_endpoint(endpoint_id, by, context)
     if not is_retry(endpoint):
         require_live(context.store)

@@ -17,7 +17,8 @@ def queue_webhooks(events: Sequence[Event], *, context: Context) -> None:
     A replay adds nothing: an event within the retention period finds its delivery, and older events
     are ignored, as are those from before the endpoint was added.
     """
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     if not (endpoints := store.webhook_endpoints.list_all()):
         return
     paths = current_paths(store.database, {path for event in events for path in _paths(event)})

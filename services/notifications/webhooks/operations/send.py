@@ -31,7 +31,8 @@ class WebhookSender:
     """The worker's sender. ``threads`` holds the running thread of each endpoint, by its id."""
 
     def __init__(self, context: Context, resolve: Resolver = resolve_host) -> None:
-        self._context, self._resolve = context, resolve
+        self._context = context
+        self._resolve = resolve
         self.threads: dict[str, threading.Thread] = {}
 
     def start_due(self) -> None:
@@ -57,7 +58,8 @@ class WebhookSender:
 
     def _send_next(self, endpoint_id: str) -> bool:
         """Send one delivery, and return whether to go on. A pause takes effect in between."""
-        store, now = self._context.store, self._context.clock()
+        store = self._context.store
+        now = self._context.clock()
         endpoint = store.webhook_endpoints.get(endpoint_id)
         if not (endpoint and self._is_ready(endpoint)):
             return False

@@ -103,7 +103,8 @@ def summary_table(award_id: str, by: Identity, context: Context) -> Table:
 
 def format_field(nomination: Record, name: str, names: Names) -> str:
     """Format a field for paper. Older nominations lack some fields."""
-    field, value = _FIELDS[name], nomination.get(name)
+    field = _FIELDS[name]
+    value = nomination.get(name)
     return (value or "") if field.kind == "date" else format_value(field, value, names)
 
 

@@ -30,7 +30,8 @@ def nomination_form(nomination_id: str, by: Identity, context: Context) -> Grid:
     nomination = cases.get(nomination_id, by=by)
     if not nomination.has_content:
         raise ActionNotAllowed
-    names, photo = Names(NOMINATIONS, [nomination], context), None
+    names = Names(NOMINATIONS, [nomination], context)
+    photo = None
     if step := nomination.get(PHOTO_STEP):
         photo = cases.attachment(nomination_id, step["photo"]["attachment_id"], by=by).content
     texts = {
@@ -127,15 +128,18 @@ def _opinion_rows(nomination: Record, award: Record, context: Context) -> Iterat
 
     The levels below the host stand two to a row, so that a villager's form fits one page.
     """
-    copies, host_id = context.store.copies, nomination["host_id"]
+    copies = context.store.copies
+    host_id = nomination["host_id"]
     below = [*(levels_below_host(nomination, copies) or ())]
     organisations = copies.organisations([*below, host_id])
     reviews = {row["level_id"]: row for row in nomination["reviews"]}
 
     def boxes(level_id: str, columns: int) -> tuple[Box, Box]:
-        opinion, day = "", t("年\u3000\u3000月\u3000\u3000日", "Date:" + "\u3000" * 5)
+        opinion = ""
+        day = t("年\u3000\u3000月\u3000\u3000日", "Date:" + "\u3000" * 5)
         if review := reviews.get(level_id):
-            opinion, day = review["opinion"], _full_date(review["day"])
+            opinion = review["opinion"]
+            day = _full_date(review["day"])
         label = t("%s\n意见", "Opinion of %s") % organisations[level_id]["name"]
         closing = f"{t('（盖章）', '(seal)')}\n{day}"
         return Box(label, "label"), Box(opinion, "prose", columns, closing=closing)
@@ -150,10 +154,8 @@ def _opinion_rows(nomination: Record, award: Record, context: Context) -> Iterat
 def _vetting(nomination: Record) -> str:
     if not (vetted := nomination["vetted"]):
         return ""
-    result, evidence = (
-        t("已核实材料，未发现问题", "Verified, with no concerns"),
-        vetted.get("evidence"),
-    )
+    result = t("已核实材料，未发现问题", "Verified, with no concerns")
+    evidence = vetted.get("evidence")
     return result + (t("（%s）", " (%s)") % evidence if evidence else "")
 
 

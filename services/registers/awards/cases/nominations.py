@@ -107,7 +107,8 @@ def held_honours(
     nomination: Record, context: Context, session: ClientSession | None = None
 ) -> list[HeldHonour]:
     """List the nominee's other honours: on the service record, from rounds and as declared."""
-    store, held = context.store.awards, {}
+    store = context.store.awards
+    held = {}
     if nomination["nominee_type"] == "person":
         held = store.recorded_honours(store.with_merged_records(nomination["nominee_ids"]))
         held.pop(nomination["_id"], None)
@@ -173,7 +174,8 @@ def _locked_round(change: CaseChange) -> Record:
 
 
 def _nominate(change: CaseChange) -> None:
-    record, award = change.record, _locked_round(change)
+    record = change.record
+    award = _locked_round(change)
     if not awards_domain.accepts_nominations(award, change.today.isoformat()):
         raise awards_domain.NominationsClosed(first=award["starts"], last=award["nominate_by"])
     _check_limits(change)
@@ -201,7 +203,8 @@ def _check_limits(change: CaseChange) -> None:
 
 def _identify_nominee(change: CaseChange) -> None:
     """Validate the nominee's details, derive the people concerned and refuse a duplicate."""
-    record, is_person = change.record, change.record["nominee_type"] == "person"
+    record = change.record
+    is_person = change.record["nominee_type"] == "person"
     for name in GROUP_ONLY if is_person else PERSON_ONLY:
         if record.get(name):
             raise awards_domain.WrongNomineeType(field=name)
@@ -227,7 +230,8 @@ def _identify_nominee(change: CaseChange) -> None:
 
 
 def _copy_profile(change: CaseChange) -> None:
-    record, before = change.record, change.before
+    record = change.record
+    before = change.before
     person = change.context.store.copies.person(record["volunteer_id"])
     is_new = record["volunteer_id"] != before.get("volunteer_id")
     is_self = record["volunteer_id"] == change.by.volunteer_id
@@ -259,7 +263,8 @@ def _refuse_duplicate(change: CaseChange, *states: str) -> None:
 
 def _start_review(change: CaseChange) -> None:
     """Queue the levels below the host. An organisation does not review its own nomination."""
-    record, path = change.record, change.record["organisation_path"]
+    record = change.record
+    path = change.record["organisation_path"]
     levels = levels_below_host(record, change.context.store.copies)
     if levels is None:
         raise awards_domain.OutsideRound(
@@ -274,7 +279,8 @@ def _start_review(change: CaseChange) -> None:
 
 def _edit(change: CaseChange) -> None:
     """Start again for a different nominee, and restart a notice whose text has changed."""
-    record, before = change.record, change.before
+    record = change.record
+    before = change.before
     _locked_round(change)
     awards_domain.check_public_text(record)
     _identify_nominee(change)
@@ -308,7 +314,8 @@ def _request_summary(change: CaseChange) -> None:
 
 def _review(change: CaseChange) -> None:
     """Record the opinion of the lowest pending level, or of the higher one that acts for it."""
-    record, copies = change.record, change.context.store.copies
+    record = change.record
+    copies = change.context.store.copies
     pending = record["pending_levels"]
     reached = [
         level_id
@@ -378,7 +385,8 @@ def _start_notice(change: CaseChange) -> None:
 
 
 def _award(change: CaseChange) -> None:
-    record, award = change.record, _locked_round(change)
+    record = change.record
+    award = _locked_round(change)
     if change.today <= (last := last_notice_day(record, award, change.context)):
         raise awards_domain.AwardNoticeRunning(last=last.isoformat())
     # Withdrawing and nominating again must not evade an objection.
@@ -660,7 +668,8 @@ def refresh_summaries(
 
 
 def _store_summary(event: Event, change: CaseChange) -> None:
-    record, summary = change.record, event["data"]
+    record = change.record
+    summary = event["data"]
     if summary["request"] == record["summary_request"] and record["status"] in PENDING:
         personal = ("star", "trainings", "sex", "birth_date") if record["volunteer_id"] else ()
         record |= {name: summary[name] for name in ("minutes", "training_minutes", *personal)}

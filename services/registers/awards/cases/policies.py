@@ -28,7 +28,8 @@ class NominationPolicy(Policy):
     """Coordinators read nominations. The nominee and nominator follow their progress."""
 
     def rules(self, caller: Caller) -> AccessRules:
-        own, scope = caller.person_ids, _organisations(caller, caller.paths("coordinator"))
+        own = caller.person_ids
+        scope = _organisations(caller, caller.paths("coordinator"))
         return AccessRules(
             content=[
                 {field: {"$in": scope}, "nominee_ids": {"$nin": own}}
@@ -56,7 +57,8 @@ class NominationPolicy(Policy):
         """Let every reader export."""
 
     def check_interest(self, caller: Caller, record: Record, name: str) -> Waiver | None:
-        store, identity = caller.context.store, caller.identity
+        store = caller.context.store
+        identity = caller.identity
         if not identity or name not in _DECISIONS:
             return None
         if record["_id"] not in store.awards.nominations_involving(caller.person_ids):

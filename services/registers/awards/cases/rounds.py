@@ -53,7 +53,8 @@ def _edit(change: CaseChange) -> None:
     """Refuse edits that contradict results, and pass the others on to pending nominations."""
     _validate(change)
     change.context.store.awards.lock(change.session)
-    record, nominations = change.record, CaseRepository.joining(change, NOMINATIONS)
+    record = change.record
+    nominations = CaseRepository.joining(change, NOMINATIONS)
     changed = {name for name in change.before if record[name] != change.before[name]}
     pending = list_in_round(change, record["_id"], *PENDING)
     certified = list_in_round(change, record["_id"], "awarded", "revoked")

@@ -109,7 +109,8 @@ class RoundPages(_AwardPages):
         }
 
     def detail_actions(self, case: CaseView, permissions: Permissions) -> Sequence[PageAction]:
-        key, actions = case["_id"], []
+        key = case["_id"]
+        actions = []
         if accepts_nominations(case, self.context.today.isoformat()):
             href = f"/desk/nominations/new?award_id={key}"
             actions.append(PageAction(t("推荐", "Nominate"), href, "plus-lg", is_primary=True))
@@ -186,7 +187,8 @@ class NominationPages(_AwardPages):
         return super().show_form(form, title, fields, key, **variables)
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
-        context, rows = self.context, []
+        context = self.context
+        rows = []
         award = context.store.awards.get_round(case["award_id"])
         if case["notice_from"]:
             last = last_notice_day(case, award, context)
@@ -214,7 +216,8 @@ class NominationPages(_AwardPages):
         }
 
     def detail_actions(self, case: CaseView, permissions: Permissions) -> Sequence[PageAction]:
-        url, actions = self.case_url(case), []
+        url = self.case_url(case)
+        actions = []
         if case.has_content and (
             count := count_open_objections(case["_id"], current(), self.context)
         ):

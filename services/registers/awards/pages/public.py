@@ -93,7 +93,8 @@ def pages(context: Context) -> Pages:
 
 
 def _notice_page(nomination_id: str, context: Context) -> Response:
-    notice, form = get_notice(nomination_id, context), Form()
+    notice = get_notice(nomination_id, context)
+    form = Form()
     schema = schemas.input_schema("award_objection", OBJECTIONS.input_fields, for_form=True)
     if form.sent and form.attempt(
         lambda: submit_objection(nomination_id, form.load(schema), context)

@@ -91,7 +91,8 @@ def change_form(
     Inherited custom fields may be repeated unchanged. Raises NotHideable and add_field's errors.
     """
     by.must_reach("coordinator", home["path"])
-    hideable, changes = [field.name for field in hideable_fields(kind)], dict(patch)
+    hideable = [field.name for field in hideable_fields(kind)]
+    changes = dict(patch)
     if not {*patch.get("without", ())} <= {*hideable}:
         raise NotHideable(field="without", names=", ".join(hideable))
     if "own" in patch:

@@ -20,7 +20,8 @@ class RegisterImporter(BaseImporter):
 
     def __init__(self, context: Context) -> None:
         super().__init__(keys=None)
-        self._context, self._copies = context, context.store.copies
+        self._context = context
+        self._copies = context.store.copies
         self._names: dict[str, OrganisationNames[Document]] = {}
         self._already_imported: set[str] = set()
 
@@ -37,7 +38,8 @@ class RegisterImporter(BaseImporter):
         return self._already_imported.intersection(keys)
 
     def _encryption_key(self) -> bytes:
-        keys, name = self._context.store.data_keys, self.key_name
+        keys = self._context.store.data_keys
+        name = self.key_name
         if not keys.available:
             raise EncryptionNotConfigured
         return keys.get_many([name]).get(name) or keys.get_or_create(name)
@@ -50,7 +52,8 @@ class RegisterImporter(BaseImporter):
 
     def _find_organisation(self, row: ParsedRow, job: Document) -> Document:
         """A sheet or section may be named after a hamlet, which has no organisation."""
-        names, text = self._names_within(job["organisation_id"]), row.values["organisation"]
+        names = self._names_within(job["organisation_id"])
+        text = row.values["organisation"]
         is_other_place = "organisation" in row.captioned and not names.matches(text or "")
         return names.find(text if text and not is_other_place else row.home)
 

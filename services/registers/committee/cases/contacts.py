@@ -48,7 +48,8 @@ def list_contacts(
 
 def check_contacts(member: Record, ids: Iterable[str], context: Context, field: str) -> set[str]:
     """Return the ids of the kept profiles. Raises ContactOutOfReach, OwnContact."""
-    own, checked = profile_of(member["volunteer_id"], context), set[str]()
+    own = profile_of(member["volunteer_id"], context)
+    checked = set[str]()
     for position, key in enumerate(ids, 1):
         person = profile_of(key, context)
         if person is None or not domain.is_within_reach(member, person):
@@ -68,7 +69,8 @@ def add_contacts(key: str, ids: Sequence[str], by: Identity, context: Context) -
         listed = {row["_id"] for row in list_contacts(member, context, session).items}
         if len(listed | named) > domain.MAX_CONTACTS:
             raise domain.TooManyContacts(field="volunteer_ids", limit=domain.MAX_CONTACTS)
-        database, now = context.store.database, context.clock()
+        database = context.store.database
+        now = context.clock()
         store.link_contacts(database, member["holder_id"], named - listed, now, session)
         return list_contacts(member, context, session)
 

@@ -262,8 +262,10 @@ class CommitteeImporter(RegisterImporter):
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
         """Check everything that saving would refuse, and return the form's values."""
-        row, today = rows[0], self._context.today.isoformat()
-        values, term = row.values, self._find_term(row, job)
+        row = rows[0]
+        today = self._context.today.isoformat()
+        values = row.values
+        term = self._find_term(row, job)
         member = blank_member(term["_id"]) | _seat_of(row, self._post_of(row, term))._asdict()
         member |= {name: values[name] for name in _COPIED if values[name]}
         member["title"] = re.sub(rf"(?<=[{HAN}])\s+(?=[{HAN}])", "", values["name"])
@@ -311,7 +313,8 @@ class CommitteeImporter(RegisterImporter):
         return [EditedMembers(self._context), AddedMembers(self._context)]
 
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
-        members, by = CaseRepository(MEMBERS, self._context, session), uploader_of(job)
+        members = CaseRepository(MEMBERS, self._context, session)
+        by = uploader_of(job)
         database = self._context.store.database
         log = ChangeLog(job, database, session)
         for record in records:
@@ -345,19 +348,23 @@ class CommitteeImporter(RegisterImporter):
         named = self._names_within(office["_id"]).matches(place)
         is_unknown = level_of(place) and not place_of(place).endswith(place_of(office["name"]))
         if bare := _BARE_LEVEL.fullmatch(place_of(place)):
-            named, is_unknown = [], level_of(f"本{bare[1]}") != office["level"]
+            named = []
+            is_unknown = level_of(f"本{bare[1]}") != office["level"]
         if office in named or not (named or is_unknown):
             return office
-        zh, en = f"标题写的是“{place}”。导入哪个妇联？", f"The title says “{place}”. Import where?"
+        zh = f"标题写的是“{place}”。导入哪个妇联？"
+        en = f"The title says “{place}”. Import where?"
         if not named:
             zh += "如属于别的妇联，请选择该组织后重新上传；还没有的，请先新增组织和届次。"
             en += " For another organisation, add it and its term if needed, and upload to it."
         labels = {node["_id"]: node["name"] for node in (*named, office)}
-        error, key = RowAgainstTitle(field="organisation"), f"organisation of {place}"
+        error = RowAgainstTitle(field="organisation")
+        key = f"organisation of {place}"
         return self._copies.known_organisation(row.choose(error, key, (zh, en), labels))
 
     def _find_term(self, row: ParsedRow, job: Document) -> CaseView:
-        office, ordinal = self._find_office(row, job), row.values["ordinal"]
+        office = self._find_office(row, job)
+        ordinal = row.values["ordinal"]
         if (key := (office["_id"], ordinal)) not in self._terms:
             where: Document = {"ordinal": ordinal, **NOT_VOID} if ordinal else {"status": "open"}
             where["organisation_id"] = office["_id"]
@@ -369,10 +376,12 @@ class CommitteeImporter(RegisterImporter):
     def _post_of(self, row: ParsedRow, term: Record) -> str | None:
         """Return her post. Ask if her section or job says more than the title."""
         post = _stated_post(row)
-        name, section = row.values["name"], row.section.rpartition(" / ")[2]
+        name = row.values["name"]
+        section = row.section.rpartition(" / ")[2]
         job = _POST_IN_JOB.search(f"{row.values['workplace'] or ''}{row.values['job'] or ''}")
         level = self._copies.known_organisation(term["organisation_id"])["level"]
-        zh, en = f"{name}担任什么？", f"What is the post of {name}?"
+        zh = f"{name}担任什么？"
+        en = f"What is the post of {name}?"
         choose = partial(row.choose, RowAgainstTitle(field="post"))
         if re.search("候选|人选", _findings(row).title):
             texts = (
@@ -391,17 +400,16 @@ class CommitteeImporter(RegisterImporter):
 
     def _settle_chair(self, row: ParsedRow, term_id: str) -> Document:
         """Ask for her seat if the term has another chair, in the register or in this file."""
-        name, stored = row.values["name"], self._stored[term_id]
+        name = row.values["name"]
+        stored = self._stored[term_id]
         serving = (m["title"] for m in stored if (m["post"], m["status"]) == ("chair", "open"))
         if (chair := self._chairs.setdefault(term_id, next(serving, name))) == name:
             return {}
         zh = f"{chair}已是这一届的主席。{name}担任什么职务？如属于别的妇联，请指定“所属组织”列。"
         en = f"{chair} chairs this term. What is the post of {name}?"
         texts = zh, f"{en} Several committees need an Organisation column."
-        key, error = (
-            f"post of second chair {name} in {row.reference}",
-            RowAgainstTitle(field="post"),
-        )
+        key = f"post of second chair {name} in {row.reference}"
+        error = RowAgainstTitle(field="post")
         return _seat_of(row, row.choose(error, key, texts, _SEATS))._asdict()
 
     def _find_villages(self, row: ParsedRow, term: Record) -> list[str]:
@@ -429,7 +437,8 @@ class CommitteeImporter(RegisterImporter):
         namesakes = same or [other for other in stored if other["title"] == member["title"]]
         if len(same) == 1 or not namesakes:
             return next(iter(same), None)
-        key, name = f"member in {row.reference}", member["title"]
+        key = f"member in {row.reference}"
+        name = member["title"]
         key += f" ({row.share.position + 1})" * (row.share.people > 1)
         labels: dict[str, Sequence[str]] = {m["_id"]: f"{name} {m['workplace']}" for m in namesakes}
         labels |= {} if same else {"new": ("同名的另一人", "A namesake")}
@@ -445,7 +454,8 @@ def _ticked_post(heading: Heading) -> str:
 def _assign_ticks(layout: Layout) -> None:
     """Find columns such as 副主席 that hold only ticks. They replace a title with that post."""
     for heading in () if layout.headings_of("post") else layout.headings_of(""):
-        post, above = _ticked_post(heading), name_key("".join(heading.parts[:-1]))
+        post = _ticked_post(heading)
+        above = name_key("".join(heading.parts[:-1]))
         if domain.is_post(post) and _ABOVE_TICKS.fullmatch(above):
             with suppress(Invalid):
                 if True in {parse_yes_no(text) for text in layout.texts(heading) if has_text(text)}:
@@ -504,7 +514,8 @@ def _settle_joining(row: ParsedRow, note: str, term: Record, today: str) -> Docu
         error = refusal
     labels["elected"] = f"换届时当选（{start}）", f"Elected with the term ({start})"
     quoted = f"“{note[:40]}”"
-    zh, en = f"{quoted}：从哪一天起任职？", f"{quoted}: on which day did she take office?"
+    zh = f"{quoted}：从哪一天起任职？"
+    en = f"{quoted}: on which day did she take office?"
     raise error.asking(ask_to_choose(key, zh, en, labels)._replace(typed=("answers", key)))
 
 
@@ -536,10 +547,12 @@ def _ask_about_unused(layout: Layout, chairs: int) -> None:
 
 
 def _ask_about_column(layout: Layout, heading: Heading, field: str, zh: str, en: str) -> Question:
-    name, label = heading.name, quote_column(layout, heading)
+    name = heading.name
+    label = quote_column(layout, heading)
     kept = layout.fields.get(name, "")
     labels = {field: ("是，以此列为准", "Yes, follow this column"), kept: ("不是", "No")}
-    zh, en = f"{label}是各人的{zh}吗？", f"Is {label} her {en}?"
+    zh = f"{label}是各人的{zh}吗？"
+    en = f"Is {label} her {en}?"
     return ask_to_choose(f"{field} in {name}", zh, en, labels, ("headings", name))
 
 

@@ -30,7 +30,8 @@ from shared.fields import Kind
 from shared.pages import t
 
 ROSTER_URL = "/desk/committee"
-TERMS_URL, MEMBERS_URL = "/desk/committee-terms", "/desk/committee-members"
+TERMS_URL = "/desk/committee-terms"
+MEMBERS_URL = "/desk/committee-members"
 DUTIES_URL = "/desk/committee-duties"
 NOT_VOID = {"status": {"$ne": "void"}}
 _FROM_MEMBER = ("organisation_id", "term_id", "holder_id", "volunteer_id")
@@ -88,7 +89,8 @@ def _save_term(change: CaseChange) -> None:
 
 
 def _check_term(change: CaseChange, members: Iterable[Record]) -> None:
-    term, ended_on = change.record, domain.ended_on(change.record)
+    term = change.record
+    ended_on = domain.ended_on(change.record)
     organisation = change.context.store.copies.known_organisation(term["organisation_id"])
     if not change.before and organisation["status"] != "active":
         raise domain.OrganisationEnded(field="organisation_id")
@@ -201,7 +203,8 @@ TERMS = CaseType(
 
 
 def _create_member(change: CaseChange) -> None:
-    member, term = change.record, _parent(change, TERMS, "term_id")
+    member = change.record
+    term = _parent(change, TERMS, "term_id")
     member["organisation_id"] = term["organisation_id"]
     member.setdefault("holder_id", member["_id"])
     members = CaseRepository.joining(change, MEMBERS)
@@ -217,7 +220,8 @@ def _keep_merged_link(change: CaseChange) -> None:
 
 def _save_member(change: CaseChange) -> None:
     _lock(change)
-    member, term = change.record, _parent(change, TERMS, "term_id")
+    member = change.record
+    term = _parent(change, TERMS, "term_id")
     if change.transition == "void" and _find(change, DUTIES, {"member_id": member["_id"]}):
         raise domain.MemberInUse
     if change.transition not in ("void", "erase"):
@@ -249,7 +253,8 @@ def _check_member(change: CaseChange, term: Record) -> None:
 
 
 def _check_villages(change: CaseChange) -> None:
-    member, copies = change.record, change.context.store.copies
+    member = change.record
+    copies = change.context.store.copies
     member["village_ids"] = [*dict.fromkeys(member["village_ids"])]
     added = {*member["village_ids"]} - {*change.before.get("village_ids", ())}
     villages = copies.organisations(sorted(added))
@@ -261,7 +266,8 @@ def _check_villages(change: CaseChange) -> None:
 
 
 def _check_unique(change: CaseChange) -> None:
-    member, before = change.record, change.before
+    member = change.record
+    before = change.before
     if all(member[name] == before.get(name) for name in ("title", "volunteer_id", "status")):
         return
     person = profile_of(member["volunteer_id"], change.context, change.session)

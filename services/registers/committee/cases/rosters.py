@@ -107,14 +107,17 @@ def list_coverage(organisation: Record, by: Identity, context: Context) -> list[
 
     The caller must coordinate the organisation. A village by itself is covered by anybody.
     """
-    copies, villages = context.store.copies, places_to_cover(organisation, context)
+    copies = context.store.copies
+    villages = places_to_cover(organisation, context)
     ids = copies.with_predecessors([row["_id"] for row in villages])
     where = {"village_ids": {"$in": ids}, "status": "open", "until": None}
     members = sorted(CaseRepository(MEMBERS, context).iterate(where, by=SYSTEM), key=roster_order)
     successors = current_villages((key for row in members for key in row["village_ids"]), context)
     named = {row["organisation_id"] for row in members} | {row["parent_id"] for row in villages}
-    offices, scope = copies.organisations(sorted(filter(None, named))), by.paths("coordinator")
-    contacts, covered = defaultdict[str, list[Contact]](list), set[str]()
+    offices = copies.organisations(sorted(filter(None, named)))
+    scope = by.paths("coordinator")
+    contacts = defaultdict[str, list[Contact]](list)
+    covered = set[str]()
     for member in members:
         office = offices[member["organisation_id"]]
         link = member["_id"] if office["path"].startswith(tuple(scope)) else None

@@ -18,7 +18,9 @@ _FIELD = "volunteer_ids"
 
 
 def contacts_page(key: str, context: Context) -> Response:
-    by, url, form = current(), f"{MEMBERS_URL}/{key}/volunteers", Form()
+    by = current()
+    url = f"{MEMBERS_URL}/{key}/volunteers"
+    form = Form()
     member = CaseRepository(MEMBERS, context).get(key, by=by)
     people, absent = list_contacts(member, context)
     if form.sent and (removed := form.submitted.get("remove")):

@@ -60,7 +60,8 @@ def roster_table(term: Record, members: Sequence[Record], context: Context) -> T
         for number, member in enumerate(members, 1)
     ]
     title = term_title(term, context) + t("执委、代表名册", ": members and delegates")
-    first, last = term["starts"], domain.ended_on(term) or term["ends"]
+    first = term["starts"]
+    last = domain.ended_on(term) or term["ends"]
     note = t(f"任期：{first} 至 {last}。", f"Term of office: {first} to {last}.")
     return Table(title, heads, rows, note).with_signatures(office_name(term, context), language())
 
@@ -78,8 +79,10 @@ def summarise_year(record: YearlyRecord) -> str:
 
 
 def yearly_table(record: YearlyRecord, context: Context) -> Table:
-    member, year = record.member, record.year
-    name, office = member["title"], office_name(member, context)
+    member = record.member
+    year = record.year
+    name = member["title"]
+    office = office_name(member, context)
     villages = join(village_names([member], context)[member["_id"]])
     notes = (
         office + t("", ": ") + t(*domain.seat_label(member)),

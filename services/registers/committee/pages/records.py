@@ -97,7 +97,8 @@ class TermPages(CasePages):
         roster = PageAction(t("查看名册", "View roster"), roster_url(case), is_primary=True)
         actions = [] if case["status"] == "void" else [roster]
         if (restore := TERMS.transition("reopen")) in permissions.transitions:
-            label, href = t(restore.zh, restore.en), f"{self.case_url(case)}/reopen"
+            label = t(restore.zh, restore.en)
+            href = f"{self.case_url(case)}/reopen"
             actions.append(PageAction(label, href, is_destructive=True, post={}))
         return actions
 
@@ -115,7 +116,8 @@ class MemberPages(CasePages):
     list_template = "committee/members.html"
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
-        context, today = self.context, self.context.today
+        context = self.context
+        today = self.context.today
         record = yearly_record(case["_id"], selected_year(case, context), current(), context)
         term = CaseRepository(TERMS, context).get(case["term_id"], by=current())
         state, tone = office_state(case, today.isoformat())

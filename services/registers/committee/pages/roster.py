@@ -112,9 +112,12 @@ def blueprints(context: Context) -> list[Pages]:
 
 
 def _roster_page(context: Context) -> Response:
-    by, args, today = current(), load_query(CommitteeRosterArgs()), context.today.isoformat()
+    by = current()
+    args = load_query(CommitteeRosterArgs())
+    today = context.today.isoformat()
     organisation = resolve_organisation(args["organisation_id"], by, context=context)
-    terms, day = rosters.list_terms(organisation["_id"], by, context), args["day"]
+    terms = rosters.list_terms(organisation["_id"], by, context)
+    day = args["day"]
     chosen = [term for term in terms if term["_id"] == request.args.get("term_id")]
     term = rosters.term_on(terms, day) if day else next(iter(chosen or terms), None)
     members = rosters.list_members(term["_id"], by, context, day) if term else []
@@ -143,7 +146,8 @@ def _roster_page(context: Context) -> Response:
 
 
 def _roster_rows(members: Sequence[CaseView], year: int, context: Context) -> list[RosterRow]:
-    holders, villages = (row["holder_id"] for row in members), village_names(members, context)
+    holders = (row["holder_id"] for row in members)
+    villages = village_names(members, context)
     duties = rosters.list_duties("holder_id", holders, period_of(year), current(), context)
     by_holder = defaultdict(list)
     for duty in duties:
@@ -173,7 +177,8 @@ def _roster_rows(members: Sequence[CaseView], year: int, context: Context) -> li
 
 
 def _villages_page(context: Context) -> Response:
-    by, args = current(), load_query(CommitteeRosterArgs())
+    by = current()
+    args = load_query(CommitteeRosterArgs())
     organisation = resolve_organisation(args["organisation_id"], by, context=context)
     villages = rosters.list_coverage(organisation, by, context)
     uncovered = [village for village in villages if not village.is_covered]

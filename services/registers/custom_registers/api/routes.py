@@ -117,7 +117,8 @@ def export_response(rows: RegisterRows, selection: Selection, kind: str) -> Resp
 
 
 def _add_definitions(routes: Blueprint, context: Context) -> None:
-    cases, response = CaseRepository(DEFINITIONS, context), schemas.CustomRegister()
+    cases = CaseRepository(DEFINITIONS, context)
+    response = schemas.CustomRegister()
 
     def own(register_id: str) -> Register:
         return get_own_register(register_id, current(), context)
@@ -192,7 +193,8 @@ def _add_lists(routes: Blueprint, context: Context) -> None:
     @routes.response(200, page_schema(schemas.CustomRow()))
     def get_rows(args: JsonDict, custom_register_id: str) -> JsonDict:
         """List or search the rows that you may see, newest first."""
-        rows, by = open_rows(custom_register_id, context), current()
+        rows = open_rows(custom_register_id, context)
+        by = current()
         where = rows.filter_for(Selection(*map(args.pop, Selection._fields)), by)
         page = rows.page(by=by, where=where, **args)
         log_read(rows.register, "list", by, context)
@@ -274,12 +276,14 @@ def _add_transition(
     routes: Blueprint, name: str, summary: str, schema: Schema | None, context: Context
 ) -> None:
     def apply(body: JsonDict | None = None, **path: str) -> Tagged:
-        rows, row_id = open_rows(path["custom_register_id"], context), path["custom_row_id"]
+        rows = open_rows(path["custom_register_id"], context)
+        row_id = path["custom_row_id"]
         values = input_schema(name, rows.case_type.transition(name).inputs).load(body or {})
         rows.apply(row_id, name, values, by=current())
         return _read(rows, row_id)
 
-    apply.__name__, apply.__doc__ = f"{name}_row", summary
+    apply.__name__ = f"{name}_row"
+    apply.__doc__ = summary
     view = routes.response(200, schemas.CustomRow())(apply)
     view = routes.arguments(schema)(view) if schema else view
     routes.post(f"{_ROW}/{name}")(allow("organiser", secret=True)(view))

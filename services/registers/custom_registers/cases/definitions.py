@@ -43,7 +43,8 @@ IMPORT_PREFIX = "register-"
 
 def list_registers(by: Identity, context: Context) -> list[Register]:
     """List the registers that the caller may open: those defined above, at or below her office."""
-    store, paths = context.store, by.paths("organiser")
+    store = context.store
+    paths = by.paths("organiser")
     registers = store.custom_registers.defined_by(organisations_in_view(paths, context))
     if paths == by.paths("coordinator"):
         return registers
@@ -53,7 +54,8 @@ def list_registers(by: Identity, context: Context) -> list[Register]:
 
 def get_register(register_id: str, by: Identity, context: Context) -> Register:
     """Return a register that the caller may open. Raises NoSuchCase, RoleMissing."""
-    register, copies = context.store.custom_registers.get(register_id), context.store.copies
+    register = context.store.custom_registers.get(register_id)
+    copies = context.store.copies
 
     def is_in_view(role: str) -> bool:
         is_below = by.reaches(role, copies.path_of(register))
@@ -81,7 +83,8 @@ def _begin(change: CaseChange) -> None:
 
 
 def _save(change: CaseChange) -> None:
-    register, before = cast(Register, change.record), change.before
+    register = cast(Register, change.record)
+    before = change.before
     register["revision"] += 1
     if not change.transition:
         register["columns"] = before.get("columns", [])
@@ -96,7 +99,8 @@ def _save(change: CaseChange) -> None:
 
 
 def _check_rows_fit(register: Register, change: CaseChange) -> None:
-    before, key = change.before, date_key(register)
+    before = change.before
+    key = date_key(register)
     if ROW_COUNT in register["used_keys"] and before["names_people"] > register["names_people"]:
         raise errors.RegisterStillNamesPeople(field="names_people")
     if register["counting"] == "amount":
@@ -107,7 +111,8 @@ def _check_rows_fit(register: Register, change: CaseChange) -> None:
 
 
 def _check_among_others(register: Register, change: CaseChange) -> None:
-    store, title = change.context.store, register["title"]
+    store = change.context.store
+    title = register["title"]
     store.indicators.lock("names", change.session)
     ids = organisations_in_view([store.copies.path_of(register)], change.context)
     others = [
@@ -124,7 +129,8 @@ def _check_among_others(register: Register, change: CaseChange) -> None:
 
 def _recheck_imports(register: Register, change: CaseChange) -> None:
     """Have open previews checked again. Their choices stay unless they may name a lost column."""
-    database, name = change.context.store.database, IMPORT_PREFIX + register["_id"]
+    database = change.context.store.database
+    name = IMPORT_PREFIX + register["_id"]
     if jobs.pending_names(database, [name]):
         raise errors.RegisterImportRunning
     old, new = (
@@ -180,7 +186,8 @@ def _put_indicator(
 
 
 def _delete_column(change: CaseChange) -> None:
-    register, key = cast(Register, change.record), change.values["column"]
+    register = cast(Register, change.record)
+    key = change.values["column"]
     column = get_column(register, key)
     if not column["is_hidden"]:
         raise errors.RegisterColumnShown

@@ -34,7 +34,8 @@ from shared.security.auth import Identity
 from shared.spreadsheets import write_csv, write_xlsx
 
 MAX_EXCEL_CELLS = 500_000
-_PRINTED_ROWS, _PRINTED_COLUMNS = 2_000, 7
+_PRINTED_ROWS = 2_000
+_PRINTED_COLUMNS = 7
 
 
 class _Table(NamedTuple):
@@ -62,7 +63,8 @@ def export_rows(rows: RegisterRows, selection: Selection, kind: str, by: Identit
 def move_out_files(organisation_id: str, by: Identity, context: Context) -> Iterator[ExportFile]:
     selection = Selection(organisation_id)
     for register in list_registers(by, context):
-        rows, name = RegisterRows(register, context), re.sub(r"\W+", "-", register["title"])
+        rows = RegisterRows(register, context)
+        name = re.sub(r"\W+", "-", register["title"])
         if cells := _count_cells(rows, _valid(rows, selection, by), by):
             kind = "csv" if cells > MAX_EXCEL_CELLS else "xlsx"
             path = f"records/registers/{name}-{register['_id'][-6:]}.{kind}"
@@ -88,9 +90,11 @@ def archive_entries(scope: Scope, context: Context) -> Iterator[Entry]:
 
 def _archive_content(rows: RegisterRows, selection: Selection, by: Identity) -> Content:
     """Print a few columns at a time, and enclose the whole table and the rows' files."""
-    table, sections = _tabulate(rows, _valid(rows, selection, by), by), []
+    table = _tabulate(rows, _valid(rows, selection, by), by)
+    sections = []
     for start in range(0, len(table.headings), _PRINTED_COLUMNS):
-        part, numbered = slice(start, start + _PRINTED_COLUMNS), enumerate(table.lines, 1)
+        part = slice(start, start + _PRINTED_COLUMNS)
+        numbered = enumerate(table.lines, 1)
         lines = [[number, *line[part]] for number, line in numbered if number <= _PRINTED_ROWS]
         sections.append(Section("", columns=["序号", *table.headings[part]], rows=lines))
     if len(table.lines) > _PRINTED_ROWS:
@@ -118,9 +122,11 @@ def _count_cells(rows: RegisterRows, where: Filter, by: Identity) -> int:
 
 
 def _tabulate(rows: RegisterRows, where: Filter, by: Identity) -> _Table:
-    register, copies = rows.register, rows.context.store.copies
+    register = rows.register
+    copies = rows.context.store.copies
     log_read(register, "export", by, rows.context)
-    cases, columns = [*rows.iterate(where, by=by)][::-1], shown_columns(register)
+    cases = [*rows.iterate(where, by=by)][::-1]
+    columns = shown_columns(register)
     names = Names(rows.case_type, cases, rows.context)
     tree = {row["_id"]: row for row in copies.within([copies.successor_path(register)])}
     places = OrganisationNames(tree.values(), next(iter(tree)))
@@ -131,7 +137,8 @@ def _tabulate(rows: RegisterRows, where: Filter, by: Identity) -> _Table:
         return names.organisation(key) if label == SELECTED else label
 
     def cell(row: CaseView, column: RegisterColumn) -> object:
-        value, kind = row.get(column["key"]), column["kind"]
+        value = row.get(column["key"])
+        kind = column["kind"]
         if not value:
             return None
         if kind in NUMBERS:

@@ -87,8 +87,10 @@ class RowImporter(RegisterImporter):
 
     def __init__(self, register: Register, context: Context) -> None:
         super().__init__(context)
-        self.register, self._store = register, context.store.custom_registers
-        self.name, self.confidential = IMPORT_PREFIX + register["_id"], register["names_people"]
+        self.register = register
+        self._store = context.store.custom_registers
+        self.name = IMPORT_PREFIX + register["_id"]
+        self.confidential = register["names_people"]
         self.key_name = "imports/registers" if context.store.data_keys.available else ""
         self._own = list_imported(register)
         self._reader = RegisterReader(register, context.today)
@@ -180,14 +182,16 @@ class RowImporter(RegisterImporter):
         return [UpdatedRows(self.register, self._context), AddedRows(self.register, self._context)]
 
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
-        register, added = self._store.get(self.register["_id"], session), list[Document]()
+        register = self._store.get(self.register["_id"], session)
+        added = list[Document]()
         homes = self._copies.organisations({item["row"]["organisation_id"] for item in records})
         common = {"register_id": register["_id"], "by": job["by"], HISTORY_LENGTH: 0}
         common["at"] = self._context.clock()
         log = ChangeLog(job, self._context.store.database, session)
         rows = RegisterRows(self.register, self._context, session)
         for record in records:
-            row, is_written = record["row"], record["revision"] == register["revision"]
+            row = record["row"]
+            is_written = record["revision"] == register["revision"]
             if is_written and "updates" in record:
                 with noting_update(log, rows, record["updates"]):
                     is_written = self._update(record, job, session)
@@ -292,7 +296,9 @@ class RowImporter(RegisterImporter):
 
     def _resolve_all(self, row: ParsedRow, job: Document) -> dict[str, str]:
         """Resolve the filled cells. The first refusal carries the questions about all of them."""
-        values, refusals, questions = dict[str, str](), list[Refusal](), list[Question]()
+        values = dict[str, str]()
+        refusals = list[Refusal]()
+        questions = list[Question]()
         for column in (column for column in self._own if row.values[column["key"]]):
             key = column["key"]
             try:
@@ -308,7 +314,8 @@ class RowImporter(RegisterImporter):
         return values
 
     def _resolve(self, column: RegisterColumn, row: ParsedRow, job: Document) -> str:
-        key, text = column["key"], str(row.values[column["key"]])
+        key = column["key"]
+        text = str(row.values[column["key"]])
         if column["kind"] == "organisation":
             return str(self._names_within(self._home_id).find(text, key)["_id"])
         try:

@@ -139,7 +139,9 @@ class _RowType(CaseType):
 
 
 def build_row_type(register: Register) -> CaseType:
-    role, columns, title_key = role_for(register), shown_columns(register), register["title_key"]
+    role = role_for(register)
+    columns = shown_columns(register)
+    title_key = register["title_key"]
     return _RowType(
         "custom_row",
         (register["title"], register["title"]),
@@ -247,7 +249,9 @@ def _build_transitions(register: Register) -> tuple[Transition, ...]:
 
 
 def _save(register: Register, change: CaseChange) -> None:
-    row, before, context = change.record, change.before, change.context
+    row = change.record
+    before = change.before
+    context = change.context
     if change.transition is None:
         _check_values(register, change)
     elif change.transition == "erase":
@@ -264,15 +268,20 @@ def _save(register: Register, change: CaseChange) -> None:
 
 def _check_values(register: Register, change: CaseChange) -> None:
     """Check what is new, so that a value stays valid when its choice or organisation has gone."""
-    row, before, context = change.record, change.before, change.context
+    row = change.record
+    before = change.before
+    context = change.context
     if row["organisation_id"] != before.get("organisation_id"):
         home = get_member(register, row["organisation_id"], "organisation_id", context)
         check_can_enter(register, home["path"], change.by, role_for(register), context)
         change.move_to(home["_id"])
-    kept, columns = kept_profiles(register, [before], context), shown_columns(register)
+    kept = kept_profiles(register, [before], context)
+    columns = shown_columns(register)
     for column in (column for column in columns if column["key"] in change.values):
-        key, kind = column["key"], column["kind"]
-        value, earlier = row[key], before.get(key)
+        key = column["key"]
+        kind = column["kind"]
+        value = row[key]
+        earlier = before.get(key)
         if not value and is_required(register, column):
             raise FieldMissing(field=key)
         if not value or value == earlier:

@@ -66,7 +66,8 @@ class RegisterRows(CaseRepository):
         self, register: Register, context: Context, session: ClientSession | None = None
     ) -> None:
         super().__init__(build_row_type(register), context, session)
-        self.register, self.context = register, context
+        self.register = register
+        self.context = context
 
     def get(self, case_id: str, *, by: Principal) -> CaseView:
         return self._open(super().get(case_id, by=by), by)
@@ -114,7 +115,8 @@ class RegisterRows(CaseRepository):
         is_stock = self.register["counting"] == "stock"
         period = Period("", period.last) if is_stock else period
         years = range(int(period.first[:4] or FIRST_YEAR), int(period.last[:4]) + 1)
-        ids, days = self._organisation_ids(selection, by), days_of_periods(years, cuts_of([period]))
+        ids = self._organisation_ids(selection, by)
+        days = days_of_periods(years, cuts_of([period]))
         keys = measures_of(self.register).keys()
         sums = self.context.store.custom_registers.sums(
             [self.register["_id"]], ids, days, keys, is_stock=is_stock, by_organisation=False
@@ -124,7 +126,8 @@ class RegisterRows(CaseRepository):
 
     def _organisation_ids(self, selection: Selection, by: Identity) -> list[str]:
         """Return the selected subtree as figures count it: in the tree of the period's year."""
-        copies, role = self.context.store.copies, role_for(self.register)
+        copies = self.context.store.copies
+        role = role_for(self.register)
         if not selection.organisation_id:
             return [row["_id"] for row in copies.outline(by.paths(role))]
         path = copies.known_organisation(selection.organisation_id)["path"]

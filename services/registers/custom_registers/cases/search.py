@@ -11,7 +11,8 @@ from shared.storage.names import contains_any, normalise_name
 
 
 def find_in_registers(query: Query, by: Identity, context: Context) -> list[Hit]:
-    store, registers = context.store, {row["_id"]: row for row in list_registers(by, context)}
+    store = context.store
+    registers = {row["_id"]: row for row in list_registers(by, context)}
     words = [*filter(None, map(normalise_name, query.spellings()))]
     hits = [
         hit(register["title"], f"{REGISTERS_URL}/{key}")
@@ -30,7 +31,8 @@ def find_in_registers(query: Query, by: Identity, context: Context) -> list[Hit]
         for key in {row["register_id"] for row in rows}:
             log_read(registers[key], "search", by, context)
         for row in rows:
-            key, office = row["register_id"], names[row["organisation_id"]]
+            key = row["register_id"]
+            office = names[row["organisation_id"]]
             href = f"{REGISTERS_URL}/{key}/{row['_id']}"
             hits.append(hit(row["title"], href, registers[key]["title"], office))
     return hits

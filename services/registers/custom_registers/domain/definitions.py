@@ -18,8 +18,11 @@ from services.registers.custom_registers.domain.errors import (
 )
 from shared.fields import Words
 
-MAX_REGISTERS, MAX_COLUMNS, MAX_ROWS = 50, 40, 50_000
-MAX_CHOICES, MAX_TEXT = 50, 2_000
+MAX_REGISTERS = 50
+MAX_COLUMNS = 40
+MAX_ROWS = 50_000
+MAX_CHOICES = 50
+MAX_TEXT = 2_000
 KINDS: dict[str, Words] = {
     "text": ("文字", "Text"),
     "number": ("数字（要合计）", "Number (added up)"),
@@ -31,7 +34,8 @@ KINDS: dict[str, Words] = {
     "volunteer": ("志愿者", "Volunteer"),
     "file": ("文件", "File"),
 }
-NUMBERS, DATES = ("number", "plain_number"), ("counting_date", "date")
+NUMBERS = ("number", "plain_number")
+DATES = ("counting_date", "date")
 COUNTED = ("number", "counting_date")
 """The kinds on which figures rest, and which erasure therefore keeps."""
 COUNTINGS: dict[str, Words] = {
@@ -51,7 +55,8 @@ LEVELS: dict[str, Words] = {
     "grid": ("网格", "Grid"),
     "unit": ("单位", "Workplace"),
 }
-OWNER, ENDED_ON = ("所属组织", "Belongs to"), ("退出日期", "Ended on")
+OWNER = ("所属组织", "Belongs to")
+ENDED_ON = ("退出日期", "Ended on")
 ROW_ID = ("记录编号（勿改）", "Row ID (do not edit)")
 ROW_COUNT = "rows"
 """Stands for the number of rows where a column's key is expected."""
@@ -129,7 +134,8 @@ def date_key(register: Register) -> str:
 
 
 def heading_of(column: RegisterColumn) -> str:
-    name, unit = column["name"], column["unit"]
+    name = column["name"]
+    unit = column["unit"]
     if not unit or name.endswith((f"({unit})", f"（{unit}）")):
         return name
     return f"{name} ({unit})" if name.isascii() else f"{name}（{unit}）"
@@ -162,7 +168,8 @@ def change_columns(
 
     Two names must differ after ``comparable``, so that an import can tell them apart.
     """
-    columns, fields = {column["key"]: column for column in register["columns"]}, {}
+    columns = {column["key"]: column for column in register["columns"]}
+    fields = {}
     for index, change in enumerate(changes):
         field = f"columns.{index}"
         column = _tidy(change, field)
@@ -173,7 +180,8 @@ def change_columns(
             raise NoSuchRegisterColumn(field=f"{field}.name")
         elif column["key"] in register["used_keys"]:
             _check_values_survive(register, columns[column["key"]], column, field)
-        columns[column["key"]], fields[column["key"]] = column, field
+        columns[column["key"]] = column
+        fields[column["key"]] = field
     register["columns"] = [*columns.values()]
     if len(columns) > MAX_COLUMNS or not shown_columns(register):
         raise TooManyRegisterColumns(field="columns", limit=MAX_COLUMNS)
@@ -197,7 +205,8 @@ def is_about_people(column: RegisterColumn) -> bool:
 
 def _tidy(change: RegisterColumn, field: str) -> RegisterColumn:
     """Check a column by itself, and drop the settings that its kind does not have."""
-    column, kind = change.copy(), change["kind"]
+    column = change.copy()
+    kind = change["kind"]
     column["unit"] = change["unit"] if kind in NUMBERS else ""
     column["choices"] = [*dict.fromkeys(change["choices"])] if kind == "choice" else []
     column["required"] &= kind != "file"  # a spreadsheet brings none
@@ -224,9 +233,11 @@ def _check_values_survive(
 def _check_distinct(
     register: Register, fields: dict[str, str], comparable: Callable[[str], str]
 ) -> None:
-    names, has_date = set[str](), False
+    names = set[str]()
+    has_date = False
     for column in sorted(shown_columns(register), key=lambda column: column["key"] in fields):
-        name, field = column["name"], fields.get(column["key"])
+        name = column["name"]
+        field = fields.get(column["key"])
         spellings = {comparable(name), comparable(heading_of(column))}
         if comparable(name) in map(comparable, (*OWNER, *ENDED_ON, *ROW_ID)):
             raise RegisterColumnBuiltIn(field=f"{field}.name", name=name)

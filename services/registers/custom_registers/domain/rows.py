@@ -59,7 +59,9 @@ class SumKey(NamedTuple):
 
 def clean_value(register: Register, column: RegisterColumn, text: str, today: date) -> str:
     """Check a text, number, choice or ISO date, and return it as it is stored."""
-    key, kind, unit = column["key"], column["kind"], column["unit"]
+    key = column["key"]
+    kind = column["kind"]
+    unit = column["unit"]
     if kind == "text" and has_identity_number(text):
         raise RegisterTakesNoIdNumbers(field=key)
     if kind in NUMBERS:
@@ -108,7 +110,8 @@ def derive(
     register: Register, row: Row, before: Row, names: Mapping[str, str], today: date
 ) -> JsonDict:
     """Return the derived fields of a new or edited row. ``names`` are its volunteers', by id."""
-    key, title = date_key(register), row.get(register["title_key"]) or ""
+    key = date_key(register)
+    title = row.get(register["title_key"]) or ""
     is_same_date = before and (before.get(key) or "") == (row.get(key) or "")
     mentions: list[Mention] = [*row.get("_people", ())]
     for column in shown_columns(register, "volunteer"):

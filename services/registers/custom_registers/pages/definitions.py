@@ -65,13 +65,12 @@ def pages(context: Context) -> Pages:
     @allow("coordinator")
     def change(custom_register_id: str) -> Response:
         lock_for_edit(key := custom_register_id)
-        register, url = get_own_register(key, current(), context), f"{REGISTERS_URL}/{key}"
+        register = get_own_register(key, current(), context)
+        url = f"{REGISTERS_URL}/{key}"
         if register["status"] != "open":
             raise RegisterRetired
-        form, schema = (
-            EditForm(_initial_values(register), record=register),
-            CustomRegisterSettings(),
-        )
+        form = EditForm(_initial_values(register), record=register)
+        schema = CustomRegisterSettings()
         if form.sent and _save(form, schema, lambda body: cases.edit(key, body, by=current())):
             return done(url, "已修改。", "Changes saved.")
         title = t("台账设置", "Register settings")
@@ -166,7 +165,8 @@ def _add_actions(routes: Pages, cases: CaseRepository, context: Context) -> None
     @allow("coordinator")
     def decide_column(custom_register_id: str, column_key: str, action: str) -> Response:
         lock_for_edit(key := custom_register_id)
-        register, url = get_own_register(key, current(), context), f"{REGISTERS_URL}/{key}/settings"
+        register = get_own_register(key, current(), context)
+        url = f"{REGISTERS_URL}/{key}/settings"
         if action == "delete":
             cases.apply(key, "delete_column", {"column": column_key}, by=current())
             return done(url, "这一列已永久删除。", "Column deleted.")
@@ -222,7 +222,8 @@ def _save(form: Form, schema: Schema, write: Callable[[JsonDict], Record]) -> bo
 def _show_form(
     form: Form, register: Register | None, held: HeldFile | None = None, **variables: Any
 ) -> Response:
-    columns, filled = register["columns"] if register else [], _filled_slots(form)
+    columns = register["columns"] if register else []
+    filled = _filled_slots(form)
     hidden = [column for column in columns if column["is_hidden"]]
     keys = [column["key"] for column in columns if form.sent or not column["is_hidden"]]
     slots = [key for key in keys if key in filled]

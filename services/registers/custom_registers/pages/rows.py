@@ -44,7 +44,8 @@ from shared.pages import Bilingual, Form, Pages, t, words
 from shared.pages.form_data import load_query
 from shared.web import allow, current
 
-_YEARS, _LINE_LENGTH = 8, 60
+_YEARS = 8
+_LINE_LENGTH = 60
 
 
 class _RowForms(CaseForms):
@@ -63,7 +64,8 @@ class RowPages(CasePages):
     def __init__(self, rows: RegisterRows) -> None:
         super().__init__(rows.case_type, rows.context, f"{REGISTERS_URL}/{rows.register['_id']}")
         self.cases = self._rows = rows
-        self._register, self._copies = rows.register, rows.context.store.copies
+        self._register = rows.register
+        self._copies = rows.context.store.copies
 
     @property
     def forms(self) -> CaseForms:
@@ -83,7 +85,9 @@ class RowPages(CasePages):
         return self.cases.page(**options | {"organisation_id": None, "where": where})
 
     def list_context(self, page: CasePage) -> JsonDict:
-        register, selection, by = self._register, self._selection, current()
+        register = self._register
+        selection = self._selection
+        by = current()
         years = range(self.context.today.year, self.context.today.year - _YEARS, -1)
         periods = {period_of(year): t(f"{year}年", str(year)) for year in years}
         if selection.period:
@@ -105,7 +109,8 @@ class RowPages(CasePages):
         }
 
     def _totals(self) -> list[DetailRow]:
-        register, ids = self._register, indicator_ids(self._register)
+        register = self._register
+        ids = indicator_ids(self._register)
         totals = self._rows.totals(self._selection, current())
         count = t("现有", "Current") if register["counting"] == "stock" else t("合计", "Total")
         sums = [(row["key"], row["name"], row["unit"]) for row in shown_columns(register, "number")]
@@ -198,7 +203,8 @@ def pages(context: Context) -> Pages:
 
 def import_pages(context: Context) -> Pages:
     def configure(register_id: str) -> imports.ImportPageConfig:
-        by, url = current(), f"{REGISTERS_URL}/{register_id}"
+        by = current()
+        url = f"{REGISTERS_URL}/{register_id}"
         importer = open_importer(register_id, by, context)
         title = importer.register["title"]
         paths = entry_paths(importer.register, by, "coordinator", context)

@@ -61,7 +61,8 @@ def erase_deleted_columns(database: Db) -> None:
         database[ROWS].bulk_write(writes, session=session)
 
     for register in [*database[REGISTERS].find({"deleted_keys": {"$gt": ""}})]:
-        own, keys = {"register_id": register["_id"]}, register["deleted_keys"]
+        own = {"register_id": register["_id"]}
+        keys = register["deleted_keys"]
         ids = database[ROWS].distinct("_id", own)
         for start in range(0, len(ids), _BATCH_SIZE):
             transaction(database, partial(erase_batch, ids[start : start + _BATCH_SIZE], keys))
@@ -76,7 +77,8 @@ def erase_volunteer(database: Db, record_ids: Sequence[str]) -> None:
 
     def erase(row_id: str, session: ClientSession) -> None:
         [before] = store.find_rows({"_id": row_id}, session=session)
-        register, row = store.get(before["register_id"], session), dict(before)
+        register = store.get(before["register_id"], session)
+        row = dict(before)
         kinds = {column["key"]: column["kind"] for column in register["columns"]}
         uncounted = [key for key in kinds if kinds[key] not in COUNTED]
         mentions = current_mentions(row, record_ids)

@@ -29,7 +29,10 @@ from shared.storage.mongo import Db, Document
 from shared.storage.rows import NEWEST_FIRST, indexes_by
 from shared.storage.subtrees import in_subtrees
 
-REGISTERS, ROWS, SUMS, READS = "custom_registers", "custom_rows", "custom_sums", "custom_reads"
+REGISTERS = "custom_registers"
+ROWS = "custom_rows"
+SUMS = "custom_sums"
+READS = "custom_reads"
 INDEXES: Indexes = {
     REGISTERS: [*indexes_by("organisation_id"), IndexModel("deleted_keys", name="deleted")],
     ROWS: [
@@ -63,8 +66,10 @@ class CustomRegisters:
     """Definitions, sums and bulk work on rows. It checks no permissions."""
 
     def __init__(self, database: Db) -> None:
-        self._registers, self._rows = database[REGISTERS], database[ROWS]
-        self._sums, self.reads = database[SUMS], AuditLog(database, READS)
+        self._registers = database[REGISTERS]
+        self._rows = database[ROWS]
+        self._sums = database[SUMS]
+        self.reads = AuditLog(database, READS)
 
     def get(self, register_id: str, session: ClientSession | None = None) -> Register:
         if register := self._registers.find_one({"_id": register_id}, session=session):

@@ -31,7 +31,8 @@ def sheet_as_xlsx(*tables: Table) -> bytes:
             style = {"border": 1, "text_wrap": True, "align": "center", "valign": "vcenter"}
             min_lines = 1 if table.signature_column is None else 2
             sheet = fill_sheet(book, table.title, table.heads, rows, style, min_lines=min_lines)
-            signatures, below = clean_text(table.signature_block), len(rows) + 2
+            signatures = clean_text(table.signature_block)
+            below = len(rows) + 2
             if signatures:  # in one cell, which no page break divides
                 wrapped = book.add_format({"text_wrap": True, "valign": "vcenter"})
                 sheet.merge_range(below, 0, below, max(len(table.heads) - 1, 4), "", wrapped)

@@ -9,7 +9,8 @@ from shared.documents.tables import count_lines
 from shared.parsing.text import clean_text
 
 PHOTO_MM = (25, 35)  # 一寸
-_POINTS_PER_MM, _PIXELS_PER_MM = 72 / 25.4, 96 / 25.4
+_POINTS_PER_MM = 72 / 25.4
+_PIXELS_PER_MM = 96 / 25.4
 _EXCEL_SIZE, _EXCEL_LINE = 11, 17  # in points
 _CLOSING_LENGTH = 10  # in characters, enough for a date
 _EXCEL_CELL_LENGTH = 400  # a row is at most 409 points high, and no page break divides it
@@ -62,7 +63,8 @@ def grid_as_xlsx(grid: Grid) -> bytes:
     """Render the form as an .xlsx file that prints upright, one page wide."""
     from shared.spreadsheets import fill_sheet, workbook  # imported lazily to save memory
 
-    out, last_column = io.BytesIO(), len(grid.widths) - 1
+    out = io.BytesIO()
+    last_column = len(grid.widths) - 1
     with workbook(out) as book:
         sheet = fill_sheet(book, grid.title, [], [])
         sheet.panes, sheet.repeat_row_range = [], ""  # a form has no heading row

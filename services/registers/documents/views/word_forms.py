@@ -10,12 +10,18 @@ from shared.documents.word import OfficialDocument
 from shared.parsing.text import clean_text
 
 _RED = "A4161A"
-_FORM_SIZE, _SMALL_SIZE, _FORM_SPACING = 12, 10.5, 1.25
+_FORM_SIZE = 12
+_SMALL_SIZE = 10.5
+_FORM_SPACING = 1.25
 _FORM_HEIGHT_MM, _PADDING_MM, _SEAL_SPACE_MM = 252, 2, 6  # the height allows for other fonts
 _CERTIFICATE_SIZES = (30, 26, 22, 18, 14)  # in points
 APPROVAL_SIZE = 18  # at most
-_CERTIFICATE_WIDTH_MM, _TEXT_HEIGHT_MM, _CODE_WIDTH_MM, _FOOT_HEIGHT_MM = 225, 78, 60, 40
-_SPACING, _MM_PER_POINT = 1.55, 25.4 / 72
+_CERTIFICATE_WIDTH_MM = 225
+_TEXT_HEIGHT_MM = 78
+_CODE_WIDTH_MM = 60
+_FOOT_HEIGHT_MM = 40
+_SPACING = 1.55
+_MM_PER_POINT = 25.4 / 72
 
 
 def _fitting_size(paragraphs: Sequence[str], width_mm: float, height_mm: float) -> int:
@@ -70,7 +76,9 @@ class GridDocument(OfficialDocument):
 
         super().__init__(grid.title)
         page = self._document.sections[0]
-        page.top_margin, page.bottom_margin, page.footer_distance = Mm(17), Mm(17), Mm(8)
+        page.top_margin = Mm(17)
+        page.bottom_margin = Mm(17)
+        page.footer_distance = Mm(8)
         self._document.paragraphs[0].paragraph_format.space_after = Pt(10)
         size = _FORM_SIZE if _spare_height_mm(grid, _FORM_SIZE) >= 0 else _SMALL_SIZE
         spare = _spare_height_mm(grid, size)
@@ -105,11 +113,16 @@ class CertificateDocument(OfficialDocument):
         self.remove_page_numbers()
         self._draw_frame()
         page = self._document.sections[0]
-        page.top_margin, page.bottom_margin, page.footer_distance = Mm(32), Mm(18), Mm(8)
+        page.top_margin = Mm(32)
+        page.bottom_margin = Mm(18)
+        page.footer_distance = Mm(8)
         [heading] = self._document.paragraphs
-        heading.paragraph_format.line_spacing, heading.paragraph_format.space_after = Pt(72), Pt(6)
+        heading.paragraph_format.line_spacing = Pt(72)
+        heading.paragraph_format.space_after = Pt(6)
         font = heading.runs[0].font
-        font.size, font.bold, font.color.rgb = Pt(54), True, RGBColor.from_string(_RED)
+        font.size = Pt(54)
+        font.bold = True
+        font.color.rgb = RGBColor.from_string(_RED)
         widths = (_CODE_WIDTH_MM, _CERTIFICATE_WIDTH_MM - _CODE_WIDTH_MM)
         self._table = _add_table(self._document, 2, widths, None)
         for row, height in zip(self._table.rows, (_TEXT_HEIGHT_MM, _FOOT_HEIGHT_MM), strict=True):
@@ -149,11 +162,13 @@ def _add_table(document: Any, rows: int, widths_mm: Sequence[int], style: str | 
     from docx.shared import Mm
 
     table = document.add_table(rows, len(widths_mm), style=style)
-    table.autofit, table.alignment = False, WD_TABLE_ALIGNMENT.CENTER
+    table.autofit = False
+    table.alignment = WD_TABLE_ALIGNMENT.CENTER
     for column, width in zip(table.columns, widths_mm, strict=True):
         column.width = Mm(width)
         for cell in column.cells:
-            cell.width, cell.vertical_alignment = Mm(width), WD_CELL_VERTICAL_ALIGNMENT.CENTER
+            cell.width = Mm(width)
+            cell.vertical_alignment = WD_CELL_VERTICAL_ALIGNMENT.CENTER
     return table
 
 
@@ -182,7 +197,8 @@ def _fill(cell: Any, box: Box, size: float, *, is_long: bool) -> None:
     if box.closing:
         _write(cell.add_paragraph(), box.closing, size, "RIGHT")
         layout = cell.paragraphs[-1].paragraph_format
-        layout.space_before, layout.right_indent = Mm(_SEAL_SPACE_MM), Mm(6)
+        layout.space_before = Mm(_SEAL_SPACE_MM)
+        layout.right_indent = Mm(6)
     for paragraph in () if box.photo else cell.paragraphs:
         paragraph.paragraph_format.line_spacing = Pt(size * _FORM_SPACING)
 
@@ -196,6 +212,7 @@ def _write(paragraph: Any, text: str, size: float, alignment: str, font: str = "
     paragraph.alignment = getattr(WD_ALIGN_PARAGRAPH, alignment)
     paragraph.paragraph_format.line_spacing = Pt(size * _SPACING)
     run = paragraph.add_run(clean_text(text))
-    run.font.size, run.font.name = Pt(size), "Times New Roman"
+    run.font.size = Pt(size)
+    run.font.name = "Times New Roman"
     run.element.rPr.rFonts.set(qn("w:eastAsia"), font)
     return run

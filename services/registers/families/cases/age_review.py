@@ -31,7 +31,8 @@ class AgeReview:
     """The worker's job. It is safe to interrupt, and stops querying once nothing is left."""
 
     def __init__(self, context: Context) -> None:
-        self._context, self._is_done = context, False
+        self._context = context
+        self._is_done = False
 
     def run(self) -> int:
         """Review a batch of families, and return its size."""
@@ -49,7 +50,8 @@ class AgeReview:
 
 
 def _review(change: CaseChange) -> None:
-    record, families = change.record, CaseRepository.joining(change, FAMILIES)
+    record = change.record
+    families = CaseRepository.joining(change, FAMILIES)
     if not families.history(record["_id"], by=SYSTEM, limit=1)["items"]:
         record[FIRST_VALUES] = first_values_hash(families, record, record["by"])
     record[FROM_EARLIER_RELEASE] = True

@@ -63,7 +63,8 @@ def pass_on_concern(change: CaseChange) -> None:
     if record["family_id"]:
         families = CaseRepository.joining(change, FAMILIES)
         family = families.read_unmasked(record["family_id"], by=SYSTEM)
-    worries, english = record.get("worries") or [], change.by.language == "en"
+    worries = record.get("worries") or []
+    english = change.by.language == "en"
     labels = [CONCERN.choices[concern], *(WORRIES.choices[name] for name in worries)]
     story = "\n".join([*(label[english] for label in labels), record.get("note") or ""]).strip()
     place_id = record.get("village_id") or record["organisation_id"]

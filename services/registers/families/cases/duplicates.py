@@ -74,7 +74,8 @@ def find_duplicate(families: CaseRepository, family: Record, context: Context) -
 
 def check_duplicates(families: CaseRepository, change: CaseChange) -> None:
     """Refuse or flag a new duplicate. One that was there before does not block an edit."""
-    record, before = change.record, change.before
+    record = change.record
+    before = change.before
     for other in find_duplicates(families, record, change.context):
         if before.get("status") == "open" and is_duplicate(before, other):
             continue
@@ -87,7 +88,8 @@ def check_duplicates(families: CaseRepository, change: CaseChange) -> None:
 
 def _flag(families: CaseRepository, change: CaseChange) -> None:
     """Send one message a day while flagged records are open, as an import may add hundreds."""
-    record, today = change.record, str(change.today)
+    record = change.record
+    today = str(change.today)
     record[_FLAGGED_ON] = today
     where = {"organisation_id": record["organisation_id"], "status": "open", _FLAGGED_ON: today}
     if families.count(where, by=SYSTEM):

@@ -112,7 +112,8 @@ def visitable_pairings(holder_id: str | None, context: Context) -> list[CaseView
     """Return the pairings under which a volunteer may see the family and visit right now."""
     if holder_id is None:
         return []
-    visitor, pairings = Visitor(holder_id, context), CaseRepository(PAIRINGS, context)
+    visitor = Visitor(holder_id, context)
+    pairings = CaseRepository(PAIRINGS, context)
     return [
         pairing
         for where in visitor.pairing_filters()
@@ -152,7 +153,8 @@ class PairingPolicy(LocalPolicy):
 
 def _create_family(change: CaseChange) -> None:
     _validate_family(change)
-    record, families = change.record, CaseRepository.joining(change, FAMILIES)
+    record = change.record
+    families = CaseRepository.joining(change, FAMILIES)
     record[FIRST_VALUES] = first_values_hash(families, record, record["by"])
 
 
@@ -166,7 +168,8 @@ def _validate_family(change: CaseChange) -> None:
 
 def count_children(change: CaseChange) -> None:
     """Count a family's children. Removing what showed the head to be one changes nothing."""
-    record, before = change.record, change.before
+    record = change.record
+    before = change.before
     if before and before in children_of(before, change.today):
         record["head_was_child"] = True
     record["children"] = [child["name"] for child in children_of(record, change.today)]
@@ -189,7 +192,8 @@ def _save_family(change: CaseChange) -> None:
 
 def update_pairings(change: CaseChange) -> None:
     """Pass a family's state on to its pairings."""
-    record, pairings = change.record, CaseRepository.joining(change, PAIRINGS)
+    record = change.record
+    pairings = CaseRepository.joining(change, PAIRINGS)
 
     def follow(pairing: CaseChange) -> None:
         pairing.record["has_children"] = record["has_children"]
@@ -206,7 +210,8 @@ def family_helpers(families: Sequence[Record], by: Identity, context: Context) -
     """Name each family's current helpers, as far as the user may read their pairings."""
     where = {"family_id": {"$in": [family["_id"] for family in families]}, "status": "open"}
     pairings = [*CaseRepository(PAIRINGS, context).iterate(where, by=by)]
-    cells, helpers = helper_cells(pairings, context), dict[str, list[str]]()
+    cells = helper_cells(pairings, context)
+    helpers = dict[str, list[str]]()
     for pairing in pairings:
         helpers.setdefault(pairing["family_id"], []).append(cells[pairing["_id"]].text)
     return {key: Cell(t("、", ", ").join(names)) for key, names in helpers.items()}
@@ -283,7 +288,8 @@ def _team_options(by: Identity, context: Context) -> Options:
 
 def _create_pairing(change: CaseChange) -> None:
     """Give the pairing to the family's organisation, or to the caller's above the village."""
-    record, context = change.record, change.context
+    record = change.record
+    context = change.context
     if bool(record["family_id"]) == bool(record["village_id"]):
         raise PairedWithUnclear(field="family_id")
     if record["team_id"] not in (None, *dict(_team_options(change.by, context))):
@@ -306,7 +312,8 @@ def _create_pairing(change: CaseChange) -> None:
 
 def _check_helpers(change: CaseChange) -> None:
     """Check a new or edited pairing. People who stay in it are checked at each access instead."""
-    record, context = change.record, change.context
+    record = change.record
+    context = change.context
     if change.transition:
         return
     record["every_days"] = record["every_days"] or INTERVAL.blank

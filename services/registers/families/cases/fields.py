@@ -37,7 +37,8 @@ NEXT_VISIT = Deadline(
     met_by=(),
 )
 
-ENCRYPTED, MASKED = Sensitivity.ENCRYPTED, Sensitivity.MASKED
+ENCRYPTED = Sensitivity.ENCRYPTED
+MASKED = Sensitivity.MASKED
 
 
 NAME = CaseField(

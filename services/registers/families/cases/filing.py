@@ -10,7 +10,8 @@ from shared.refusal import Invalid
 from shared.storage.mongo import Document
 
 FILING = "families without a coordinator"
-OWN, LISTED = "own", "listed"
+OWN = "own"
+LISTED = "listed"
 
 
 class NobodyCouldRead(Invalid):
@@ -22,7 +23,8 @@ class Filing:
     """The options of one uploader, looked up once for each organisation."""
 
     def __init__(self, uploader_id: str, context: Context) -> None:
-        self._uploader_id, self._context = uploader_id, context
+        self._uploader_id = uploader_id
+        self._context = context
         self._own: dict[str, Document | None] = {}
         self._vacant: dict[str, bool] = {}
 
@@ -45,7 +47,8 @@ class Filing:
 
 def filed_above(family: Document, listed: Document, own: Document) -> Document:
     """Return the family as a record of ``own``, with the listed place in its address."""
-    place, address = listed["name"].removesuffix("妇联"), family["address"] or ""
+    place = listed["name"].removesuffix("妇联")
+    address = family["address"] or ""
     address = address if place in address else f"{place} {address}".strip()
     return family | {"organisation_id": own["_id"], "address": address}
 

@@ -75,7 +75,8 @@ _MONEY = CaseField(
 )
 
 ONCE_ONLY = ("cancer", "once")
-GRANT_HASH, _REPEATS = "_grant", "_repeats"
+GRANT_HASH = "_grant"
+_REPEATS = "_repeats"
 _CANCER_GRANT = "两癌救助"
 
 
@@ -105,7 +106,8 @@ class GiftPolicy(LocalPolicy):
 
 
 def _create_gift(change: CaseChange) -> None:
-    record, gifts = change.record, CaseRepository.joining(change, GIFTS)
+    record = change.record
+    gifts = CaseRepository.joining(change, GIFTS)
     change.move_to(open_case(change, FAMILIES, "family_id")["organisation_id"])
     if record["organisation_id"] not in local_organisations(change.by, change.context):
         raise ActionNotAllowed  # before any message could reveal the family's members
@@ -155,7 +157,8 @@ def _gift_conditions(
     gift: Record, context: Context, session: ClientSession | None
 ) -> Iterator[Unmet]:
     """Require a family that is still supported. A missing recipient may only have been renamed."""
-    families, family = CaseRepository(FAMILIES, context, session), None
+    families = CaseRepository(FAMILIES, context, session)
+    family = None
     with suppress(NotFound):  # retention may have destroyed its record
         family = families.read_unmasked(gift.get("family_id") or "", by=SYSTEM)
     if family is None or family["status"] != "open":
@@ -433,6 +436,7 @@ def take_repeats(change: CaseChange) -> list[str]:
 
 
 def _notify(change: CaseChange, contract: type[CaseAlert], volunteer_ids: list[str]) -> None:
-    number, url = change.record["number"], f"/desk/gifts/{change.record['_id']}"
+    number = change.record["number"]
+    url = f"/desk/gifts/{change.record['_id']}"
     for volunteer_id in volunteer_ids:
         change.publish(contract, volunteer_id=volunteer_id, number=number, case_url=url)

@@ -64,7 +64,8 @@ class CareEnded(Conflict):
 
 def local_organisations(by: Identity | None, context: Context) -> list[str]:
     """Return the organisations whose care records the person reads; see ``local_coordinators``."""
-    grants, replicas = by.grants if by else (), context.store.copies
+    grants = by.grants if by else ()
+    replicas = context.store.copies
     paths = [grant.organisation_path for grant in grants if grant.role == "coordinator"]
     if not paths:
         return []

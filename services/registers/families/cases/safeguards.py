@@ -241,7 +241,8 @@ def _readers(pause: Record, tree: DeskTree, context: Context) -> tuple[Desk, lis
 
 def _complete_new_pause(change: CaseChange) -> None:
     """Link a new pause. This runs after the policy's check, because it reads other cases."""
-    record, store = change.record, change.context.store
+    record = change.record
+    store = change.context.store
     if change.before:
         return
     for row in record.get("excluded_organisations") or ():
@@ -259,10 +260,12 @@ def _find_sources(change: CaseChange) -> list[str]:
     If there is none, any unfinished case that the author reads may hold the allegation. A case that
     excludes the author is left out: losing the pause at once would reveal that case to them.
     """
-    record, context = change.record, change.context
+    record = change.record
+    context = change.context
     author = context.store.desks.person(change.by.volunteer_id)
     accounts = accounts_of(record["person_ids"], load_accounts([record], context))
-    sources, unfinished = {record[name] for name in _LINKS if record.get(name)}, set()
+    sources = {record[name] for name in _LINKS if record.get(name)}
+    unfinished = set()
     for case_type, _ in _LINKS.values():
         repository = CaseRepository.joining(change, case_type)
         states = [state for state in case_type.states if not case_type.is_final(state)]
@@ -407,7 +410,8 @@ def maintain_pauses(*, context: Context) -> None:
     pauses = [row for row in context.store.pauses.list_unlocked() if row["status"] == "open"]
     if not pauses:
         return
-    repository, tree = CaseRepository(PAUSES, context), context.store.desks.tree()
+    repository = CaseRepository(PAUSES, context)
+    tree = context.store.desks.tree()
     accounts = load_accounts(pauses, context)
     for pause in pauses:
         # Without a reader it waits for the next appointment. A member may also have just lifted it.
@@ -484,7 +488,8 @@ class Visitor:
         person = context.store.copies.person(volunteer_id) or {"_id": volunteer_id}
         if person.get("merge_chain"):
             person = context.store.copies.person(person["merge_chain"][-1]) or person
-        self._context, self.person = context, person
+        self._context = context
+        self.person = person
         self.ids: list[str] = [person["_id"], *(person.get("merged_ids") or ())]
 
     def pairing_filters(self) -> list[Filter]:
@@ -514,7 +519,8 @@ class Visitor:
 
     def missing_regrants(self, pairing: Record) -> list[Regrant]:
         """Return what a pairing lacks that names only records which were merged into this one."""
-        own_id, named = self.ids[0], named_visitors(pairing).values()
+        own_id = self.ids[0]
+        named = named_visitors(pairing).values()
         needed = [Regrant(from_id=key, to_id=own_id) for key in self.ids if key in named]
         is_held = own_id in named or any(row in pairing.get(REGRANTS, ()) for row in needed)
         return [] if is_held else needed

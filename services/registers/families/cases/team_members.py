@@ -35,7 +35,8 @@ def has_member_decisions(pairing: Record) -> bool:
 
 def list_members(pairings: Sequence[Record], context: Context) -> dict[str, list[TeamMember]]:
     """Return the active members of each pairing's team, by pairing id, in two queries."""
-    pairings, replicas = [*filter(has_member_decisions, pairings)], context.store.copies
+    pairings = [*filter(has_member_decisions, pairings)]
+    replicas = context.store.copies
     teams = replicas.teams(pairing["team_id"] for pairing in pairings)
     people = replicas.team_members([key for key in teams if teams[key]["status"] == "active"])
     return {

@@ -112,7 +112,8 @@ def are_one_person(first: str, second: str, context: Context, session: ClientSes
     """Return whether merges join two profiles. None of them can change until the commit."""
 
     def kept_profile(volunteer_id: str) -> str:
-        path, merges = [volunteer_id], context.store.merges
+        path = [volunteer_id]
+        merges = context.store.merges
         while (chain := merges.lock(path[-1], session).chain) and chain[0] not in path:
             path.append(chain[0])
         return path[-1]
@@ -194,7 +195,8 @@ def _is_credited(visit: Record) -> bool:
 
 
 def _publish_credit(change: CaseChange, **values: object) -> None:
-    record, credit = change.record, change.record["credit"]
+    record = change.record
+    credit = change.record["credit"]
     credit |= {**values, "revision": credit["revision"] + 1}
     change.publish(
         VisitHoursDecided, visit_id=record["_id"], volunteer_id=record["volunteer_id"], **credit

@@ -111,7 +111,8 @@ def _pairing_ids(caller: Caller) -> list[str]:
 
 
 def _create_visit(change: CaseChange) -> None:
-    record, by = change.record, change.by
+    record = change.record
+    by = change.by
     by.require_powers()
     record |= {"volunteer_id": by.volunteer_id, "day": record.get("day") or str(change.today)}
     check_past(record["day"], change.today, "day")
@@ -139,7 +140,9 @@ def _create_visit(change: CaseChange) -> None:
 
 def _check_not_waiting(change: CaseChange) -> None:
     """Explain to a team's unconfirmed member why the pairing cannot be used yet."""
-    by, pairing_id, context = change.by, change.record.get("pairing_id"), change.context
+    by = change.by
+    pairing_id = change.record.get("pairing_id")
+    context = change.context
     pairings = CaseRepository.joining(change, PAIRINGS)
     where = {"_id": pairing_id, **Visitor(by.volunteer_id, context).waiting_filter()}
     pairing = pairings.find_one(where, by=SYSTEM) if pairing_id else None
@@ -206,7 +209,8 @@ def _other_meetings(record: Record, *same: str) -> Record:
 
 def _record_once(change: CaseChange) -> None:
     """Refuse a second record of a meeting, unless it raises a concern: then it is only void."""
-    record, visits = change.record, CaseRepository.joining(change, VISITS)
+    record = change.record
+    visits = CaseRepository.joining(change, VISITS)
     where = _other_meetings(record, *_SAME_MEETING)
     if record.get("outcome") == "seen" and not concern_of(record):
         _check_none_running(change, {"pairing_id": record["pairing_id"]})
@@ -219,7 +223,8 @@ def _record_once(change: CaseChange) -> None:
 
 def _last_visit(change: CaseChange, field: str, day: str) -> str:
     """Return the latest day of a visit in person. Visits may be recorded in any order."""
-    visits, others = CaseRepository.joining(change, VISITS), _other_meetings(change.record, field)
+    visits = CaseRepository.joining(change, VISITS)
+    others = _other_meetings(change.record, field)
     while later := visits.find_one({**others, "day": {"$gt": day}}, by=SYSTEM):
         day = later["day"]
     return day
@@ -305,6 +310,7 @@ def list_own_visits(
         for where in visitor.pairing_filters()
         for pairing in CaseRepository(PAIRINGS, context).iterate(where, by=by)
     ]
-    visits, own = CaseRepository(VISITS, context), {"volunteer_id": {"$in": visitor.ids}}
+    visits = CaseRepository(VISITS, context)
+    own = {"volunteer_id": {"$in": visitor.ids}}
     running = [*visits.iterate({**own, "status": "running"}, by=by)]
     return OwnVisits(pairings, running, visits.page(by=by, where=own, cursor=cursor))

@@ -81,7 +81,8 @@ def care_rows(
     families = CaseRepository(FAMILIES, context).find_by_ids(family_ids, by=current())
     teams = context.store.copies.teams(case["team_id"] for case in cases if case.get("team_id"))
     labels = {record["_id"]: record.get("name") for record in (*families, *teams.values())}
-    names, rows = PageNames(case_type, cases, context), []
+    names = PageNames(case_type, cases, context)
+    rows = []
     for case in cases:
         row = list_row(case_type, case, names, url)
         parts = [labels.get(case.get(name)) for name in ("family_id", "team_id")]
@@ -117,7 +118,9 @@ class CarePages(CasePages):
 
     def linked_events(self, case: CaseView) -> LinkedEvents:
         """Return the latest records of each linked type, or those that the address continues."""
-        paths, events, links = self._readable_sections(case), [], []
+        paths = self._readable_sections(case)
+        events = []
+        links = []
         for path in [path for path in paths if request.args.get(path)] or paths:
             page = CaseRepository(CARE_TYPES[path], self.context).linked_page(
                 f"{self.case_type.name}_id",
@@ -139,7 +142,8 @@ class CarePages(CasePages):
         return ("close",)
 
     def initial_values(self) -> dict[str, Any]:
-        values, local = super().initial_values(), local_organisations(current(), self.context)
+        values = super().initial_values()
+        local = local_organisations(current(), self.context)
         if local and not values.get("organisation_id"):
             values["organisation_id"] = local[0]
         return values
@@ -235,7 +239,8 @@ class FamilyPages(CarePages):
 
     def _summary(self, case: CaseView) -> list[DetailRow]:
         """Name the family's helpers, and count this year's visits and gifts."""
-        by, year = current(), self.context.today.year
+        by = current()
+        year = self.context.today.year
         helpers = family_helpers([case], by, self.context).values()
         rows = [DetailRow(t("结对", "Paired with"), cell.text) for cell in helpers]
         where = given_since(case["_id"], f"{year}-01-01")
@@ -270,7 +275,9 @@ class PairingPages(CarePages):
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         """Lead with the helper, and state who may visit. Volunteers see only their own line."""
-        rows, lead, helper = [], [], ""
+        rows = []
+        lead = []
+        helper = ""
         if case.has_content:
             helper = helper_cells([case], self.context)[case["_id"]].text
             lead.append(DetailRow(t("结对安排", "Arrangement"), describe_pairing(case, helper)))

@@ -25,7 +25,8 @@ def describe_pairing(pairing: Record, helper: str) -> str:
 
 def care_events(path: str, cases: Sequence[CaseView], context: Context) -> list[TimelineEvent]:
     """Describe readable cases of the type at ``/desk/<path>``."""
-    case_type, events = CARE_TYPES[path], []
+    case_type = CARE_TYPES[path]
+    events = []
     names = PageNames(case_type, cases, context)
     helpers = helper_cells(cases, context) if path == "pairings" else {}
     for case in cases:
@@ -34,15 +35,18 @@ def care_events(path: str, cases: Sequence[CaseView], context: Context) -> list[
             for field in case_type.fields
         }
         if path == "visits":
-            title, text = _join(t("走访", "Visit"), texts["outcome"].lower()), texts["worries"]
+            title = _join(t("走访", "Visit"), texts["outcome"].lower())
+            text = texts["worries"]
             length = words.minutes(case["minutes"]) if case.get("minutes") else ""
             details = [texts["volunteer_id"], length]
         elif path == "gifts":
             worth = texts["goods_value"] and t("折合", "worth ") + texts["goods_value"]
-            title, text = texts["kind"], _join(texts["cash"], texts["goods"], worth)
+            title = texts["kind"]
+            text = _join(texts["cash"], texts["goods"], worth)
             details = [texts["occasion"], texts["recipient"]]
         else:
-            title, text = t("结对", "Paired"), describe_pairing(case, helpers[case["_id"]].text)
+            title = t("结对", "Paired")
+            text = describe_pairing(case, helpers[case["_id"]].text)
             details = []
         state = Cell(format_state(case_type, case), state_tone(case_type, case["status"]))
         badge = None if case["status"] in _USUAL_STATES else state

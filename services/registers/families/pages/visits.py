@@ -43,7 +43,8 @@ from shared.sole_decisions.waivers import is_alone
 from shared.web import allow, current
 from shared.web.problems import language
 
-MY_PAIRINGS, PENDING = "/pairings", "/desk/visits/pending"
+MY_PAIRINGS = "/pairings"
+PENDING = "/desk/visits/pending"
 _DUE_COLUMNS = ("name", "organisation_id", "types", "helpers", "last_seen", "next_due")
 
 
@@ -119,7 +120,9 @@ def _pending_by_month(
 def _pending_row(
     visit: PendingVisit, organisation: str, form: Form, context: Context
 ) -> PendingRow:
-    unmet, ended_at, value = visit["unmet_conditions"], visit["ended_at"], ""
+    unmet = visit["unmet_conditions"]
+    ended_at = visit["ended_at"]
+    value = ""
     notes = [condition.reason.text(language()) for condition in unmet]
     if not ended_at:
         notes.append(
@@ -157,12 +160,14 @@ def _confirm_selected(form: Form, context: Context) -> int:
 
 
 def _show_pairings(form: Form, context: Context) -> Response:
-    by, cursor = current(), request.args.get("cursor") or None
+    by = current()
+    cursor = request.args.get("cursor") or None
     visitor = Visitor(by.volunteer_id, context)
     pairings, running, page = list_own_visits(visitor, cursor, by=by, context=context)
     rows = care_rows(PAIRINGS, pairings, "/desk/pairings", context)
     rows += care_rows(VISITS, [*running, *page["items"]], "/desk/visits", context)
-    cases, now = [*pairings, *running, *page["items"]], context.clock()
+    cases = [*pairings, *running, *page["items"]]
+    now = context.clock()
     return show(
         "families/my_pairings.html",
         title=t("我的结对", "My pairings"),
@@ -205,7 +210,8 @@ class VisitPages(CarePages):
         return blueprint
 
     def due_page(self) -> Response:
-        is_by_waiting, cursor = request.args.get("order") == "waiting", request.args.get("cursor")
+        is_by_waiting = request.args.get("order") == "waiting"
+        cursor = request.args.get("cursor")
         page = families_to_visit(
             current(), self.context, cursor or None, order="waiting" if is_by_waiting else "due"
         )

@@ -118,7 +118,8 @@ def _comparable(name: str) -> str:
 
 def _check_name(change: CaseChange) -> None:
     """Refuse a new or restored name that some organisation would then see twice."""
-    record, store = change.record, change.context.store
+    record = change.record
+    store = change.context.store
     names = {
         field: record[field]
         for field in ("title", "english")
@@ -156,7 +157,8 @@ def _lock_names(path: str, context: Context, session: ClientSession, own_id: str
 
 def _check_parts(change: CaseChange) -> None:
     """Require two plain indicators, and fix their kinds so that no cycle can arise."""
-    record, context = change.record, change.context
+    record = change.record
+    context = change.context
     if record.get("confidential"):
         raise RatioNotConfidential(field="confidential")
     organisation = context.store.copies.known_organisation(record["organisation_id"])

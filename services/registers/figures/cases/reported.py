@@ -77,17 +77,20 @@ class _ReportedPolicy(RolePolicy):
 
 def _complete_entry(change: CaseChange) -> None:
     """Check a new entry against its indicator, and store the meaning under which it counts."""
-    record, context = change.record, change.context
+    record = change.record
+    context = change.context
     organisation = context.store.copies.known_organisation(record["organisation_id"])
     change.by.must_reach("coordinator", organisation["path"])
     indicator = usable_indicators(organisation, context, session=change.session).get(record["fact"])
     if indicator is None or indicator.kind == "ratio":
         raise UnknownIndicator(field="fact")
-    value, stated = parse_value(indicator, record["number"], "number"), record.get("meaning")
+    value = parse_value(indicator, record["number"], "number")
+    stated = record.get("meaning")
     meaning = stated or indicator.kind
     if (meaning == "stock") != (indicator.kind == "stock"):
         raise MeaningDoesNotFit(field="meaning")
-    first, is_total = record.get("first") or "", bool(record.get("is_total"))
+    first = record.get("first") or ""
+    is_total = bool(record.get("is_total"))
     entry = Entry(organisation["path"], record["day"], value, meaning, first, is_total)
     _check_span(indicator, entry)
     others = [] if meaning == "amount" else _other_entries(change, indicator, entry)
@@ -109,7 +112,9 @@ def _include_merged(change: CaseChange, indicator: Indicator, entry: Entry) -> N
 
     One that is too small for that, and whose meaning was only assumed, is added to theirs.
     """
-    record, store, year = change.record, change.context.store, int(entry.day[:4])
+    record = change.record
+    store = change.context.store
+    year = int(entry.day[:4])
     if not store.copies.with_predecessors([record["organisation_id"]])[1:]:
         return
     entries = [entry._replace(at=format_instant(change.at), includes_merged=True)]
@@ -141,7 +146,8 @@ def _other_entries(change: CaseChange, indicator: Indicator, entry: Entry) -> li
     """Return the organisation's entries of that year, unless the caller may not know them."""
     if indicator.confidential and entry.path not in change.by.paths("coordinator"):
         return []
-    store, year = change.context.store.indicators, period_of(int(entry.day[:4]))
+    store = change.context.store.indicators
+    year = period_of(int(entry.day[:4]))
     store.lock(f"{change.record['organisation_id']}-{indicator.key}", change.session)
     rows = store.entry_rows([indicator.key], year, {"path": entry.path}, change.session)
     entries = [entry_of(row, entry.path) for row in rows]
@@ -149,7 +155,8 @@ def _other_entries(change: CaseChange, indicator: Indicator, entry: Entry) -> li
 
 
 def _state_meaning(change: CaseChange) -> None:
-    record, meaning = change.record, change.values["meaning"]
+    record = change.record
+    meaning = change.values["meaning"]
     indicator = change.context.store.indicators.get_many([record["fact"]])[record["fact"]]
     if meaning not in ("amount", "stock" if indicator.kind == "stock" else "running"):
         raise MeaningDoesNotFit(field="meaning")

@@ -82,7 +82,9 @@ def entry_row(key: str, indicator: Indicator, entry: Entry) -> Line:
 
 def reported_rows(record: Mapping[str, Any]) -> dict[str, Line | None]:
     """Build a reported figure's row, or delete it once voided."""
-    key, path, day = record["_id"], record["organisation_path"], record["day"]
+    key = record["_id"]
+    path = record["organisation_path"]
+    day = record["day"]
     if record["status"] == "void":
         return {key: None}
     indicator = INDICATORS.get(record["fact"]) or Indicator(record["fact"], "", "", record["unit"])
@@ -164,7 +166,9 @@ def _parents(paths: Iterable[str]) -> set[str]:
 
 
 def _own_pieces(entries: Sequence[Entry], lower: Mapping[str, list[_Piece]]) -> list[_Piece]:
-    stated, added, spans = list[_Piece](), list[_Piece](), []
+    stated = list[_Piece]()
+    added = list[_Piece]()
+    spans = []
     for entry in entries:
         if entry.is_total:
             continue
@@ -210,7 +214,8 @@ def _cut_out(entry: Entry, pieces: list[_Piece], unexplained: Decimal) -> None:
     """Move pieces out of the entry's span, less all that the entry may already include."""
     for piece in sorted(pieces, key=lambda piece: (piece.last, piece.first, piece.value)):
         shared = min(max(piece.value, _ZERO), unexplained)
-        piece.value, unexplained = piece.value - shared, unexplained - shared
+        piece.value = piece.value - shared
+        unexplained = unexplained - shared
         if piece.last <= entry.day:
             piece.last = _shift(entry.first, -1)
         elif piece.first >= entry.first:

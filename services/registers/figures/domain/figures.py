@@ -29,7 +29,8 @@ SCHOOLS = "5c4001".ljust(24, "0")
 """The reserved linked id that stands for all parents' schools (家长学校)."""
 DUTIES = "d07135".ljust(24, "0")
 """The reserved linked id that every day of a standing duty (值班) carries."""
-_ROLLUP_DIMENSIONS, _HALF_YEAR_ENDS = {"what", "kind"}, ("06-30", "12-31")
+_ROLLUP_DIMENSIONS = {"what", "kind"}
+_HALF_YEAR_ENDS = ("06-30", "12-31")
 
 # One group's totals; ``what`` is the row type, ``ahead`` marks rows yet to take place.
 Sums = Mapping[str, Any]

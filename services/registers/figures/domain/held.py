@@ -80,7 +80,8 @@ def sheet_deltas(
 
 
 def _fields_by_sheet(row: Line, sign: int) -> Iterator[tuple[Sheet, dict[str, int]]]:
-    day, amounts = row["day"], amounts_of(row)
+    day = row["day"]
+    amounts = amounts_of(row)
     slots = {day[:4]: f"{day[:7]}-01", day[:7]: day} if len(day) == DATE_LENGTH else {day[:4]: day}
     for period, slot in slots.items():
         fields = {f"slots.{slot}.{name}": sign * amount for name, amount in amounts.items()}
@@ -92,7 +93,8 @@ def _fields_by_sheet(row: Line, sign: int) -> Iterator[tuple[Sheet, dict[str, in
 def as_sums(group: Group, amounts: Mapping[str, int]) -> list[Sums]:
     """Split a group's amounts by row type and kind."""
     sums: dict[tuple[str, str], JsonDict] = {}
-    fields, zeros = group._asdict(), dict.fromkeys(("rows", "activities", *SUM_FIELDS), 0)
+    fields = group._asdict()
+    zeros = dict.fromkeys(("rows", "activities", *SUM_FIELDS), 0)
     for name, amount in amounts.items():
         if not amount:
             continue

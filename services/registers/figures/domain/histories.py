@@ -49,7 +49,8 @@ def with_rows(history: History, rows: Iterable[tuple[int, Line]], locate: Locate
     result = {place: dict(days) for place, days in history.items()}
     places = {(place[:4], organisation_id_of(place)): place for place in history}
     for sign, row in rows:
-        year, day = row["day"][:4], _day_key(row)
+        year = row["day"][:4]
+        day = _day_key(row)
         if (key := (year, organisation_id_of(row["path"]))) not in places:
             places[key] = locate(year + row["path"])
         days = result.setdefault(places[key], {})
@@ -71,7 +72,8 @@ def add_change(tally: Tally, old: History, new: History, year: str = "") -> None
     targets: set[Target] = set()
     months: set[str] = set()
     for place in old.keys() | new.keys():
-        before, after = old.get(place, {}), new.get(place, {})
+        before = old.get(place, {})
+        after = new.get(place, {})
         if before != after and place.startswith(year):
             _add_sums(tally, place, before, after)
             if days := before.keys() ^ after.keys():
@@ -86,9 +88,12 @@ def add_change(tally: Tally, old: History, new: History, year: str = "") -> None
 
 def _add_sums(tally: Tally, place: str, before: Days, after: Days) -> None:
     for day in before.keys() | after.keys():
-        old, new = before.get(day, _NOTHING), after.get(day, _NOTHING)
+        old = before.get(day, _NOTHING)
+        new = after.get(day, _NOTHING)
         if old != new:
-            people, minutes, slot = new[1] - old[1], new[2] - old[2], slot_of(day)
+            people = new[1] - old[1]
+            minutes = new[2] - old[2]
+            slot = slot_of(day)
             for target in targets_of(place):
                 tally[target, "people", slot] += people
                 tally[target, "minutes", slot] += minutes

@@ -46,7 +46,8 @@ INSTRUCTIONS: dict[str, Words] = {
     ),
 }
 MAX_VALUE = 10**12
-VALUE, RATIO = "sum:value", "ratio"
+VALUE = "sum:value"
+RATIO = "ratio"
 """The aggregates of the figures for an office's own indicators."""
 PARCEL = "母亲邮包"
 
@@ -131,7 +132,8 @@ _ENGLISH_UNITS = {
     "元": "yuan",
     "万元": "× 10,000 yuan",
 }
-_MEASURE_WORDS, _COUNTING_WORDS = ("个", "件"), ("人", "名", "人次", "次")
+_MEASURE_WORDS = ("个", "件")
+_COUNTING_WORDS = ("人", "名", "人次", "次")
 _WHOLE_UNITS = {*COUNTERS, *"篇起例座处笔批", "households", "sessions", "cases"}
 _PRESETS = (
     Indicator("visits", "来信来访", "help requests by letter or in person", "人次", "amount", True),

@@ -127,7 +127,8 @@ class Mergers:
             if total.covers(unit.path) and not _was_in(total, unit)
             if self._is_in_predecessor(unit, key) or not _restated(total, unit, entries_of)
         )
-        total, departed = total._replace(excludes=excludes), list[Entry]()
+        total = total._replace(excludes=excludes)
+        departed = list[Entry]()
         for unit in changed:
             if _was_in(total, unit) and not total.covers(unit.path):
                 nested = (row for row in self.units.values() if row.path.startswith(unit.path))

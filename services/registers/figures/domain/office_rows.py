@@ -52,7 +52,8 @@ def expense_rows(record: Mapping[str, Any]) -> Lines:
 
 def place_rows(record: Mapping[str, Any]) -> Lines:
     """Build a venue's row, plus a second one if it is a model venue."""
-    key, closed_on = record["_id"], record.get("left_on")
+    key = record["_id"]
+    closed_on = record.get("left_on")
     kind = record.get("type_id") or record["type"]
     place = _base_row(record, "place", kind, record["since"])
     place |= _stated(record.get("since_period"))
@@ -83,7 +84,8 @@ def visit_rows(visit: Mapping[str, Any]) -> Lines:
 
 def gift_rows(gift: Mapping[str, Any]) -> Lines:
     """Count a gift once it has been handed over."""
-    key, goods_key = gift["_id"], f"{gift['_id']}-goods"
+    key = gift["_id"]
+    goods_key = f"{gift['_id']}-goods"
     rows: Lines = {key: None, goods_key: None}
     if gift["status"] != "given":
         return rows
@@ -137,7 +139,8 @@ def apply_unit_change(line: Line | None, event: Event, what: str, zone: tzinfo) 
     history = {**history, str(data["revision"]): state | _stated(data.get("founded_on"))}
     states = [history[revision] for revision in sorted(history, key=int)]
     path = data.get("path") or data["organisation_path"]
-    stated, entered = states[-1].get("stated"), min(state["day"] for state in states)
+    stated = states[-1].get("stated")
+    entered = min(state["day"] for state in states)
     return {
         "what": what,
         "kind": data.get("level", ""),

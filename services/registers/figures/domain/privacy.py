@@ -50,7 +50,8 @@ def is_confidential(figure: Figure, marked: Iterable[str] = ()) -> bool:
     """
     if figure.denominator and is_confidential(DENOMINATORS[figure.denominator]):
         return True
-    what, kind = figure.filters["what"], figure.filters.get("kind")
+    what = figure.filters["what"]
+    kind = figure.filters.get("kind")
     kinds = {*kind} if isinstance(kind, tuple) else {kind}
     return what == "reported" and bool(kinds & {None, *CONFIDENTIAL_INDICATORS, *marked})
 

@@ -55,10 +55,8 @@ def activity_rows(activity: EventData, event_time: str, zone: tzinfo) -> list[Li
     held_at: str = activity.get("held_at") or ""
     if activity["status"] not in _COUNTED_STATUSES:
         cancelled = activity["status"] == "cancelled"
-        shifts, held_at = (
-            [shift for shift in shifts if cancelled and shift["end"] <= event_time],
-            "",
-        )
+        shifts = [shift for shift in shifts if cancelled and shift["end"] <= event_time]
+        held_at = ""
     if not (shifts or held_at):
         return []
     ids = [activity["activity_id"], *linked_ids(activity)]
@@ -153,7 +151,8 @@ def apply_credit(line: Line | None, event: Event, zone: tzinfo) -> Line:
 
 def _dimensions(what: str, data: EventData, ids: list[str]) -> Line:
     """Return the fields that statistics filter by; ``for`` is the row's type while it counts."""
-    kind, path = data.get("kind", ""), data["organisation_path"]
+    kind = data.get("kind", "")
+    path = data["organisation_path"]
     return {"for": what, "kind": kind, "path": path, "ids": ids, "who": data["volunteer_id"]}
 
 
@@ -194,7 +193,8 @@ def attendance_rows(line: Line, course: Line | None) -> dict[str, Line]:
     rows = {key: uncounted}
     for index, (month, parts) in enumerate(by_month.items()):
         row = {name: line[name] for name in _DIMENSIONS} if index else uncounted
-        row_id, shift_day = f"{key}-{month}" if index else key, parts[0].get("day", "")
+        row_id = f"{key}-{month}" if index else key
+        shift_day = parts[0].get("day", "")
         rows[row_id] = {
             **row,
             "_id": row_id,

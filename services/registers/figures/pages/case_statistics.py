@@ -59,8 +59,11 @@ def pages(context: Context) -> Pages:
         args = load_query(CaseStatisticsArgs())
         args["year"] = args["year"] or year_in_review(context.today)
         statistics = parse_statistics_query(args, context)
-        case_type, organisation = statistics.entry.case_type, statistics.organisation
-        year, half, name = statistics.period.first[:4], _HALVES[args["half"]], organisation["name"]
+        case_type = statistics.entry.case_type
+        organisation = statistics.organisation
+        year = statistics.period.first[:4]
+        half = _HALVES[args["half"]]
+        name = organisation["name"]
         title = t(
             f"{name}{year}年{half[0]}{case_type.title[0]}分类统计表",
             f"{name}: {case_type.title[1].lower()} by category, {year}{half[1]}",
@@ -71,7 +74,8 @@ def pages(context: Context) -> Pages:
         try:
             counts = build_table(statistics, args["scope"])
             totals = {row["name"]: row for row in counts["totals"]}
-            table, groups = _as_sheet(title, counts, context), _group_rows(counts)
+            table = _as_sheet(title, counts, context)
+            groups = _group_rows(counts)
             if counts["scope"] == "desk":  # others get half-years only, never a month
                 chart = _chart_months(statistics, context.today)
         except StatisticsWithheld as refusal:

@@ -51,7 +51,9 @@ class IndicatorPages(CasePages):
         self._context = context
 
     def list_page(self) -> Response:
-        args, by, context = load_query(IndicatorValuesArgs()), current(), self._context
+        args = load_query(IndicatorValuesArgs())
+        by = current()
+        context = self._context
         scope, readings = read_usable_indicators(args, by, context)
         year = int(scope.period.first[:4])
         years = sorted({year, *range(context.today.year, context.today.year - _YEARS, -1)})
@@ -100,7 +102,9 @@ class IndicatorPages(CasePages):
 
     def _this_year(self, indicator: Indicator, case: CaseView) -> dict[str, Any]:
         """Read the value where the indicator is defined or, if that is above, for the reader."""
-        by, context, key = current(), self._context, indicator.key
+        by = current()
+        context = self._context
+        key = indicator.key
         is_reached = by.reaches("coordinator", context.store.copies.path_of(case))
         home = resolve_organisation(
             case["organisation_id"] if is_reached else None, by, context=context

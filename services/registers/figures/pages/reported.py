@@ -57,8 +57,10 @@ class IndicatorGroup(NamedTuple):
 
 
 def question_about(unclear: UnclearYear) -> Question:
-    indicator, href = unclear.indicator, f"{URL}/{unclear.entry_ids[0]}"
-    name, where = t(*indicator.words), f"{unclear.organisation} · {unclear.year}"
+    indicator = unclear.indicator
+    href = f"{URL}/{unclear.entry_ids[0]}"
+    name = t(*indicator.words)
+    where = f"{unclear.organisation} · {unclear.year}"
     values = t("、", ", ").join(
         format_value(value, indicator) + t(f"（{day}）", f" ({day})")
         for day, value in unclear.values
@@ -120,7 +122,8 @@ class ReportedPages(CasePages):
         @blueprint.post("/<string:key>/clarify")
         @allow("coordinator")
         def clarify(key: str) -> Response:
-            form, schema = Form(), schemas.transition_schema(REPORTED, [CLARIFY], for_form=True)
+            form = Form()
+            schema = schemas.transition_schema(REPORTED, [CLARIFY], for_form=True)
             if not form.attempt(lambda: form.load(schema)):
                 raise MeaningDoesNotFit
             clarify_year(key, form.result["meaning"], current(), self._context)
@@ -164,7 +167,8 @@ class ReportedPages(CasePages):
     def load_new(self, form: Form, schema: Schema) -> dict[str, Any]:
         """Read the value in its indicator's unit, and state the meaning that the form explains."""
         submitted = form.submitted
-        key, text = submitted.get("fact", ""), submitted.get("number", "")
+        key = submitted.get("fact", "")
+        text = submitted.get("number", "")
         indicator = self._context.store.indicators.get_many([key]).get(key)
         if key and indicator is None:
             raise UnknownIndicator(field="fact")

@@ -64,7 +64,8 @@ class HeldQuery:
     @cached_property
     def split_months(self) -> set[str]:
         """The months that are read by day."""
-        first, last = self.days["$gte"], self.days["$lte"]
+        first = self.days["$gte"]
+        last = self.days["$lte"]
         edges = [first] if len(first) == DATE_LENGTH else []
         edges += [] if last.endswith("-31") else [last]
         return {day[:7] for day in (*edges, self.today)}
@@ -74,7 +75,8 @@ class HeldSums:
     """Keeps the sheets equal to the session and course rows, and reads them."""
 
     def __init__(self, database: Db) -> None:
-        self._database, self._sheets = database, database[HELD_SUMS]
+        self._database = database
+        self._sheets = database[HELD_SUMS]
 
     def record(
         self,
@@ -97,7 +99,8 @@ class HeldSums:
     @cacheable
     def summed_links(self, keys: Iterable[str]) -> set[str]:
         """Return the plan items and projects among these ids. Teams and venues have no sheets."""
-        wanted, known = {*keys}, set[str]()
+        wanted = {*keys}
+        known = set[str]()
         for name in ("tasks", "projects"):
             if unknown := wanted - known:
                 known.update(self._database[name].distinct("_id", {"_id": {"$in": [*unknown]}}))
@@ -105,7 +108,8 @@ class HeldSums:
 
     def read(self, query: HeldQuery, moves: Moves) -> list[Sums]:
         """Return the sums of each ``Group``, row type and kind."""
-        terms, paths = defaultdict[tuple[str, str], list[tuple[str, int]]](list), set[str]()
+        terms = defaultdict[tuple[str, str], list[tuple[str, int]]](list)
+        paths = set[str]()
         for year in range(int(query.days["$gte"][:4]), int(query.days["$lte"][:4]) + 1):
             for root, path, sign in moves.list_subtrees(query.paths, year):
                 terms[str(year), organisation_id_of(path)].append((root, sign))
@@ -144,7 +148,8 @@ class HeldSums:
     def _defer(self, amounts: Amounts, rows: list[Line], query: HeldQuery, terms: Terms) -> None:
         """Count as ahead what has begun by today, but not ended."""
         for row in (row for row in rows if query.covers(row["day"])):
-            named, month = amounts_of(row), row["day"][:7] if query.by_month else ""
+            named = amounts_of(row)
+            month = row["day"][:7] if query.by_month else ""
             wanted = [links for links in links_of(row) if any(key in query.links for key in links)]
             for key in {*row["path"].split("/")}:
                 for root, sign in terms.get((row["day"][:4], key), ()):

@@ -37,7 +37,8 @@ class Histories:
     """Keeps the histories and the series equal to the presence rows."""
 
     def __init__(self, database: Db) -> None:
-        self._database, self._histories = database, database[HISTORIES]
+        self._database = database
+        self._histories = database[HISTORIES]
         self._series = StoredSeries(database)
 
     def record(
@@ -56,7 +57,9 @@ class Histories:
             return
         found = self._histories.find({"_id": {"$in": [*changes]}}, ["days"], session=session)
         stored = {row["_id"]: row["days"] for row in found}
-        tally, writes, locate = Tally(), [], locator(self._database)
+        tally = Tally()
+        writes = []
+        locate = locator(self._database)
         for who, signed in changes.items():
             old = stored.get(who, {})
             if (new := with_rows(old, signed, locate)) != old:
@@ -70,7 +73,8 @@ class Histories:
     def move_batch(self, places: Mapping[str, str], limit: int, session: ClientSession) -> int:
         """Replace outdated places in some histories, and return how many."""
         query = {"places": {"$in": [*places]}}
-        tally, writes = Tally(), []
+        tally = Tally()
+        writes = []
         for row in self._histories.find(query, ["days"], limit=limit, session=session):
             new = {places.get(place, place): days for place, days in row["days"].items()}
             writes.append(_replace(row["_id"], row["days"], new, tally))

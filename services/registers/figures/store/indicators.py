@@ -44,7 +44,8 @@ class Indicators:
     """Definitions by key or organisation, and the fact rows that hold their values."""
 
     def __init__(self, database: Db) -> None:
-        self._definitions, self._rows = database[COLLECTION], database[rows.COLLECTION]
+        self._definitions = database[COLLECTION]
+        self._rows = database[rows.COLLECTION]
         self._lines = rows.Lines(database)
 
     def get_many(
@@ -119,7 +120,8 @@ class Indicators:
         new_year = f"{period.last[:4]}-01-01"
         after: dict[str, Line | None] = {}
         for key, value in values.items():
-            indicator, row_id = indicators[key], f"{source_id}-{key}"
+            indicator = indicators[key]
+            row_id = f"{source_id}-{key}"
             if value is not None and indicator.kind != "ratio":
                 meaning = "running" if period.first <= new_year else "amount"
                 span = ("stock", "") if indicator.kind == "stock" else (meaning, period.first)

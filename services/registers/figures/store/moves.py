@@ -17,11 +17,13 @@ class Moves:
     """Look-ups in the organisation tree, for fact rows."""
 
     def __init__(self, database: Db, copies: Replicas | None = None) -> None:
-        self._database, self._copies = database, copies or Replicas(database)
+        self._database = database
+        self._copies = copies or Replicas(database)
 
     def subtree_filter(self, path: str, period: Period) -> Document:
         """Match the fact rows of the organisations that were under ``path`` in each row's year."""
-        copies, first_year = self._copies, int(period.first[:4])
+        copies = self._copies
+        first_year = int(period.first[:4])
         unchanged = in_subtrees("path", [path])
         if period.last < period.first or not (moved := copies.moves_since(first_year)):
             return unchanged

@@ -26,7 +26,8 @@ from shared.settings import DEFAULT_TIMEZONE
 from shared.storage.format import Progress, rewrite
 from shared.storage.mongo import Db, Document, transaction
 
-_BATCH_SIZE, _SERIES_BATCH_SIZE = 500, 20_000
+_BATCH_SIZE = 500
+_SERIES_BATCH_SIZE = 20_000
 
 
 def recount_rows(database: Db, progress: Progress) -> None:
@@ -43,7 +44,8 @@ def recount_rows(database: Db, progress: Progress) -> None:
         lines.put_attendances(stored, stored, session)
 
     attendances = {"parts": {"$exists": True}}
-    total, done = rows.count_documents(attendances), 0
+    total = rows.count_documents(attendances)
+    done = 0
     cursor = rows.find(attendances, {"_id": 1}, batch_size=_BATCH_SIZE).sort("_id")
     while keys := [row["_id"] for row in islice(cursor, _BATCH_SIZE)]:
         transaction(database, partial(recount, keys))
@@ -53,8 +55,10 @@ def recount_rows(database: Db, progress: Progress) -> None:
 
 def count_logged_classes(database: Db, progress: Progress) -> None:
     """Add the course and learner rows of the classes that earlier releases logged."""
-    rows, activities = database[COLLECTION], database[subjects.COLLECTION]
-    total, done = activities.count_documents({}), 0
+    rows = database[COLLECTION]
+    activities = database[subjects.COLLECTION]
+    total = activities.count_documents({})
+    done = 0
     cursor = activities.find({}, ["title"], batch_size=_BATCH_SIZE).sort("_id")
     while titles := {row["_id"]: row["title"] for row in islice(cursor, _BATCH_SIZE)}:
         held: dict[str, list[Document]] = {key: [] for key in titles}
@@ -71,8 +75,10 @@ def build_series(database: Db, progress: Progress) -> None:
     """Count the series from the fact rows. A rerun starts afresh."""
     for name in ("halves", HISTORIES, SERIES):
         database[name].drop()
-    lines, histories = database[COLLECTION], Histories(database)
-    total, done = lines.count_documents({"what": "presence"}), 0
+    lines = database[COLLECTION]
+    histories = Histories(database)
+    total = lines.count_documents({"what": "presence"})
+    done = 0
     rows = (row for _, own in presences_by_volunteer(lines, {}) for row in own)
     while batch := list(islice(rows, _SERIES_BATCH_SIZE)):
         histories.record((), batch)
@@ -85,7 +91,9 @@ def build_held_sums(database: Db, progress: Progress) -> None:
     database[HELD_SUMS].delete_many({})
     others = {key for name in ("teams", "places") for key in database[name].distinct("_id")}
     lines = database[COLLECTION]
-    rows, total, done = lines.find(SCHEDULED, HELD_FIELDS), lines.count_documents(SCHEDULED), 0
+    rows = lines.find(SCHEDULED, HELD_FIELDS)
+    total = lines.count_documents(SCHEDULED)
+    done = 0
     while batch := list(islice(rows, _SERIES_BATCH_SIZE)):
         writes = []
         for row in batch:

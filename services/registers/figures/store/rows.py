@@ -106,7 +106,8 @@ class Lines:
 
     def __init__(self, database: Db) -> None:
         self._collections = {name: database[name] for name in (COLLECTION, MONTHS)}
-        self._moves, self._histories = Moves(database), Histories(database)
+        self._moves = Moves(database)
+        self._histories = Histories(database)
         self.held = HeldSums(database)
 
     def get_many(self, keys: Iterable[str], session: ClientSession) -> dict[str, Line]:
@@ -191,7 +192,8 @@ class Lines:
 
     def _lock_courses(self, session: ClientSession) -> None:
         """Make a course's change conflict with a concurrent new learner, which it cannot see."""
-        lock, rows = {"_id": "courses-lock"}, self._collections[COLLECTION]
+        lock = {"_id": "courses-lock"}
+        rows = self._collections[COLLECTION]
         rows.insert_one(lock, session=session)
         rows.delete_one(lock, session=session)
 

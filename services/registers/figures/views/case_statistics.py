@@ -53,7 +53,8 @@ _LABELS: dict[str, Words] = {
 
 def released_totals(context: Context) -> list[ReleasedTotal]:
     """Return the frozen totals, first freezing any half-year that has just finished."""
-    releases, until = context.store.releases, half_year_start(context.today.isoformat())
+    releases = context.store.releases
+    until = half_year_start(context.today.isoformat())
     first, totals = releases.load()
     if first >= until:
         return totals
@@ -76,7 +77,8 @@ def _totals_by_area(
     sums: Counter[tuple[str, bool, str, str, str]] = Counter()
     for fact in facts:
         if areas := [key for key in lineages.get(fact.organisation_id, ()) if key in area_ids]:
-            is_own, half = areas[-1] == fact.organisation_id, half_year_start(fact.month)
+            is_own = areas[-1] == fact.organisation_id
+            half = half_year_start(fact.month)
             sums[areas[-1], is_own, half, fact.indicator, fact.category] += fact.value
     return [ReleasedTotal(entry.case_type.name, *key, value) for key, value in sums.items()]
 
@@ -169,7 +171,8 @@ class CaseStatistics:
 
     @cached_property
     def _member_ids(self) -> set[str]:
-        copies, year = self.context.store.copies, int(self.period.first[:4])
+        copies = self.context.store.copies
+        year = int(self.period.first[:4])
         return set(copies.ids_in_year(self.organisation["path"], year))
 
     @property
@@ -204,7 +207,8 @@ def build_table(statistics: CaseStatistics, scope: str | None) -> CaseTable:
         raise StatisticsWithheld
     now = _count(statistics, scope)
     before = _count(statistics.year_before, scope)
-    total, categories = now.totals["total"], None
+    total = now.totals["total"]
+    categories = None
     if now.categories is not None and before.categories is not None:
         fields = statistics.entry.case_type.fields
         labels = next(({**field.choices} for field in fields if field.name == "category"), {})

@@ -192,7 +192,8 @@ class FigureScope:
 
     def readings(self, keys: Iterable[str]) -> dict[str, Reading]:
         """Read indicators by key. Those that were not read before are read together."""
-        wanted, known = list(keys), self._readings
+        wanted = list(keys)
+        known = self._readings
         if unread := [key for key in wanted if key not in known]:
             indicators = self._definitions(unread).values()
             where = ([self.organisation], self.period, self.by, self.context)
@@ -234,7 +235,8 @@ class FigureScope:
 
         A ratio alone does not show how small its parts are, so it is treated as one person.
         """
-        level, threshold = self.organisation["level"], self.context.settings.privacy_threshold
+        level = self.organisation["level"]
+        threshold = self.context.settings.privacy_threshold
         people = 1 if figure.aggregate == RATIO else value
         return could_identify_people(people, level, threshold) and not self.can_list(figure)
 

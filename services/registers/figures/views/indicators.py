@@ -119,7 +119,8 @@ def read_indicators(
         _Year(parts, organisations, period, year, by, context)
         for year in range(int(period.first[:4]), int(period.last[:4]) + 1)
     ]
-    own_paths, threshold = by.paths("coordinator"), context.settings.privacy_threshold
+    own_paths = by.paths("coordinator")
+    threshold = context.settings.privacy_threshold
     readings: dict[str, dict[str, Reading]] = {}
     for organisation in organisations:
         values = {part.key: _over_years(part, organisation, years) for part in parts}
@@ -150,7 +151,8 @@ def replaced_rows(
 
     That is None for a stock that has lapsed.
     """
-    last_year, replaced = int(period.last[:4]), dict[str, str | None]()
+    last_year = int(period.last[:4])
+    replaced = dict[str, str | None]()
     by_year: dict[int, list[Line]] = defaultdict(list)
     for row in rows:
         by_year[last_year if indicator.kind == "stock" else int(row["day"][:4])].append(row)
@@ -218,7 +220,8 @@ class _Year:
     """The days that bound entries from outside, such as those of a merged unit's successor."""
 
     def read(self, indicator: Indicator, organisation: Document) -> Reading:
-        path, period = self.path_then(organisation["path"]), self._period
+        path = self.path_then(organisation["path"])
+        period = self._period
         entries = self.fit(indicator, self._entries.get((indicator.key, path), []))
         if indicator.kind == "stock":
             changes = self._register_sums.get((indicator.key, path), [])
@@ -315,7 +318,8 @@ class _Year:
     @cached_property
     def _register_sums(self) -> dict[tuple[str, str], list[Entry]]:
         """Load what custom registers give, by indicator and requested path."""
-        store, sums = self.context.store, defaultdict[tuple[str, str], list[Entry]](list)
+        store = self.context.store
+        sums = defaultdict[tuple[str, str], list[Entry]](list)
         registers: dict[tuple[str, str], list[Indicator]] = defaultdict(list)
         for indicator in (row for row in self.indicators if row.register_id):
             registers[indicator.register_id, indicator.kind].append(indicator)
@@ -330,7 +334,8 @@ class _Year:
             for part in store.custom_registers.sums(
                 ids, paths, days, keys, is_stock=kind == "stock"
             ):
-                own, place = registers[part.register_id, kind], paths[part.organisation_id]
+                own = registers[part.register_id, kind]
+                place = paths[part.organisation_id]
                 for row in (row for row in own if row.column in part.amounts):
                     entry = Entry(place, part.day, part.amounts[row.column], RECORDED)
                     for path in self._requested_above(entry.path):
@@ -379,7 +384,8 @@ class _Year:
     @cached_property
     def _entries(self) -> dict[tuple[str, str], list[Entry]]:
         """Load the entries by indicator and requested path."""
-        store, year = self.context.store.indicators, period_of(self.year)
+        store = self.context.store.indicators
+        year = period_of(self.year)
         stocks = {indicator.key for indicator in self.indicators if indicator.kind == "stock"}
         others = {indicator.key for indicator in self.indicators} - stocks
         rows = store.entry_rows(others, year, self._subtrees) if others else []
@@ -410,7 +416,8 @@ class _Year:
     @cached_property
     def _records(self) -> dict[tuple[str, str], list[_Record]]:
         """Load what the records give, by indicator and requested path."""
-        store, now = self.context.store, format_instant(self.context.clock())
+        store = self.context.store
+        now = format_instant(self.context.clock())
         item_ids: tuple[str, ...] = ()
         if any(session_aggregate(indicator.figure) for indicator in self.indicators):
             item_ids = tuple(store.cases.childrens_item_ids())
@@ -446,7 +453,8 @@ class _Year:
 
     def _distinct(self, records: Iterable[_Record]) -> list[Entry]:
         """Count a person once before the period and once from its start."""
-        seen, entries = set(), []
+        seen = set()
+        entries = []
         for entry, who in sorted(records, key=lambda record: (record[0].day, record[0].path)):
             key = (who, entry.day < self._period.first)
             if who is None or key not in seen:
@@ -468,7 +476,8 @@ class _Year:
 
     def _cases(self, key: str, organisation: Document) -> list[Entry]:
         """Return the part counted from confidential cases: the caller's own, and frozen totals."""
-        path, entries = self.path_then(organisation["path"]), []
+        path = self.path_then(organisation["path"])
+        entries = []
         for statistics in self._case_statistics.get(organisation["_id"], ()):
             entries += [
                 Entry(

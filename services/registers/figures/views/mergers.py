@@ -20,7 +20,8 @@ def load_mergers(year: int, path_then: Callable[[str], str], context: Context) -
 
 def _history(organisation: Document, context: Context) -> list[Placement]:
     """List the placements. Without an earlier one, a merger affects only its successor."""
-    stored, key = organisation.get("states", {}), organisation["_id"]
+    stored = organisation.get("states", {})
+    key = organisation["_id"]
     history = [
         _placement(state, format_instant(state["at"]), f"{state['at'].astimezone(context.zone):%F}")
         for state in (stored[revision] for revision in sorted(stored, key=int))

@@ -86,7 +86,9 @@ class _Records:
     """The files of one export's folder ``records``."""
 
     def __init__(self, scope: ExportScope, context: Context) -> None:
-        self._context, self._store, self._path = context, context.store, scope.path
+        self._context = context
+        self._store = context.store
+        self._path = scope.path
         self._organisations = {row["_id"]: row for row in self._store.copies.within([scope.path])}
         self._in_scope = {"$in": [*self._organisations]}
 
@@ -157,7 +159,8 @@ class _Records:
         ids = {row["organisation_id"] for row in returns} | {row["sender_id"] for row in returns}
         names = {key: row["name"] for key, row in self._store.copies.organisations(ids).items()}
         notice = (t("通知编号", "Notice ID"), t("标题", "Title"))
-        status, files = t("状态", "Status"), t("附件名称", "File names")
+        status = t("状态", "Status")
+        files = t("附件名称", "File names")
         headings = [*notice, t("发文单位", "Sender"), t("截止日期", "Due day"), status]
         headings += [t("正文", "Text"), t("报送内容", "Asks for"), t("统计期间", "Period"), files]
         rows: Iterable[Sequence[object]] = (

@@ -208,7 +208,8 @@ def layouts_blueprint(context: Context) -> Blueprint:
         titles = {column.name: t(*column.heading(export=True)) for column in columns}
         heads = []
         for index, column in enumerate(body["columns"]):
-            key, title = column["name"], column.get("title")
+            key = column["name"]
+            title = column.get("title")
             if key not in titles and (key or not title):
                 raise UnknownColumn(field=f"columns.{index}.name", names=", ".join(titles))
             heads.append({"head": title or titles[key], "column": key})

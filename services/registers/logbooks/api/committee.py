@@ -15,7 +15,8 @@ from shared.pages import t
 
 def _rows(scope: FigureScope) -> list[Row]:
     """Return those who held office or have duties in the period, without private details."""
-    context, period = scope.context, scope.period
+    context = scope.context
+    period = scope.period
     units = {organisation["_id"]: organisation["name"] for organisation in scope.members}
     duties = list_duties("organisation_id", units, period, SYSTEM, context)
     counts = Counter((duty["member_id"], duty["kind"]) for duty in duties)

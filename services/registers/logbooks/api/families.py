@@ -74,7 +74,8 @@ class _Source:
         linked = with_ids(_ids(cases, "family_id"))
         families = {family["_id"]: family for family in _read(FAMILIES, linked, scope, reason)}
         teams = scope.context.store.copies.teams(_ids(cases, "team_id"))
-        names, rows = Names(self.case_type, cases, scope.context), list[Row]()
+        names = Names(self.case_type, cases, scope.context)
+        rows = list[Row]()
         for case in cases:
             family: Record = families.get(case.get("family_id")) or {}
             name = family.get("name", "")
@@ -94,7 +95,8 @@ class _Source:
 
     def _cells(self, record: Record, names: Names, *, masked: bool) -> Iterator[tuple[str, object]]:
         for field in self.case_type.fields:
-            value, sensitivity = record.get(field.name), field.confidential_sensitivity
+            value = record.get(field.name)
+            sensitivity = field.confidential_sensitivity
             if not value:
                 yield field.name, ""
             elif masked and sensitivity >= Sensitivity.ENCRYPTED and not field.choices:

@@ -73,16 +73,15 @@ def _criteria_met(kind: CaseType, row: Record, form: FormSettings) -> str:
 
 def _rows(kind: CaseType, use: bool, scope: FigureScope) -> list[Row]:
     """Return the cases active during the period; ``use`` adds their activity figures."""
-    store, period = scope.context.store, scope.period
+    store = scope.context.store
+    period = scope.period
     units = {organisation["_id"]: organisation["name"] for organisation in scope.members}
     # The caller may read this organisation's year, including members that have since moved away.
     records = CaseRepository(kind, scope.context).find(
         active_during(units, period), by=SYSTEM, limit=MAX_ROWS
     )
-    names, form_settings = (
-        Names(kind, records, scope.context),
-        store.forms.by_organisation(kind.collection),
-    )
+    names = Names(kind, records, scope.context)
+    form_settings = store.forms.by_organisation(kind.collection)
     forms = {
         path: resolve_form(path, form_settings)
         for path in {row["organisation_path"] for row in records}

@@ -80,10 +80,12 @@ def pages(context: Context) -> Pages:
 
 
 def _register_page(context: Context, name: str) -> Response:
-    home, args = selected_organisation(context), load_query(RegisterArgs())
+    home = selected_organisation(context)
+    args = load_query(RegisterArgs())
     definition = register_of(name).with_custom_columns(home["path"], context)
     year = args["year"] or context.today.year
-    unmask, reason = Form(), ""
+    unmask = Form()
+    reason = ""
     if unmask.sent and unmask.attempt(lambda: unmask.load(RegisterExport())):
         reason = unmask.result["reason"]
     rows = register_rows(definition, home, year, args["half"], context, reason)
@@ -212,7 +214,8 @@ def _notice(heads: list[dict[str, str]], is_truncated: bool) -> str:
 
 
 def _layout_page(context: Context, name: str) -> Response:
-    home, form = selected_organisation(context), Form()
+    home = selected_organisation(context)
+    form = Form()
     definition = register_of(name).with_custom_columns(home["path"], context)
 
     def save() -> Document:

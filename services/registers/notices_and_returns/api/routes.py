@@ -22,11 +22,13 @@ from shared.web.middleware import MAX_UPLOAD_BODY_BYTES
 from shared.web.schemas import CursorArgs
 
 _BINARY = {"type": "string", "format": "binary"}
-_DOCX, _XLSX = MIME_TYPES["docx"], MIME_TYPES["xlsx"]
+_DOCX = MIME_TYPES["docx"]
+_XLSX = MIME_TYPES["xlsx"]
 
 
 def blueprints(context: Context) -> list[Blueprint]:
-    sent, received = _notice_routes(context), _return_routes(context)
+    sent = _notice_routes(context)
+    received = _return_routes(context)
 
     @sent.get("/<string:key>/paper.docx")
     @allow("coordinator")
@@ -216,7 +218,8 @@ def _notice_values(notice: Notice, context: Context) -> JsonDict:
 
 
 def _standing_values(standing: Standing) -> JsonDict:
-    record, answer = standing.record, standing.answer
+    record = standing.record
+    answer = standing.answer
     return {
         **record,
         "organisation": standing.organisation["name"],

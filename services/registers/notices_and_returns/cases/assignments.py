@@ -24,10 +24,8 @@ def send_assignment(
     item: Record, copies: Sequence[Record], by: Identity, context: Context, session: ClientSession
 ) -> None:
     """Send the assignees a notice with the item's text, which is due when the item is."""
-    writes, task_ids = (
-        Writes(context, session),
-        {row["organisation_id"]: row["_id"] for row in copies},
-    )
+    writes = Writes(context, session)
+    task_ids = {row["organisation_id"]: row["_id"] for row in copies}
     text = _item_text(item, writes)
     values = {"title": item["title"], "text": text, "due": last_day(item).isoformat()}
     values |= {"asks": no_asks(), "attachments": [], "task_id": item["_id"]}
@@ -48,7 +46,8 @@ def _item_text(item: Record, writes: Writes) -> str:
 
 def follow_item(change: CaseChange) -> None:
     """Answer when an assigned item ends, retract that when it is restored, and pass on a cancel."""
-    item, writes = change.record, Writes(change.context, change.session)
+    item = change.record
+    writes = Writes(change.context, change.session)
     if not change.before or change.before.get("status") == item["status"]:
         return
     store = change.context.store.returns

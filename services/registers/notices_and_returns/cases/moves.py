@@ -31,7 +31,8 @@ def _reassign(original_id: str, context: Context, session: ClientSession) -> Non
         is_sent_elsewhere = any(key in ids for holder, ids in covers.items() if holder not in above)
         if not above or organisation["status"] != "active" or is_sent_elsewhere:
             continue
-        record, parent = returns[key], returns[above[-1]]
+        record = returns[key]
+        parent = returns[above[-1]]
         former = [
             row
             for row in collectors

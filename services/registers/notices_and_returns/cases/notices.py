@@ -63,7 +63,8 @@ def send_notice(
     context: Context,
 ) -> Notice:
     """Send a notice from an organisation, by default the caller's highest one."""
-    sender, key = resolve_organisation(organisation_id, by, context=context), command_id()
+    sender = resolve_organisation(organisation_id, by, context=context)
+    key = command_id()
 
     def work(session: ClientSession) -> Notice:
         writes = Writes(context, session)
@@ -86,7 +87,8 @@ def send_notice(
 
 def pass_on(return_id: str, dispatch: Dispatch, *, by: Identity, context: Context) -> Notice:
     """Send a received notice to those organisations below that do not have it yet."""
-    key, store = command_id(), context.store
+    key = command_id()
+    store = context.store
 
     def work(session: ClientSession) -> Notice:
         writes = Writes(context, session)
@@ -251,7 +253,8 @@ def withdraw(key: str, *, by: Identity, context: Context) -> Notice:
 
 
 def withdraw_notice(writes: Writes, notice: Notice, by: Principal = SYSTEM) -> None:
-    store, session = writes.context.store, writes.session
+    store = writes.context.store
+    session = writes.session
     passed_on = store.returns.passed_on_from(notice["_id"], session)
     answered: list[Return] = []
     for each in (notice, *passed_on):

@@ -107,7 +107,8 @@ def _letter(
     notice: Notice, received: Notice | None, requests: Sequence[str], context: Context
 ) -> Letter:
     issuer = context.store.copies.known_organisation(notice["organisation_id"])["name"]
-    title, opening = notice["title"], []
+    title = notice["title"]
+    opening = []
     typed = parse_text(own_words(notice["text"], received["text"] if received else ""), title)
     if received:
         quoted = "《" + title.replace("《", "〈").replace("》", "〉") + "》"
@@ -129,7 +130,8 @@ def _letter(
 
 def _requests(notice: Notice, recipients: Sequence[Document], context: Context) -> Iterator[str]:
     """State the due day, and what is to be done by then."""
-    due, parts = _day(notice["due"]), [*_asked(notice, recipients, context)]
+    due = _day(notice["due"])
+    parts = [*_asked(notice, recipients, context)]
     if notice["task_id"]:
         yield t(f"请于{due}前完成。", f"Please complete it by {due}.")
     elif not parts:
@@ -142,7 +144,8 @@ def _requests(notice: Notice, recipients: Sequence[Document], context: Context) 
 
 
 def _asked(notice: Notice, recipients: Sequence[Document], context: Context) -> Iterator[str]:
-    asks, threshold = notice["asks"], context.settings.privacy_threshold
+    asks = notice["asks"]
+    threshold = context.settings.privacy_threshold
     indicators = indicators_of(asks, context)
     asked = {item.key for row in recipients for item in asked_of(row, indicators, threshold)}
     if names := _list([labels.indicator_heading(row) for row in indicators if row.key in asked]):
@@ -177,9 +180,11 @@ def _shares(
 
 
 def _goals(task_id: str, context: Context) -> str:
-    item, goals = CaseRepository(TASKS, context).get(task_id, by=SYSTEM), []
+    item = CaseRepository(TASKS, context).get(task_id, by=SYSTEM)
+    goals = []
     for row in allocations(item, [], get_measures(indicator_targets(item), context)):
-        measure, goal = row.measure, plain_number(row.goal)
+        measure = row.measure
+        goal = plain_number(row.goal)
         unit = measure.suffixes[1] if isinstance(measure, Indicator) else ""
         goals.append(
             t(measure.zh + format_quantity(goal, measure.unit), f"{measure.en} {goal}{unit}")

@@ -96,7 +96,8 @@ def open_return(key: str, *, by: Identity, context: Context) -> OpenReturn:
 def _versions(return_id: str, asked: set[str], context: Context) -> list[Version]:
     """Load the versions, without the figures that have since been made confidential."""
     history = CaseRepository(RETURNS, context).history(return_id, by=SYSTEM, limit=_MAX_HISTORY)
-    versions, rejection = [], None
+    versions = []
+    rejection = None
     for entry in history["items"]:
         if entry.transition == "send_back":
             rejection = Rejection(by=entry.by or "", at=entry.at, reason=entry.values["reason"])

@@ -61,7 +61,8 @@ class _ReturnPolicy(RolePolicy):
 
 
 def _answer(change: CaseChange) -> None:
-    record, values = change.record, change.values
+    record = change.record
+    values = change.values
     record |= {"revision": values["revision"], "is_awaited": False, "sent_back": None}
     record["first_answered_on"] = record["first_answered_on"] or values["day"]
     attach(change, values["uploads"])

@@ -104,7 +104,8 @@ class Writes:
         """Create the recipients' returns and notify them. Raises NoRecipients, AreaTooSmall."""
         if not recipients:
             raise errors.NoRecipients(field="audience")
-        asks, threshold = notice["asks"], self.context.settings.privacy_threshold
+        asks = notice["asks"]
+        threshold = self.context.settings.privacy_threshold
         indicators = indicators_of(asks, self.context)
         self.context.store.indicators.mark_used(asks["indicators"], self.session)
         asks_more = bool(asks["columns"] or asks["needs_file"] or asks["report"] or task_ids)
@@ -143,7 +144,9 @@ class Writes:
         uploads: Uploads | None = None,
     ) -> None:
         """Store the next version, whose ``content`` has some keys of an Answer, and count it."""
-        store, previous, now = self.context.store, record["answer"], self.context.clock()
+        store = self.context.store
+        previous = record["answer"]
+        now = self.context.clock()
         organisation = store.copies.known_organisation(record["organisation_id"])
         area = tree_of(store.copies.within([organisation["path"]]), "path")
         has_others = len(area) > 1 or bool(record["collects"])
@@ -192,13 +195,15 @@ class Writes:
 
     def restate_totals(self, original_id: str) -> None:
         """Rewrite the report's totals for the tree of the year asked about. Idempotent."""
-        copies, asks = self.context.store.copies, self.get_notice(original_id)["asks"]
+        copies = self.context.store.copies
+        asks = self.get_notice(original_id)["asks"]
         if not asks["indicators"]:
             return
         year = int(period_asked(asks).last[:4])
         returns = self.context.store.returns.of_original(original_id, self.session)
         organisations = {row["_id"]: row for row in copies.within_year(["/"], year)}
-        tree, shares = tree_of(organisations.values(), "year_path"), Shares(returns)
+        tree = tree_of(organisations.values(), "year_path")
+        shares = Shares(returns)
         for record in returns:
             if answer := current_answer(record):
                 key = record["organisation_id"]
@@ -263,7 +268,8 @@ class Writes:
         if not pages:
             return []
         organisations = self.context.store.copies.organisations({actor_id, *dict(pages)})
-        staff, now = coordinators_of(organisations.values(), self.context), self.context.clock()
+        staff = coordinators_of(organisations.values(), self.context)
+        now = self.context.clock()
         data: Document = {"title": subject["title"], "last_day": subject["due"], **details}
         data["organisation"] = organisations[actor_id]["name"]
         return [

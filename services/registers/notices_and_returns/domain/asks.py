@@ -10,7 +10,8 @@ from services.registers.figures.domain.privacy import could_identify_people
 from services.registers.notices_and_returns.domain import errors
 from services.registers.notices_and_returns.domain.records import MAX_RECIPIENTS, Asks, has_form
 
-CHILDREN, CHOSEN = "children", "chosen"
+CHILDREN = "children"
+CHOSEN = "chosen"
 LEVELS = ("county", "town", "village", "grid", "unit")
 AUDIENCES = (CHILDREN, *LEVELS, CHOSEN)
 Organisation = Mapping[str, Any]

@@ -28,7 +28,8 @@ def read_number(text: str, indicator: Indicator, name: str) -> Decimal:
     try:
         return parse_value(indicator, text, name)
     except ValueUnreadable:
-        plain, unit = unicodedata.normalize("NFKC", text).strip(), indicator.unit
+        plain = unicodedata.normalize("NFKC", text).strip()
+        unit = indicator.unit
         if plain.startswith(("-", "−")) and number_in(plain[1:], unit):
             raise errors.NumberNegative(field=name) from None
         if number_in_own_unit(text, unit):
@@ -66,7 +67,8 @@ class EntryReader:
         self, typed: Sequence[Sequence[str]], asks: Asks, *, has_no_rows: bool, has_collected: bool
     ) -> list[list[str]]:
         """Read the table without its empty rows. A text cell may be empty, a number may not."""
-        columns, rows = asks["columns"], list[list[str]]()
+        columns = asks["columns"]
+        rows = list[list[str]]()
         for index, cells in enumerate(typed):
             is_extra = bool(rows) and not asks["has_many_rows"]
             if any(cells) and (is_extra or any(cells[len(columns) :])):

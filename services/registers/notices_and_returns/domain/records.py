@@ -3,9 +3,14 @@
 from datetime import datetime
 from typing import Literal, NotRequired, TypedDict
 
-NOTICES_URL, RETURNS_URL = "/desk/office-notices", "/desk/returns"
-MAX_RECIPIENTS, MAX_INDICATORS, MAX_ATTACHMENTS = 1000, 40, 10
-MAX_COLUMNS, MAX_ROWS, MAX_CELL_LENGTH = 8, 100, 200
+NOTICES_URL = "/desk/office-notices"
+RETURNS_URL = "/desk/returns"
+MAX_RECIPIENTS = 1000
+MAX_INDICATORS = 40
+MAX_ATTACHMENTS = 10
+MAX_COLUMNS = 8
+MAX_ROWS = 100
+MAX_CELL_LENGTH = 200
 
 
 class Column(TypedDict):

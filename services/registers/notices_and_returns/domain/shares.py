@@ -45,7 +45,8 @@ class Shares:
             inside = self.parts_of(covers & self._own.keys())
             included = {below: share for below, share in inside.items() if below in covers}
             included |= {below: sum_figures([part]) for below, part in answer["parts"].items()}
-            self._included[key], self._own[key] = included, _less(answer, included.values())
+            self._included[key] = included
+            self._own[key] = _less(answer, included.values())
 
     def _rank(self, key: str) -> tuple[int, datetime]:
         return len(self._answers[key]["covers"]), self._answers[key]["sent_at"]
@@ -60,7 +61,8 @@ class Shares:
 
     def restate(self, key: str, tree: Mapping[str, Position]) -> Figures:
         """Return an organisation's total for the area that it has in ``tree``."""
-        answer, included = self._answers[key], self._included[key]
+        answer = self._answers[key]
+        included = self._included[key]
         below = {other for other in self._answers if tree[other].path.startswith(tree[key].path)}
         gone = [included[other] for other in included if other in self._answers.keys() - below]
         missing = below - {key, *answer["covers"], *included}

@@ -9,7 +9,8 @@ from services.registers.notices_and_returns.domain.records import Answer, Asks, 
 from shared.parsing.numbers import PERCENT
 
 Cells = list[list[str]]
-_MAX_TABLE_CHARACTERS, _CHARACTERS_PER_CELL = 1_000_000, 10
+_MAX_TABLE_CHARACTERS = 1_000_000
+_CHARACTERS_PER_CELL = 10
 
 
 def as_text(number: Decimal) -> str:

@@ -45,7 +45,8 @@ class RecipientOptions:
 
 def recipient_options(sender: Document, context: Context) -> RecipientOptions:
     """List the groups and organisations below the sender. Both are empty if there are none."""
-    below, depth = active_below(sender, context), sender["path"].count("/") + 1
+    below = active_below(sender, context)
+    depth = sender["path"].count("/") + 1
     children = [row for row in below if row["path"].count("/") == depth]
     audiences = [(CHILDREN, _counted(t("所有直属下级", "All directly below"), len(children)))]
     for level in LEVELS:

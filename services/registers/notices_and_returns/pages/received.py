@@ -88,11 +88,13 @@ def pages(context: Context) -> Pages:
 
 
 def _handle_return(key: str, context: Context) -> Response:
-    by, url = current(), f"{RETURNS_URL}/{key}"
+    by = current()
+    url = f"{RETURNS_URL}/{key}"
     if request.method == "GET":
         answers.mark_read(key, by=by, context=context)
     opened = reading.open_return(key, by=by, context=context)
-    form, rejection = forms.answer_form(opened), Form(name="send_back")
+    form = forms.answer_form(opened)
+    rejection = Form(name="send_back")
 
     def answer() -> None:
         answers.answer_return(key, forms.load_entry(form, opened), by=by, context=context)
@@ -168,10 +170,8 @@ class _ShownVersion:
 
 def _merger_hints(question: Question, units: list[MergedUnit], *, is_prefilled: bool) -> list[str]:
     """State the merged units' amounts. A form that shows typed values can only ask for them."""
-    added, removed = (
-        t("应含{0}的 {1}。", "Include {1} from {0}."),
-        t("不应含{0}的 {1}。", "Leave out {1} from {0}."),
-    )
+    added = t("应含{0}的 {1}。", "Include {1} from {0}.")
+    removed = t("不应含{0}的 {1}。", "Leave out {1} from {0}.")
     if is_prefilled:
         added = t("已含{0}的 {1}。", "Includes {1} from {0}.")
         removed = t("已减去{0}的 {1}。", "No longer includes {1} from {0}.")
@@ -185,7 +185,8 @@ def _merger_hints(question: Question, units: list[MergedUnit], *, is_prefilled: 
 
 
 def _field(question: Question, opened: OpenReturn, form: Form) -> _Field:
-    indicator, asks = question.indicator, opened.notice["asks"]
+    indicator = question.indicator
+    asks = opened.notice["asks"]
     hints = _merger_hints(question, opened.own_part.units, is_prefilled=not form.sent)
     if question.collected is not None:
         below = labels.format_value(question.collected)
@@ -234,9 +235,11 @@ def _field(question: Question, opened: OpenReturn, form: Form) -> _Field:
 
 
 def _shown_figures(answer: Answer, opened: OpenReturn) -> list[_ShownFigure]:
-    values, figures = with_ratios(sum_figures([answer["figures"]]), opened.indicators), []
+    values = with_ratios(sum_figures([answer["figures"]]), opened.indicators)
+    figures = []
     for indicator in opened.indicators:
-        key, parts = indicator.key, ""
+        key = indicator.key
+        parts = ""
         if answer["is_own_part"] and key in answer["own_figures"]:
             part = Decimal(answer["own_figures"][key])
             own, below = map(labels.format_value, (part, Decimal(answer["figures"][key]) - part))
@@ -257,7 +260,8 @@ def _shown_figures(answer: Answer, opened: OpenReturn) -> list[_ShownFigure]:
 def _shown_version(
     version: Version, opened: OpenReturn, names: dict[str, str], context: Context
 ) -> _ShownVersion:
-    answer, number = version.answer, version.answer["version"]
+    answer = version.answer
+    number = version.answer["version"]
     state = labels.ITEM_STATES.get(answer["item_status"] or "")
     on_behalf = t("上级代录", "Recorded on its behalf") if answer["is_on_behalf"] else ""
     byline = (names.get(answer["author_id"]), when(answer["sent_at"]), on_behalf)
@@ -282,13 +286,16 @@ def _targets(task_id: str | None, context: Context) -> str:
 
 
 def _return_page(opened: OpenReturn, form: Form, rejection: Form, context: Context) -> Response:
-    standing, record, asks = opened.standing, opened.record, opened.notice["asks"]
+    standing = opened.standing
+    record = opened.record
+    asks = opened.notice["asks"]
     people = [receipt["by"] for receipt in record["readers"]]
     names = names_of([*people, *(row.answer["author_id"] for row in opened.versions)], context)
     versions = [_shown_version(version, opened, names, context) for version in opened.versions]
     can_answer = bool(opened.answerer) and record["needs_answer"] and not record["report"]
     is_due = standing.is_missing or status.is_outdated(record)
-    is_own, report = opened.answerer == "own", record["report"]
+    is_own = opened.answerer == "own"
+    report = record["report"]
     grid = sheets.summary_grid(asks, opened.collected)
     has_below = bool(active_below(standing.organisation, context))
     row_count = forms.count_rows(form, opened)

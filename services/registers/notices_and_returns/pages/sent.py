@@ -56,11 +56,13 @@ def recipient_rows(tally: Tally, grid: sheets.Grid, *, only_missing: bool) -> li
 
 
 def _details(line: Line) -> list[str]:
-    record, details = line.standing.record, []
+    record = line.standing.record
+    details = []
     if line.successor:
         details.append(t("已并入{}", "Merged into {}").format(line.successor["name"]))
     if record["readers"]:
-        moment, name = when(record["readers"][0]["at"]), line.reader
+        moment = when(record["readers"][0]["at"])
+        name = line.reader
         by = name and f" by {name}"
         details.append(t(f"{name} {moment} 已读".strip(), f"Read{by}, {moment}"))
     if line.standing.is_missing and not line.has_coordinator:
@@ -107,10 +109,8 @@ def pages(context: Context) -> Pages:
     @routes.post("/<string:key>/remind")
     @allow("coordinator")
     def remind(key: str) -> Response:
-        notice, today = (
-            notices.remind(key, by=current(), context=context),
-            context.today.isoformat(),
-        )
+        notice = notices.remind(key, by=current(), context=context)
+        today = context.today.isoformat()
         standings = (line.standing for line in tally_notice(notice, context).lines)
         count = sum(row.is_missing and row.record["reminded_on"] == today for row in standings)
         return done(
@@ -141,7 +141,8 @@ def pages(context: Context) -> Pages:
 
 
 def _list_page(context: Context) -> Response:
-    by, cursor = current(), request.args.get("cursor") or None
+    by = current()
+    cursor = request.args.get("cursor") or None
     sent, next_cursor = reading.list_sent(by=by, context=context, cursor=cursor, limit=PAGE_SIZE)
     return show(
         "notices_and_returns/sent.html",
@@ -170,7 +171,8 @@ def _list_row(notice: Notice, standings: list[Standing]) -> _ListRow:
 
 
 def _new_notice_page(context: Context) -> Response:
-    by, year = current(), context.today.year
+    by = current()
+    year = context.today.year
     sender = resolve_organisation(request.args.get("organisation_id") or None, by, context=context)
     form = Form({"audience": CHILDREN})
 
@@ -205,8 +207,11 @@ def _new_notice_page(context: Context) -> Response:
 
 
 def _notice_page(notice: Notice, form: Form, context: Context) -> Response:
-    tally, asks, today = tally_notice(notice, context), notice["asks"], context.today.isoformat()
-    grid, only_missing = sheets.summary_grid(asks, tally), request.args.get("show") == "missing"
+    tally = tally_notice(notice, context)
+    asks = notice["asks"]
+    today = context.today.isoformat()
+    grid = sheets.summary_grid(asks, tally)
+    only_missing = request.args.get("show") == "missing"
     listed = sheets.listed_rows(asks, tally)
     return show(
         "notices_and_returns/notice.html",

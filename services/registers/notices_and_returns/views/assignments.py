@@ -35,11 +35,13 @@ def list_assignments(item: Record, by: Identity, context: Context) -> list[Assig
     """List the assignees in tree order. The caller checks that ``by`` may read the item."""
     if not (below := progress_below(dict(item), by=by, context=context)):
         return []
-    copies, assignments = context.store.copies, []
+    copies = context.store.copies
+    assignments = []
     organisations = copies.organisations({copy["organisation_id"] for copy, _ in below})
     returns = context.store.returns.by_item([copy["_id"] for copy, _ in below])
     for copy, progress in below:
-        home, record = organisations[copy["organisation_id"]], returns.get(copy["_id"])
+        home = organisations[copy["organisation_id"]]
+        record = returns.get(copy["_id"])
         successor = copies.final_successor(home["_id"]) if home.get("successor_id") else None
         state = _state(copy, record, successor or home)
         if state in ("unread", "in_progress", "sent_back"):

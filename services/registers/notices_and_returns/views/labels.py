@@ -34,7 +34,8 @@ class Badge(NamedTuple):
 
 def badges_of(standing: Standing) -> list[Badge]:
     """Return the state, followed by the marks of a late, corrected or recorded answer."""
-    record, answer = standing.record, standing.answer
+    record = standing.record
+    answer = standing.answer
     item_state = ITEM_STATES.get(answer["item_status"] or "") if answer else None
     zh, en, tone = item_state or STATES[standing.state]
     marks = (
@@ -75,7 +76,8 @@ def report_label(period: ReportPeriod) -> str:
 
 
 def period_in_words(asks: Asks) -> str:
-    first, last = asks["first"], asks["last"]
+    first = asks["first"]
+    last = asks["last"]
     return (
         t("{}至{}", "{} to {}").format(full_date(first), full_date(last)) if first and last else ""
     )
@@ -83,7 +85,8 @@ def period_in_words(asks: Asks) -> str:
 
 def period_label(asks: Asks) -> str:
     """Format the period for downloads."""
-    first, last = asks["first"], asks["last"]
+    first = asks["first"]
+    last = asks["last"]
     return t(f"{first} 至 {last}", f"{first} to {last}") if first else ""
 
 

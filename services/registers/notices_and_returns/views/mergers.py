@@ -46,7 +46,9 @@ class OwnPart:
 def own_part_of(
     record: Return, asks: Asks, context: Context, session: ClientSession | None = None
 ) -> OwnPart:
-    copies, key, last = context.store.copies, record["organisation_id"], record["answer"]
+    copies = context.store.copies
+    key = record["organisation_id"]
+    last = record["answer"]
     previous = last if last and last["is_own_part"] == bool(record["collects"]) else None
     moved = copies.moved_by_mergers() if asks["indicators"] or asks["columns"] else {}
     tree = tree_of(copies.within([copies.path_of(record)]), "path") if moved else {}
@@ -94,7 +96,8 @@ def answered_for(
     One that merged in after the year asked about is included only by way of its own answer,
     because its records and entries of that year still count where it was.
     """
-    copies, covered = context.store.copies, covered_ids(record, tree, related)
+    copies = context.store.copies
+    covered = covered_ids(record, tree, related)
     if not (covered and asks["indicators"] and asks["last"]):
         return covered
     year = int(asks["last"][:4])

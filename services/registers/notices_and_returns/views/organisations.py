@@ -10,7 +10,8 @@ from shared.storage.mongo import Document
 
 def own_organisation_ids(by: Identity, context: Context) -> list[str]:
     """Return the organisations that the caller coordinates, and those merged into them."""
-    copies, paths = context.store.copies, by.paths("coordinator")
+    copies = context.store.copies
+    paths = by.paths("coordinator")
     ids = [organisation_id_of(path) for path in paths if path != "/"]
     if "/" in paths and (root := copies.root()):
         ids.append(root["_id"])

@@ -47,7 +47,8 @@ def list_questions(
         row["_id"]: row
         for row in (organisation, *added, *(unit.organisation for unit in part.units))
     }
-    period, threshold = period_asked(asks), context.settings.privacy_threshold
+    period = period_asked(asks)
+    threshold = context.settings.privacy_threshold
     readings = read_indicators(entered, [*places.values()], period, by, context)
     parents = _nearest_above(places, int(period.last[:4]), context)
     questions = []
@@ -74,7 +75,8 @@ def suggest_rows(asks: Asks, part: OwnPart) -> Cells:
 
 def _nearest_above(places: Mapping[str, Document], year: int, context: Context) -> dict[str, str]:
     """Map each of these organisations to the nearest of them above it in that year's tree."""
-    copies, paths = context.store.copies, {key: row["path"] for key, row in places.items()}
+    copies = context.store.copies
+    paths = {key: row["path"] for key, row in places.items()}
     if len(paths) > 1 and copies.moves_since(year):
         paths |= {row["_id"]: row["year_path"] for row in copies.within_year(["/"], year)}
     return {key: above for key in places for above in paths[key].split("/")[:-2] if above in places}
@@ -100,23 +102,26 @@ class _Figures:
         That is the value last sent, or the new count if the earlier one was sent unchanged, with
         the changes by mergers. An earlier stock says nothing of today's, unless one is taken over.
         """
-        key, previous, joined = self.indicator.key, part.previous, self._shares(1)
+        key = self.indicator.key
+        previous = part.previous
+        joined = self._shares(1)
         own_units = [unit for unit in self.units if unit.is_own]
         base = self._counted([unit for unit in own_units if not unit.change])
         source: Source | None = None if base is None else "records"
         sent = previous["own_figures"].get(key) if previous else None
         if previous and sent and (base is None or sent != previous["counted"].get(key)):
-            base, source, joined = Decimal(sent), "answer", joined | self._shares(-1)
+            base = Decimal(sent)
+            source = "answer"
+            joined = joined | self._shares(-1)
         elif self.indicator.kind == "stock" and not any(unit.share for unit in own_units):
             joined = {}
         elif not record["answer"]:
             own = self._alone(self.home_id)
             if own.value not in (None, base) and (joined or _not_negative(own.value)):
-                base, source = own.value, "entries" if own.has_entries else "records"
-        suggested, counted = (
-            _not_negative(sum_of([base, *joined.values()])),
-            self._counted(own_units),
-        )
+                base = own.value
+                source = "entries" if own.has_entries else "records"
+        suggested = _not_negative(sum_of([base, *joined.values()]))
+        counted = self._counted(own_units)
         if joined and source != "answer" and suggested != counted:
             source = "entries"
         return Question(self.indicator, collected, counted, suggested, source, joined)
@@ -125,7 +130,8 @@ class _Figures:
         """Return an organisation's reading without those of the others below it."""
         whole = self.readings[key]
         below = [self.readings[other] for other, parent in self.parents.items() if parent == key]
-        value, recorded = whole.value, whole.recorded
+        value = whole.value
+        recorded = whole.recorded
         return whole._replace(
             value=None if value is None else value - sum(row.value or 0 for row in below),
             recorded=None
@@ -147,7 +153,8 @@ class _Figures:
         """Return the signed figures of the units that joined or left: answers, or else readings."""
         shares = {}
         for unit in (unit for unit in self.units if unit.change == change):
-            key, value = unit.organisation["_id"], None
+            key = unit.organisation["_id"]
+            value = None
             is_below = f"/{self.home_id}/" in unit.organisation["path"]
             if unit.share is not None:
                 value = unit.share.get(self.indicator.key)

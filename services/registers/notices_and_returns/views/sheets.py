@@ -78,7 +78,8 @@ def _blank_texts(columns: Sequence[Column], sums: Sequence[Decimal | None]) -> l
 
 
 def _table_cells(line: Line, asks: Asks) -> list[Value]:
-    answer, columns = line.standing.answer, asks["columns"]
+    answer = line.standing.answer
+    columns = asks["columns"]
     if answer is None:
         return [None] * len(columns)
     if len(answer["rows"]) == 1:
@@ -106,7 +107,8 @@ def format_cell(value: Value, *, is_included: bool = False) -> str:
 
 def remarks_of(line: Line) -> list[str]:
     """Return what the sender should know about an answer besides its values."""
-    standing, remarks = line.standing, []
+    standing = line.standing
+    remarks = []
     if not (answer := standing.answer):
         return []
     if holder := standing.included_in:
@@ -152,7 +154,8 @@ def _cell(value: Value, *, is_included: bool = False) -> Cell:
 
 
 def _summary_table(notice: Notice, tally: Tally) -> Table:
-    grid, rows = summary_grid(notice["asks"], tally), list[list[Cell]]()
+    grid = summary_grid(notice["asks"], tally)
+    rows = list[list[Cell]]()
     for line, values in zip(tally.lines, grid.rows, strict=True):
         standing = line.standing
         rows.append(

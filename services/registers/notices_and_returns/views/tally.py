@@ -94,7 +94,8 @@ def standings_of(returns: Sequence[Return], context: Context) -> list[Standing]:
 
 def standings_by_notice(notice_ids: Iterable[str], context: Context) -> dict[str, list[Standing]]:
     """Return the standings of several notices. Their answers lack the figures and rows."""
-    returns, groups = context.store.returns.states_of(notice_ids), defaultdict(list)
+    returns = context.store.returns.states_of(notice_ids)
+    groups = defaultdict(list)
     organisations = context.store.copies.organisations({row["organisation_id"] for row in returns})
     for record in returns:
         groups[record["notice_id"]].append(record)
@@ -118,7 +119,8 @@ def standings_of_own(records: Sequence[Return], context: Context) -> list[Standi
 
 
 def _standings(returns: Sequence[Return], organisations: dict[str, Document]) -> list[Standing]:
-    covering, standings = covering_ids(returns), []
+    covering = covering_ids(returns)
+    standings = []
     for record in returns:
         organisation = organisations[record["organisation_id"]]
         holder = organisations.get(covering.get(organisation["_id"], ""))
@@ -170,16 +172,20 @@ def _repeated_shares(
 
 
 def _tally(returns: Sequence[Return], asks: Asks, context: Context) -> Tally:
-    standings, threshold = standings_of(returns, context), context.settings.privacy_threshold
+    standings = standings_of(returns, context)
+    threshold = context.settings.privacy_threshold
     indicators = indicators_of(asks, context)
     staff = coordinators_of((standing.organisation for standing in standings), context)
     names = names_of((row["readers"][0]["by"] for row in returns if row["readers"]), context)
-    lines, counted, rows = [], [], list[Row]()
+    lines = []
+    counted = []
+    rows = list[Row]()
     repeated = _repeated_shares(standings, context)
     successor_ids = {key for row in standings if (key := row.organisation.get("successor_id"))}
     successors = context.store.copies.organisations(successor_ids) if successor_ids else {}
     for standing in standings:
-        asked, answer = asked_of(standing.organisation, indicators, threshold), standing.answer
+        asked = asked_of(standing.organisation, indicators, threshold)
+        answer = standing.answer
         stored = answer["figures"] if answer else {}
         figures = {item.key: stored[item.key] for item in asked if item.key in stored}
         shares = repeated.get(standing.organisation["_id"], {})

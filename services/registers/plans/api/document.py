@@ -31,7 +31,8 @@ _BLOCK = f"{_PLAN}/blocks/<string:block_id>"
 
 def requested_plan(context: Context) -> Plan:
     """Return the plan that the request's path and query name. Raises OutOfScope, YearsInvalid."""
-    args, by = PlanArgs().load(request.args), current()
+    args = PlanArgs().load(request.args)
+    by = current()
     home = resolve_organisation(args["organisation_id"], by, context=context, role="organiser")
     span = Span((request.view_args or {})["year"], args["end_year"])
     return Plan(home, span.validated(), by, context)
@@ -79,7 +80,8 @@ def drafts_blueprint(context: Context) -> Blueprint:
     @routes.response(201, PlanDraft())
     def post_draft(body: JsonDict) -> JsonDict:
         """Read a plan's text or Word file, and propose its items and targets."""
-        by, span = current(), Span.of(body).validated()
+        by = current()
+        span = Span.of(body).validated()
         home = resolve_organisation(body["organisation_id"], by, context=context, role="organiser")
         file = body["file"].content if body["file"] else None
         return _draft(read_plan(home, span, body["text"], file, by=by, context=context))

@@ -110,7 +110,8 @@ def _assignment_ids(
     An item that was also assigned last year gets the id of that assignment's copy, so that
     assigning and copying cannot both create it.
     """
-    cases, key = context.store.cases, item["_id"]
+    cases = context.store.cases
+    key = item["_id"]
     cancellations = cases.count_cancelled_assignments(key, session)
     ids = {
         assignee: id_from("handed", key, assignee, *["again"] * cancellations[assignee])

@@ -37,7 +37,8 @@ def copy_plan(organisation_id: str, year: int, *, by: Identity, context: Context
 
 
 def _copy(home: Document, year: int, by: Identity, context: Context) -> list[CaseView]:
-    store, tasks = context.store, CaseRepository(TASKS, context)
+    store = context.store
+    tasks = CaseRepository(TASKS, context)
     with one_snapshot(store.database):
         items, planned = (store.cases.plan(home["_id"], at) for at in (year - 1, year))
         earlier, plan = (store.plans.get(home, Span(at)) for at in (year - 1, year))

@@ -58,7 +58,8 @@ def _on_save(change: CaseChange) -> None:
 
 def _place(change: CaseChange) -> None:
     """Put a new item after the others. One that changes plans loses its place and its parent."""
-    record, before = change.record, change.before
+    record = change.record
+    before = change.before
     Span.of(record).validated("year")
     if not before and "position" not in record:
         plans = change.context.store.plans
@@ -101,7 +102,8 @@ def _schedule_cell(item: Record) -> Cell:
 
 def _long_term_rows(record: Record, context: Context) -> list[DetailRow]:
     """Link a long-term item to its annual parts, or an annual item to its long-term one."""
-    plans, key = context.store.plans, record.get("part_of")
+    plans = context.store.plans
+    key = record.get("part_of")
     if record.get("end_year"):
         return [
             DetailRow(

@@ -39,7 +39,8 @@ def read_plan(
             zh="既粘贴了文字又选择了文件，请只保留一种",
             en="you have both pasted a text and chosen a file; use one of them",
         )
-    outline, key = read_text(text) if file is None else read_file(file), command_id()
+    outline = read_text(text) if file is None else read_file(file)
+    key = command_id()
     draft = new_draft(
         key, block_ids(key), outline, home["_id"], span, _measures(home, context), context.clock()
     )

@@ -49,7 +49,8 @@ def save_review(key: str, decisions: Decisions, *, by: Identity, context: Contex
     Items that the plan already has are kept, beside their new text if they can be matched.
     Raises NoSuchDraft, DraftSaved, DraftChanged, PlanHasText, and the errors of items and targets.
     """
-    span, plans = Span.of(decisions).validated(), context.store.plans
+    span = Span.of(decisions).validated()
+    plans = context.store.plans
 
     def attempt() -> bool:
         draft, home = load_draft(key, by=by, context=context)
@@ -72,8 +73,12 @@ class _Saving:
     def __init__(
         self, draft: Draft, decisions: Decisions, home: Document, by: Identity, context: Context
     ) -> None:
-        self.draft, self.decisions, self.span = draft, decisions, Span.of(decisions)
-        self.home, self.by, self.context = home, by, context
+        self.draft = draft
+        self.decisions = decisions
+        self.span = Span.of(decisions)
+        self.home = home
+        self.by = by
+        self.context = context
         self._current_text = context.store.plans.get(home, self.span)["blocks"]
         self._current_items = context.store.plans.items(home["_id"], self.span)
         self._existing = review.match_existing(draft, self._current_items, self._current_text)
@@ -98,8 +103,11 @@ class _Saving:
 
     def _commit(self, indicators: CaseBatch, items: CaseBatch, session: ClientSession) -> None:
         """Store the plan, with a number of commands that does not depend on its size."""
-        store, plans, home = self.context.store, self.context.store.plans, self.home
-        draft, plan = plans.draft(self.draft["_id"], session), plans.get(home, self.span, session)
+        store = self.context.store
+        plans = self.context.store.plans
+        home = self.home
+        draft = plans.draft(self.draft["_id"], session)
+        plan = plans.get(home, self.span, session)
         if (
             draft["is_saved"]
             or draft["revision"] != self.draft["revision"]
@@ -139,26 +147,30 @@ class _Saving:
 
     def _link_items(self) -> dict[str, Write]:
         """Put the items' ids into the draft's blocks, and return the writes of those items."""
-        draft, targets = self.draft, self._targets()
+        draft = self.draft
+        targets = self._targets()
         for block in draft["blocks"]:
             if style := self.decisions["styles"].get(block["id"]):
                 document.restyle(block, style)
         keys = [key for key in draft["items"] if self._is_confirmed(key)]
         cut_at_added_items(draft, keys, block_ids(f"{draft['_id']} cut"))
-        blocks, now = review.chosen_blocks(draft), self.context.clock()
+        blocks = review.chosen_blocks(draft)
+        now = self.context.clock()
         indexes = {block["id"]: index for index, block in enumerate(blocks)}
         count = self.context.store.plans.count_items(self.home["_id"], self.span.year)
         writes: dict[str, Write] = {}
         text = DraftText(draft["blocks"])
         for number, key in enumerate(keys, count):
-            index, item = indexes[draft["items"][key]["block"]], self._existing.get(key)
+            index = indexes[draft["items"][key]["block"]]
+            item = self._existing.get(key)
             item_id = item["_id"] if item else id_from("proposed", draft["_id"], key)
             blocks[index]["item_ids"].append(item_id)
             for part in draft["items"][key].get("joined", ()):
                 joined = text.blocks[text.index_at(part["position"])].setdefault("joined", {})
                 joined.setdefault(item_id, []).extend((draft["items"][key]["title"], part["title"]))
             if not item:
-                chapter, position = document.chapter_at(blocks, index), new_position(now, number)
+                chapter = document.chapter_at(blocks, index)
+                position = new_position(now, number)
                 values = {**targets[key], "chapter": chapter, "position": position}
                 writes[item_id] = self._creation(key, item_id, values)
             elif targets[key]:
@@ -186,11 +198,13 @@ class _Saving:
         """Return the field values of the confirmed targets, by the key of their item."""
         by_item: defaultdict[str, Document] = defaultdict(dict)
         for key, target in self.decisions["targets"].items():
-            item_key, name = self.draft["targets"][key]["item"], f"targets.{key}"
+            item_key = self.draft["targets"][key]["item"]
+            name = f"targets.{key}"
             if not self._is_confirmed(item_key):
                 title = self.draft["items"][item_key]["title"]
                 raise ItemNotConfirmed(field=f"{name}.measure", title=title)
-            values, measure = by_item[item_key], self._measure(target, key)
+            values = by_item[item_key]
+            measure = self._measure(target, key)
             goals = values.setdefault("indicator_targets", {})
             if measure in values or measure in goals:
                 raise TargetRepeated(field=f"{name}.measure")
@@ -205,12 +219,14 @@ class _Saving:
 
     def _measure(self, target: ConfirmedTarget, key: str) -> str:
         """Return a target's measure. A new indicator is defined once, however often it is named."""
-        measure, new = target.get("measure", ""), target.get("new_indicator")
+        measure = target.get("measure", "")
+        new = target.get("new_indicator")
         if measure in TARGETS or measure in self._indicators:
             return measure
         if measure or not new:
             raise UnknownMeasure(field=f"targets.{key}.measure")
-        name, unit = new["name"], new["unit"].replace("％", "%")
+        name = new["name"]
+        unit = new["unit"].replace("％", "%")
         for known in self._indicators.values():
             if (known.zh, known.unit, known.kind) == (name, unit, new["kind"]):
                 return known.key

@@ -37,7 +37,8 @@ def set_targets(
         indicators = usable_measures(home, context, with_retired=True, session=session)
         goals: dict[str, str] = {}
         for index, target in enumerate(targets):
-            indicator, field = indicators.get(target["indicator"]), f"targets.{index}"
+            indicator = indicators.get(target["indicator"])
+            field = f"targets.{index}"
             if indicator is None:
                 raise UnknownMeasure(field=f"{field}.indicator")
             if indicator.key in goals:

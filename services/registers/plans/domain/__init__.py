@@ -119,7 +119,8 @@ class Progress(NamedTuple):
     @property
     def gap(self) -> Words:
         """Return the remainder as text. Two percentages differ by percentage points."""
-        amount, unit = self.remaining, self.target.unit
+        amount = self.remaining
+        unit = self.target.unit
         if self.is_percentage:
             return f"{amount:g}{POINTS[0]}", f"{amount:g}{agree(POINTS[1], amount)}"
         return format_quantity(amount, unit), str(amount)
@@ -138,7 +139,8 @@ def validate_months(first_month: int, last_month: int) -> None:
 
 def last_day(item: Mapping[str, Any]) -> date:
     """Return the last day of the item's end month."""
-    year, month = item.get("end_year") or item["year"], item["last_month"]
+    year = item.get("end_year") or item["year"]
+    month = item["last_month"]
     return date(year + month // 12, month % 12 + 1, 1) - timedelta(days=1)
 
 

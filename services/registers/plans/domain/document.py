@@ -155,7 +155,8 @@ def full_text(block: TextBlock) -> str:
     """Return a block as it reads, with a table's cells separated by tabs."""
     if block["rows"]:
         return "\n".join("\t".join(cell["text"] for cell in row) for row in block["rows"])
-    marker, text = block["marker"], block["text"]
+    marker = block["marker"]
+    text = block["text"]
     return (f"{marker} " if text and _OPEN_MARKER.search(marker) else spaced(marker, text)) + text
 
 
@@ -181,9 +182,11 @@ def restyle(block: TextBlock, style: str) -> None:
     if block["rows"] or style == style_of(block):
         return
     if style.startswith("heading"):
-        block["kind"], block["level"] = "heading", int(style[-1])
+        block["kind"] = "heading"
+        block["level"] = int(style[-1])
     else:
-        block["kind"], block["level"] = style, 0
+        block["kind"] = style
+        block["level"] = 0
     block["is_run_in"] = block["is_run_in"] and block["kind"] in ("heading", "prose")
 
 
@@ -267,7 +270,8 @@ def with_items(stored: Sequence[TextBlock], items: Sequence[Mapping[str, Any]]) 
     An item without a paragraph gets a block of its own: where its paragraph was removed, or at the
     end of its section. A section that the text lacks is added at the end of the body.
     """
-    in_text, keys = placed(stored), {block["id"] for block in stored}
+    in_text = placed(stored)
+    keys = {block["id"] for block in stored}
     unplaced = {item["_id"]: item for item in items if item["_id"] not in in_text}
     with_block = {key for block in visible(stored) for key in block["item_ids"]}
     blocks = []
@@ -328,7 +332,8 @@ def _end_of_section(blocks: Sequence[TextBlock], start: int) -> int:
 
 def end_of_paragraph(blocks: Sequence[TextBlock], start: int) -> int:
     """Return the position after a block and the text that runs on from it."""
-    head, end = blocks[start], start + 1
+    head = blocks[start]
+    end = start + 1
     while end < len(blocks):
         block = blocks[end]
         is_peer = 0 < block["level"] <= head["level"]
@@ -374,7 +379,8 @@ def move(blocks: list[TextBlock], key: str, *, is_up: bool) -> None:
     if bounds is None:
         raise CannotMove
     start, middle, end = bounds
-    first, second = blocks[start], blocks[middle]
+    first = blocks[start]
+    second = blocks[middle]
     if first["level"] == second["level"]:
         first["is_run_in"], second["is_run_in"] = second["is_run_in"], first["is_run_in"]
         if first["marker"] and second["marker"]:
@@ -440,7 +446,8 @@ def copied_text(
 
 def check_size(blocks: Sequence[TextBlock]) -> None:
     """Refuse a plan of more than twice the size that can be pasted. Raises PlanTooLong."""
-    characters, count = 2 * MAX_CHARACTERS, 2 * MAX_BLOCKS
+    characters = 2 * MAX_CHARACTERS
+    count = 2 * MAX_BLOCKS
     shown = visible(blocks)
     if len(shown) > count or sum(len(full_text(block)) for block in shown) > characters:
         raise PlanTooLong(characters=characters, blocks=count)

@@ -21,8 +21,12 @@ class DraftItems:
     """The base of the classes that change a draft's proposals."""
 
     def __init__(self, draft: Draft, measures: Sequence[Measure]) -> None:
-        self._draft, self._measures, self._text = draft, measures, DraftText(draft["blocks"])
-        self._blocks, self._items, self._targets = draft["blocks"], draft["items"], draft["targets"]
+        self._draft = draft
+        self._measures = measures
+        self._text = DraftText(draft["blocks"])
+        self._blocks = draft["blocks"]
+        self._items = draft["items"]
+        self._targets = draft["targets"]
 
     @property
     def _span(self) -> Span | None:
@@ -65,7 +69,8 @@ class DraftItems:
         return review.stated_months(find_months([Source(0, 0, own)]), self._span)
 
     def _new_item(self, position: int, words: str, title: str = "") -> str:
-        key, block = self._new_key(), self._blocks[self._text.index_at(position)]
+        key = self._new_key()
+        block = self._blocks[self._text.index_at(position)]
         months = self._months_in(position, words)
         first, last = (
             months if any(months) else self._months_in(position, self._text.schedule_at(position))

@@ -19,7 +19,8 @@ class RangeReader(DraftItems):
         """Fill a new draft from the parts that are plans. Return whether all proposals fitted."""
         draft = self._draft
         if plans := [part for part in draft["parts"] if part["kind"] == "plan"]:
-            draft["first"], draft["last"] = plans[0]["first"], plans[-1]["last"]
+            draft["first"] = plans[0]["first"]
+            draft["last"] = plans[-1]["last"]
         is_complete = self._read_range() if plans else self._take(whole, 0)
         # Only the reading of the whole knows which months lost line breaks make doubtful.
         undated = {self._text.position_of(item.source) for item in whole.items if not item.months}
@@ -32,9 +33,12 @@ class RangeReader(DraftItems):
     def choose(self, first: int, last: int) -> None:
         """Make these blocks the plan, and give each of its targets an item within it."""
         draft = self._draft
-        draft["first"], draft["last"], draft["is_part_chosen"] = first, last, True
+        draft["first"] = first
+        draft["last"] = last
+        draft["is_part_chosen"] = True
         self._read_range()
-        start, end = self._text.starts[first], self._text.starts[last + 1]
+        start = self._text.starts[first]
+        end = self._text.starts[last + 1]
         for target in self._targets.values():
             has_item = start <= self._items[target["item"]]["position"] < end
             if start <= target["position"] < end and not has_item:
@@ -58,7 +62,8 @@ class RangeReader(DraftItems):
 
     def _take(self, outline: Outline, first_block: int) -> bool:
         """Add the proposals of the blocks not yet read as a plan, so that repairs are kept."""
-        draft, text = self._draft, self._text
+        draft = self._draft
+        text = self._text
         items, targets = proposals(
             outline,
             text,
@@ -67,7 +72,9 @@ class RangeReader(DraftItems):
             self._measures,
         )
         is_complete = len(items) >= len(outline.items) and len(targets) >= len(outline.targets)
-        known, shown, base = self._read_blocks(), review.chosen(draft), draft["next_key"]
+        known = self._read_blocks()
+        shown = review.chosen(draft)
+        base = draft["next_key"]
         draft["next_key"] += max(map(int, [*items, *targets]), default=-1) + 1
         new_items = [key for key in items if text.index_at(items[key]["position"]) not in known]
         new_targets = [

@@ -60,7 +60,8 @@ class DraftText:
     def position_of(self, source: Source, first_block: int = 0) -> int:
         index = first_block + source.block
         block = self.blocks[index]
-        before, own = block["marker"], block["text"]
+        before = block["marker"]
+        own = block["text"]
         if source.cell:
             top, left = source.cell
             rows = [*block["rows"][:top], block["rows"][top][:left]]
@@ -73,8 +74,10 @@ class DraftText:
 
         Raises NoSuchBlock, WordsNotFound, WordsRepeated.
         """
-        index, wanted = index_of(self.blocks, block_id), compact(words)
-        start, end = self.starts[index], self.starts[index + 1]
+        index = index_of(self.blocks, block_id)
+        wanted = compact(words)
+        start = self.starts[index]
+        end = self.starts[index + 1]
         places = [at for at in range(start, end) if self._characters.startswith(wanted, at)]
         if not wanted or len(places) < (occurrence or 1):
             raise WordsNotFound(field="words")
@@ -85,13 +88,15 @@ class DraftText:
 
     def occurrence_at(self, position: int, words: str) -> int:
         """Return the number that makes ``find`` choose the words at this position."""
-        places, wanted = range(self.starts[self.index_at(position)], position + 1), compact(words)
+        places = range(self.starts[self.index_at(position)], position + 1)
+        wanted = compact(words)
         return sum(self._characters.startswith(wanted, at) for at in places)
 
     def schedule_at(self, position: int) -> str:
         """Return the words that date a position: its line or table row, or a schedule above it."""
         index = self.index_at(position)
-        block, start = self.blocks[index], self.starts[index]
+        block = self.blocks[index]
+        start = self.starts[index]
         line = full_text(block).split("\n")[self.words(start, position + 1).count("\n")]
         if block["rows"] or has_period(line):
             return line
@@ -111,7 +116,8 @@ class DraftText:
         """Return the text between two positions as it is written, with a line for each block."""
         lines = []
         for index in range(self.index_at(start), self.index_at(end - 1) + 1):
-            text, offset = full_text(self.blocks[index]), self.starts[index]
+            text = full_text(self.blocks[index])
+            offset = self.starts[index]
             lines.append(text[_index(text, start - offset) : _index(text, end - offset)])
         return "\n".join(lines).strip()
 
@@ -130,11 +136,13 @@ def cut_at_added_items(draft: Draft, keys: Iterable[str], new_ids: Iterator[str]
         index = text.index_at(item["position"])
         block = draft["blocks"][index]
         cut = _index(block["text"], item["position"] - text.after_marker(text.starts[index]))
-        head, tail = block["text"][:cut], block["text"][cut:]
+        head = block["text"][:cut]
+        tail = block["text"][cut:]
         is_body = block["kind"] in ("heading", "prose", "introduction")
         if item["is_added"] and is_body and head and tail and head[-1] in _SENTENCE_ENDS:
             added = new_block(next(new_ids), "prose", tail)
-            block["text"], added["is_run_in"] = head, True
+            block["text"] = head
+            added["is_run_in"] = True
             draft["blocks"].insert(index + 1, added)
             draft["last"] += 1
             for other in items:

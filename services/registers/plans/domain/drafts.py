@@ -28,7 +28,8 @@ def new_draft(
     at: datetime,
 ) -> Draft:
     """Return a draft with the proposals of the text's plans. ``span`` stands in for their years."""
-    parts, stated = find_parts(outline.blocks), stated_span(outline)
+    parts = find_parts(outline.blocks)
+    stated = stated_span(outline)
     if outline.years and dates_only_a_review(outline.years, outline.blocks, parts):
         stated = None
     span = stated or span

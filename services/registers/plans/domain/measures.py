@@ -141,8 +141,10 @@ def _score(indicator: Measure, wording: Wording) -> int:
 
 
 def _counted_measure(target: TargetProposal) -> Measure | None:
-    words, unit = f"{target.subject} {target.source.words}", target.unit
-    is_training, is_people = _TRAINING.search(words), unit in ("人", "人次", "名")
+    words = f"{target.subject} {target.source.words}"
+    unit = target.unit
+    is_training = _TRAINING.search(words)
+    is_people = unit in ("人", "人次", "名")
     if is_people and _VOLUNTEERS.search(target.subject) and not is_training:
         is_serving = unit != "人次" and not _CHANGE.search(words)
         return Measure("volunteers", "", unit, adds_up=False) if is_serving else None

@@ -101,7 +101,8 @@ def _cut_at_schedules(text: str, *, is_numbered: bool = False) -> Iterator[Block
 def _split_heading(piece: Piece, following: Piece) -> list[Block]:
     """Return a piece as a heading, as prose, or as a heading and its prose."""
     block = piece.block
-    heading, text = block._replace(kind="heading"), block.text
+    heading = block._replace(kind="heading")
+    text = block.text
     if piece.style in UNNUMBERED or (piece.styled_level and width_of(text) <= MAX_HEADING):
         return [heading]
     if not block.level or piece.style in ("point", "bullet"):

@@ -104,7 +104,8 @@ def read_digit_period(text: str) -> Period | None:
     year, month, day, end_year, end_month, end_day, edge = match.groups()
     if not (year or (day and end_day)) or (end_month and day and not end_day):
         return None
-    first, last = int(month), int(end_month or month)
+    first = int(month)
+    last = int(end_month or month)
     ends_next_year = last < first or bool(year and end_year and end_year > year)
     is_deadline = edge and not end_month
     return Period(
@@ -143,7 +144,8 @@ def _years_in(block: Block, at: int, patterns: Sequence[re.Pattern[str]]) -> Yea
     for pattern in patterns:
         # The last year is the planned one in 2025年工作总结暨2026年工作计划.
         for match in reversed(list(pattern.finditer(text))):
-            first, last = int(match[1]), int(match[2] or match[1])
+            first = int(match[1])
+            last = int(match[2] or match[1])
             if 0 <= last - first <= 15:
                 start = _position_in(written, match.start(1))
                 end = _position_in(written, max(match.end(1), match.end(2)))

@@ -107,7 +107,8 @@ def _read_word(data: bytes, field: str) -> Outline:
         if not any(path.startswith("word/") for path in package.paths):
             raise _refusal("old" if "content.xml" in package.paths else "other", field)
         document = WordDocument(package, field)
-        paragraphs, notes = document.read_paragraphs(), document.list_notes()
+        paragraphs = document.read_paragraphs()
+        notes = document.list_notes()
     except PlanUnreadable:
         raise
     except TableTooLarge:

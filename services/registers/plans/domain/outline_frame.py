@@ -49,7 +49,8 @@ _OFFICE = (
     r"[^。,;:!?.]{0,40}?(?:妇联|婦聯|联合会|委员会|妇代会|妇委会|妇儿工委|办公室|居委会|村委会"
     r"|Federation|Committee|Association)(?:\([盖公]?章\))?"
 )
-_DATE_LINE, _OFFICE_LINE = re.compile(_DATE), re.compile(_OFFICE)
+_DATE_LINE = re.compile(_DATE)
+_OFFICE_LINE = re.compile(_OFFICE)
 _OTHER_OFFICE = re.compile(  # which counts only above a date
     r"[^。,;:!?.、]{1,24}(?:社区|街道|支部|[团党工]委|政府|中心|小学|中学|[一二三四五附]中|[村镇乡校会局厅])"
 )
@@ -83,7 +84,8 @@ def split_cover(paragraphs: Sequence[Paragraph]) -> tuple[list[Block], list[Para
 
 def split_opening(paragraphs: Sequence[Paragraph]) -> tuple[list[Block], list[Paragraph]]:
     """Return the blocks that precede the introduction, and the remaining paragraphs."""
-    rest, blocks = list(paragraphs), []
+    rest = list(paragraphs)
+    blocks = []
     while rest and len(rest[0].text) < 40 and _LETTERHEAD.search(fold(rest[0].text)):
         blocks.append(Block("prose", rest.pop(0).text))
     if count := _count_title_lines(rest[:4]):

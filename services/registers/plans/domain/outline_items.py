@@ -79,7 +79,8 @@ def find_months(sources: Sequence[Source]) -> Months | None:
 
 def find_reviews(blocks: Sequence[Block], first_year: int | None) -> set[int]:
     """Return the blocks of the sections that look back. They hold no items and no targets."""
-    reviews, level = set(), 0
+    reviews = set()
+    level = 0
     for at, block in enumerate(blocks):
         if 0 < block.level <= level:
             level = 0
@@ -127,7 +128,8 @@ def find_items(blocks: Sequence[Block]) -> Iterator[ItemProposal]:
 
 def _only_groups(blocks: Sequence[Block], section: _Part) -> bool:
     """Return whether a section's work is named by its paragraphs rather than its heading."""
-    heading, paragraphs = blocks[section.first], section.paragraphs
+    heading = blocks[section.first]
+    paragraphs = section.paragraphs
     if heading.level > 1 and not re.fullmatch("[一二三四五六七八九十]+、", heading.marker):
         is_list = section.last == section.first and not heading.marker[:1].isdigit()
         named = [_names_own_work(blocks, below.first) for below in paragraphs]
@@ -203,7 +205,8 @@ def _find_end(blocks: Sequence[Block]) -> int:
     """Return where the closing wishes begin, or else the number of blocks."""
     end = len(blocks)
     for at in range(len(blocks) - 1, 0, -1):
-        block, text = blocks[at], mask_quotes(blocks[at].text)
+        block = blocks[at]
+        text = mask_quotes(blocks[at].text)
         if block.kind in ("signature", "date") or is_remark(block):
             continue
         is_wish = _is_paragraph(block) and blocks[at - 1].kind == "prose" and _WISH.search(text)
@@ -222,7 +225,8 @@ def _gather_parts(blocks: Sequence[Block]) -> list[_Part]:
     parts: list[_Part] = []
     above: list[_Part] = []
     latest: _Part | None = None  # the part that the next block may continue
-    schedule, schedule_depth = None, 0
+    schedule = None
+    schedule_depth = 0
     end = _find_end(blocks)
     trailing = _find_trailing_schedules(blocks) | (steps := _find_steps(blocks, end))
     for at, block in enumerate(blocks[:end]):
@@ -243,7 +247,9 @@ def _gather_parts(blocks: Sequence[Block]) -> list[_Part]:
                 del above[schedule_depth:]
             above = [part for part in above if blocks[part.first].kind == "heading"]
             _start_below(above)
-            schedule, schedule_depth, latest = at, len(above), None
+            schedule = at
+            schedule_depth = len(above)
+            latest = None
         elif at + 1 in steps or _is_work(block, is_framed=not parts and _has_title(blocks, at)):
             above = [part for part in above if not _ends_list(blocks, part, at)]
             latest = _Part(at, at, tuple(part.first for part in above), schedule)

@@ -79,7 +79,8 @@ def _link(pieces: Sequence[Piece]) -> list[Piece]:
 
 def _mark_unnumbered(pieces: Sequence[Piece]) -> list[Piece]:
     """Give a style to the lines that head something, and to doubtful lines that resemble them."""
-    lines, below = dict(_open_lines(pieces)), [*pieces[1:], END]
+    lines = dict(_open_lines(pieces))
+    below = [*pieces[1:], END]
     stock = {at for at, text in lines.items() if len(text) <= 12 and STOCK_HEADING.search(text)}
     leading = {at for at in lines if _begins_text(below[at])}
     shapes = Counter(shape for at in leading - stock for shape in _shapes(lines[at]))
@@ -110,7 +111,8 @@ def _open_lines(pieces: Sequence[Piece]) -> Iterator[tuple[int, str]]:
     """Yield the plain lines that are no sentences, except the work listed under a month."""
     is_scheduled = False
     for at, (piece, following) in enumerate(pairwise([*pieces, END])):
-        block, below = piece.block, following.block
+        block = piece.block
+        below = following.block
         if block.kind == "schedule" or piece.style in SECTION_STYLES or piece.styled_level:
             is_scheduled = is_schedule(block.text)
         elif piece.style:
@@ -187,7 +189,8 @@ class _Levels:
         piece = self._fill_gap(piece)
         kept = self._parents(piece)
         self._nested.update((above.style, piece.style) for above in kept)
-        self._open, self._numbers[piece.style] = [*kept, piece], piece.number
+        self._open = [*kept, piece]
+        self._numbers[piece.style] = piece.number
         return piece._replace(block=piece.block._replace(level=len(self._open)))
 
     def _fill_gap(self, piece: Piece) -> Piece:

@@ -14,7 +14,8 @@ from services.registers.plans.domain.outline_markers import (
 )
 from services.registers.plans.domain.outline_text import fold, is_page_number, width_of
 
-_MIN_WRAP, _MAX_WRAP = 36, 160
+_MIN_WRAP = 36
+_MAX_WRAP = 160
 _MAX_PASTED_COLUMNS = 30
 _ENDED = re.compile(r"[。!?:;.][”\")]?$")
 _QUANTITY = re.compile(
@@ -88,7 +89,8 @@ def _is_heading(text: str, beginnings: Counter[str]) -> bool:
 
 
 def _starts_paragraph(text: str) -> bool:
-    marker, lead = leading_marker(text), re.split("[:：]", text[:41])[0]
+    marker = leading_marker(text)
+    lead = re.split("[:：]", text[:41])[0]
     return (
         text.startswith(("\u3000", "  ", "\t", "\xa0"))
         or bool(marker and not (marker.is_doubtful and not marker.style.startswith("decimal")))

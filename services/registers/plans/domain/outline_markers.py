@@ -89,7 +89,8 @@ def leading_marker(text: str, line: int = 0) -> Marker | None:
     )
     style = _SAME_STYLE.get(name, name)
     if name == "decimal":
-        style, is_doubtful = f"decimal{match[name].count('.')}", number > 1
+        style = f"decimal{match[name].count('.')}"
+        is_doubtful = number > 1
     return Marker(line, 0, match.end(), style, number, is_doubtful) if number else None
 
 
@@ -141,7 +142,8 @@ def _candidates(text: str, line: int) -> Iterator[Marker]:
         is_word = _PART_OF_WORD.match(last) or not has_chinese(text[match.end() :][:8])
         names_months = _NEXT_MONTH.match(masked, match.end()) and not ends_sentence
         if follows_break or not (is_word or names_months or style in _ALSO_IN_SENTENCES):
-            number, style = _number_of(style, match[style]), _SAME_STYLE.get(style, style)
+            number = _number_of(style, match[style])
+            style = _SAME_STYLE.get(style, style)
             yield Marker(line, match.start(), match.end(), style, number, True, follows_break)
 
 

@@ -79,7 +79,8 @@ def _propose(blocks: Sequence[Block], years: Years | None) -> Iterator[Row]:
     items = {item.source.block: item for item in find_items(blocks)}
     reviews = find_reviews(blocks, years.first if years else None)
     past = _find_past_paragraphs(blocks)
-    section, covered = None, -1
+    section = None
+    covered = -1
     for at, block in enumerate(blocks):
         if block.level == 1:
             section = at if block.kind == "heading" else None
@@ -120,7 +121,8 @@ def _without_doubtful_months(
     A month inside a block may be the next schedule line: 召开执委会3月. It ends the schedule above
     it, and need not date the words before it.
     """
-    inside, joined = [], set()
+    inside = []
+    joined = set()
     for at, block in enumerate(blocks):
         runs_on = block.is_run_in and not block.marker
         for period in find_periods(block.text) if runs_on or not is_schedule(block.text) else ():

@@ -128,7 +128,8 @@ def find_targets(
             (is_review or bool(_REVIEW.match(sentence[0]))) and not _FUTURE.search(sentence[0])
         )
         shared: list[re.Match[str]] = []  # 到2025年 holds for the rest of its sentence
-        previous, is_per_person = "", False
+        previous = ""
+        is_per_person = False
         for clause in _CLAUSE.finditer(masked, *sentence.span()):
             is_past = (is_past or bool(_PAST.search(clause[0]))) and not _FUTURE.search(clause[0])
             words = plain[clause.start() : clause.end()]
@@ -172,7 +173,8 @@ def _read_clause(
         end = min(
             matches[at + 1].start() if matches[at + 1 : at + 2] else len(masked), match.end() + 80
         )
-        before, after = masked[start : match.start()], masked[match.end() : end]
+        before = masked[start : match.start()]
+        after = masked[match.end() : end]
         if is_english:
             amounts = _read_english(match, before)
             subject = _english_subject(match, before, after)
@@ -222,7 +224,8 @@ def _read_chinese(
     match: re.Match[str], before: str, after: str
 ) -> tuple[Decimal, Decimal | None] | None:
     """Return the amount and the upper end of its range, unless the words are no target."""
-    scale, unit = match["scale"] or "", _unit(match)
+    scale = match["scale"] or ""
+    unit = _unit(match)
     low = number_in(match["low"].replace("百", "一百", match["low"] == "百") + scale)
     high = number_in(match["high"] + scale) if match["high"] else None
     if low is None or (match["high"] and (high is None or high <= low)):
@@ -244,7 +247,8 @@ def _read_chinese(
     if _is_article(match, before, after):
         return None
     is_spelt = not match["low"][0].isdigit() and not match["percent"]
-    low, high = _without_zeros(low), high and _without_zeros(high)
+    low = _without_zeros(low)
+    high = high and _without_zeros(high)
     return (
         None
         if is_spelt and not (is_qualified or _is_count(low, unit, before, after))

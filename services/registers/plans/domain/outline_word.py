@@ -10,7 +10,8 @@ from shared.parsing.text import clean_text
 from shared.spreadsheets.package import Package
 from shared.spreadsheets.xml_reader import Attributes, XmlReader, local_name
 
-_MAX_ELEMENTS, _MAX_CELLS = 400_000, 30_000
+_MAX_ELEMENTS = 400_000
+_MAX_CELLS = 30_000
 _CHARACTERS = {"tab": "\t", "ptab": "\t", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}
 _SKIPPED = ("pPr", "rPr", "sdtPr", "del", "moveFrom")
 _PAGE_NUMBER = re.compile(r"[\s\d第共页/—–-]|[Pp]age|of")
@@ -44,7 +45,8 @@ class _Tree(XmlReader):
 
     def __init__(self, field: str) -> None:
         super().__init__()
-        self._field, self._count = field, 0
+        self._field = field
+        self._count = 0
         self._builder = TreeBuilder()
 
     def parse(self, data: bytes) -> Element:
@@ -73,7 +75,9 @@ class WordDocument:
     """A Word file. Raises PlanUnreadable, TableTooLarge, and other errors if it is damaged."""
 
     def __init__(self, package: Package, field: str) -> None:
-        self._package, self._field, self._tree = package, field, _Tree(field)
+        self._package = package
+        self._field = field
+        self._tree = _Tree(field)
         main = next(path for path in package.paths if re.fullmatch(r"word/document\d?\.xml", path))
         self._body = self._part(main)
         self._styles = Styles(self._part("styles.xml"))
@@ -160,7 +164,8 @@ class WordDocument:
             cells = self._blanks(int(value_of(row, "trPr/gridBefore") or 0))
             grid.append(cells)
             for cell in _descendants(row, ("tc",)):
-                column, text = len(cells), self._read_plain(cell)
+                column = len(cells)
+                text = self._read_plain(cell)
                 span = max(int(value_of(cell, "tcPr/gridSpan") or 1), 1)
                 merge = cell.find("tcPr/vMerge")
                 cells += self._blanks(span)
@@ -169,7 +174,8 @@ class WordDocument:
                 if continues and top and tops[column] + top.rows == at and top.columns == span:
                     grid[tops[column]][column] = top._replace(rows=top.rows + 1)
                 else:
-                    cells[column], tops[column] = Cell(text, span), at
+                    cells[column] = Cell(text, span)
+                    tops[column] = at
         width = max(map(len, grid))
         return tuple((*cells, *self._blanks(width - len(cells))) for cells in grid)
 

@@ -10,7 +10,8 @@ from services.registers.plans.domain.outline_markers import leading_marker
 from services.registers.plans.domain.outline_text import fold, width_of, with_digit_years
 
 PartKind = Literal["plan", "review", "notice"]
-_MAX_PARTS, _LOOK_AHEAD = 30, 50
+_MAX_PARTS = 30
+_LOOK_AHEAD = 50
 _MAX_HEADING_WIDTH = 100
 _MAX_OPENING = 200  # characters between a title and the heading that names the same part
 _END = r"(?: ?\([^()]{1,20}\))?[:。]?$"

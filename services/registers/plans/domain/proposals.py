@@ -51,7 +51,8 @@ def proposals(
         for index, item in enumerate(outline.items[:MAX_PROPOSALS])
     }
     targets: dict[str, ProposedTarget] = {}
-    taken, clauses = set(), Counter(target.source for target in outline.targets)
+    taken = set()
+    clauses = Counter(target.source for target in outline.targets)
     for index, target in enumerate(outline.targets[:MAX_PROPOSALS]):
         item_key = str(target.item)
         if target.item is None and len(items) < MAX_PROPOSALS:
@@ -99,16 +100,19 @@ def _proposed_item(
 def _proposed_target(
     target: TargetProposal, position: int, item_key: str, span: Span | None, measure: Measure | None
 ) -> ProposedTarget:
-    amount, unit = target.amount, target.unit
+    amount = target.amount
+    unit = target.unit
     kind = "" if measure else new_kind(target)
     is_other_period = target.by_year not in (None, span and span.years[-1])
     is_share = any(map(_PER_UNIT.match, target.qualifiers))
     is_growth = unit in ("%", "个百分点") and not _CHANGES.isdisjoint(target.qualifiers)
     is_partial = is_share or is_other_period or (target.is_yearly and not span)
     if target.bound == "at_most" or is_growth or is_partial:
-        measure, kind = None, ""
+        measure = None
+        kind = ""
     if measure and (measure.unit, unit) == ("万元", "元"):
-        amount, unit = amount / 10_000, measure.unit
+        amount = amount / 10_000
+        unit = measure.unit
     adds_up = measure.adds_up if measure else kind == "amount"
     years = len(span.years) if span and target.is_yearly and adds_up else 1
     words = target.source.words

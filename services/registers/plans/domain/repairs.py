@@ -136,7 +136,8 @@ def _undo(draft: Draft) -> Outcome:
         raise NothingToUndo
     step = draft["undo"].pop()
     earlier: dict[str, Any] = step["earlier"]
-    items, targets = draft["items"] | earlier["items"], draft["targets"] | earlier["targets"]
+    items = draft["items"] | earlier["items"]
+    targets = draft["targets"] | earlier["targets"]
     draft["items"] = {key: item for key, item in items.items() if item}
     draft["targets"] = {key: target for key, target in targets.items() if target}
     for block in draft["blocks"]:
@@ -152,7 +153,8 @@ class DraftEditor(DraftItems):
     def add_item(self, repair: Repair) -> Outcome:
         """Make words an item, with the targets in them and after them in their paragraph."""
         place = self._selection(repair)
-        words, key = self._text.words(place.start, place.stop), self._item_before(place.start)
+        words = self._text.words(place.start, place.stop)
+        key = self._item_before(place.start)
         title = " ".join(words.split()).strip(PUNCTUATION)
         title = title if len(title) <= _MAX_TITLE and "。" not in title else title_of(words)
         if key and self._items[key]["position"] == place.start:
@@ -174,17 +176,20 @@ class DraftEditor(DraftItems):
                 zh="请在一项工作的中间，选取后一项开头的文字",
                 en="Select words inside an item, where its second part begins",
             )
-        old, end = self._items[old_key], self._next_item_position(start)
+        old = self._items[old_key]
+        end = self._next_item_position(start)
         block_end = self._text.starts[self._text.index_at(start) + 1]
         words = self._text.words(start, min(end, block_end))
         key = self._new_item(start, words)
-        new, head = self._items[key], self._text.words(old["position"], start)
+        new = self._items[key]
+        head = self._text.words(old["position"], start)
         if parts := old.get("joined"):
             old["joined"] = [part for part in parts if part["position"] < start]
             new["joined"] = [part for part in parts if part["position"] >= start]
         is_undated = not any(self._months_in(start, words))
         if is_undated:
-            new["first_month"], new["last_month"] = old["first_month"], old["last_month"]
+            new["first_month"] = old["first_month"]
+            new["last_month"] = old["last_month"]
         if compact(old["title"]) not in compact(head):
             old["title"] = title_of(head)
         later = self._targets_in(start, end)
@@ -193,7 +198,8 @@ class DraftEditor(DraftItems):
 
     def join_items(self, repair: Repair) -> Outcome:
         """Let ``to_item`` take the targets and months of ``item``, which goes."""
-        gone, kept = self._item(repair["item"], "item"), self._item(repair["to_item"], "to_item")
+        gone = self._item(repair["item"], "item")
+        kept = self._item(repair["to_item"], "to_item")
         if gone is kept:
             raise NoSuchProposal(field="to_item")
         firsts = kept["first_month"] or 0, gone["first_month"] or 0
@@ -248,7 +254,8 @@ class DraftEditor(DraftItems):
 
     def restyle(self, repair: Repair) -> Outcome:
         """Change a block's style, and note the blocks that could follow it."""
-        block, style = self._blocks[index_of(self._blocks, repair["block_id"])], repair["style"]
+        block = self._blocks[index_of(self._blocks, repair["block_id"])]
+        style = repair["style"]
         is_level = style.startswith("heading") or (style == "prose" and block["kind"] == "heading")
         self._draft["similar"] = {
             other["id"]: style
@@ -269,12 +276,14 @@ class DraftEditor(DraftItems):
         return Outcome(self._draft["undo"][-1]["block_id"] if self._draft["undo"] else "")
 
     def start_here(self, repair: Repair) -> Outcome:
-        first, last = index_of(self._blocks, repair["block_id"]), self._draft["last"]
+        first = index_of(self._blocks, repair["block_id"])
+        last = self._draft["last"]
         self._choose(first, last if first <= last else len(self._blocks) - 1)
         return Outcome(repair["block_id"])
 
     def end_here(self, repair: Repair) -> Outcome:
-        first, last = self._draft["first"], index_of(self._blocks, repair["block_id"])
+        first = self._draft["first"]
+        last = index_of(self._blocks, repair["block_id"])
         self._choose(first if first <= last else 0, last)
         return Outcome(repair["block_id"])
 
@@ -295,7 +304,8 @@ class DraftEditor(DraftItems):
     def _selection(self, repair: Repair) -> range:
         text = self._text
         place = text.find(repair["block_id"], repair["words"], repair.get("occurrence"))
-        first, last = text.index_at(place.start), text.index_at(place.stop - 1)
+        first = text.index_at(place.start)
+        last = text.index_at(place.stop - 1)
         if first < self._draft["first"] or last > self._draft["last"]:
             raise RepairImpossible(
                 field="words",
@@ -346,7 +356,8 @@ class DraftEditor(DraftItems):
         ]
 
     def _adopt(self, target: ProposedTarget) -> str:
-        target["item"], key = self._owner_of(target), self._new_key()
+        target["item"] = self._owner_of(target)
+        key = self._new_key()
         self._targets[key] = target
         return key
 

@@ -217,7 +217,8 @@ class Decisions(TypedDict):
 
 def stored_block(key: str, block: Block) -> TextBlock:
     stored = new_block(key, block.kind, block.text)
-    stored["marker"], stored["level"] = block.marker, block.level
+    stored["marker"] = block.marker
+    stored["level"] = block.level
     stored["is_run_in"] = block.is_run_in
     stored["rows"] = [
         [TableCell(text=cell.text, columns=cell.columns, rows=cell.rows) for cell in row]
@@ -291,7 +292,8 @@ def match_existing(
     draft: Draft, items: Sequence[Mapping[str, Any]], current: Iterable[TextBlock]
 ) -> dict[str, Mapping[str, Any]]:
     """Pair proposals with the plan's items: by their title, or else by their unchanged text."""
-    unmatched, matches = [*items], {}
+    unmatched = [*items]
+    matches = {}
     texts = {key: _wording(block) for block in visible(current) for key in block["item_ids"]}
     new_texts = {block["id"]: _wording(block) for block in draft["blocks"]}
     for by_title in (True, False):

@@ -36,6 +36,7 @@ def read_selection(words: str, before: str, months: int) -> tuple[TargetProposal
     target = TargetProposal(amount, match[2], subject, source, quantity=match[0])
     each = _EACH.findall(before + sides[0])
     if len(each) == 1 and (interval := _MONTHS_IN.get(each[0])) and not months % interval:
-        total, stated = amount * (months // interval), f"每{each[0]}{match[0]}"
+        total = amount * (months // interval)
+        stated = f"每{each[0]}{match[0]}"
         return (target._replace(amount=total, is_yearly=True, quantity=stated),)
     return (target._replace(qualifiers=tuple(f"每{unit}" for unit in each)),)

@@ -19,9 +19,11 @@ def stated_targets(text: str) -> list[TargetProposal]:
 
 def is_stated(goal: Progress, text: str) -> bool:
     """Check whether a text gives a goal's amount, in a unit that counts the same thing."""
-    amount, unit = Decimal(str(goal.wanted)), goal.target.unit
+    amount = Decimal(str(goal.wanted))
+    unit = goal.target.unit
     if unit == "万元":
-        amount, unit = amount * 10_000, "元"
+        amount = amount * 10_000
+        unit = "元"
     units = next((group for group in _LIKE_UNITS if unit in group), {unit})
     return any(
         target.amount == amount and (target.unit in units or not target.unit)

@@ -142,7 +142,8 @@ def _run_action(plan: Plan) -> Response:
         )
     had_text = plan.has_text
     count = len(copy_plan(plan.home["_id"], plan.span.year, by=plan.by, context=plan.context))
-    zh, en = f"已复制{count}项工作。", agree(f"{count} item[s] copied.", count)
+    zh = f"已复制{count}项工作。"
+    en = agree(f"{count} item[s] copied.", count)
     if not had_text and document.has_text(
         plan.context.store.plans.get(plan.home, plan.span)["blocks"]
     ):
@@ -182,12 +183,15 @@ def _open_editor(plan: Plan, mode: str, key: str) -> Editor | None:
 
 
 def _save(plan: Plan, editor: Editor) -> Response:
-    commands, form, block = editor_of(plan), editor.form, editor.block
+    commands = editor_of(plan)
+    form = editor.form
+    block = editor.block
     if editor.mode == "add" or block is None:
         values = form.load(schemas.NewPlanBlock())
         key = commands.add(values["text"], values["style"], block["id"] if block else None)
         return done(_url(plan, key), "已添加。", "Text added.")
-    key, action = block["id"], form.submitted.get("action")
+    key = block["id"]
+    action = form.submitted.get("action")
     if editor.mode == "item":
         commands.attach_item(key, cast(ItemChoice, form.load(schemas.PlanBlockItem())))
         return done(_url(plan, key), "已设为工作事项。", "The paragraph is now a plan item.")
@@ -195,10 +199,8 @@ def _save(plan: Plan, editor: Editor) -> Response:
         commands.remove(key)
         undo = Undo(_url(plan), {"restore": key})
         if any(item_id in plan.items for item_id in block["item_ids"]):
-            zh, en = (
-                "这段正文已删除，对应的工作事项仍在计划中。",
-                "Paragraph removed. Its items stay in the plan.",
-            )
+            zh = "这段正文已删除，对应的工作事项仍在计划中。"
+            en = "Paragraph removed. Its items stay in the plan."
             return done(_url(plan), zh, en, undo=undo)
         return done(_url(plan), "已删除该段。", "Paragraph removed.", undo=undo)
     before = plan.blocks
@@ -216,12 +218,14 @@ def _save(plan: Plan, editor: Editor) -> Response:
 def _confirmation(plan: Plan, before: list[TextBlock]) -> tuple[str, str]:
     """Confirm an edit, and name the first item with targets that its text no longer states."""
     for item, targets in plan.rows:
-        old, new = text_of_item(before, item), text_of_item(plan.blocks, item)
+        old = text_of_item(before, item)
+        new = text_of_item(plan.blocks, item)
         changed = targets if old != new else []
         if dropped := [
             goal for goal in changed if is_stated(goal, old) and not is_stated(goal, new)
         ]:
-            goals, title = format_targets(dropped, "wanted"), item["title"]
+            goals = format_targets(dropped, "wanted")
+            title = item["title"]
             return (
                 f"已保存。“{title}”仍按原目标（{goals}）跟踪；如需调整，请打开该事项修改。",
                 f"Saved. The old target is still tracked ({goals}). Open “{title}” to change it.",
@@ -250,7 +254,9 @@ def _entered(form: Form, block: TextBlock) -> BlockChange:
 
 
 def _page(plan: Plan, form: Form, editor: Editor | None) -> Response:
-    home, span, store = plan.home, plan.span, plan.context.store
+    home = plan.home
+    span = plan.span
+    store = plan.context.store
     rows = {row.item["_id"]: row for row in plan_rows(plan)}
     groups = document.passages(plan.blocks, lambda block: bool(rows.keys() & block["item_ids"]))
     spans = [*map(Span, range(max(span.year - 1, 2000), min(span.year + 2, 2101)))]

@@ -55,7 +55,8 @@ def pages(context: Context) -> Pages:
 
 
 def _assign_page(context: Context, key: str) -> Response:
-    by, form = current(), Form()
+    by = current()
+    form = Form()
     item = CaseRepository(TASKS, context).get(key, by=by)
     selected = form.list("organisation_ids")
     targets = allocations_of(item, context)
@@ -99,16 +100,19 @@ def _share_field(target: Allocation) -> ShareField:
 
 def _targets_page(context: Context, key: str) -> Response:
     lock_for_edit(key)
-    by, store = current(), context.store
+    by = current()
+    store = context.store
     item = CaseRepository(TASKS, context).get_for_edit(key, by=by)
-    home, goals = store.copies.known_organisation(item["organisation_id"]), indicator_targets(item)
+    home = store.copies.known_organisation(item["organisation_id"])
+    goals = indicator_targets(item)
     rows = [{"indicator": name, "amount": amount} for name, amount in goals.items()]
     form = EditForm({"targets": rows, "part_of": item.get("part_of")}, record=item)
 
     usable = usable_measures(home, context, with_retired=True)
 
     def save() -> CaseView:
-        schema, typed = PlanItemTargets(), form.submitted.copy()
+        schema = PlanItemTargets()
+        typed = form.submitted.copy()
         for name, text in form.submitted.items():
             indicator = usable.get(typed.get(name.removesuffix("amount") + "indicator", ""))
             if indicator and text.strip():

@@ -103,17 +103,20 @@ def pages(context: Context) -> Pages:
 
 
 def _import_page(context: Context) -> Response:
-    by, home = current(), selected_organisation(context)
+    by = current()
+    home = selected_organisation(context)
     year, end_year = (request.args.get(name, "") for name in Span._fields)
     year = year or str(context.today.year)
     form = Form({"organisation_id": home["_id"], "year": year, "end_year": end_year})
 
     def read() -> Draft:
-        values, upload = form.load(schemas.NewPlanDraft()), request.files.get("file")
+        values = form.load(schemas.NewPlanDraft())
+        upload = request.files.get("file")
         chosen = resolve_organisation(
             values["organisation_id"], by, context=context, role="organiser"
         )
-        span, file = Span.of(values).validated(), upload.read() if upload else None
+        span = Span.of(values).validated()
+        file = upload.read() if upload else None
         return read_plan(chosen, span, values["text"], file, by=by, context=context)
 
     if form.sent and form.attempt(read):
@@ -131,7 +134,9 @@ def _import_page(context: Context) -> Response:
 
 def _review_page(context: Context, key: str) -> Response:
     draft, home = load_draft(key, by=current(), context=context)
-    form, data, message = Form(), request.form, None
+    form = Form()
+    data = request.form
+    message = None
     is_saving = form.sent and not data.keys() & {"tick_all", "open"}
     if "repair" in data:
         message = _repair(form, draft, context)
@@ -146,7 +151,8 @@ def _review_page(context: Context, key: str) -> Response:
         return done(url, review.DraftSaved.zh, review.DraftSaved.en, is_refusal=True)
     draft = review.chosen(draft)
     proposed = review_form.proposed_values(draft)
-    form.first, form.sent = proposed | review_form.read_entries(draft, data), False
+    form.first = proposed | review_form.read_entries(draft, data)
+    form.sent = False
     form.first |= {f"proposed.{name}": proposed[name] for name in Span._fields}
     if "tick_all" in data:
         form.first |= dict.fromkeys(review_form.tick_names(draft, _may_define(home)), "on")
@@ -163,7 +169,8 @@ def _save(form: Form, draft: Draft, home: Document, context: Context) -> Respons
     measures = usable_measures(home, context)
     decisions = review_form.read_decisions(form, review.chosen(draft), measures)
     url = plan_url(home["_id"], Span.of(decisions))
-    tracked, total = len(decisions["targets"]), len(review.chosen(draft)["targets"])
+    tracked = len(decisions["targets"])
+    total = len(review.chosen(draft)["targets"])
     zh, en = (
         text.format(tracked=tracked, left=total - tracked) if total else ""
         for text in _TARGET_COUNTS
@@ -192,7 +199,8 @@ def _repair(form: Form, draft: Draft, context: Context) -> Message:
         message: Message = form.result
         return message
     problem = form.trouble or " ".join(text for texts in form.errors.values() for text in texts)
-    form.trouble, form.errors = None, {}
+    form.trouble = None
+    form.errors = {}
     block_id = dict(parse_qsl(request.form["repair"])).get("block_id")
     return Message(problem, f"block-{block_id}", is_problem=True)
 
@@ -214,7 +222,8 @@ def _show_review(
     tools: review_tools.Tools | None,
     message: Message | None,
 ) -> Response:
-    span, plans = _entered_span(form, draft), context.store.plans
+    span = _entered_span(form, draft)
+    plans = context.store.plans
     has_year = bool(form.value("year"))
     current_blocks = plans.get(home, span)["blocks"] if has_year else []
     current_items = plans.items(home["_id"], span) if has_year else []

@@ -92,7 +92,8 @@ def _months(
     """Carry the months that the user chose over to a split or joined item."""
     is_join = repair["action"] == "join_items"
     keys = [repair["item"], outcome.item] if is_join else [outcome.split_from]
-    values, months = {**proposed_values(before), **entered}, {}
+    values = {**proposed_values(before), **entered}
+    months = {}
     for field, end in (("first_month", 0), ("last_month", -1)):
         names = [f"items.{key}.{field}" for key in keys]
         if any(map(entered.get, names)):
@@ -103,7 +104,8 @@ def _months(
 
 def _with_ticks(entered: Mapping[str, str], repair: Repair, outcome: Outcome) -> dict[str, str]:
     """Tick what the repair shows to be wanted."""
-    entries, action = dict(entered), repair["action"]
+    entries = dict(entered)
+    action = repair["action"]
     if action == "add_target":
         entries |= {
             f"targets.{key}.{box}": "on" for key in outcome.targets for box in ("tick", "define")
@@ -121,7 +123,8 @@ def _with_ticks(entered: Mapping[str, str], repair: Repair, outcome: Outcome) ->
 
 def read_repair(data: MultiDict[str, str]) -> Repair:
     """Load the pressed button's request, with the panel's fields. Raises ValidationError."""
-    schema, fields = schemas.PlanRepair(), data.to_dict() | dict(parse_qsl(data["repair"]))
+    schema = schemas.PlanRepair()
+    fields = data.to_dict() | dict(parse_qsl(data["repair"]))
     repair: Repair = schema.load(form_to_json(schema, MultiDict(fields)))
     return repair
 
@@ -150,7 +153,8 @@ def tick_names(draft: Draft, may_define: bool) -> list[str]:
 
 def read_decisions(form: Form, draft: Draft, indicators: Mapping[str, Indicator]) -> Decisions:
     """Load the ticked rows. Raises ValidationError, with the names of the form's fields."""
-    data, errors = form.submitted, dict[str, Any]()
+    data = form.submitted
+    errors = dict[str, Any]()
 
     def load(schema: Schema, body: dict[str, Any], prefix: str = "") -> Any:
         try:
@@ -159,7 +163,8 @@ def read_decisions(form: Form, draft: Draft, indicators: Mapping[str, Indicator]
             errors.update({prefix + name: text for name, text in error.messages_dict.items()})
             return {}
 
-    item_schema, target_schema = schemas.ConfirmedPlanItem(), schemas.ConfirmedPlanTarget()
+    item_schema = schemas.ConfirmedPlanItem()
+    target_schema = schemas.ConfirmedPlanTarget()
     body = form_to_json(schemas.PlanDecisions(only=("year", "end_year", "revision", *_BOXES)), data)
     body["styles"] = {  # sent by the pages of release 0.4
         block["id"]: style
@@ -198,7 +203,8 @@ def read_decisions(form: Form, draft: Draft, indicators: Mapping[str, Indicator]
 
 def _read_amount(row: Mapping[str, str], indicators: Mapping[str, Indicator]) -> str:
     """Convert a target's amount to its indicator's unit. Raises the errors of parse_value."""
-    measure, text = row.get("measure", ""), row.get("amount", "")
+    measure = row.get("measure", "")
+    text = row.get("amount", "")
     indicator = indicators.get(measure)
     if measure == NEW_INDICATOR and (unit := row.get("new_indicator.unit", "").strip()):
         indicator = Indicator("", row.get("new_indicator.name", ""), "", unit)

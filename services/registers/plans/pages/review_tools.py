@@ -33,7 +33,9 @@ CONFIRMATIONS = {
     "choose_all": ("已选定全文。", "Whole text chosen."),
     "undo": ("已撤销。", "Change undone."),
 }
-_NEARBY_ITEMS, _MAX_SPLITS, _SPLIT_WORDS = 2, 8, 20
+_NEARBY_ITEMS = 2
+_MAX_SPLITS = 8
+_SPLIT_WORDS = 20
 _BREAKS = (re.compile(r"(?:[。；！？;\n]|\. )[\s”）]*"), re.compile(r"，|, "))
 
 
@@ -108,7 +110,8 @@ def tools_for(subject: str, draft: Draft, titles: dict[str, str]) -> Tools | Non
 
 def _block_tools(index: int, draft: Draft) -> Tools:
     block = draft["blocks"][index]
-    key, is_inside = block["id"], draft["first"] <= index <= draft["last"]
+    key = block["id"]
+    is_inside = draft["first"] <= index <= draft["last"]
     styles = [
         Choice(t(*label), request_for("restyle", block_id=key, style=name), name == style_of(block))
         for name, label in STYLES.items()
@@ -121,9 +124,11 @@ def _block_tools(index: int, draft: Draft) -> Tools:
 
 
 def _item_tools(key: str, draft: Draft, titles: dict[str, str]) -> Tools:
-    keys, text = [*draft["items"]], DraftText(draft["blocks"])
+    keys = [*draft["items"]]
+    text = DraftText(draft["blocks"])
     index = keys.index(key)
-    earlier, later = keys[max(index - 1, 0) : index], keys[index + 1 : index + 2]
+    earlier = keys[max(index - 1, 0) : index]
+    later = keys[index + 1 : index + 2]
     end = draft["items"][later[0]]["position"] if later else text.starts[draft["last"] + 1]
     groups = {
         t("与上一项合并", "Join with the item before"): [
@@ -147,7 +152,8 @@ def _splits(text: DraftText, start: int, end: int) -> list[Choice]:
         if text.blocks[index]["kind"] != "prose" or text.after_marker(text.starts[index]) >= end:
             end = text.starts[index]
             break
-    words, choices = text.words(start, end), list[Choice]()
+    words = text.words(start, end)
+    choices = list[Choice]()
     for pattern in _BREAKS:
         for match in [] if choices else [*pattern.finditer(words)][:_MAX_SPLITS]:
             if rest := words[match.end() :][:_SPLIT_WORDS].partition("\n")[0]:

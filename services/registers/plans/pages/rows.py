@@ -83,14 +83,18 @@ def _quantity(progress: Progress, number: float) -> str:
 
 
 def target_meter(progress: Progress, year: int) -> TargetMeter:
-    reached, wanted, unit = progress.reached, progress.wanted, progress.target.unit
-    name, goal = target_name(progress), _quantity(progress, wanted)
+    reached = progress.reached
+    wanted = progress.wanted
+    unit = progress.target.unit
+    name = target_name(progress)
+    goal = _quantity(progress, wanted)
     english_goal = f"{wanted:,}{english_unit(progress)}"
     if not progress.has_value:
         figures = t(f"目标{goal}，暂无数据", f"target {english_goal}, no figure yet")
         return TargetMeter(progress, name, figures)
     so_far = _quantity(progress, reached) if unit == "元" else reached
-    figures, notes = t(f"{so_far} / {goal}", f"{reached:,} of {english_goal}"), []
+    figures = t(f"{so_far} / {goal}", f"{reached:,} of {english_goal}")
+    notes = []
     if progress.remaining:
         notes.append(t("尚差{}", "{} to go").format(t(*progress.gap)))
     if (ahead := progress.arranged - reached) > 0:
@@ -120,7 +124,8 @@ def targets_cell(targets: Sequence[Progress], attribute: str) -> str:
 def _target_texts(targets: Sequence[Progress], attribute: str, *, is_brief: bool) -> list[str]:
     parts = []
     for progress in targets:
-        target, number = progress.target, getattr(progress, attribute)
+        target = progress.target
+        number = getattr(progress, attribute)
         name = target.zh if progress.indicator else ""
         if attribute != "wanted" and not progress.has_value:
             parts.append(t(f"{name}暂无数据", f"{target.en}: no figure yet"))

@@ -32,7 +32,8 @@ def pages(context: Context) -> Pages:
     @allow("organiser")
     def table(year: int) -> Response:
         """Show or download the plan as a table."""
-        home, lines = selected_organisation(context), _table_rows(context, year)
+        home = selected_organisation(context)
+        lines = _table_rows(context, year)
         plan_table = _with_custom_columns(_table(lines, year, home["name"]), lines, home, context)
         plan_table = _with_completion(plan_table, lines).with_signatures(home["name"], language())
         return table_response(plan_table, f"plan-{year}", _back(year), sheet_class="targets")
@@ -102,7 +103,8 @@ def _with_custom_columns(
     table: Table, lines: list[PlanRow], home: Document, context: Context
 ) -> Table:
     """Append the organisation's custom fields as columns."""
-    custom, names = TASKS.form_settings(home["path"], context).custom, Names(TASKS, (), context)
+    custom = TASKS.form_settings(home["path"], context).custom
+    names = Names(TASKS, (), context)
     cells = (
         [cell_of(field, line.item.get("own", {}).get(field.name), names) for field in custom]
         for line in lines

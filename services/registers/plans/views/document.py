@@ -64,7 +64,8 @@ class Plan:
         return self.blocks[document.index_of(self.blocks, key)]
 
     def default_title(self, language: str) -> str:
-        name, years = self.home["name"], self.span.label
+        name = self.home["name"]
+        years = self.span.label
         if language == "en":
             return f"{name}: work plan {years}"
         return f"{name}{years}年{'工作规划' if self.span.end_year else '工作计划'}"
@@ -98,7 +99,8 @@ def plan_url(organisation_id: str, span: Span, page: str = "") -> str:
 
 def schedule_of(item: Document, language: str) -> str:
     """Format an item's months, or its years if it has several."""
-    first, last = item["first_month"], item["last_month"]
+    first = item["first_month"]
+    last = item["last_month"]
     if item.get("end_year"):
         return Span.of(item).label + ("" if language == "en" else "年")
     if language != "en":
@@ -108,7 +110,8 @@ def schedule_of(item: Document, language: str) -> str:
 
 def item_sentence(item: Document, targets: Sequence[Progress], language: str) -> str:
     """State an item's title, time, targets and responsible organisation."""
-    title, details = item["title"].rstrip("。.；;"), [schedule_of(item, language)]
+    title = item["title"].rstrip("。.；;")
+    details = [schedule_of(item, language)]
     if language == "en":
         details += [f"{row.target.en}: {row.wanted}" for row in targets]
         details += [f"responsible: {item['unit']}"] if item["unit"] else []
@@ -122,7 +125,8 @@ def item_sentence(item: Document, targets: Sequence[Progress], language: str) ->
 
 def plan_as_docx(plan: Plan, language: str) -> bytes:
     """Render the plan in the layout of an official paper."""
-    paper, texts = OfficialDocument(plan.title(language)), plan.block_texts(language)
+    paper = OfficialDocument(plan.title(language))
+    texts = plan.block_texts(language)
     in_title = [block["id"] for block in plan.title_blocks]
     body = document.paragraphs(block for block in plan.blocks if block["id"] not in in_title[1:])
     for is_closing, run in groupby(body, lambda blocks: blocks[0]["kind"] in CLOSING_KINDS):

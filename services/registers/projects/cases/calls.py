@@ -164,7 +164,8 @@ def _start_project(change: CaseChange) -> None:
 
     Updating the call's granted total serialises concurrent signings. Raises MoreThanGiven.
     """
-    record, cases = change.record, change.context.store.cases
+    record = change.record
+    cases = change.context.store.cases
     call = cases.get_call(record["call_id"], change.session)
     cases.set_granted(record["call_id"], granted_with(call, record), change.session)
     values = {
@@ -179,7 +180,8 @@ def _start_project(change: CaseChange) -> None:
 
 def _open_calls(by: Identity, context: Context) -> list[tuple[str, str]]:
     """List the calls open today in the caller's organisations and their lineage."""
-    paths, today = by.paths("organiser"), context.today.isoformat()
+    paths = by.paths("organiser")
+    today = context.today.isoformat()
     organisation_ids = {organisation["_id"] for organisation in context.store.copies.outline(paths)}
     organisation_ids |= {*context.store.copies.lineage(paths)}
     return [
@@ -198,7 +200,8 @@ def describe_own_share(record: Record, call: Mapping[str, Any]) -> str:
 
 def _application_details(record: Record, context: Context) -> list[DetailRow]:
     """Return detail rows for the call and the resulting project."""
-    call, by = context.store.cases.get_call(record["call_id"]), current()
+    call = context.store.cases.get_call(record["call_id"])
+    by = current()
     can_view = by.reaches("organiser", context.store.copies.path_of(call))
     href = f"/desk/calls/{call['_id']}" if can_view else ""
     details = [DetailRow(t("项目征集", "Call"), call["title"], href)]

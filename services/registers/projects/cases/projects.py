@@ -57,7 +57,8 @@ def _on_save(change: CaseChange) -> None:
 
 def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
     """Link to the proposal that the project came from."""
-    key, label = record.get("application_id"), t("项目申报", "Project proposal")
+    key = record.get("application_id")
+    label = t("项目申报", "Project proposal")
     return [DetailRow(label, t("查看", "View"), f"/desk/applications/{key}")] if key else []
 
 
@@ -84,7 +85,8 @@ def _project_events(project: Record, by: Identity, context: Context) -> list[Tim
 
 
 def _detail_actions(record: Record, context: Context) -> list[PageAction]:
-    key, label = record["_id"], t("结项报告（Word）", "Closing report (Word)")
+    key = record["_id"]
+    label = t("结项报告（Word）", "Closing report (Word)")
     report = PageAction(label, f"/desk/projects/{key}/closing.docx", "download", is_primary=True)
     if record["status"] not in ("open", "midway"):
         return [report]

@@ -159,7 +159,8 @@ def read_budget(text: str) -> dict[str, int]:
         for item in _split_items(row.text)
     ]
     budget: dict[str, int] = {}
-    totals, subtotal = [], 0
+    totals = []
+    subtotal = 0
     for number, item in items:
         name, yuan = _read_item(item, number)
         total = _TOTAL.fullmatch(re.sub(r"[\W\d]", "", _NOTE.sub("", strip_list_marker(name))))
@@ -188,7 +189,8 @@ def _split_items(line: str) -> list[str]:
 def _read_item(item: str, number: int) -> tuple[str, int]:
     """Take the longest ending that is an amount; the rest must be a name. Raises NoAmount."""
     for start in range(max(1, len(item) - _MAX_AMOUNT_LENGTH), len(item)):
-        head, tail = item[:start], item[start:]
+        head = item[:start]
+        tail = item[start:]
         if _can_split(head, tail) and (yuan := _read_amount(tail)) is not None:
             name = re.sub(r"[\s:：=—…-]+$", "", head)
             if _is_name(name) and not yuan % 1:

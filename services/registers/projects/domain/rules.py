@@ -87,7 +87,8 @@ class CallOver(Conflict):
 class CallCancelled(Conflict):
     """Raised when approving or signing an application to a call that was cancelled."""
 
-    zh, en = "这次征集已取消。", "This call was cancelled."
+    zh = "这次征集已取消。"
+    en = "This call was cancelled."
 
 
 class NotAsked(Invalid):
@@ -116,7 +117,8 @@ class MoreThanGiven(Conflict):
 
 def resolve_deadlines(call: Mapping[str, Any]) -> dict[str, str]:
     """Return all deadlines, deriving a missing one from the previous date. Raises CallTurned."""
-    deadlines, previous = {}, call["starts"]
+    deadlines = {}
+    previous = call["starts"]
     for name, days in DEFAULT_DEADLINE_DAYS.items():
         deadlines[name] = call[name] or _add_days(previous, days)
         if deadlines[name] < previous:
@@ -150,7 +152,8 @@ def grant_of(application: Mapping[str, Any]) -> int:
 
 def granted_with(call: Mapping[str, Any], application: Mapping[str, Any]) -> int:
     """Return the call's granted total including this application. Raises MoreThanGiven."""
-    granted, requested = call.get("granted", 0), grant_of(application)
+    granted = call.get("granted", 0)
+    requested = grant_of(application)
     if granted + requested > call["yuan"]:
         raise MoreThanGiven(signed=granted, more=requested, yuan=call["yuan"])
     return int(granted + requested)

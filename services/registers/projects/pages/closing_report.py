@@ -53,10 +53,8 @@ def pages(context: Context) -> Pages:
 
 
 def _write_report(title: str, project: Record, context: Context) -> bytes:
-    numbers, document = (
-        project_results(project, by=current(), context=context),
-        OfficialDocument(title),
-    )
+    numbers = project_results(project, by=current(), context=context)
+    document = OfficialDocument(title)
     *results, given, spent = numbers
     document.heading(t("一、项目概况", "1. The project"))
     document.paragraph(_period_sentence(project))
@@ -100,7 +98,8 @@ def _sessions_table(project: Record, context: Context) -> Table:
 
 def _budget_tables(shares: list[BudgetUsage]) -> list[Table]:
     """Return the table of planned and used amounts, if the budget has lines."""
-    planned, used = sum(share.planned for share in shares), sum(share.used for share in shares)
+    planned = sum(share.planned for share in shares)
+    used = sum(share.used for share in shares)
     heads = [t("科目", "Budget line"), t("预算（元）", "Planned (yuan)")]
     heads += [t("已用（元）", "Used (yuan)"), t("结余（元）", "Remaining (yuan)")]
     rows: list[list[Cell]] = [
@@ -136,7 +135,8 @@ def _results_sentence(results: list[ProjectResult]) -> str:
 
 def _spending_sentences(given: float, spent: float, budget: int | None) -> list[str]:
     """Write the sentences on aid, expenses and the remaining budget."""
-    money, sentences = given + spent, []
+    money = given + spent
+    sentences = []
     gifts, costs, total = map(_number, (given, spent, money))
     if given:
         zh = f"发放款物{gifts}元，支出{costs}元，合计{total}元。"
@@ -147,10 +147,9 @@ def _spending_sentences(given: float, spent: float, budget: int | None) -> list[
         sentences.append(t(f"支出{costs}元。", f"Expenses: {costs} yuan."))
     if budget:
         over = t("超支", "overspend") if money > budget else t("结余", "remaining")
-        planned, rest = _number(budget), _number(abs(budget - money))
-        zh, en = (
-            f"预算{planned}元，{over}{rest}元。",
-            f"Budget: {planned} yuan; {over}: {rest} yuan.",
-        )
+        planned = _number(budget)
+        rest = _number(abs(budget - money))
+        zh = f"预算{planned}元，{over}{rest}元。"
+        en = f"Budget: {planned} yuan; {over}: {rest} yuan."
         sentences.append(t(zh, en))
     return sentences

@@ -106,8 +106,10 @@ class Alerts:
 
         Any action by a member acknowledges the case for that member's desk.
         """
-        record, tree = change.record, change.context.store.desks.tree()
-        chain, alerts = _escalation_chain(record, tree), _valid_alerts(change)
+        record = change.record
+        tree = change.context.store.desks.tree()
+        chain = _escalation_chain(record, tree)
+        alerts = _valid_alerts(change)
         due = self._due_desks(change, chain, alerts)
         for desk in due:
             alerts[desk.id] = Alert(
@@ -142,7 +144,8 @@ class Alerts:
         """Return whether desks or their members have changed since an unfinished case was saved."""
         if not (self.is_for_all_cases or is_urgent(case)):
             return False
-        chain, alerted = _escalation_chain(case, tree), _alerted_ids(case, tree)
+        chain = _escalation_chain(case, tree)
+        alerted = _alerted_ids(case, tree)
         return bool(
             any(desk.id not in alerts_of(case) for desk in self.recipients(chain))
             or _awaited_ids(case, chain) - alerted
@@ -168,12 +171,15 @@ class Alerts:
         self, change: CaseChange, chain: Sequence[Desk], due: Sequence[Desk]
     ) -> set[str]:
         """Publish a round of danger alerts, one for each person even if they sit on two desks."""
-        record, tree = change.record, change.context.store.desks.tree()
+        record = change.record
+        tree = change.context.store.desks.tree()
         repeats = change.transition == "escalate" or _has_new_kind_of_danger(change)
         newcomers = _awaited_ids(record, chain) - _alerted_ids(change.before, tree)
-        alerts, notified = alerts_of(record), set()
+        alerts = alerts_of(record)
+        notified = set()
         for desk in (desk for desk in chain if desk.id in alerts):
-            alert, members = alerts[desk.id], {*desk.eligible_ids(record)}
+            alert = alerts[desk.id]
+            members = {*desk.eligible_ids(record)}
             if alert["acknowledged_at"]:  # a member recorded it: only the colleagues need to know
                 members = members - {actor_id(change.principal)} if not change.before else set()
             elif not (repeats or desk in due):
@@ -189,7 +195,8 @@ class Alerts:
 
     def _notify_reporter(self, change: CaseChange, chain: Sequence[Desk]) -> set[str]:
         """Ask the reporter to telephone at the first escalation. Return them while that holds."""
-        record, before = change.record, change.before
+        record = change.record
+        before = change.before
         reporter = change.context.store.desks.person(record["by"])
         if not record["alerted_at"] or not reporter.is_active or reporter.is_excluded(record):
             return set()
@@ -220,7 +227,8 @@ def end_alerts(change: CaseChange, remaining: Collection[str] = ()) -> None:
     """Cancel the unsent alerts of everyone except ``remaining``."""
     alerted = _alerted_ids(change.before, change.context.store.desks.tree())
     for person_id in sorted(alerted.difference(remaining)):
-        number, sequence = change.record["number"], _next_sequence(change)
+        number = change.record["number"]
+        sequence = _next_sequence(change)
         change.publish(AlertEnded, volunteer_id=person_id, number=number, sequence=sequence)
     change.record["alerted_ids"] = sorted(remaining)
 
@@ -264,7 +272,8 @@ def reported_cases(
 
 def alert_rows(case: Record, context: Context) -> list[DetailRow]:
     """Say which desk has known of the case since when, what went out, and whom to telephone."""
-    alerts, deliveries = alerts_of(case), context.store.alert_deliveries.of_case(case["_id"])
+    alerts = alerts_of(case)
+    deliveries = context.store.alert_deliveries.of_case(case["_id"])
     people = context.store.copies.people(
         key or ""
         for alert in alerts.values()
@@ -370,7 +379,8 @@ def _has_new_kind_of_danger(change: CaseChange) -> bool:
 
 def _valid_alerts(change: CaseChange) -> dict[str, Alert]:
     """Drop the alerts of desks that can no longer respond, or that an excluded person answered."""
-    record, desks = change.record, change.context.store.desks
+    record = change.record
+    desks = change.context.store.desks
     reachable = {desk.id for desk in desks.tree().staffed if desk.eligible_ids(record)}
     return {
         desk_id: alert
@@ -384,7 +394,8 @@ def _valid_alerts(change: CaseChange) -> dict[str, Alert]:
 
 
 def _acknowledge(change: CaseChange) -> None:
-    record, actor = change.record, actor_id(change.principal)
+    record = change.record
+    actor = actor_id(change.principal)
     for desk in change.context.store.desks.tree().of_member(actor):
         if desk.id in waiting_desk_ids(record) and actor in desk.eligible_ids(record):
             alerts_of(record)[desk.id].update(

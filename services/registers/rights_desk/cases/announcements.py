@@ -65,8 +65,10 @@ def announce_work(
 
     The actor knows already, and so do ``alerted_ids``, who get a danger alert from this save.
     """
-    record, tree = change.record, change.context.store.desks.tree()
-    known, informed = _announced(change.before, tree), {actor_id(change.principal), *alerted_ids}
+    record = change.record
+    tree = change.context.store.desks.tree()
+    known = _announced(change.before, tree)
+    informed = {actor_id(change.principal), *alerted_ids}
     record["announced"] = []
     for work in () if is_finished else _waiting_work(record, tree):
         returned = _RETURNS.get(change.transition) if work.kind == "case" else None
@@ -75,7 +77,8 @@ def announce_work(
             continue
         recipients = [key for key in work.desk.eligible_ids(record) if key not in informed]
         if recipients and record["status"] == "triage" and not _is_by_staff(change):
-            throttles, key = change.context.store.throttles, flood_key(work.desk)
+            throttles = change.context.store.throttles
+            key = flood_key(work.desk)
             usage = throttles.hit(key, change.at, FLOOD_PAUSE, change.session)
             if usage.hits > 1:
                 if usage.since <= last_arrival(record):
@@ -110,7 +113,8 @@ def _is_by_staff(change: CaseChange) -> bool:
 
 def _waiting_work(case: CaseRecord, tree: DeskTree) -> list[Work]:
     """List an unfinished case's work, the most specific first."""
-    handler, unacknowledged = tree.handling(case), sorted(waiting_desk_ids(case))
+    handler = tree.handling(case)
+    unacknowledged = sorted(waiting_desk_ids(case))
     # Danger has alerts of its own.
     reported = [] if is_urgent(case) else [tree.by_id.get(key) for key in unacknowledged]
     desks: dict[WorkKind, list[Desk | None]] = {

@@ -74,7 +74,8 @@ def write_report(
     case_id: str, reason: str, next_steps: str = "", *, by: Identity, context: Context
 ) -> bytes:
     """Write the report from the caller's desk to the organisation above it, and log the export."""
-    cases, copies = CaseRepository(INCIDENTS, context), context.store.copies
+    cases = CaseRepository(INCIDENTS, context)
+    copies = context.store.copies
     case = export_case(cases, case_id, reason, by)
     desks = own_desks(by, context)
     issuer = next((desk for desk in desks if desk.id in alerts_of(case)), desks[0])
@@ -88,7 +89,8 @@ def write_report(
     document.addressee(
         (parent["name"] if parent else t("上级妇联", "To the federation above")) + t("：", ":")
     )
-    received, number = _moment(case["at"], context), case["number"]
+    received = _moment(case["at"], context)
+    number = case["number"]
     document.paragraph(
         t(
             f"{received}，妇联接报一起{subject}事件（编号：{number}）。现将有关情况报告如下。",
@@ -113,7 +115,8 @@ def write_report(
 
 
 def _describe_incident(case: Record, context: Context) -> Iterator[str]:
-    setting, details = [], []
+    setting = []
+    details = []
     if case.get("occurred_at"):
         moment = _moment(case["occurred_at"], context)
         setting.append(t(f"事件发生于{moment}。", f"The incident took place on {moment}."))
@@ -155,7 +158,8 @@ def _describe_alerts(case: Record, issuer_id: str, context: Context) -> Iterator
     for status in alert_statuses(case, context):
         if status["desk_id"] == issuer_id:
             continue
-        desk, sent = status["desk"], _moment(status["sent_at"], context)
+        desk = status["desk"]
+        sent = _moment(status["sent_at"], context)
         result = t("尚未确认收悉。", "which has not yet acknowledged it.")
         if moment := status["acknowledged_at"]:
             result = t("已于%s确认收悉。", "which acknowledged it on %s.") % _moment(
@@ -185,7 +189,8 @@ def _describe_steps(
 
 def _describe_police_report(values: Record, context: Context) -> str:
     moment = _moment(values["reported_at"], context)
-    reporter, station = values["reporter"], values["station"]
+    reporter = values["reporter"]
+    station = values["station"]
     text = t(
         f"{moment}，{reporter}向{station}报案", f"On {moment}, {reporter} reported it to {station}"
     )

@@ -99,7 +99,8 @@ class IncidentPolicy(AlertPolicy):
     )
 
     def rules(self, caller: Caller) -> AccessRules:
-        rules, alerted = super().rules(caller), desk_filters("alerts.desk_id", self.desks(caller))
+        rules = super().rules(caller)
+        alerted = desk_filters("alerts.desk_id", self.desks(caller))
         return replace(rules, content=[*rules.content, *alerted])
 
     def check_export(self, caller: Caller, record: Record) -> None:

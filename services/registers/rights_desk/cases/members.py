@@ -53,7 +53,8 @@ def _member_ids(appointment: Record, context: Context) -> list[str]:
 
 
 def _check_can_serve(change: CaseChange) -> None:
-    store, record = change.context.store, change.record
+    store = change.context.store
+    record = change.record
     store.desks.lock(record["organisation_id"], change.session)
     if not store.desks.person(record["volunteer_id"]).can_serve(store.copies.path_of(record)):
         raise errors.NotACoordinator(field="volunteer_id")
@@ -63,7 +64,8 @@ def _seat_conditions(
     appointment: Record, context: Context, session: ClientSession | None
 ) -> Iterator[Unmet]:
     """Require an active coordinator and an open organisation. Warn of an inactive proposer."""
-    copies, member_id = context.store.copies, appointment["volunteer_id"]
+    copies = context.store.copies
+    member_id = appointment["volunteer_id"]
     if not context.store.desks.person(member_id).can_serve(copies.path_of(appointment)):
         yield Unmet(errors.NotACoordinator(field="volunteer_id"))
     yield from status_conditions(kept_profile(copies, member_id, session))
@@ -79,14 +81,16 @@ def _confirm(change: CaseChange) -> None:
 
 
 def _propose(change: CaseChange) -> None:
-    record, store = change.record, change.context.store
+    record = change.record
+    store = change.context.store
     change.move_to(record["organisation_id"])
     change.by.must_reach("coordinator", record["organisation_path"])
     if not store.data_keys.available:
         raise EncryptionNotConfigured
     if record["volunteer_id"] == change.by.volunteer_id:
         # A seat opens confidential cases, so a coordinator of a lower level must be asked first.
-        refusal, path = errors.SelfAppointment(field="volunteer_id"), record["organisation_path"]
+        refusal = errors.SelfAppointment(field="volunteer_id")
+        path = record["organisation_path"]
         waiver = waive(refusal, change.by, path, change.context, counting_below=True)
         record |= decide_alone(waiver, "desk_members", record["_id"], change.session)
     _check_can_serve(change)
@@ -121,7 +125,8 @@ def _check_confirmer(appointment: Record, user: Identity, context: Context) -> W
     if members and not user.holds(*members):
         raise errors.OnlyDeskMembers
     if user.volunteer_id == appointment["by"] and members != [user.volunteer_id]:
-        path, subjects = context.store.copies.path_of(appointment), [appointment["volunteer_id"]]
+        path = context.store.copies.path_of(appointment)
+        subjects = [appointment["volunteer_id"]]
         return waive(OwnCase(), user, path, context, excluding=subjects)
     return None
 
@@ -134,10 +139,12 @@ def _check_can_end(appointment: Record, user: Identity, context: Context) -> Non
 
 def _notify_desk(change: CaseChange) -> None:
     """Notify the person and the desk. For a new desk, notify those directly above and below."""
-    record, store = change.record, change.context.store
+    record = change.record
+    store = change.context.store
     if change.transition == "set_contact":
         return
-    members, path = _member_ids(record, change.context), store.copies.path_of(record)
+    members = _member_ids(record, change.context)
+    path = store.copies.path_of(record)
     if not members:
         tree = store.desks.tree()
         above = tree.nearest(path)

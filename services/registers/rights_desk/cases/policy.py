@@ -19,7 +19,8 @@ from shared.cases.refusals import ActionNotAllowed
 from shared.security.auth import Identity
 
 _LOCAL_LEVELS = ("village", "grid", "unit")
-_PEOPLE, _ORGANISATIONS = "excluded_people.person_id", "excluded_organisations.organisation_id"
+_PEOPLE = "excluded_people.person_id"
+_ORGANISATIONS = "excluded_organisations.organisation_id"
 
 
 def own_desks(user: Identity, context: Context, tree: DeskTree | None = None) -> list[Desk]:

@@ -162,7 +162,8 @@ EXCLUSION_FIELDS = (
 
 def route_new_case(change: CaseChange) -> Desk:
     """Give a new case to the nearest desk from its organisation, by default the reporter's."""
-    record, context = change.record, change.context
+    record = change.record
+    context = change.context
     if not record.get("organisation_id"):
         own = own_desks(change.by, context)
         person = context.store.copies.person(change.by.volunteer_id)
@@ -178,7 +179,8 @@ def route_case(change: CaseChange) -> Desk:
 
     Raises NoDesk, ExclusionPermanent.
     """
-    record, store = change.record, change.context.store
+    record = change.record
+    store = change.context.store
     tree: DeskTree = store.desks.tree()
     for name in EXCLUSION_LISTS:  # an edit may leave them out
         record[name] = record.get(name) or change.before.get(name, [])
@@ -248,7 +250,8 @@ def exclude_people(change: CaseChange, person_ids: Iterable[str]) -> None:
 
 
 def _exclude(change: CaseChange) -> None:
-    record, organisation_id = change.record, change.values.get("organisation_id")
+    record = change.record
+    organisation_id = change.values.get("organisation_id")
     if not (organisation_id or change.values.get("person_id")):
         raise FieldMissing(field="person_id")
     exclude_people(change, filter(None, [change.values.get("person_id")]))

@@ -48,7 +48,8 @@ _TYPES = (
     (incidents.INCIDENTS, incidents.ALERTS),
 )
 
-DIGEST_HOUR, DUE_SOON = 8, timedelta(days=7)
+DIGEST_HOUR = 8
+DUE_SOON = timedelta(days=7)
 
 
 def announce_waiting_work(*, context: Context) -> None:
@@ -56,7 +57,9 @@ def announce_waiting_work(*, context: Context) -> None:
 
     This also announces the requests that arrived during a flood's pause. Safe to rerun.
     """
-    tree, now, throttles = context.store.desks.tree(), context.clock(), context.store.throttles
+    tree = context.store.desks.tree()
+    now = context.clock()
+    throttles = context.store.throttles
     paused = [
         desk.id for desk in tree.staffed if throttles.has_hit(flood_key(desk), now, FLOOD_PAUSE)
     ]
@@ -112,7 +115,8 @@ def maintain_desks(*, context: Context) -> None:
 
 def count_work(case_type: CaseType, user: Identity, context: Context) -> dict[str, int]:
     """Count the cases that need a member's attention, among those that the member may see."""
-    cases, now = CaseRepository(case_type, context), context.clock()
+    cases = CaseRepository(case_type, context)
+    now = context.clock()
     own = [desk.id for desk in own_desks(user, context)]
     at_desk = {"organisation_id": {"$in": own}}
     filters: dict[str, Filter] = {
@@ -168,7 +172,8 @@ def _move_unattended(cases: CaseRepository, tree: DeskTree) -> None:
 
 
 def _send_digests(tree: DeskTree, context: Context) -> None:
-    desks, today = context.store.desks, context.today.isoformat()
+    desks = context.store.desks
+    today = context.today.isoformat()
     member_ids = {key for desk in tree.staffed for key in desk.eligible_ids()}
     for member_id in member_ids - desks.notified_of(today):
         grants = tuple(Grant("coordinator", desk.path) for desk in tree.of_member(member_id))

@@ -25,7 +25,8 @@ class DeskMemberPages(CasePages):
     context: Context
 
     def list_context(self, page: CasePage) -> dict[str, Any]:
-        store, user = self.context.store, current()
+        store = self.context.store
+        user = current()
         desks = store.desks.tree().by_id.values()
         return {
             "desks": [desk for desk in desks if user.reaches("coordinator", desk.path)],

@@ -39,7 +39,8 @@ from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
 
 _MAX_EARLIER_REQUESTS = 10
-_REPORTED_URL, _REPORTED_TITLE = f"{URL}/reported", ("我转交的求助", "Requests I passed on")
+_REPORTED_URL = f"{URL}/reported"
+_REPORTED_TITLE = ("我转交的求助", "Requests I passed on")
 _MEMBER_PAGES = {
     f"{URL}/register": ("来访登记表", "Export register"),
     "/desk/retention": ("保管与销毁", "Retention"),
@@ -61,7 +62,8 @@ class HelpRequestPages(CasePages):
         super().__init__(HELP_REQUESTS, context, URL)
 
     def blueprint(self) -> Pages:
-        blueprint, guard = super().blueprint(), allow("coordinator", secret=True)
+        blueprint = super().blueprint()
+        guard = allow("coordinator", secret=True)
         exporters: dict[str, Callable[..., Response]] = {
             "/register": self.register_page,
             "/<string:key>/record": self.record_page,
@@ -187,7 +189,8 @@ class HelpRequestPages(CasePages):
         return super().show_form(form, title, fields, key, **variables)
 
     def register_page(self) -> Response:
-        today, fields = self.context.today, exports.REGISTER_INPUTS
+        today = self.context.today
+        fields = exports.REGISTER_INPUTS
         form = Form(
             {
                 "first_day": today.replace(day=1).isoformat(),
@@ -205,7 +208,8 @@ class HelpRequestPages(CasePages):
         )
 
     def record_page(self, key: str) -> Response:
-        form, context = Form(), self.context
+        form = Form()
+        context = self.context
         check_can_export(self.cases, key, current())
 
         def export() -> exports.DatedRecord:

@@ -23,7 +23,8 @@ from shared.cases.views import CasePage
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
 
-_REPORTED_URL, _REPORTED_TITLE = f"{URL}/reported", ("我上报的事件", "My reports")
+_REPORTED_URL = f"{URL}/reported"
+_REPORTED_TITLE = ("我上报的事件", "My reports")
 
 
 class IncidentPages(CasePages):
@@ -63,7 +64,8 @@ class IncidentPages(CasePages):
         return ["acknowledge"]
 
     def new_page(self) -> Response:
-        form, fields = Form(self.initial_values()), INCIDENTS.input_fields
+        form = Form(self.initial_values())
+        fields = INCIDENTS.input_fields
         schema = schemas.input_schema("incident", fields, for_form=True)
         if form.sent and form.attempt(lambda: self.create(self.forms.load(form, schema, fields))):
             case = form.result
@@ -73,7 +75,8 @@ class IncidentPages(CasePages):
                 f"Reported as {case['number']}. If anyone is in danger, telephone as well.",
             )
         store = self.context.store
-        tree, own = store.desks.tree(), own_desks(current(), self.context)
+        tree = store.desks.tree()
+        own = own_desks(current(), self.context)
         person = store.copies.person(current().volunteer_id)
         path = own[0].path if own else store.copies.path_of(person) if person else ""
         if not current().has("organiser"):  # who cannot look people up

@@ -77,7 +77,8 @@ def pages(context: Context) -> Pages:
             g.shown_token = resends.token_for(request.form.items(multi=True))
             if resends.was_shown(g.shown_token):
                 return make_response("", 303, {"Location": request.full_path.rstrip("?")})
-        receipts, receipt = Receipts(context, client_network()), request.form.get("receipt", "")
+        receipts = Receipts(context, client_network())
+        receipt = request.form.get("receipt", "")
         form, lookup, addition = _forms()
         targets = destinations(context)
         if form.sent and form.attempt(lambda: receipts.submit(form.load(_REQUEST))):
@@ -127,11 +128,9 @@ def link_fragment(context: Context) -> Pages:
 
 def _forms() -> tuple[Form, Form, Form]:
     """Return the forms to send a request, to look one up and to add a message to it."""
-    form, lookup, addition = (
-        Form({"safe_contact": "none"}),
-        Form(name="lookup"),
-        Form(name="addition"),
-    )
+    form = Form({"safe_contact": "none"})
+    lookup = Form(name="lookup")
+    addition = Form(name="addition")
     form.sent = form.sent and not (lookup.sent or addition.sent)
     return form, lookup, addition
 

@@ -50,7 +50,8 @@ class Accounts:
     def __init__(self, replicas: Replicas, ids: Iterable[str]) -> None:
         self.rows: dict[str, Document] = {}
         self._links: dict[str, set[Link]] = defaultdict(set)
-        queried, pending = set[str](), set(ids)
+        queried = set[str]()
+        pending = set(ids)
         while pending:
             queried |= pending
             for row in _find_accounts(replicas, pending):
@@ -71,7 +72,8 @@ class Desks:
     """The desks and the people whom their cases can exclude."""
 
     def __init__(self, database: Db, replicas: Replicas) -> None:
-        self._appointments, self._replicas = database[DESK_MEMBERS], replicas
+        self._appointments = database[DESK_MEMBERS]
+        self._replicas = replicas
 
     @cacheable
     def tree(self) -> DeskTree:
@@ -157,10 +159,8 @@ class Desks:
         accounts = Accounts(self._replicas, ids)
         people = self._people(ids, accounts)
         for seat in seats:
-            person, path = (
-                people[seat["volunteer_id"]],
-                organisations[seat["organisation_id"]]["path"],
-            )
+            person = people[seat["volunteer_id"]]
+            path = organisations[seat["organisation_id"]]["path"]
             has_lapsed = _has_lapsed(seat, person, accounts.rows.get(person.id, {}), path)
             yield seat, None if has_lapsed else person
 
@@ -171,7 +171,8 @@ class Desks:
             until = (seat.get("ended") or {}).get("at", CURRENT)
             offices[seat["volunteer_id"]].append((seat["organisation_id"], until))
         office_ids = {key for rows in offices.values() for key, _ in rows}
-        links, people = organisation_links(self._replicas, office_ids), {}
+        links = organisation_links(self._replicas, office_ids)
+        people = {}
         for person_id in ids:
             own = accounts.ties(person_id)
             direct = [
@@ -217,7 +218,9 @@ def _person(person_id: str, row: Document, accounts: Ties, organisations: Ties) 
 def organisation_links(replicas: Replicas, ids: Collection[str]) -> dict[str, set[Link]]:
     """Return by source the links that lead on from these organisations, directly or not."""
     links: dict[str, set[Link]] = defaultdict(set)
-    organisations, queried, pending = replicas.kept["organisations"].rows, set[str](), set(ids)
+    organisations = replicas.kept["organisations"].rows
+    queried = set[str]()
+    pending = set(ids)
     levels: dict[str, str] = {}
     while pending:
         queried |= pending

@@ -23,13 +23,15 @@ def list_committee_tasks(by: Identity, *, context: Context) -> list[Task]:
     where = {"status": "open", "$or": [ending, {"organisation_id": {"$in": ended}}]}
     tasks = []
     for term in terms.iterate(where, by=by):
-        key, name = term["_id"], offices[term["organisation_id"]]["name"]
+        key = term["_id"]
+        name = offices[term["organisation_id"]]["name"]
         label = t(*term_label(term["ordinal"]))
         if term["organisation_id"] in ended:
             title = t(f"{name}已合并或停用，请结束其任期", f"End the committee's term: {name}")
             tasks.append(TERM_ENDING.task(key, title, label, href=f"{TERMS_URL}/{key}/end"))
         else:
             title = t(f"{name}任期届满，请准备换届", f"Prepare the change of term: {name}")
-            href, due = f"{TERMS_URL}/{key}/handover", date.fromisoformat(term["ends"])
+            href = f"{TERMS_URL}/{key}/handover"
+            due = date.fromisoformat(term["ends"])
             tasks.append(TERM_ENDING.task(key, title, label, href=href, due=due))
     return TERM_ENDING.shorten(tasks)

@@ -55,7 +55,8 @@ def list_care_tasks(by: Identity, *, context: Context) -> Iterator[Task]:
     now = context.clock()
     if own := local_organisations(by, context):
         local: Filter = {"organisation_id": {"$in": own}}
-        families, pairings = CaseRepository(FAMILIES, context), CaseRepository(PAIRINGS, context)
+        families = CaseRepository(FAMILIES, context)
+        pairings = CaseRepository(PAIRINGS, context)
         due = {**local, "next_due": {"$lte": now + SOON}}
         overdue_ids: list[str] = []
 
@@ -69,7 +70,8 @@ def list_care_tasks(by: Identity, *, context: Context) -> Iterator[Task]:
         overdue = {**local, "next_due": {"$lte": now}, "family_id": {"$nin": overdue_ids}}
         yield from list_case_tasks(PAIRING, pairings, overdue, _pairing_task, by=by, order="due")
         yield from MEMBER.shorten(_member_tasks({**local, **WHOLE_TEAM}, by, context))
-        gifts, repeated = CaseRepository(GIFTS, context), {**local, "repeat": "pending"}
+        gifts = CaseRepository(GIFTS, context)
+        repeated = {**local, "repeat": "pending"}
         yield from list_case_tasks(REPEATED_GRANT, gifts, repeated, _grant_task, by=by)
     if count := count_overdue(by, context):
         yield VISIT_HOURS.task(
@@ -85,7 +87,8 @@ def list_care_tasks(by: Identity, *, context: Context) -> Iterator[Task]:
 
 
 def _visit_task(family: CaseView) -> Task:
-    key, number = family["_id"], family["number"]
+    key = family["_id"]
+    number = family["number"]
     return VISIT.task(
         key,
         t(f"入户走访 {number}", f"Visit family {number}"),
@@ -117,7 +120,8 @@ def _member_tasks(where: Filter, by: Identity, context: Context) -> Iterator[Tas
         for member in members.get(pairing["_id"], ()):
             if member["status"] != "waiting":
                 continue
-            name, values = member["name"], {"volunteer_id": member["volunteer_id"]}
+            name = member["name"]
+            values = {"volunteer_id": member["volunteer_id"]}
             question = t(
                 f"已核实{name}是本人，并同意其查看结对家庭的档案和住址？"
                 "如需查看是哪个家庭，或不让其参加走访，请点本条待办的标题。",

@@ -70,14 +70,16 @@ def _pairing_tasks(merged_ids: list[str], by: Identity, context: Context) -> Ite
 def _adviser_tasks(
     case_type: CaseType, merged_ids: list[str], by: Identity, context: Context
 ) -> Iterator[Task]:
-    cases, today = CaseRepository(case_type, context), context.today.isoformat()
+    cases = CaseRepository(case_type, context)
+    today = context.today.isoformat()
     where: Filter = {
         "advisers": {"$elemMatch": {"id": {"$in": merged_ids}, "until": {"$gte": today}}},
         "status": {"$in": [state for state in case_type.states if not case_type.is_final(state)]},
     }
     if not cases.exists(where, by=SYSTEM):
         return
-    policy, caller = DeskPolicy(), Caller(by, context, case_type.organisation)
+    policy = DeskPolicy()
+    caller = Caller(by, context, case_type.organisation)
     for case in cases.iterate(where, by=by):
         if not case.has_content or policy.tree(caller).handling(case) not in policy.desks(caller):
             continue
@@ -98,7 +100,8 @@ def _seat_tasks(merged_ids: list[str], by: Identity, context: Context) -> Iterat
     seats = CaseRepository(members.DESK_MEMBERS, context)
     where: Filter = {"volunteer_id": {"$in": merged_ids}, "status": "active"}
     for seat in seats.iterate(where, by=by) if seats.exists(where, by=SYSTEM) else ():
-        kept, desk_id = _get_kept(seat["volunteer_id"], context), seat["organisation_id"]
+        kept = _get_kept(seat["volunteer_id"], context)
+        desk_id = seat["organisation_id"]
         if not context.store.desks.is_appointed(kept["_id"], desk_id, None):
             href = f"{members.URL}/new?volunteer_id={kept['number']}&organisation_id={desk_id}"
             yield SEAT.task(

@@ -35,7 +35,8 @@ def _received_tasks(own_ids: list[str], context: Context) -> Iterator[Task]:
     standings = standings_of_own(context.store.returns.awaited_from(own_ids), context)
     senders = context.store.copies.organisations({row.record["sender_id"] for row in standings})
     for standing in standings:
-        record, organisation = standing.record, standing.organisation
+        record = standing.record
+        organisation = standing.organisation
         if standing.state != "ended":
             yield RECEIVED.task(
                 record["_id"],
@@ -64,7 +65,8 @@ def _missing_tasks(own_ids: list[str], context: Context) -> Iterator[Task]:
     notices = {row["_id"]: row for row in context.store.returns.due_between(own_ids, *days)}
     for key, standings in standings_by_notice(notices, context).items() if notices else ():
         if missing := sum(standing.is_missing for standing in standings):
-            title, total = notices[key]["title"], len(standings)
+            title = notices[key]["title"]
+            total = len(standings)
             yield MISSING.task(
                 key,
                 t(f"{missing}个单位未报送：{title}", f"{missing} of {total} missing: {title}"),

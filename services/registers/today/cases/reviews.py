@@ -71,7 +71,8 @@ def _proposal_task(proposal: CaseView) -> Task:
 
 
 def _nomination_task(context: Context, nomination: CaseView) -> Task:
-    name, honour = nomination["name"], nomination["honour"]
+    name = nomination["name"]
+    honour = nomination["honour"]
     return NOMINATION.task(
         nomination["_id"],
         t(f"{name} 被推荐为“{honour}”", f"{name} is nominated for {honour}"),

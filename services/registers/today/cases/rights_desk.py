@@ -25,13 +25,15 @@ def list_desk_tasks(by: Identity, *, context: Context) -> list[Task]:
 
 
 def _type_tasks(case_type: CaseType, own: list[str], by: Identity, context: Context) -> list[Task]:
-    cases, url = CaseRepository(case_type, context), REGISTERED[case_type.name].url
+    cases = CaseRepository(case_type, context)
+    url = REGISTERED[case_type.name].url
     (zh, en), now = case_type.title, context.clock()
     kind = TaskKind(case_type.name, Bilingual(zh, en), f"{url}?state=by-deadline", "shield-lock")
     new_states = [case_type.initial_state, "triage"]
 
     def build(kind: TaskKind, case: CaseView) -> Task:
-        due, is_own = case.get("next_due"), case.get("organisation_id") in own
+        due = case.get("next_due")
+        is_own = case.get("organisation_id") in own
         is_offered = case.get("offered_to") in own
         is_due = due and due.astimezone(context.zone).date() <= context.today
         is_urgent = is_offered or (is_own and (is_due or case["status"] in new_states))

@@ -199,7 +199,8 @@ class PlaceImporter(RegisterImporter):
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
         """Check everything that filing would refuse, and return the form's values."""
-        row, today = rows[0], self._context.today
+        row = rows[0]
+        today = self._context.today
         _check_ranges(row.values, today)
         venue: Document = {name: field.blank for name, field in _FIELDS.items()}
         venue |= {name: value for name, value in row.values.items() if value is not None}
@@ -299,7 +300,8 @@ class PlaceImporter(RegisterImporter):
         It may be one of the selected organisation, where release 0.3 filed a village's venue if it
         did not know the column.
         """
-        address, places = name_key(venue["address"]), CaseRepository(PLACES, self._context)
+        address = name_key(venue["address"])
+        places = CaseRepository(PLACES, self._context)
         own = self._namesakes(venue, venue["organisation_id"])
         # An old list must not publish the address of a venue that has since become a shelter.
         if any(is_withheld(other) or name_key(other["address"]) == address for other in own):
@@ -325,7 +327,8 @@ class PlaceImporter(RegisterImporter):
                     "是同一处，跳过", "The same venue: skip it", Choices(rows={row.reference: SKIP})
                 ),
             ]
-            title, known = venue["title"], similar[0]["address"]
+            title = venue["title"]
+            known = similar[0]["address"]
             zh = f"“{title}”已登记在“{known}”。{row.place:zh}是另一处吗？"
             en = f"“{title}” is listed at “{known}”. Is row {row.place} another venue?"
             raise VenueMayExist(field="address").asking(Question(key, zh, en, options))
@@ -334,7 +337,9 @@ class PlaceImporter(RegisterImporter):
 
 def _type_of(row: ParsedRow, types: Mapping[str, domain.VenueType]) -> str:
     """Take the type from its column, or else from the venue's name before a caption."""
-    title, stated, key = row.values["title"], row.values["type"], "venues without type"
+    title = row.values["title"]
+    stated = row.values["type"]
+    key = "venues without type"
     if not stated or "type" in row.captioned:
         own = [value for value, kind in types.items() if kind.id and value in title]
         shelters = [value for value in own if types[value].is_shelter]
@@ -352,7 +357,8 @@ def _type_of(row: ParsedRow, types: Mapping[str, domain.VenueType]) -> str:
         known = [(value, kind.zh, kind.en) for value, kind in types.items()]
         raise domain.UnknownVenueType(field="type").asking(unknown_value("type", stated, known))
     options = [answer(key, value, kind.zh, kind.en) for value, kind in types.items()]
-    zh, en = "没有写类型的阵地是哪一类？", "What type are the venues that state none?"
+    zh = "没有写类型的阵地是哪一类？"
+    en = "What type are the venues that state none?"
     raise CellMissing(field="type").asking(Question(key, zh, en, options))
 
 
@@ -395,7 +401,8 @@ def _check_ranges(values: Mapping[str, Any], today: date) -> None:
             raise CellUnreadable(
                 field=name, zh="1949年至今天的日期", en="a date from 1949 to today"
             )
-    low, high = _FIELDS["radius"].minimum, _FIELDS["radius"].maximum
+    low = _FIELDS["radius"].minimum
+    high = _FIELDS["radius"].maximum
     if values["radius"] is not None and not low <= values["radius"] <= high:
         raise CellUnreadable(field="radius", zh=f"{low}至{high}", en=f"{low} to {high}")
 

@@ -22,7 +22,9 @@ def type_options(by: Identity, context: Context) -> Options:
 
 
 def _save_type(change: CaseChange) -> None:
-    record, before, context = change.record, change.before, change.context
+    record = change.record
+    before = change.before
+    context = change.context
     database = context.store.database
     store.lock_types(database, change.session)
     if record["status"] != "open":

@@ -50,7 +50,8 @@ def position_of(place: Record) -> tuple[float, float]:
 
 def _on_save(change: CaseChange) -> None:
     """Publish the venue's change and update its dates and fact rows. Raises OutsideCountry."""
-    record, place = change.record, None
+    record = change.record
+    place = None
     _apply_type(change)
     if record["point"]:
         before = change.before
@@ -65,12 +66,16 @@ def _on_save(change: CaseChange) -> None:
 
 def _apply_type(change: CaseChange) -> None:
     """Check a newly chosen type, and keep a shelter's location out of the record and history."""
-    record, before, context = change.record, change.before, change.context
-    database, path = context.store.database, context.store.copies.path_of(record)
+    record = change.record
+    before = change.before
+    context = change.context
+    database = context.store.database
+    path = context.store.copies.path_of(record)
     is_shelter = was_shelter = is_withheld(before)
     if record["type"] != before.get("type"):
         chosen = _find_type(change, path)
-        record["type_id"], is_shelter = chosen.id, chosen.is_shelter
+        record["type_id"] = chosen.id
+        is_shelter = chosen.is_shelter
     has_address = record["address"].strip().casefold() not in domain.NO_ADDRESS
     is_converted = bool(before) and is_shelter != was_shelter
     if is_converted and not change.by.reaches("coordinator", path):
@@ -98,7 +103,8 @@ def _find_type(change: CaseChange, path: str) -> domain.VenueType:
 
 def _update_dates(change: CaseChange) -> None:
     """Record when the venue opened, closed and became a model venue, for the statistics."""
-    record, today = change.record, change.today.isoformat()
+    record = change.record
+    today = change.today.isoformat()
     record.setdefault("since", today)
     if record["status"] == "done":
         record.setdefault("left_on", today)
@@ -112,7 +118,8 @@ def _update_dates(change: CaseChange) -> None:
 def _detail_actions(record: Record, context: Context) -> list[PageAction]:
     if is_withheld(record):
         return []
-    key, sign = record["_id"], t("打印门口二维码", "Print entrance sign")
+    key = record["_id"]
+    sign = t("打印门口二维码", "Print entrance sign")
     return [
         PageAction(t("查看公开页面", "View public page"), f"/places/{key}"),
         PageAction(sign, f"/desk/places/{key}/door", "qr-code", is_primary=True),

@@ -276,7 +276,8 @@ def placeholder_labels(facts: Mapping[str, Fact], language: str) -> dict[str, st
 
     Equal labels get the figure's name, so that none can come to mean another figure.
     """
-    index, no_braces = int(language == "en"), str.maketrans("{}~\n", "()- ")
+    index = int(language == "en")
+    no_braces = str.maketrans("{}~\n", "()- ")
     labels = {
         name: f"{fact.subject[index]}·{fact.label[index]}".translate(no_braces)
         for name, fact in facts.items()

@@ -23,7 +23,10 @@ _MAX_POINTS = 10
 BESIDES = "此外，"
 """The opening of a paragraph that is not one of a section's numbered points."""
 
-OPENING, OTHER, SHORTCOMINGS, OUTLOOK = "opening", "other", "shortcomings", "outlook"
+OPENING = "opening"
+OTHER = "other"
+SHORTCOMINGS = "shortcomings"
+OUTLOOK = "outlook"
 SECTIONS: dict[str, Words] = {
     "projects": ("公益项目实施", "Projects"),
     "activities": ("经常性活动", "Regular activities"),

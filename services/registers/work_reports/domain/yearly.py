@@ -415,8 +415,10 @@ def homes_sentence(own_types: Iterable[VenueType]) -> Sentence:
 
 def plan_item_sentence(key: str, title: str, goods: tuple[str, ...]) -> Sentence:
     """Build the sentence for a plan item; ``goods`` names the goods distributed."""
-    sessions, reached = _figure("session", ids=key), _figure("session", "sum:people", ids=key)
-    courses, learners = _figure("course", ids=key), _figure("learner", "sum:people", ids=key)
+    sessions = _figure("session", ids=key)
+    reached = _figure("session", "sum:people", ids=key)
+    courses = _figure("course", ids=key)
+    learners = _figure("learner", "sum:people", ids=key)
     return Sentence(
         key,
         (

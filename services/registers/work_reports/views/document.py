@@ -44,7 +44,8 @@ class Photo(TypedDict):
 
 def paper_of(report: Report, language: str) -> Paper:
     """Return the live draft, or a submitted report's snapshot."""
-    sent, context = report.record["sent"], report.context
+    sent = report.record["sent"]
+    context = report.context
     if not sent:
         sections = included(report.live_sections(language))
         return _build(report, language, sections, context.today.isoformat())
@@ -73,7 +74,8 @@ def monitoring_of(report: Report) -> list[MonitoringRow]:
         return [*sent.get("monitoring", ())]
     if "monitoring" not in annexes_of(report):
         return []
-    home, context = report.organisation, report.context
+    home = report.organisation
+    context = report.context
     records = monitored_in(home, report.year, context)
     return monitoring_rows(records, home, report.by, context, report.scope.period.last)
 
@@ -92,7 +94,8 @@ def photo_of(report: Report, photo_id: str) -> bytes:
 
 
 def _build(report: Report, language: str, sections: list[Section], day: str) -> Paper:
-    typed, home = report.record["layout"], report.organisation
+    typed = report.record["layout"]
+    home = report.organisation
     parent_id = organisation_id_of(home["path"].removesuffix(f"{home['_id']}/"))
     parent = report.context.store.copies.organisation(parent_id) if parent_id else None
     return Paper(
@@ -106,7 +109,8 @@ def _build(report: Report, language: str, sections: list[Section], day: str) -> 
 
 def title_of(report: Report, language: str) -> str:
     """Return the report's title, like 文溪县妇女联合会2026年上半年工作总结."""
-    name, year = report.organisation["name"], report.year
+    name = report.organisation["name"]
+    year = report.year
     if language == "en":
         half = {None: "", 1: "first half of ", 2: "second half of "}[report.half]
         return f"{name}: work report, {half}{year}"
@@ -136,7 +140,9 @@ def by_organisation(report: Report) -> list[JsonDict]:
     """Return {name, now, before} for the organisation itself and for each child's subtree."""
     if (snapshot := _from_snapshot(report, "organisations")) is not None:
         return snapshot
-    store, totals, names = report.context.store, _blank_rows(), dict[str, str]()
+    store = report.context.store
+    totals = _blank_rows()
+    names = dict[str, str]()
     root = report.organisation["_id"]
     for when, scope in _scopes(report).items():
         year = int(scope.period.first[:4])

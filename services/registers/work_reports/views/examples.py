@@ -16,7 +16,8 @@ from services.registers.figures.domain.figures import (
 from services.registers.figures.views.figures import FigureScope
 from services.registers.work_reports.store import Among
 
-MAX_ACTIVITIES, MAX_CATEGORIES = 4, 6
+MAX_ACTIVITIES = 4
+MAX_CATEGORIES = 6
 _ROWS_AT_ONCE = 300
 
 
@@ -74,10 +75,13 @@ class Examples:
         rows = items.largest_rows(held, _ROWS_AT_ONCE) if self.held else []
         if len(rows) < _ROWS_AT_ONCE:
             return {row["ids"][0] for row in rows}
-        seen, chosen, found = set[str](), set[str](), Counter[str]()
+        seen = set[str]()
+        chosen = set[str]()
+        found = Counter[str]()
         while True:
             for row in rows:
-                key, names = row["ids"][0], self.owners(row["ids"]) or [row["kind"]]
+                key = row["ids"][0]
+                names = self.owners(row["ids"]) or [row["kind"]]
                 vacant = [name for name in names if found[name] < MAX_ACTIVITIES]
                 if vacant and key not in seen:
                     found[vacant[0]] += 1

@@ -40,14 +40,20 @@ HEADS = (
 EARLIER = ("去年同期", "A year before")
 WHOLE_EARLIER = ("去年整个时段", "All of it a year before")
 """The comparison heading while the current period is still running."""
-MONTHS, UNITS = ("按月", "By month"), ("按组织", "By organisation")
-MONTH, UNIT = ("月份", "Month"), ("组织", "Organisation")
+MONTHS = ("按月", "By month")
+UNITS = ("按组织", "By organisation")
+MONTH = ("月份", "Month")
+UNIT = ("组织", "Organisation")
 BEFORE = ("去年", "before")
 _EXPORTED_COLUMNS = COLUMNS | {"guests": ("服务群众人次", "Guests")}
 """The breakdown headings in downloads, which programs rely on."""
 
 _WRAPPED = {"text_wrap": True, "valign": "vcenter"}
-_WIDTH, _HEIGHT, _TOP, _AXIS, _MARGIN = 1500, 700, 110, 630, 20
+_WIDTH = 1500
+_HEIGHT = 700
+_TOP = 110
+_AXIS = 630
+_MARGIN = 20
 _TONES = (70, 190)
 
 _CHARTS = {
@@ -61,11 +67,9 @@ def tables_of(report: Report, language: str) -> Iterator[Table]:
 
     Each includes the previous year's values if there are any.
     """
-    language_index, compared, before = (
-        1 if language == "en" else 0,
-        report.has_comparison,
-        report.previous_year,
-    )
+    language_index = 1 if language == "en" else 0
+    compared = report.has_comparison
+    before = report.previous_year
     rows: list[list[Cell]] = [
         [
             sentence["text"] if index == 0 else "",
@@ -110,7 +114,8 @@ def bar_chart(labels: Sequence[str], series: Mapping[str, Sequence[float]]) -> b
 
     font = ImageFont.truetype(str(pylopdf_fonts_zh_cn.sans_path()), 30)
     image = Image.new("L", (_WIDTH, _HEIGHT), "white")
-    draw, slot = ImageDraw.Draw(image), (_WIDTH - 2 * _MARGIN) / len(labels)
+    draw = ImageDraw.Draw(image)
+    slot = (_WIDTH - 2 * _MARGIN) / len(labels)
     width = min(slot * 0.9, 110 * len(series)) / len(series)
     values = [value for row in series.values() for value in row]
     widest = max(font.getlength(format_number(value)) for value in values)
@@ -137,7 +142,8 @@ def as_xlsx(report: Report, language: str) -> bytes:
     """Render the report as an .xlsx file."""
     from shared.spreadsheets import fill_sheet, workbook  # imported lazily to save memory
 
-    out, name = io.BytesIO(), "Report" if language == "en" else "总结"
+    out = io.BytesIO()
+    name = "Report" if language == "en" else "总结"
     with workbook(out) as book:
         rows = [[sentence["text"]] for sentence in report.included_sentences(language)]
         fill_sheet(book, name, [title_of(report, language)], rows, _WRAPPED, 90)
@@ -153,7 +159,8 @@ class Picture(NamedTuple):
 
 def as_docx(report: Report, language: str) -> bytes:
     """Render the work report as a .docx file."""
-    paper, english = paper_of(report, language), language == "en"
+    paper = paper_of(report, language)
+    english = language == "en"
     document = OfficialDocument(paper["title"])
     if addressee := paper["addressee"]:
         document.addressee(f"To: {addressee}" if english else f"{addressee}：")
@@ -192,7 +199,8 @@ def as_docx(report: Report, language: str) -> bytes:
 
 
 def _charts(report: Report, language: str) -> Iterator[Picture]:
-    rows, english = {int(row["name"]): row for row in by_month(report)}, language == "en"
+    rows = {int(row["name"]): row for row in by_month(report)}
+    english = language == "en"
     first, last = (int(day[5:7]) for day in report.scope.period)
     months = range(first, last + 1)
     labels = [month_abbr[month] if english else f"{month}月" for month in months]

@@ -63,7 +63,8 @@ class MaterialLoader:
 
     @cached_property
     def material(self) -> Material:
-        today, home = self.scope.context.today, self.scope.organisation
+        today = self.scope.context.today
+        home = self.scope.organisation
         progress = self._progress()
         plan = self._plan_items(self.plan, progress)
         if self.half == 1:
@@ -150,7 +151,8 @@ class MaterialLoader:
             facts |= target_facts(item, (item.title, item.title))
         for row in (row for row in self._totals if row["_id"] in self._activities):
             title = self._activities[row["_id"]]["title"]
-            subject, labels = f"“{title}”", LABELS
+            subject = f"“{title}”"
+            labels = LABELS
             if is_meeting(title, row["kind"]):
                 labels = LABELS | {"guests": PARTICIPANTS_LABEL}
             for name, target, value in (
@@ -181,7 +183,8 @@ class MaterialLoader:
         return facts
 
     def _class_facts(self) -> dict[str, Fact]:
-        subject, learners = ("活动中的培训", "Classes"), 0
+        subject = ("活动中的培训", "Classes")
+        learners = 0
         if self.class_count:
             figure = Figure("sum:people", {"what": "learner", "kind": LOGGED})
             learners = int(self.scope.compute(figure) or 0)
@@ -241,7 +244,8 @@ class MaterialLoader:
         }
         progress = {}
         for (key, name), value in scope.compute_many(figures).items():
-            goal, reached = items[key][name], int(value or 0)
+            goal = items[key][name]
+            reached = int(value or 0)
             item = items[key]
             due = goal if self._is_due(item) else pro_rata_goal(item, goal, self._cut_off)
             behind = max(due - reached, 0)
@@ -330,7 +334,8 @@ class MaterialLoader:
 
         Their title, host, co-hosts or summary could each tell where the shelter is.
         """
-        store, activities = self._store, self._activities
+        store = self._store
+        activities = self._activities
         host_ids = {
             organisation_id_of(row["path"]) for rows in self._groups.values() for row in rows
         }

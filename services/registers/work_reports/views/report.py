@@ -77,7 +77,8 @@ class Report:
     @cached_property
     def record(self) -> Document:
         """Return the stored edits. Parent organisations see them only after submission."""
-        reports, key = self.context.store.reports, (self.organisation, self.year, self.half)
+        reports = self.context.store.reports
+        key = (self.organisation, self.year, self.half)
         record = reports.get(*key)
         is_readable = self.is_own or record["sent"] or self.is_inherited
         return record if is_readable else reports.blank(*key)
@@ -101,7 +102,8 @@ class Report:
 
     @cached_property
     def _records(self) -> MaterialLoader:
-        store, home = self.context.store, self.organisation["_id"]
+        store = self.context.store
+        home = self.organisation["_id"]
         figures = {
             name
             for texts in self.record["texts"].values()
@@ -114,10 +116,8 @@ class Report:
         )
         typed = self.record["texts"].keys() - {*TOPIC_LABELS, *self.record["own"]}
         quoted_ids |= {name for name in typed if not topics_in(name)}
-        plan, projects = (
-            store.cases.plan(home, self.year),
-            [*store.items.projects(home, self.scope.period)],
-        )
+        plan = store.cases.plan(home, self.year)
+        projects = [*store.items.projects(home, self.scope.period)]
         return MaterialLoader(
             self.scope, self.year, self.half, plan, projects, quoted_ids, goal_ids
         )
@@ -258,7 +258,8 @@ class Report:
         return {}
 
     def _render_sections(self, language: str) -> list[Section]:
-        draft, record = self.draft(language), self.record
+        draft = self.draft(language)
+        record = self.record
         titles = draft.section_titles() | record["section_titles"]
         sections = {
             name: Section(
@@ -372,7 +373,8 @@ class Report:
         """
         earlier_plan = self.context.store.cases.plan(self.organisation["_id"], self.year - 1)
         originals = {copy_id(item["_id"]): item["_id"] for item in earlier_plan}
-        item_ids, definitions = {item["_id"] for item in self._plan}, {}
+        item_ids = {item["_id"] for item in self._plan}
+        definitions = {}
         for name, (figure, unit) in self.figures.items():
             if name not in names:
                 continue
@@ -420,10 +422,8 @@ class Report:
 
     def _render(self, name: str, pieces: Sequence[Piece], language: str) -> JsonDict:
         """Render a sentence or paragraph with its figures; ``left`` marks an excluded one."""
-        threshold, is_edited = (
-            self.context.settings.privacy_threshold,
-            bool(self.edited(name, language)),
-        )
+        threshold = self.context.settings.privacy_threshold
+        is_edited = bool(self.edited(name, language))
         return {
             "name": name,
             "text": self.text_of(pieces, language),

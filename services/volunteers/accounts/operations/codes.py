@@ -77,7 +77,8 @@ def count_request(requester: str, address: str, *, context: Context) -> None:
     """
     if restore_hold.is_held(context.store.database) and available_channels(context):
         raise CodesHeld
-    throttles, at = context.store.throttles, context.clock()
+    throttles = context.store.throttles
+    at = context.clock()
     throttles.count("ask for a code", address, at=at, free_attempts=FREE_CODES_PER_IP)
     max_delay = MAX_CODE_DELAY_SECONDS
     throttles.count(
@@ -101,7 +102,8 @@ def send_code(
 
     Nothing is sent without people or beyond a daily limit, and no error says so.
     """
-    store, at = context.store, context.clock()
+    store = context.store
+    at = context.clock()
     code = f"{secrets.randbelow(10**6):06}"
     hashed = store.passwords.hash(code)
     is_sent = _reserve(people, channel, context)

@@ -100,7 +100,8 @@ def vouch_for_password(
     store = context.store
 
     def work(session: ClientSession) -> Volunteer:
-        person, at = store.people.get(volunteer_id, session), context.clock()
+        person = store.people.get(volunteer_id, session)
+        at = context.clock()
         actor.must_reach("coordinator", person["organisation_path"])
         if actor.volunteer_id == volunteer_id:
             raise VouchesForHerself()

@@ -163,7 +163,8 @@ def choose_profile(
 def _begin(
     volunteer_id: str, proof: Proof, client: Client, context: Context
 ) -> SessionTokens | None:
-    store, at = context.store, context.clock()
+    store = context.store
+    at = context.clock()
     if proof.method == SMS:
         note_code_sign_in(volunteer_id, proof.subject, proof.password, context)
     token = store.sessions.begin(volunteer_id, client.device, at, method=proof.method)

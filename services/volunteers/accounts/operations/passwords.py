@@ -176,7 +176,8 @@ def replace_password(
 
 def hash_new_password(person: Volunteer, new: str, context: Context) -> str:
     """Check that the password is hard to guess from the person's details, and hash it."""
-    id_number, born = "", person["birth_date"]
+    id_number = ""
+    born = person["birth_date"]
     if person["identity"]["kind"] != UNVERIFIED:
         with suppress(KeyMissing, InvalidTag):  # a lost key must not lock the owner out
             id_number = context.store.vault.decrypt(person["identity"], person["_id"]).number

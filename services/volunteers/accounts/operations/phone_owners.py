@@ -96,7 +96,8 @@ def list_on_phone(phone: str, context: Context) -> list[Volunteer]:
 
 def identify(people: Sequence[Volunteer], phone: str, ending: str, context: Context) -> Volunteer:
     """Return the person whose ID number has this ending. Raises IdEndingWrong, IdGuessesUsed."""
-    counts, key = context.store.daily_counts, context.store.vault.hash_ip(f"ID guesses {phone}")
+    counts = context.store.daily_counts
+    key = context.store.vault.hash_ip(f"ID guesses {phone}")
     if counts.hit(key, context.clock(), timedelta(days=1)).hits > ID_GUESSES_A_DAY:
         raise IdGuessesUsed(field="id_ending")
     matches = [person for person in people if _has_ending(person, ending, context)]

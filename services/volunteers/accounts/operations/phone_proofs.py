@@ -43,7 +43,8 @@ def is_phone_proved(person: Volunteer, context: Context) -> bool:
     """
     if "phone_proved_at" in person:
         return person["phone_proved_at"] is not None
-    store, key = context.store, person["_id"]
+    store = context.store
+    key = person["_id"]
     return store.sign_ins.has_signed_in_from([key], "") and not store.wechat_links.find(key)
 
 
@@ -64,13 +65,15 @@ def note_code_sign_in(
     volunteer_id: str, phone: str, password: str | None, context: Context
 ) -> None:
     """Record that a code for ``phone`` opens the account. Raises TooManyTries."""
-    store, person = context.store, context.store.people.get(volunteer_id)
+    store = context.store
+    person = context.store.people.get(volunteer_id)
     has_password = bool(password) and _has_password(person, password or "", context)
     if not has_password and not is_pre_registered(person, context):
         return
 
     def work(session: ClientSession) -> None:
-        latest, at = store.people.get(volunteer_id, session), context.clock()
+        latest = store.people.get(volunteer_id, session)
+        at = context.clock()
         if latest["phone"] != phone:
             return
         if has_password and latest["password_hash"] == person["password_hash"]:
@@ -88,7 +91,8 @@ def note_code_sign_in(
 
 
 def _has_password(person: Volunteer, password: str, context: Context) -> bool:
-    throttles, key = context.store.throttles, ("password", person["_id"])
+    throttles = context.store.throttles
+    key = ("password", person["_id"])
     throttles.count(*key, at=context.clock())
     if is_correct := context.store.passwords.verify(password, person["password_hash"]):
         throttles.refund_attempt(*key, at=context.clock())
@@ -100,7 +104,8 @@ def accept_phone(person: Volunteer, context: Context, session: ClientSession) ->
 
     A number that staff typed becomes the owner's only if they cannot have set that password.
     """
-    at, people = context.clock(), context.store.people
+    at = context.clock()
+    people = context.store.people
     changes: VolunteerChanges = {"phone_proved_at": at, "set_aside": None}
     if not person.get("provisional_by") and not evidence.has_step(person, "claim", "handover"):
         changes |= evidence.remove_steps(person, ["phone"]) | evidence.own_phone_changes(person)
@@ -134,7 +139,8 @@ def send_phone_code(person: Volunteer, address: str, context: Context) -> None:
 def prove_phone(code: str, *, actor: Identity, context: Context) -> None:
     """Prove the caller's number. Raises PasswordSignInNeeded, OwnCodeWrong, TooManyTries."""
     actor.require_password_sign_in()
-    store, key = context.store, actor.volunteer_id
+    store = context.store
+    key = actor.volunteer_id
     if is_retry(store.people.get(key)):
         return
     store.throttles.count("phone code", key, at=context.clock())

@@ -85,7 +85,8 @@ def recover_password(
     dormant account also needs ``id_ending``. Raises OwnCodeWrong, SeveralAccounts, PhoneUnreadable,
     TooManyTries, IdEndingNeeded, SignInCodeNeeded and the errors of identify.
     """
-    at, login = context.clock(), _parse_login(raw_login, context.settings)
+    at = context.clock()
+    login = _parse_login(raw_login, context.settings)
     context.store.throttles.count("own code", login, address, at=at)
     accounts = {account["_id"]: account for account in _find_accounts(login, context.store)}
     for account in accounts.values():
@@ -113,7 +114,8 @@ def check_reset_code(
 
     Raises the errors of recover_password.
     """
-    at, login = context.clock(), _parse_login(raw_login, context.settings)
+    at = context.clock()
+    login = _parse_login(raw_login, context.settings)
     context.store.throttles.count("own code", login, address, at=at)
     accounts = {account["_id"]: account for account in _find_accounts(login, context.store)}
     _, stored = _find_owner(accounts, code, id_ending, context)

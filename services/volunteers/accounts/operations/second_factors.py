@@ -63,9 +63,11 @@ def check_one_time_code(
     """
     if not code:
         raise OneTimeCodeNeeded(field="one_time_code")
-    throttles, account = store.throttles, ("second factor", person["_id"])
+    throttles = store.throttles
+    account = ("second factor", person["_id"])
     throttles.count(*account, address, at=at)
-    free_attempts, max_delay = FREE_ATTEMPTS_PER_ACCOUNT, MAX_ACCOUNT_DELAY_SECONDS
+    free_attempts = FREE_ATTEMPTS_PER_ACCOUNT
+    max_delay = MAX_ACCOUNT_DELAY_SECONDS
     throttles.count(*account, at=at, free_attempts=free_attempts, max_delay=max_delay)
     if not store.second_factors.consume_code(person, code, at):
         raise OneTimeCodeWrong(field="one_time_code")
@@ -86,7 +88,8 @@ def start_second_factor_setup(
 
 def set_second_factor(code: str, *, actor: Identity, context: Context) -> None:
     """Turn on two-step verification if the code is valid. Raises OneTimeCodeWrong, TooManyTries."""
-    at, person = context.clock(), context.store.people.get(actor.volunteer_id)
+    at = context.clock()
+    person = context.store.people.get(actor.volunteer_id)
     if is_retry(person):
         return
     context.store.throttles.count("second factor", actor.volunteer_id, at=at)

@@ -34,7 +34,8 @@ def reset_from_server(
 
     Whoever controls the server needs no second person, so the account is not provisional.
     """
-    people, recovery = People(database), Recovery(new_sign_in_code(), at + _CODE_VALIDITY)
+    people = People(database)
+    recovery = Recovery(new_sign_in_code(), at + _CODE_VALIDITY)
     hashed = Passwords("standard", workers=1).hash(recovery.code)
     revocations = TokenRevocations(database, people, _REVOCATION_MINUTES)
     sessions = Sessions(database, days=0, key="", revocations=revocations)  # only ends sessions

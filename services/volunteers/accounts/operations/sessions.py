@@ -185,7 +185,8 @@ def _apply_further_proofs(
     person: Volunteer, attempt: _SignInAttempt, context: Context
 ) -> Volunteer:
     """Credit the phone or second factor shown with the password. Raises PhoneProofNeeded."""
-    store, credentials = context.store, attempt.credentials
+    store = context.store
+    credentials = attempt.credentials
     current = credentials.session_id and store.sessions.find_own(
         credentials.session_id, person["_id"]
     )
@@ -211,7 +212,8 @@ def _apply_further_proofs(
 
 def _check_second_factor(person: Volunteer, attempt: _SignInAttempt) -> None:
     """Verify the one-time code and log failures. Raises the errors of check_one_time_code."""
-    code, address = attempt.credentials.one_time_code, attempt.credentials.address
+    code = attempt.credentials.one_time_code
+    address = attempt.credentials.address
     try:
         check_one_time_code(person, code, address, store=attempt.store, at=attempt.at)
     except Invalid:
@@ -229,12 +231,15 @@ def _apply_rate_limits(login: str, attempt: _SignInAttempt) -> bool:
     address, against password spraying; and per account, for unfamiliar addresses. Raises
     TooManyTries.
     """
-    throttles, address, at = attempt.store.throttles, attempt.credentials.address, attempt.at
+    throttles = attempt.store.throttles
+    address = attempt.credentials.address
+    at = attempt.at
     throttles.check("address", address, at=at)
     throttles.count("sign in", login, address, at=at)
     if attempt.store.sign_ins.has_signed_in_from(attempt.volunteer_ids, attempt.place):
         return True
-    free_attempts, max_delay = FREE_ATTEMPTS_PER_ACCOUNT, MAX_ACCOUNT_DELAY_SECONDS
+    free_attempts = FREE_ATTEMPTS_PER_ACCOUNT
+    max_delay = MAX_ACCOUNT_DELAY_SECONDS
     throttles.count("account", login, at=at, free_attempts=free_attempts, max_delay=max_delay)
     return False
 
@@ -371,7 +376,8 @@ def refresh_session(token: str, *, context: Context, purpose: Purpose = "action"
             lambda db_session: context.store.sessions.end(session, at, db_session)
         )
         raise SessionOver()
-    child_ids, method = context.store.people.find_child_ids(person), session.get("method")
+    child_ids = context.store.people.find_child_ids(person)
+    method = session.get("method")
     if active_at == at:
         context.store.sessions.record_action(session["_id"], at)
     return issue_tokens(
@@ -386,7 +392,8 @@ def _check_idle_limit(
 
     A refused poll leaves the session to the check-in screen that may be open in another tab.
     """
-    store, baseline = context.store, context.settings.baseline
+    store = context.store
+    baseline = context.settings.baseline
     if not baseline or not (session := store.sessions.find_by_token(token)):
         return None
     active_at: datetime = session.get("active_at") or session["began_at"]

@@ -64,7 +64,9 @@ def request_sms_code(raw_phone: object, *, address: str, context: Context) -> No
     phone = parse_phone(raw_phone, context.settings.phone_region)
     if not can_receive_sms(phone):
         raise MobileNeeded(field="phone")
-    counts, key, at = context.store.daily_counts, _wait_key(phone, context), context.clock()
+    counts = context.store.daily_counts
+    key = _wait_key(phone, context)
+    at = context.clock()
     if counts.has_hit(key, at, _WAIT):
         return
     if codes.is_sms_limit_reached(context):
@@ -88,7 +90,8 @@ def sign_in_with_sms(
 
     Raises PhoneUnreadable, TooManyTries, OwnCodeWrong, CodeOpensNoAccount.
     """
-    store, phone = context.store, parse_phone(raw_phone, context.settings.phone_region)
+    store = context.store
+    phone = parse_phone(raw_phone, context.settings.phone_region)
     store.throttles.count("sms code", phone, client.address, at=context.clock())
     ids = [person["_id"] for person in list_on_phone(phone, context)]
     [stored, *_] = codes.check_code(code, ids, _SUBJECT, context=context)

@@ -91,7 +91,8 @@ def link_wechat(open_id: str, *, actor: Identity, context: Context) -> None:
     Raises WechatOff, PasswordSignInNeeded, SessionOver, StandingUnfit.
     """
     require_control(actor, context.store)
-    store, account = context.store, context.store.channels.wechat_account()
+    store = context.store
+    account = context.store.channels.wechat_account()
     if account is None:
         raise WechatOff()
 

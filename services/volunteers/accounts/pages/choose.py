@@ -65,7 +65,8 @@ def pages(context: Context) -> Pages:
     def choose() -> Response:
         """List the profiles on offer and open the chosen one."""
         secret = cookies.get(cookies.PENDING) or ""
-        form, client = Form(), Client(client_network(), device())
+        form = Form()
+        client = Client(client_network(), device())
 
         def open_profile() -> tuple[SessionTokens, str]:
             if chosen := request.form.get("profile"):

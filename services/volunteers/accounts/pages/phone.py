@@ -44,12 +44,14 @@ def pages(context: Context) -> Pages:
     @allow("volunteer", secret=True)
     def verify_phone() -> Response:
         """Send a code to the caller's number, and check it."""
-        actor, next_url = current(), safe_local_url(request.args.get("next", "/me"))
+        actor = current()
+        next_url = safe_local_url(request.args.get("next", "/me"))
         actor.require_password_sign_in()
         person = context.store.people.get(actor.volunteer_id)
         if not phone_proofs.should_prove_phone(person, context):
             return make_response(redirect(next_url, 303))
-        send, form = Form(name="send"), Form(name="code")
+        send = Form(name="send")
+        form = Form(name="code")
         ask = partial(phone_proofs.request_phone_code, address=client_network(), actor=actor)
 
         def prove() -> None:

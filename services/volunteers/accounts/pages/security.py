@@ -74,7 +74,8 @@ def my_account_pages(context: Context) -> Pages:
     def _change(form: Form) -> SessionTokens:
         fields = form.load(PasswordPage())
         check_password_confirmation(fields, "new_password")
-        old, new = fields["old_password"], fields["new_password"]
+        old = fields["old_password"]
+        new = fields["new_password"]
         change_password(old, new, actor=current(), context=context)
         return sign_in_with_password(current().number, new, context, skip_second_factor=True)
 
@@ -82,7 +83,8 @@ def my_account_pages(context: Context) -> Pages:
     @allow("volunteer", secret=True, provisional=True)
     def sign_out_device() -> Response:
         """End the selected session, which may be the current one."""
-        actor, session_id = current(), request.form.get("session_id", "")
+        actor = current()
+        session_id = request.form.get("session_id", "")
         end_session(session_id, actor=actor, context=context)
         if session_id == actor.session_id:
             return cookies.clear_session(done("/sign-in", "您已退出登录。", "You are signed out."))

@@ -86,7 +86,8 @@ def sign_in_pages(context: Context) -> Pages:
         next_url = safe_local_url(request.args.get("next"))
         if request.method == "GET" and (onward_url := _skip_form(next_url, context)):
             return make_response(redirect(onward_url, 303))
-        form, channels = Form(), available_channels(context)
+        form = Form()
+        channels = available_channels(context)
         offers_sms = "sms" in channels and (
             not current_or_none() or request.args.get("by") == "sms"
         )
@@ -177,7 +178,9 @@ def _use_code(form: Form, context: Context) -> SessionTokens | None:
     """Set the password and return session tokens, or None if a one-time code is required."""
     fields = form.load(CodePage())
     check_password_confirmation(fields, "new_password")
-    number, code, new = fields["number"], fields["code"], fields["new_password"]
+    number = fields["number"]
+    code = fields["code"]
+    new = fields["new_password"]
     use_sign_in_code(number, code, new, address=client_network(), context=context)
     try:
         return sign_in_with_password(number, new, context)
@@ -223,7 +226,8 @@ def renewal_pages(context: Context) -> Pages:
     def renew() -> Response:
         """Refresh the tokens and redirect to ``next`` with 307, which preserves a form post."""
         next_url = safe_local_url(request.args.get("next"))
-        caller, purpose = current_or_none(), get_purpose(next_url)
+        caller = current_or_none()
+        purpose = get_purpose(next_url)
         only_records_action = caller and is_unrecorded_action(
             caller, next_url, context.settings.baseline, context.clock() + _CLOCK_SKEW
         )
@@ -347,7 +351,9 @@ def _reset_password(form: Form, context: Context) -> SessionTokens | None:
     """Reset the password and return session tokens, or None if a one-time code is required."""
     fields = form.load(OwnCodePage())
     check_password_confirmation(fields, "new_password")
-    phone, code, new = fields["phone"], fields["code"], fields["new_password"]
+    phone = fields["phone"]
+    code = fields["code"]
+    new = fields["new_password"]
     ending = fields.get("id_ending", "")
     number = recover_password(
         phone, code, new, id_ending=ending, address=client_network(), context=context
@@ -360,11 +366,10 @@ def _reset_password(form: Form, context: Context) -> SessionTokens | None:
 
 def _render_reset_page(template: str, form: Form, context: Context) -> Response:
     if current_or_none():
-        title, back = t("设置密码", "Set a password"), ("/me", t("我的资料", "My profile"))
+        title = t("设置密码", "Set a password")
+        back = ("/me", t("我的资料", "My profile"))
     else:
-        title, back = (
-            t("忘记密码", "Reset your password"),
-            ("/sign-in?wechat=no", t("登录", "Sign in")),
-        )
+        title = t("忘记密码", "Reset your password")
+        back = ("/sign-in?wechat=no", t("登录", "Sign in"))
     login = sms.format_login(form.value("phone"), context)
     return show(template, title=title, back=back, form=form, login=login, status=form.status)

@@ -64,10 +64,12 @@ def add_code_route(routes: Pages, context: Context) -> None:
     @allow("public", secret=True)
     def enter_code() -> Response:
         """Sign in with the code, or send another."""
-        form, next_url = Form(), safe_local_url(request.args.get("next"))
+        form = Form()
+        next_url = safe_local_url(request.args.get("next"))
 
         def sign_in() -> SessionTokens | Choice:
-            fields, client = form.load(SmsCodeInput()), Client(client_network(), device())
+            fields = form.load(SmsCodeInput())
+            client = Client(client_network(), device())
             return sign_in_with_sms(
                 fields["phone"], fields["code"], next_url, client, context=context
             )

@@ -92,7 +92,8 @@ def _finish_sign_in(next_url: str, open_id: str | None, context: Context) -> Res
 
 
 def _finish_linking(pending: PendingSignIn, open_id: str | None, context: Context) -> Response:
-    actor, next_url = current_or_none(), pending["next_url"]
+    actor = current_or_none()
+    next_url = pending["next_url"]
     if open_id is None or actor is None or actor.session_id != pending["session_id"]:
         return done(
             next_url,
@@ -118,7 +119,8 @@ def link_pages(context: Context) -> Pages:
     @allow("volunteer", secret=True)
     def link() -> Response:
         """Show whether WeChat is linked, and begin linking it."""
-        actor, form = current(), Form()
+        actor = current()
+        form = Form()
         next_url = safe_local_url(request.args.get("next", HERE))
 
         def begin() -> Authorisation:

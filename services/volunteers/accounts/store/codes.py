@@ -25,7 +25,9 @@ from shared.replicas.volunteers import Replica
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
 
-_SECRET_BYTES, _DIGITS, _STEP_SECONDS = 20, 6, 30
+_SECRET_BYTES = 20
+_DIGITS = 6
+_STEP_SECONDS = 30
 
 COLLECTION = "own_codes"
 INDEXES = [
@@ -38,7 +40,8 @@ class SecondFactors:
     """The TOTP secret store. A secret is revealed only once, during set-up."""
 
     def __init__(self, people: People, vault: Vault) -> None:
-        self._rows, self._vault = people.collection, vault
+        self._rows = people.collection
+        self._vault = vault
 
     def create_pending(self, person: Volunteer) -> str:
         """Store a pending secret and return it in base32. Any active secret stays valid for now."""
@@ -73,7 +76,8 @@ class SecondFactors:
 
     def renew_keys(self) -> int:
         """Re-encrypt secrets with the newest identity key and return the count."""
-        count, version = 0, self._vault.version
+        count = 0
+        version = self._vault.version
         for name in ("second_factor", "second_factor_offered"):
             outdated = {f"{name}.key_version": {"$exists": True, "$ne": version}}
             for person in self._rows.find(outdated, {name: 1}):

@@ -33,7 +33,8 @@ INDEXES = [
     IndexModel([("volunteer_id", ASCENDING)], name="volunteer"),
     ExpiryIndex("expires_at", name="over"),
 ]
-WECHAT, SMS = "wechat", "sms"
+WECHAT = "wechat"
+SMS = "sms"
 """The ``method`` of a limited session. A password session has none."""
 _RETRY_WINDOW = timedelta(seconds=30)
 _PART_BYTES = 16  # bytes
@@ -46,7 +47,8 @@ class TokenRevocations:
     """Token revocations, written in the same transaction as the change that causes them."""
 
     def __init__(self, database: Db, people: People, minutes: int) -> None:
-        self._database, self._people = database, people
+        self._database = database
+        self._people = people
         self._minutes = timedelta(minutes=minutes)
 
     def revoke(

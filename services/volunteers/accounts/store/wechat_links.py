@@ -29,7 +29,8 @@ class WeChatLinks:
     """The repository. A removed link keeps its revision, with None for both ids."""
 
     def __init__(self, database: Db) -> None:
-        self._rows, self._people = database[COLLECTION], People(database)
+        self._rows = database[COLLECTION]
+        self._people = People(database)
 
     def find(self, volunteer_id: str, session: ClientSession | None = None) -> WeChatLink | None:
         row = self._rows.find_one({"_id": volunteer_id, "open_id": {"$ne": None}}, session=session)

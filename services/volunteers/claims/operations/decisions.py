@@ -78,7 +78,8 @@ def accept_claim(
 
 def grant_claim(claim: Claim, by: str | None, context: Context, session: ClientSession) -> Claim:
     """Apply an open, authorised claim. ``by`` is the coordinator, or None after a code."""
-    store, at = context.store, context.clock()
+    store = context.store
+    at = context.clock()
     record, account = store.claims.load_profiles(claim, session)
     before = None
     if account:
@@ -104,7 +105,8 @@ def _take_over(
     session: ClientSession,
 ) -> VolunteerChanges:
     """Set the claimant's password and details on the record, and return the replaced values."""
-    store, at = context.store, context.clock()
+    store = context.store
+    at = context.clock()
     changes = domain.takeover_changes(record, entered)
     roles.check_birth_change(record, changes, context.today)
     if changes["phone"] != record["phone"]:
@@ -200,7 +202,8 @@ def _take_back(
     session: ClientSession,
 ) -> None:
     """Restore the record's details, and remove every way in that the claimant had."""
-    store, at = context.store, context.clock()
+    store = context.store
+    at = context.clock()
     if record.get("merged_into"):
         raise AlreadyMerged(number=record["number"])
     before: VolunteerChanges = claim.get("before") or {}

@@ -95,7 +95,8 @@ def get_open_check(
     Raises CheckNotOpen, OwnClaim and the errors of ``Identity.require_powers``.
     """
     actor.require_powers()
-    store, now = context.store, context.clock()
+    store = context.store
+    now = context.clock()
     pairs = [
         pair
         for pair in list_pairs(volunteer_id, store, session)
@@ -152,7 +153,9 @@ def answer_check(
 def _record(
     pair: Pair, answer: str, actor: Identity, context: Context, session: ClientSession
 ) -> Claim:
-    store, at, claim_id = context.store, context.clock(), pair.claim["_id"]
+    store = context.store
+    at = context.clock()
+    claim_id = pair.claim["_id"]
     check = Check(by=actor.volunteer_id, at=at, is_same=answer == "same")
     changes = {
         "check": None if answer == "unsure" else check,

@@ -41,7 +41,8 @@ def claim_by_document(registration: Registration, *, address: str, context: Cont
 
     An id is returned even if nothing was filed. Raises field errors and TooManyTries.
     """
-    store, at = context.store, context.clock()
+    store = context.store
+    at = context.clock()
     organisation = store.organisations.get_active(
         registration.organisation_id, field="organisation_id"
     )

@@ -47,8 +47,10 @@ def pages(context: Context) -> Pages:
     @routes.route("/register/claim", methods=["GET", "POST"])
     @allow("public", secret=True)
     def finish_registration() -> Response:
-        claim_id, address = request.args.get("claim", ""), client_network()
-        send, form = Form(name="send"), Form(name="code")
+        claim_id = request.args.get("claim", "")
+        address = client_network()
+        send = Form(name="send")
+        form = Form(name="code")
 
         def prove() -> str:
             code = form.load(ClaimCodeInput())["code"]
@@ -77,8 +79,11 @@ def pages(context: Context) -> Pages:
     @routes.route("/me/claim", methods=["GET", "POST"])
     @allow("volunteer", secret=True)
     def claim_earlier_hours() -> Response:
-        actor, address, store = current(), client_network(), context.store
-        send, form = Form(name="send"), Form(name="code")
+        actor = current()
+        address = client_network()
+        store = context.store
+        send = Form(name="send")
+        form = Form(name="code")
 
         def prove() -> None:
             code = form.load(ClaimCodeInput())["code"]

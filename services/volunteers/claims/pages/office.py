@@ -95,7 +95,8 @@ def pages(context: Context) -> Pages:
 
 
 def _render(claim_id: str, form: Form, context: Context) -> Response:
-    claim, check = views.view_claim(claim_id, actor=current(), context=context), Form()
+    claim = views.view_claim(claim_id, actor=current(), context=context)
+    check = Form()
     if claim["status"] == "pending":
         check.attempt(
             partial(decisions.check_acceptance, claim_id, actor=current(), context=context)
@@ -128,7 +129,8 @@ def _has_two_documents(claim: ClaimDetails) -> bool:
 def _compare(claim: ClaimDetails) -> list[Comparison]:
     """Compare the sides. Only a detail that both have can differ."""
     sides = [_describe(side) for side in (claim["record"], claim["claimant"]) if side]
-    document, birth = t("证件", "ID document"), t("出生日期", "Date of birth")
+    document = t("证件", "ID document")
+    birth = t("出生日期", "Date of birth")
     rows = []
     for label in sides[0]:
         values = [side[label] for side in sides]

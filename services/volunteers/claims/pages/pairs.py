@@ -35,10 +35,12 @@ def pages(context: Context) -> Pages:
     @routes.route("/me/pair-checks/<string:volunteer_id>", methods=["GET", "POST"])
     @allow("volunteer")
     def check_pair(volunteer_id: str) -> Response:
-        actor, form = current(), Form()
+        actor = current()
+        form = Form()
         then = safe_local_url(request.args.get("then"))
         url = f"{quote(request.path)}?then={quote_local_url(then)}"
-        title, back = t("当面核对", "Check in person"), (then, t("名单", "The list"))
+        title = t("当面核对", "Check in person")
+        back = (then, t("名单", "The list"))
 
         def answer() -> pairs.Outcome:
             body = form.load(PairCheckInput())

@@ -160,7 +160,8 @@ def _list_options(store: Store) -> dict[str, dict[str, str]]:
 
 def build_filter_bar(store: Store) -> FilterBar:
     """Describe the filters' controls and the values in use."""
-    options, active = _list_options(store), active_filters()
+    options = _list_options(store)
+    active = active_filters()
 
     def field(name: str, label: Bilingual) -> FilterField:
         kind = "date" if name in _DATES else "number" if name in _NUMBERS.fields else "text"

@@ -94,7 +94,8 @@ def directory_pages(context: Context) -> Pages:
 
         def submit() -> None:
             read_search(context)
-            name, query = form.load(SavedSearchInput())["name"], api_filters()
+            name = form.load(SavedSearchInput())["name"]
+            query = api_filters()
             context.store.saved_searches.save(current().volunteer_id, name, query)
 
         if form.attempt(submit):
@@ -112,9 +113,12 @@ def directory_pages(context: Context) -> Pages:
 
 def _render_directory(save_form: Form, context: Context) -> Response:
     """Show a page of the results, which is logged as data access."""
-    actor, store, filters = current(), context.store, active_filters()
+    actor = current()
+    store = context.store
+    filters = active_filters()
     term = filters.get("q") or filters.get("number") or filters.get("phone_tail")
-    form, results = Form({**request.args.to_dict(), "q": term}, name="filters"), None
+    form = Form({**request.args.to_dict(), "q": term}, name="filters")
+    results = None
     if form.attempt(lambda: read_search(context, field_errors=True)):
         results = search_directory(form.result, actor=actor, context=context)
     cursor = results["next_cursor"] if results else None
@@ -145,7 +149,8 @@ def _describe_merger(organisation_id: str | None, context: Context) -> str:
     get = context.store.organisations.get
     if not organisation_id or not (organisation := get(organisation_id)).get("merger"):
         return ""
-    old, new = organisation["name"], final_successor(organisation_id, get)["name"]
+    old = organisation["name"]
+    new = final_successor(organisation_id, get)["name"]
     return t(
         f"{old}已并入{new}，以下按{new}查询。",
         f"{old} has merged into {new}, so this searches {new}.",
@@ -191,7 +196,8 @@ def action_pages(context: Context) -> Pages:
     @routes.route("/message", methods=["GET", "POST"])
     @allow("coordinator")
     def write_message() -> Response:
-        form, filters = Form(), read_search(context)
+        form = Form()
+        filters = read_search(context)
 
         def submit() -> OfficeMessage:
             draft = MessageDraft(**form.load(directory_api.OfficeMessageInput()))
@@ -219,7 +225,8 @@ def action_pages(context: Context) -> Pages:
     @allow("coordinator")
     def hand_over_for_certificates() -> Response:
         """Hand the result to the hours service, which issues the certificates."""
-        filters, actor = read_search(context), current()
+        filters = read_search(context)
+        actor = current()
         people = list_all_results(filters, MAX_PRINTED_PEOPLE, "list", actor=actor, context=context)
         ids = ",".join(person["volunteer_id"] for person in people)
         return make_response(redirect(f"/office/hours/certificates/print?volunteer_ids={ids}", 303))

@@ -47,7 +47,9 @@ _MONTH_NAMES = (
     *("aug(?:ust)?", "sep(?:t|tember)?", "oct(?:ober)?", "nov(?:ember)?", "dec(?:ember)?"),
 )
 _NAMED_MONTH = re.compile(rf"\b(?:{'|'.join(f'({name})' for name in _MONTH_NAMES)})\b\.?", re.I)
-_Y, _M, _D = r"((?:19|20)\d\d)", r"(1[0-2]|0?[1-9])", r"(3[01]|[12]\d|0?[1-9])"
+_Y = r"((?:19|20)\d\d)"
+_M = r"(1[0-2]|0?[1-9])"
+_D = r"(3[01]|[12]\d|0?[1-9])"
 _YEAR_RANGE = re.compile(rf"{_Y}[\d年月.]*{_TO}(?!\1){_Y}(?:年度?|学年)?|{_Y}年?及?[以之]后")
 _NUMERIC_DATE = re.compile(rf"{_Y}(?:[-/.]{_M}(?:[-/.]{_D})?|(0[1-9]|1[0-2])([0-3]\d)?)(?![\d月])")
 _YEAR_IN_TEXT = re.compile(rf"(?<![\d.]){_Y}(?!\d|\.\d)(?:年度?|[-/.])?|^([012]\d)年度?")
@@ -201,7 +203,8 @@ def split_when(text: str) -> tuple[When, str]:
     if match := take(_YEAR_RANGE):
         return When(label=match[0], is_undated=True), text
     if match := take(_NUMERIC_DATE):
-        month, day = match[2] or match[4], match[3] or match[5] or 0
+        month = match[2] or match[4]
+        day = match[3] or match[5] or 0
         return When(int(match[1]), int(month), int(day)), text
     match = take(_YEAR_IN_TEXT)
     year = int(match[1] or f"20{match[2]}") if match else 0
@@ -291,7 +294,8 @@ def numeral_or_digits(text: str) -> str:
 def parse_moment(text: str, formats: Sequence[str] = (), day_part: str = "") -> Moment:
     """Read 9:00, 下午2点半, 次日6:00 or 2019-03-05 14:30."""
     time, days = _NEXT_DAY.subn("", normalise_code(text).casefold())
-    when, clock = UNKNOWN, _CLOCK.fullmatch(time)
+    when = UNKNOWN
+    clock = _CLOCK.fullmatch(time)
     if not clock and re.search(r"\d", time):
         when = parse_when(text, formats)
         clock = _CLOCK.fullmatch(when.clock)
@@ -307,7 +311,8 @@ def parse_time_ranges(text: str, _formats: Sequence[str] = ()) -> list[tuple[Mom
         first, *others = re.split(_TO, part)
         if len(others) != 1 or not (clock := _CLOCK.fullmatch(first)):
             raise CellUnreadable(zh="起止时刻，如 9:00-14:30", en="two times such as 9:00-14:30")
-        start, end = parse_moment(first), parse_moment(others[0], (), clock[1] or "")
+        start = parse_moment(first)
+        end = parse_moment(others[0], (), clock[1] or "")
         ranges.append((start, end if end.minute >= start.minute else parse_moment(others[0])))
     return ranges
 
@@ -349,7 +354,8 @@ def is_count(text: str) -> bool:
 
 
 def _minute_of_day(clock: re.Match[str], day_part: str = "") -> int:
-    day_part, hour = clock[1] or day_part, int(clock[2])
+    day_part = clock[1] or day_part
+    hour = int(clock[2])
     minute = int(clock[3] or clock[4] or 0) + 30 * bool(clock[5])
     is_late = day_part[:1] in ("下", "晚") or clock[6] == "pm" or (day_part == "中午" and hour < 3)
     hour = 0 if clock[6] == "am" and hour == 12 else hour

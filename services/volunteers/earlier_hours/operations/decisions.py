@@ -120,7 +120,8 @@ def _already_decided(record: HoursImport, context: Context) -> ImportDecided:
     if not record["decisions"]:
         return ImportDecided()
     last = record["decisions"][-1]
-    person, outcome = context.store.people.find(last["by"]), _OUTCOMES[last["action"]]
+    person = context.store.people.find(last["by"])
+    outcome = _OUTCOMES[last["action"]]
     return with_decision(ImportDecided(), person, outcome, last["at"], context.zone)
 
 
@@ -280,7 +281,8 @@ def import_hours(*, context: Context) -> None:
 
     In that order, validation knows which rows have been imported already.
     """
-    store, pace = context.store, Pace(_TIME_SHARE)
+    store = context.store
+    pace = Pace(_TIME_SHARE)
     while True:
         if store.earlier_hours.has_running():
             with pace.batch(_ROWS_PER_BATCH // 2):  # a typical batch
@@ -339,7 +341,8 @@ def _approve_batch(
     record: HoursImport, repository: EarlierHours, session: ClientSession
 ) -> list[VolunteerRows]:
     """Approve the next volunteers' rows, except those that are repeated or impossible by now."""
-    key, approver = record["_id"], record["decisions"][-1]["by"]
+    key = record["_id"]
+    approver = record["decisions"][-1]["by"]
     was_alone = record["decisions"][-1].get("decided_alone", False)
     own = [] if was_alone else repository.record_ids([approver]).get(approver, [approver])
     groups = list(
@@ -353,7 +356,8 @@ def _approve_batch(
     people = repository.kept_profiles([*records], session)
     _settle_balances(record, groups, records, repository, session)
     for group in groups:
-        group["status"], group["approved_by"] = "approved", approver
+        group["status"] = "approved"
+        group["approved_by"] = approver
         group["decided_alone"] = was_alone
         if (stored := imported.get(group["volunteer_id"])) is None:  # erased since the upload
             group["rows"] = []

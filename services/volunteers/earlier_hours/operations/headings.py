@@ -71,7 +71,8 @@ class Meaning(NamedTuple):
 
 def is_plain_duration(heading: Heading) -> bool:
     """Check for a heading of nothing but words for hours and totals, such as 本年累计时长."""
-    meaning, text = read_heading(heading.parts), "".join(heading.parts)
+    meaning = read_heading(heading.parts)
+    text = "".join(heading.parts)
     is_qualified = meaning.title or OTHER_MEASURE.search(text)
     return not is_qualified and bool(meaning.is_total or TIME_WORD.search(text))
 
@@ -84,7 +85,11 @@ def read_heading(lines: tuple[str, ...]) -> Meaning:
         parts = [
             re.sub(rf"(?:^|(?<=[日号])|(?=[(周星]))(?:{WEEKDAY.pattern})$", "", p) for p in parts
         ]
-    when, number, length, words, measure = UNKNOWN, 0, 0, [], ""
+    when = UNKNOWN
+    number = 0
+    length = 0
+    words = []
+    measure = ""
     for part in parts:
         if re.fullmatch(r"\d\d?", part):
             number = int(part)
@@ -92,7 +97,8 @@ def read_heading(lines: tuple[str, ...]) -> Meaning:
         if match := _LENGTH.search(part):
             length = read_minutes(match[1]) or 0
         own, rest = split_when(_LENGTH.sub("", part))
-        when, bare = own.over(when), _FILLER.sub("", CUMULATIVE.sub("", _TOTAL.sub("", rest)))
+        when = own.over(when)
+        bare = _FILLER.sub("", CUMULATIVE.sub("", _TOTAL.sub("", rest)))
         word = re.sub(r"\(\s*\)", "", bare).strip(" -_/:*、·底末")
         word = word.strip("()") if word.startswith("(") else word
         measure = word if word and re.search("时长|时数|工时|时间", rest) else measure

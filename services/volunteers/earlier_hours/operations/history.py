@@ -36,18 +36,19 @@ from shared.refusal import Invalid
 from shared.storage.mongo import Document
 from shared.storage.names import normalise_name
 
-SAME, DIFFERENT = "same", "different"
-_BALANCES, _EXCESS, _WHOLE = "balances", "excess", "whole"
+SAME = "same"
+DIFFERENT = "different"
+_BALANCES = "balances"
+_EXCESS = "excess"
+_WHOLE = "whole"
 _PERIOD_MARK = re.compile(
     r"(?<!\d)(?:19|20)\d\d(?!\d)|[\d一二三四五六七八九十]+(?:月|季)|[上下]半年"
 )
 
 
 class RecordIdRepeated(Invalid):
-    zh, en = (
-        "记录编号和内容都与前面某一行相同。",
-        "An earlier row has the same record ID and content.",
-    )
+    zh = "记录编号和内容都与前面某一行相同。"
+    en = "An earlier row has the same record ID and content."
 
 
 class MayBeImported(Invalid):
@@ -62,13 +63,16 @@ class EarlierImports:
     """The other imports, as compared with the file of one job."""
 
     def __init__(self, repository: EarlierHours, job: Document) -> None:
-        self._repository, self._job, self.is_strict = repository, job, is_strict(job)
+        self._repository = repository
+        self._job = job
+        self.is_strict = is_strict(job)
         self._names: dict[str, tuple[str, str]] = {}
         self._contained: dict[str, bool] = {}
 
     def is_same_file(self, stored: StoredRow, row: ParsedRow) -> bool:
         """Judge by captions and file names and, for undated hours, by the whole contents."""
-        plan, name = plan_of(row), self._name_of(stored.import_id)[0]
+        plan = plan_of(row)
+        name = self._name_of(stored.import_id)[0]
         marks = [set(_PERIOD_MARK.findall(text)) for text in (name, self._job["file_name"])]
         is_other_name = all(marks) and marks[0] != marks[1]
         is_other_caption = bool(stored.captions) and plan.caption not in stored.captions
@@ -140,7 +144,8 @@ class History:
     def __init__(
         self, recorded: Iterable[str], stored: Sequence[StoredRow], imports: EarlierImports
     ) -> None:
-        self._imports, self._stored = imports, stored
+        self._imports = imports
+        self._stored = stored
         self._approved = [row for row in stored if row.is_approved]
         self.recorded = Periods(recorded)
         self.imported = Periods(row.period for row in self._approved)
@@ -172,7 +177,8 @@ class History:
     ) -> list[NewRow]:
         """Return the amounts of a row that are not imported yet. Raises Invalid."""
         self.counts[profile_id] += len(amounts)
-        seen, reference = self._occurrences[profile_id], row.values["reference"]
+        seen = self._occurrences[profile_id]
+        reference = row.values["reference"]
         new = []
         for amount in amounts:
             content = self._content_of(amount, row, seen)
@@ -281,7 +287,8 @@ class History:
         """Check for the same service with other hours, which the file no longer lists."""
         if amount.is_balance or not (self._imports.is_strict and amount.period in self._by_period):
             return False
-        service, reference = amount._replace(minutes=0), row.values["reference"]
+        service = amount._replace(minutes=0)
+        reference = row.values["reference"]
         if not (sizes := self._sizes.get((amount.period, normalise_name(_clean_title(amount))))):
             return False
         if (person := row.values["name"] or row.values["number"]) not in self._listed_sizes:
@@ -375,7 +382,8 @@ class History:
 
 def _former_titles(amount: Amount, row: ParsedRow) -> Iterator[str]:
     """Release 0.3 ignored some activities, and 0.4 added weekdays or a sole column's heading."""
-    plan, own = plan_of(row), row.values["title"] or ""
+    plan = plan_of(row)
+    own = row.values["title"] or ""
     rest = amount.title.removeprefix(own)
     if plan.has_new_titles or (row.values["reference"] and "title" in row.captioned):
         yield rest
@@ -417,7 +425,8 @@ def _build_row(amount: Amount, key: str, source: str) -> EarlierRow:
 
 def _other_readings(amounts: Sequence[Amount], row: ParsedRow) -> Iterator[Amount]:
     """Yield the amounts that releases up to 0.3 may have read from a row."""
-    values, plan = row.values, plan_of(row)
+    values = row.values
+    plan = plan_of(row)
     cells = [
         values[name] for name in ("date", "year") if values[name] and name not in row.captioned
     ]

@@ -71,7 +71,8 @@ class HoursImporter(Importer):
     write_order = "volunteer_id"  # one write per volunteer instead of one per row
 
     def __init__(self, context: Context) -> None:
-        self._context, self._store = context, context.store
+        self._context = context
+        self._store = context.store
         self._finder: PersonFinder | None = None
         self._batch: Sequence[ParsedRow] = ()
         self._histories: dict[str, History] = {}
@@ -96,7 +97,8 @@ class HoursImporter(Importer):
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry | None:
         """Build the amounts of a row that are not imported yet, or None to skip the row."""
-        row, finder = rows[0], self._load_batch(job)
+        row = rows[0]
+        finder = self._load_batch(job)
         self._preview.add_notes(row)
         amounts = read_amounts(row)
         account = account_of(row)
@@ -164,7 +166,8 @@ class HoursImporter(Importer):
             warnings.add("added")
         for kind in warnings:
             self._preview.warn(kind, row)
-        stored, caption = [item.stored for item in new], plan_of(row).caption
+        stored = [item.stored for item in new]
+        caption = plan_of(row).caption
         record = {"volunteer_id": person.named_id, "rows": stored, "caption": caption}
         return Entry([], record | ({"person": person.planned} if person.planned else {}))
 

@@ -95,7 +95,8 @@ class PersonFinder:
     """Finds volunteers in a job's organisation or below it, with one query per batch."""
 
     def __init__(self, context: Context, job: Document) -> None:
-        self._context, self._path = context, job["organisation_path"]
+        self._context = context
+        self._path = job["organisation_path"]
         directory = context.store.import_lookups.directory(self._path, context.today)
         self._namesakes = Namesakes(directory, job["organisation_id"])
         self._unknown = UnknownPeople(context, job)
@@ -231,7 +232,8 @@ class PersonFinder:
                 raise NameUnconfirmed(field="name") from None
             phone = ""
         readings = _read_document(named.identity_number) if named.identity_number else []
-        vault, born = self._context.store.vault, readings and readings[0].birth_date()
+        vault = self._context.store.vault
+        born = readings and readings[0].birth_date()
         return _Keys(
             number_variants(named.number or "")[-1],
             phone,

@@ -262,5 +262,6 @@ class Preview:
         rows = "; ".join(f"{sheet} {format_ranges(numbers)}".strip() for sheet, numbers in sheets)
         rows += " …" if count > _MAX_LISTED_ROWS else ""
         subjects = "; ".join([*self._subjects[kind]][:_MAX_SUBJECTS])
-        zh, en = zh.format(subjects), en.format(subjects)
+        zh = zh.format(subjects)
+        en = en.format(subjects)
         return {"kind": kind, "count": count, "rows": rows, "zh": zh, "en": en}

@@ -62,8 +62,11 @@ class UnknownPeople:
     """The people whom one import of hours adds."""
 
     def __init__(self, context: Context, job: Document) -> None:
-        self._context, self._store, self._job = context, context.store, job
-        self._newcomers, self._former = Newcomers(context), FormerRows(context)
+        self._context = context
+        self._store = context.store
+        self._job = job
+        self._newcomers = Newcomers(context)
+        self._former = FormerRows(context)
         self._by_key: dict[str, Volunteer] = {}
         self._left_out: dict[str, list[str]] = {}
         self._by_name: dict[str, list[tuple[ListedPerson, ParsedRow]]] = defaultdict(list)
@@ -97,7 +100,8 @@ class UnknownPeople:
 
     def _read(self, row: ParsedRow, documents: Sequence[IdentityDocument]) -> ListedPerson:
         """Read the row's person. An ID number gives her birth date and sex, and is not stored."""
-        values, document = row.values, next(iter(documents), None)
+        values = row.values
+        document = next(iter(documents), None)
         region = self._context.settings.phone_region
         phone = own_phone(
             values["phone"] or "", "phone", row.answers, is_strict=is_strict(self._job)
@@ -111,7 +115,8 @@ class UnknownPeople:
         )
 
     def _check_is_new(self, listed: ListedPerson, documents: Sequence[IdentityDocument]) -> None:
-        people, name = self._store.people, normalise_name(listed.name)
+        people = self._store.people
+        name = normalise_name(listed.name)
         if any(self._former.is_erased(document.key()) for document in documents):
             raise DeletedOnRequest(field="name")
         indexes = [index for item in documents for index in self._store.vault.indexes(item)]

@@ -37,7 +37,9 @@ class _Tables:
     """One export. The pass over the volunteers collects the rows of the tables after it."""
 
     def __init__(self, scope: ExportScope, context: Context) -> None:
-        self._scope, self._store, self._clock = scope, context.store, context.clock
+        self._scope = scope
+        self._store = context.store
+        self._clock = context.clock
         self._zone = context.zone
         self._names = context.store.import_lookups.organisation_names(scope.organisation_id)
         self._members: dict[str, list[tuple[str, str]]] = defaultdict(list)
@@ -67,7 +69,8 @@ class _Tables:
             }
 
     def _volunteers(self) -> Iterator[Cells]:
-        scope, exported = self._scope, []
+        scope = self._scope
+        exported = []
         for person in iter_people(self._store.database, scope.organisation_id):
             exported.append(person["_id"])
             self._collect(person)
@@ -92,7 +95,8 @@ class _Tables:
     def _collect(self, person: Volunteer) -> None:
         for team_id in person["team_ids"] if person["status"] == "active" else ():
             self._members[team_id].append((person["_id"], format_person(person)))
-        adult, age = person.get("adult"), person.get("stated_age")
+        adult = person.get("adult")
+        age = person.get("stated_age")
         if (adult or age) and not person["birth_date"]:
             stated_on = adult["at"].astimezone(self._zone).date().isoformat() if adult else None
             given = (age["years"], age["on"]) if age else (None, None)

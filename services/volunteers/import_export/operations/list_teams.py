@@ -37,7 +37,9 @@ class ListTeams:
     """The teams of one import. ``rows`` are all of its rows that name a team."""
 
     def __init__(self, rows: list[ParsedRow], places: Places, job: Document, context: Context):
-        self._places, self._context, self._scope = places, context, job["organisation_path"]
+        self._places = places
+        self._context = context
+        self._scope = job["organisation_path"]
         self._stored = cache(self._load)
         self._planned: dict[tuple[str, str], Team] = {}
         self._member_paths: dict[str, set[str]] = defaultdict(set)  # of the new teams, by name
@@ -84,7 +86,8 @@ class ListTeams:
         for team in teams:
             if len(teams) == 1 or team["organisation_id"] == home["_id"]:
                 return team
-        name, label = teams[0]["name"], self._places.names.label
+        name = teams[0]["name"]
+        label = self._places.names.label
         key = f"team {name} for {label(home['path'])}"
         zh = f"{home['name']}的人参加的是哪一支“{name}”？"
         en = f"Which “{name}” do the people of {home['name']} belong to?"
@@ -98,11 +101,10 @@ class ListTeams:
         names += "…" * (count > _MAX_NAMES_SHOWN)
         options = [answer(NEW_TEAMS, "create", "新建这些服务队", "Create these teams")]
         if any(len(paths) > 1 for paths in self._member_paths.values()):
-            zh, en = (
-                "新建，不同村的同名服务队各建一支",
-                "Create a separate team in each organisation",
-            )
+            zh = "新建，不同村的同名服务队各建一支"
+            en = "Create a separate team in each organisation"
             options.append(answer(NEW_TEAMS, "create in each", zh, en))
         options.append(answer(NEW_TEAMS, "skip", "不新建，只导入人员", "Import only the people"))
-        zh, en = f"{count}支服务队还不存在：{names}。", f"Teams that do not exist yet: {names}."
+        zh = f"{count}支服务队还不存在：{names}。"
+        en = f"Teams that do not exist yet: {names}."
         return Question(NEW_TEAMS, f"{zh}是否新建？", f"{en} Create them?", options)

@@ -44,7 +44,8 @@ class Members:
     """The people of one import of teams. ``texts`` are all the names in its cells."""
 
     def __init__(self, context: Context) -> None:
-        self._context, self._store = context, context.store
+        self._context = context
+        self._store = context.store
         self._newcomers = Newcomers(context)
         self.texts: list[str] = []
         self._question: Question | None = None
@@ -134,6 +135,7 @@ def _choose(
         NEW: ("是另一个人", "Someone else"),
         _SKIP: ("不加入服务队", "Leave out of the team"),
     }
-    zh, en = f"{team}的{listed.name}是哪一位？", f"Which {listed.name} is in {team}?"
+    zh = f"{team}的{listed.name}是哪一位？"
+    en = f"Which {listed.name} is in {team}?"
     error = PersonUnclear(field=field, text=redact(text), candidates=", ".join(namesakes))
     return row.choose(error, key, (zh, en), labels)

@@ -38,12 +38,14 @@ class NamesakeUnclear(Invalid):
 
 def compare(listed: ListedPerson, person: Volunteer) -> Literal["same", "other", "unclear"]:
     """Decide whether a row is about this namesake."""
-    born, is_walk_in = person["birth_date"], _is_walk_in(person)
+    born = person["birth_date"]
+    is_walk_in = _is_walk_in(person)
     if is_walk_in and is_estimated_birth(born, person):
         is_possible = not listed.born or abs(int(born[:4]) - int(listed.born[:4])) <= 1
         known = ""
     else:
-        is_possible, known = can_be_same_birth(born, listed.born), min(born, listed.born, key=len)
+        is_possible = can_be_same_birth(born, listed.born)
+        known = min(born, listed.born, key=len)
     if not is_possible or {listed.sex, person["sex"]} == set(SEXES):
         return "other"
     if person["phone"] in listed.phones:
@@ -70,7 +72,8 @@ class KnownPeople:
         name_counts: Counter[str],
         places: OrganisationNames[Organisation],
     ) -> None:
-        self._name_counts, self._places = name_counts, places
+        self._name_counts = name_counts
+        self._places = places
         self._by_id = {person["_id"]: person for person in stored}
         self._by_key = {
             person["imported"]["key"]: person
@@ -127,7 +130,8 @@ class KnownPeople:
             self._by_detail[name, detail][person["_id"]] = person
 
     def _namesakes(self, listed: ListedPerson) -> list[Volunteer]:
-        name, born = normalise_name(listed.name), [listed.born] * is_full_date(listed.born)
+        name = normalise_name(listed.name)
+        born = [listed.born] * is_full_date(listed.born)
         details = (*listed.phones, None, *born) if listed.phones else ("any",)
         groups = (self._by_detail.get((name, detail), {}) for detail in details)
         people = {key: person for group in groups for key, person in group.items()}
@@ -147,7 +151,8 @@ class KnownPeople:
         labels = {value: (f"就是{zh}", f"The same as {en}") for value, (zh, en) in names.items()}
         labels[NEW] = "是另一个人", "Someone else"
         zh, en = map("; ".join, zip(*names.values(), strict=True))
-        error, name = NamesakeUnclear(field="name", zh=zh, en=en), row.values["name"]
+        error = NamesakeUnclear(field="name", zh=zh, en=en)
+        name = row.values["name"]
         wording = f"{row.place:zh}的{name}是谁？", f"Who is {name} in row {row.place}?"
         group = "同名的都是同一人", "All are the same as their namesakes"
         row.choose(error, key, wording, labels, group if is_only_row and len(names) == 1 else None)

@@ -90,15 +90,18 @@ _MERGED = ("（现已合并）", ", which has since merged")
 
 
 class AdministratorNeeded(Forbidden):
-    zh, en = "只有系统管理员可以新增组织。", "Only an administrator can add organisations."
+    zh = "只有系统管理员可以新增组织。"
+    en = "Only an administrator can add organisations."
 
 
 class AreaCodeTaken(Conflict):
-    zh, en = "该区划代码已属于另一个组织。", "Another organisation has this area code."
+    zh = "该区划代码已属于另一个组织。"
+    en = "Another organisation has this area code."
 
 
 class LevelUnknown(Invalid):
-    zh, en = "从名称看不出层级，请选择。", "The name does not show the level. Select it."
+    zh = "从名称看不出层级，请选择。"
+    en = "The name does not show the level. Select it."
 
 
 class SimilarNameExists(Invalid):
@@ -115,7 +118,9 @@ class OrganisationImporter(BaseImporter):
 
     def __init__(self, context: Context) -> None:
         super().__init__(KeyRing("IDENTITY_KEYS", context.settings.identity_keys))
-        self._context, self._store, self._clock = context, context.store, context.clock
+        self._context = context
+        self._store = context.store
+        self._clock = context.clock
         self._seen: set[str] = set()
         self._new_ids: set[str] = set()
         self._unplanned: list[ParsedRow] = []
@@ -215,7 +220,8 @@ class OrganisationImporter(BaseImporter):
 
     def _build_entry(self, row: ParsedRow) -> Entry:
         """Build an organisation, and let other rows name it as their parent."""
-        values, parent = row.values, self._places.find(row, "parent_id")
+        values = row.values
+        parent = self._places.find(row, "parent_id")
         key = f"{parent['_id']}|{values['name']}"
         if key in self._seen or self.known([key]):
             return Entry([key], {})
@@ -258,9 +264,11 @@ class OrganisationImporter(BaseImporter):
 
 def _is_same(row: ParsedRow, node: Organisation, remark: tuple[str, str] = ("", "")) -> bool:
     """Return whether the user took the row for this organisation. Raises SimilarNameExists."""
-    name, other = row.values["name"], node["name"]
+    name = row.values["name"]
+    other = node["name"]
     key = f"same as {node['_id']}: {name}"
-    zh, en = f"“{name}”就是已有的“{other}”{remark[0]}吗？", f"Is “{name}” the existing “{other}”"
+    zh = f"“{name}”就是已有的“{other}”{remark[0]}吗？"
+    en = f"Is “{name}” the existing “{other}”"
     labels = {"same": ("是", "Yes"), "new": ("不是，新建", "No: create it")}
     group = "都是已有的组织", "All are the existing ones"
     error = SimilarNameExists(field="name", name=other)
@@ -274,8 +282,10 @@ def _find_level(row: ParsedRow, parent: Organisation) -> str:
         with suppress(Refusal):
             check_placement(level, parent)
             allowed.append(level)
-    name, code = row.values["name"], row.values["code"] or ""
-    key, workplace = f"level of {name}", "unit" if _WORKPLACE.search(place_of(name)) else None
+    name = row.values["name"]
+    code = row.values["code"] or ""
+    key = f"level of {name}"
+    workplace = "unit" if _WORKPLACE.search(place_of(name)) else None
     for evident in (_LEVELS_BY_CODE_LENGTH.get(len(code)), level_of(name), workplace):
         if evident in allowed and row.answers.get(key) not in allowed:
             return evident
@@ -283,5 +293,6 @@ def _find_level(row: ParsedRow, parent: Organisation) -> str:
         return "unit"  # the only level below a unit; check_placement refuses it below a grid
     zh, en, *_ = _LEVELS[allowed[0]]
     wording = f"“{name}”是哪一级？", f"What is the level of “{name}”?"
-    labels, group = {level: _LEVELS[level] for level in allowed}, (f"都是{zh}", f"All are: {en}")
+    labels = {level: _LEVELS[level] for level in allowed}
+    group = (f"都是{zh}", f"All are: {en}")
     return row.choose(LevelUnknown(field="level"), key, wording, labels, group)

@@ -26,7 +26,8 @@ class Places:
     """The organisations of one import: those stored, and those that it will create."""
 
     def __init__(self, job: Document, context: Context) -> None:
-        self._job, self._context = job, context
+        self._job = job
+        self._context = context
         self.names = context.store.import_lookups.organisation_names(job["organisation_id"])
         self._planned: dict[str, Organisation] = {}
         self._proposals: dict[str | None, list[Organisation]] = {}
@@ -100,10 +101,12 @@ class Places:
             return []  # a closed or merged one is not founded again
         if is_address(text) and not level_of(text):
             return []
-        parents, name = [self.names.find(None), *self.names.descendants()], text
+        parents = [self.names.find(None), *self.names.descendants()]
+        name = text
         for end in range(len(text) - 2, 1, -1):  # as in 柯桥街道新民村
             if level_of(text[:end]) and (named := self.names.matches(text[:end])):
-                parents, name = named, text[end:].lstrip("/ ")
+                parents = named
+                name = text[end:].lstrip("/ ")
                 break
         level = level_of(name) or "village"
         above = LEVELS[LEVELS.index(level) - 1]
@@ -128,15 +131,18 @@ class Places:
         self, text: str | None, row: ParsedRow, field: str, questions: Sequence[Question]
     ) -> Organisation:
         """Plan the organisation if the user chose to create it, or add that to the question."""
-        key, options = f"new place: {text}", []
+        key = f"new place: {text}"
+        options = []
         if text not in self._proposals:
             self._proposals[text] = self._propose(text) if text else []
         for node in self._proposals[text]:
             if row.answers.get(key) == node["parent_id"]:
                 self.names.add(self._planned.setdefault(node["_id"], node))
                 return node
-            parent, name = self.names.find(node["parent_id"]), node["name"]
-            zh, en = f"在{parent['name']}下新建“{name}”", f"Create “{name}” in {parent['name']}"
+            parent = self.names.find(node["parent_id"])
+            name = node["name"]
+            zh = f"在{parent['name']}下新建“{name}”"
+            en = f"Create “{name}” in {parent['name']}"
             options.append(answer(key, parent["_id"], zh, en))
         if not options:
             raise OrganisationNotListed(field=field).asking(*questions)

@@ -130,10 +130,8 @@ class _Attestation(NamedTuple):
 def _describe(row: _Attestation, person: Volunteer) -> tuple[str, str]:
     """Describe a row, with the expiry that the volunteer has now if that is another."""
     subject = f"{person['name']} {person['number']} · {row.name}"
-    zh, en = (
-        f"{subject} · 有效期：{row.until or '长期'}",
-        f"{subject} · expires: {row.until or 'never'}",
-    )
+    zh = f"{subject} · 有效期：{row.until or '长期'}"
+    en = f"{subject} · expires: {row.until or 'never'}"
     held = [
         stated_expiry(entry) for entry in list_qualifications(person) if entry["name"] == row.name
     ]
@@ -166,7 +164,8 @@ class QualificationImporter(BaseImporter):
 
     def __init__(self, context: Context) -> None:
         super().__init__(KeyRing("IDENTITY_KEYS", context.settings.identity_keys))
-        self._context, self._store = context, context.store
+        self._context = context
+        self._store = context.store
         self._planned: dict[str, list[str]] = {}
         self._description = ("", "")
         self._people: PeopleOfImport | None = None
@@ -208,7 +207,8 @@ class QualificationImporter(BaseImporter):
         return build_reversers(self._context)
 
     def write(self, records: Sequence[Document], job: Document, session: ClientSession) -> None:
-        store, at = self._store, self._context.clock()
+        store = self._store
+        at = self._context.clock()
         holder_ids = set()
         recorder = Recorder(job, self._context, session)
         for record in records:

@@ -42,7 +42,8 @@ _LANDLINES = Question(
 
 
 class AgeIsNoBirthDate(Invalid):
-    zh, en = "这是年龄，不是出生日期。", "This is an age, not a date of birth."
+    zh = "这是年龄，不是出生日期。"
+    en = "This is an age, not a date of birth."
 
 
 class Doubts:
@@ -112,7 +113,8 @@ def read_birth_date(
     if len(readings) < 2:
         return "".join(readings)
     key = f"birth date: {' or '.join(readings)}"
-    zh, en = f"{row.values['name']}的出生日期是哪一个？", f"When was {row.values['name']} born?"
+    zh = f"{row.values['name']}的出生日期是哪一个？"
+    en = f"When was {row.values['name']} born?"
     error = DayUnclear(field="birth_date", first=readings[0], second=readings[1])
     return row.choose(error, key, (zh, en), {text: text for text in readings})
 
@@ -131,7 +133,9 @@ def build_registration(
     The caller asks about consent if the list has no such column. Raises ConsentMissing,
     CellMissing, GuardianNeeded.
     """
-    values, settings, (phones, born, sex) = row.values, context.settings, details
+    values = row.values
+    settings = context.settings
+    (phones, born, sex) = details
     if values["consent"] is False:
         raise ConsentMissing(field="consent", version=settings.consent_version)
     if values["consent"] is None and "consent" in row.present:

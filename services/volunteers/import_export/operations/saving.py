@@ -91,8 +91,11 @@ class ListWriter:
         self, job: Document, context: Context, session: ClientSession, recorder: Recorder
     ) -> None:
         self._recorder = recorder
-        self._job, self._context, self._session = job, context, session
-        self._store, self._at = context.store, context.clock()
+        self._job = job
+        self._context = context
+        self._session = session
+        self._store = context.store
+        self._at = context.clock()
         self._places: dict[str, Organisation] = {}
         self._teams: dict[tuple[str, str], Team] = {}
 
@@ -182,7 +185,8 @@ class ListWriter:
         founded_on: str = "",
     ) -> None:
         """Save the team with these profiles in it. Raises, before writing, as ``join`` does."""
-        store, session = self._store, self._session
+        store = self._store
+        session = self._session
         people = store.import_lookups.people(member_ids, session)
         holders = {named["_id"]: get_holder(named, store, session) for named in people}
         leaders = (holders[key]["_id"] for key in leader_ids)
@@ -219,7 +223,8 @@ class ListWriter:
         """Create the row's places and, for a new person, her teams."""
         self.create_places(listing["places"])
         node = self.organisation(person["organisation_id"])
-        person["organisation_id"], person["organisation_path"] = node["_id"], node["path"]
+        person["organisation_id"] = node["_id"]
+        person["organisation_path"] = node["path"]
         if listing["completes"]:
             return
         teams = [self.find_team(row["organisation_id"], row["name"]) for row in listing["teams"]]
@@ -240,7 +245,8 @@ class ListWriter:
             self._save_additions(people[0], changes, listed, listing["key"])
         try:
             for row in listing["teams"]:
-                team, ids = self.find_team(row["organisation_id"], row["name"]), [people[0]["_id"]]
+                team = self.find_team(row["organisation_id"], row["name"])
+                ids = [people[0]["_id"]]
                 self.add_members(team, ids, ids * row["leads"])
         except Refusal:
             self.report_outdated(listed["name"])
@@ -261,7 +267,8 @@ class ListWriter:
         self, person: Volunteer, changes: VolunteerChanges, listed: Volunteer, key: str | None
     ) -> None:
         """Save the details, and remember the row so that it finds her after later edits."""
-        store, by = self._store, self._job["by"]
+        store = self._store
+        by = self._job["by"]
         former = [placeholder_document(key)] if key else []
         if "identity" in changes:
             document = store.vault.decrypt(listed["identity"], listed["_id"])

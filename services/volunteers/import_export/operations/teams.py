@@ -142,7 +142,8 @@ class TeamImporter(BaseImporter):
 
     def __init__(self, context: Context) -> None:
         super().__init__(KeyRing("IDENTITY_KEYS", context.settings.identity_keys))
-        self._context, self._store = context, context.store
+        self._context = context
+        self._store = context.store
         self._members = Members(context)
         self._places: Places | None = None
         self._planned: dict[str, dict[str, Team]] = defaultdict(dict)  # by name and organisation
@@ -158,7 +159,8 @@ class TeamImporter(BaseImporter):
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry:
         """Resolve a row's people and check the limits, counting the earlier rows."""
-        values, doubts = rows[0].values, Doubts()
+        values = rows[0].values
+        doubts = Doubts()
         places = self._places = self._places or Places(job, self._context)
         team = self._find_team(rows[0], places, job)
         home = places.names.find(team["organisation_id"])
@@ -192,10 +194,12 @@ class TeamImporter(BaseImporter):
 
     def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
         """Describe the team with the row's leaders and its number of members."""
-        record, new = entry.record, len(entry.record.get("people", ()))
+        record = entry.record
+        new = len(entry.record.get("people", ()))
         place = self._places.names.find(record["organisation_id"])["name"] if self._places else ""
         leaders = "、".join(self._names_in_row[key] for key in record["leader_ids"])
-        count, team = len(record["member_ids"]), f"{record['name']} · {place}"
+        count = len(record["member_ids"])
+        team = f"{record['name']} · {place}"
         return (
             f"{team} · {count}人"
             + f"（新增{new}人）" * bool(new)
@@ -241,7 +245,8 @@ class TeamImporter(BaseImporter):
 
     def _find_team(self, row: ParsedRow, places: Places, job: Document) -> Team:
         """Return the stored, planned or new team. Without an organisation, the name decides."""
-        name, organisation = row.values["name"], row.values["organisation"]
+        name = row.values["name"]
+        organisation = row.values["organisation"]
         stored = self._store.teams.find_by_name(name, job["organisation_path"])
         namesakes = {team["organisation_id"]: team for team in stored} | self._planned[name]
         if row.home and not organisation:

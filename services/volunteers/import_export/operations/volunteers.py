@@ -91,7 +91,8 @@ CONSENT_DECLARED: Final = "consent_declared"
 _SEXES = {"female": ("女", "female"), "male": ("男", "male")}
 _LEADER_ROLES = ("队长", "leader", "team leader")
 # The keys of rows about a known person: one that adds nothing, and one that adds something.
-_UNCHANGED, _ADDITION = "unchanged|", "addition|"
+_UNCHANGED = "unchanged|"
+_ADDITION = "addition|"
 
 
 class RegisteredToAnother(Invalid):
@@ -144,7 +145,8 @@ class VolunteerImporter(Importer):
     columns = COLUMNS
 
     def __init__(self, context: Context) -> None:
-        self._context, self._store = context, context.store
+        self._context = context
+        self._store = context.store
         self._former = FormerRows(context)
         self._phones: Counter[str] = Counter()
         self._pending_by_phone: dict[str, list[Sequence[str]]] = {}
@@ -190,7 +192,9 @@ class VolunteerImporter(Importer):
         """Build a volunteer, or an addition to one. Raises registration errors and questions."""
         self._start(job)
         self._load_holders(job)
-        row, doubts, entry = rows[0], Doubts(), Entry([], {})
+        row = rows[0]
+        doubts = Doubts()
+        entry = Entry([], {})
         lacks_consent = row.values["consent"] is None and not job.get(CONSENT_DECLARED)
         # The review page takes the declaration with its button. The import itself checks for it.
         is_declared_later = is_from_page(job) and job["dry_run"]
@@ -224,7 +228,8 @@ class VolunteerImporter(Importer):
     def check(self, row: ParsedRow, job: Document) -> Iterator[Refusal]:
         """Check the document, phone and organisation of a row that has other errors."""
         self._start(job)
-        doubts, region = Doubts(), self._context.settings.phone_region
+        doubts = Doubts()
+        region = self._context.settings.phone_region
         yield from failures(
             lambda: read_document(row.values),
             lambda: read_phones(row, region, doubts),
@@ -298,7 +303,8 @@ class VolunteerImporter(Importer):
             self._is_started = True
 
     def _build_entry(self, row: ParsedRow, job: Document, doubts: Doubts) -> Entry:
-        values, context = row.values, self._context
+        values = row.values
+        context = self._context
         for key in map(import_key, self._keys_before_mergers(values, job)):
             holder = self._holders.get(key)
             if holder and normalise_name(holder["name"]) == normalise_name(values["name"]):
@@ -388,7 +394,8 @@ class VolunteerImporter(Importer):
         external_key: str | None,
         job: Document,
     ) -> Volunteer:
-        details, area = (listed.phones, listed.born, listed.sex), self._area(listed.organisation)
+        details = (listed.phones, listed.born, listed.sex)
+        area = self._area(listed.organisation)
         person = build_person(
             build_registration(row, document, external_key or "", details, area, self._context),
             person_id=new_id(),
@@ -397,7 +404,8 @@ class VolunteerImporter(Importer):
             at=self._context.clock(),
             by=job["by"],
         )
-        stated, today = row.values["registered_on"], self._context.today
+        stated = row.values["registered_on"]
+        today = self._context.today
         person["registered_on"] = check_stated(stated, today, "registered_on")
         _restore_exported_state(person, row.values)
         if job.get("adults") and _lacks_age(person, row):
@@ -407,7 +415,8 @@ class VolunteerImporter(Importer):
 
     def _find_holder(self, person: Volunteer, keys: Sequence[str]) -> Volunteer | None:
         """Return who has one of a row's IDs. Raises if that is not the row's person."""
-        name, today = (person["name"],), self._context.today
+        name = (person["name"],)
+        today = self._context.today
         holders = [self._holders[key] for key in keys if key in self._holders]
         for records in map(self._with_number_partner, holders):
             if all(differences(PersonDetails(name), dict(record), today) for record in records):
@@ -484,7 +493,8 @@ class VolunteerImporter(Importer):
         self, person: Volunteer, row: ParsedRow, memberships: Sequence[Membership]
     ) -> list[TeamPlace]:
         """Check the limits, counting earlier rows. A role makes a leader only of one new team."""
-        role, places = (row.values["team_role"] or "").casefold(), []
+        role = (row.values["team_role"] or "").casefold()
+        places = []
         is_leader = role in _LEADER_ROLES and len(self._teams.split(row.values["team"])) == 1
         for team, is_new in memberships:
             person["team_ids"] = teams_domain.join(team, person)
@@ -528,7 +538,8 @@ class VolunteerImporter(Importer):
                 )
                 keys += map(import_key, [external_key, *self._keys_before_mergers(values, job)])
         if self._batch:
-            self._holders, self._batch = self._store.import_lookups.holders(keys), ()
+            self._holders = self._store.import_lookups.holders(keys)
+            self._batch = ()
 
     def _keys_before_mergers(self, values: Mapping[str, Any], job: Document) -> list[str]:
         """Return the row's external keys in the organisations merged into the job's."""
@@ -549,7 +560,8 @@ class VolunteerImporter(Importer):
 
     def _check_phone(self, phone: str, keys: Sequence[str], row: ParsedRow) -> None:
         """Raise PhoneOverused if a new volunteer would exceed the accounts allowed per phone."""
-        limit, registered = self._context.settings.phone_accounts, self._phones[phone]
+        limit = self._context.settings.phone_accounts
+        registered = self._phones[phone]
         pending = self._pending_by_phone.setdefault(phone, [])
         if registered + len(pending) >= limit and not self.known(keys):
             new = [others for others in pending if not self.known(others)]

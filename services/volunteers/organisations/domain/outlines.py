@@ -19,7 +19,8 @@ from shared.refusal import Invalid, Refusal
 
 MAX_LINES = 500
 _UNIT = ("单位", "unit")
-_MAX_NAME_LENGTH, _COLUMN_WIDTH = 100, 4
+_MAX_NAME_LENGTH = 100
+_COLUMN_WIDTH = 4
 _HEADING = re.compile(
     r"序号|编号|名称|类型|备注|(?:行政)?(?:区划)?(?:代码|编码)|no\.?|name|(?:area )?code"
     r"|town|village"

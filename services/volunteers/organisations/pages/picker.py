@@ -49,7 +49,8 @@ def build_picker(
 
 def build_filter(store: Store, form: Form, paths: Sequence[str]) -> OrganisationPicker:
     """Build the picker of a list's filter, which also shows a selection that it would not offer."""
-    choice, selected_id = build_picker(store, form, paths), form.value("organisation_id")
+    choice = build_picker(store, form, paths)
+    selected_id = form.value("organisation_id")
     if not selected_id or selected_id in dict(choice.options):
         return choice
     selected = organisations_views.get_by_ids(store, [selected_id])

@@ -89,7 +89,8 @@ def attest(person: Volunteer, name: str, until: str | None) -> VolunteerChanges:
 
 def note_withdrawn(person: Volunteer, changes: VolunteerChanges) -> VolunteerChanges:
     """Remember what these changes remove or shorten, so that no old list restores it unasked."""
-    before, after = _attested_until(person), _attested_until({**person, **changes})
+    before = _attested_until(person)
+    after = _attested_until({**person, **changes})
     if not (cut := {name: end for name, end in before.items() if after.get(name, "") < end}):
         return {}
     for entry in person.get("withdrawn_qualifications", ()):
@@ -118,7 +119,8 @@ def replace_attested(
 
     Without ``expiry``, those that remain keep their dates. Raises TooManyWords, ExpiryUnmatched.
     """
-    attested, stored = clean_tags(names, field="qualifications"), person.get("qualification_expiry")
+    attested = clean_tags(names, field="qualifications")
+    stored = person.get("qualification_expiry")
     if expiry is None:
         expiry = [entry for entry in stored or () if entry["name"] in attested]
     dated_names = [entry["name"] for entry in expiry]
@@ -198,7 +200,9 @@ class Credit(TypedDict):
 
 def sum_credits(entries: Iterable[tuple[str | None, int]]) -> ServiceTotals | None:
     """Total (day, minutes) pairs. Return None if no minutes are credited."""
-    total, periods, last = 0, Counter[str](), ""
+    total = 0
+    periods = Counter[str]()
+    last = ""
     for day, minutes in entries:
         total += minutes
         if day and minutes:
@@ -224,11 +228,13 @@ def encode_days(entries: Iterable[tuple[str | None, int]]) -> str:
 
 def range_total(first: date, last: date) -> Callable[[str], int]:
     """Return a function that sums the encoded days, months and years wholly in the range."""
-    start, end = lower_bound(first.isoformat()), (last + timedelta(days=1)).isoformat()
+    start = lower_bound(first.isoformat())
+    end = (last + timedelta(days=1)).isoformat()
     unfinished = (end[:4], end[:7])
 
     def total(days: str) -> int:
-        entries, result = days.split(","), 0
+        entries = days.split(",")
+        result = 0
         for entry in entries[bisect_left(entries, start) : bisect_left(entries, end)]:
             day, _, minutes = entry.partition(" ")
             if day not in unfinished:

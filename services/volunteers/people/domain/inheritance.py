@@ -35,7 +35,8 @@ def get_holdings(person: Volunteer) -> Holdings:
 
 def inherit(survivor: Volunteer, duplicate: Volunteer) -> VolunteerChanges:
     """Add the duplicate's entries. For a qualification that both have, the later expiry wins."""
-    holdings, inherited = get_holdings(survivor), _get_inherited(survivor)
+    holdings = get_holdings(survivor)
+    inherited = _get_inherited(survivor)
     for entry, until in get_holdings(duplicate).items():
         source = InheritedFrom(volunteer_id=duplicate["_id"], until=until)
         _inherit_entry(holdings, inherited, entry, source)
@@ -51,7 +52,8 @@ def give(person: Volunteer, entry: Entry, until: str, source_id: str | None) -> 
 
     A merged profile's teams wait in ``before_merge``.
     """
-    holdings, inherited = get_holdings(person), _get_inherited(person)
+    holdings = get_holdings(person)
+    inherited = _get_inherited(person)
     if source_id:
         source = InheritedFrom(volunteer_id=source_id, until=until)
         _inherit_entry(holdings, inherited, entry, source)
@@ -70,7 +72,8 @@ def disinherit(
     survivor: Volunteer, duplicate_id: str, keeping: Collection[Entry]
 ) -> VolunteerChanges:
     """Undo ``inherit``, except for the entries in ``keeping``."""
-    holdings, inherited = get_holdings(survivor), list[Inherited]()
+    holdings = get_holdings(survivor)
+    inherited = list[Inherited]()
     for entry, row in _get_inherited(survivor).items():
         if entry in keeping:
             continue
@@ -93,8 +96,10 @@ def adopt_edited(person: Volunteer, changes: VolunteerChanges) -> VolunteerChang
     edited: Volunteer = {**person, **changes}
     if not edited.get("inherited") or "merge_history" in changes:  # a merge or undo is no edit
         return {}
-    before, after = get_holdings(person), get_holdings(edited)
-    rows, edited_rows = _get_inherited(person), _get_inherited(edited)
+    before = get_holdings(person)
+    after = get_holdings(edited)
+    rows = _get_inherited(person)
+    edited_rows = _get_inherited(edited)
     unchanged = (entry for entry in rows if rows[entry] == edited_rows.get(entry))  # else given
     return adopt(edited, [entry for entry in unchanged if after.get(entry) != before.get(entry)])
 

@@ -23,7 +23,8 @@ def status_badge(status: str) -> Badge:
 
 def qualification_badge(entry: Qualification, today: date, *, dated: bool = False) -> Badge:
     """Return the badge, which gives the last day of validity if that is near or ``dated``."""
-    name, until = entry["name"], entry["until"]
+    name = entry["name"]
+    until = entry["until"]
     if not until:
         return Badge(name, "success")
     stated = full_date(stated_expiry(entry) or until)

@@ -19,7 +19,8 @@ def describe_birth_date(person: Volunteer) -> str:
     """Return the date of birth as far as it is known, or the year that was estimated on site."""
     born = person["birth_date"]
     if not born and (stated := person.get("stated_age")):
-        years, day = stated["years"], full_date(date.fromisoformat(stated["on"]))
+        years = stated["years"]
+        day = full_date(date.fromisoformat(stated["on"]))
         return t(f"未登记（{day}监护人填写为{years}周岁）", f"Not recorded (aged {years} on {day})")
     if not born:
         return t("未登记", "Not recorded")

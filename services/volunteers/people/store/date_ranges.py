@@ -27,11 +27,14 @@ class DateRangeSearch:
     """A search with the same interface as ``search.IndexedSearch``."""
 
     def __init__(self, people: Collection[Document], filters: Search, period: Period) -> None:
-        self._people, self._filters, self._period = people, filters, period
+        self._people = people
+        self._filters = filters
+        self._period = period
         self._other_filters = replace(
             filters, period=None, min_minutes=0, max_minutes=None, cursor=None
         )
-        self._total, self._first = range_total(*period), lower_bound(period.first.isoformat())
+        self._total = range_total(*period)
+        self._first = lower_bound(period.first.isoformat())
 
     def page(self) -> list[Document]:
         """Return a page and one more row, each with its sort ``key``. Raises CursorInvalid."""
@@ -76,7 +79,8 @@ class DateRangeSearch:
         query = search.build_query(self._people, self._other_filters, by_path=True)
         hint = None if search.fields_beyond_scope(query) else "service_days"
         query["service.last"] = {"$gte": self._first}
-        total, unlisted = self._total, self._unlisted
+        total = self._total
+        unlisted = self._unlisted
         return {
             row["_id"]: minutes
             for row in self._people.find(query, ["service_days"], hint=hint)
@@ -93,7 +97,8 @@ class DateRangeSearch:
     @cached_property
     def _matches(self) -> dict[str, int]:
         """The minutes of the people who served in the range and match every filter."""
-        minimum, excluded = self._filters.min_minutes, self._too_many
+        minimum = self._filters.min_minutes
+        excluded = self._too_many
         if minimum <= 1 and not excluded:
             return self._minutes
         return {
@@ -104,7 +109,8 @@ class DateRangeSearch:
 
     def _by_field(self, field: str, direction: int) -> Iterator[tuple[str, object]]:
         """Yield the id and sort key of each match after the cursor."""
-        must_have_served, query = self._filters.min_minutes > 0, self._other_query
+        must_have_served = self._filters.min_minutes > 0
+        query = self._other_query
         if must_have_served and len(self._matches) <= _MAX_IDS_IN_QUERY:
             query = {"_id": {"$in": list(self._matches)}}
         order = search.order_by(field, direction)
@@ -115,7 +121,8 @@ class DateRangeSearch:
 
     def _by_minutes(self, direction: int) -> Iterator[tuple[str, object]]:
         """Return the ids and minutes of at least a page of matches after the cursor."""
-        ascending, query = direction == 1, self._other_query
+        ascending = direction == 1
+        query = self._other_query
         pairs: Iterator[tuple[int, str]] = zip(self._matches.values(), self._matches, strict=True)
         with_zeros = not self._filters.min_minutes
         order = paging.Keyset(direction, {"key": paging.checked(int), "_id": paging.checked(str)})

@@ -30,7 +30,9 @@ class FormerIdentities:
     """The ``former_identities`` of the ``people`` collection."""
 
     def __init__(self, database: Db, vault: Vault, data_keys: DataKeys) -> None:
-        self._people, self._vault, self._data_keys = database[COLLECTION], vault, data_keys
+        self._people = database[COLLECTION]
+        self._vault = vault
+        self._data_keys = data_keys
 
     def after_deletion(self, person: Volunteer) -> list[str]:
         """Return the hashes that the account keeps once it is deleted."""

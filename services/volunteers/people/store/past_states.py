@@ -53,7 +53,8 @@ class PastStates:
         messages = self._messages.find(
             {"type": {"$in": types}, "_id": {"$lt": _SNAPSHOT_PREFIX}}, limit=limit
         )
-        expired_ids, latest = [], dict[str, Event]()
+        expired_ids = []
+        latest = dict[str, Event]()
         for message in messages.sort("_id", ASCENDING):
             events = parse_body(message["body"])
             if any(event["time"] >= format_instant(before) for event in events):

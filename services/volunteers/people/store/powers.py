@@ -46,7 +46,8 @@ class Powers:
     """The powers of every service, by the id of the profile that holds them."""
 
     def __init__(self, database: Db, declared: Sequence[Power]) -> None:
-        self._database, self._declared = database, declared
+        self._database = database
+        self._declared = declared
         self._replica = Replica(database, COLLECTION, "key", ("volunteer_id", "powers"))
 
     def keep(self, events: Iterable[Event]) -> None:

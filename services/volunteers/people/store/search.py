@@ -277,7 +277,8 @@ def _ability_conditions(
 
 def _scope_conditions(filters: Search, *, by_path: bool) -> Iterator[Document]:
     """Intersect the caller's subtrees with the chosen organisation."""
-    paths, chosen = filters.paths, filters.organisation_path
+    paths = filters.paths
+    chosen = filters.organisation_path
     if chosen:
         below = [path for path in paths if path.startswith(chosen)]
         paths = [chosen] if chosen.startswith(tuple(paths)) else below
@@ -311,7 +312,9 @@ def _identity_conditions(people: Collection[Document], filters: Search) -> Itera
 
 def abilities_named(people: Collection[Document], q: str, filters: Search) -> list[Document]:
     """Match only from the start of a word, so that the surname "lin" does not find "cycling"."""
-    keywords, day, names = Keywords(q), filters.abilities_on, filters.ability_names
+    keywords = Keywords(q)
+    day = filters.abilities_on
+    names = filters.ability_names
     if day is None or not keywords.is_specific:
         return []
     return _ability_conditions(
@@ -387,7 +390,8 @@ def _profile_conditions(filters: Search) -> Iterator[Document]:
 
 def _qualification_condition(query: QualificationFilter) -> Document:
     """Match by the longest validity, so that a renewed qualification is not listed as expired."""
-    name, names = query.name or {"$gt": ""}, _names_valid_on(query.today)
+    name = query.name or {"$gt": ""}
+    names = _names_valid_on(query.today)
     candidates: list[Document] = [{"qualifications": name}, {"earned.name": name}]
     if query.validity != "valid":
         horizon = query.today + timedelta(days=EXPIRING_DAYS + 1)

@@ -20,7 +20,8 @@ from services.volunteers.people.store import people
 from shared.json_types import JsonDict
 from shared.storage.mongo import Db, Document
 
-CREDITS, PASSES = "credits", "course_passes"
+CREDITS = "credits"
+PASSES = "course_passes"
 _SUMMED = ("volunteer_id", "day", "minutes")
 INDEXES = {
     # Covers the recount after each credit. It keeps the name of the index that it replaces.
@@ -35,7 +36,8 @@ class ServiceRecords:
     """Repository of the copied hours and course results."""
 
     def __init__(self, database: Db) -> None:
-        self._credits, self._passes = database[CREDITS], database[PASSES]
+        self._credits = database[CREDITS]
+        self._passes = database[PASSES]
         self._people = database[people.COLLECTION]
 
     def save_credits(self, states: Sequence[Credit], session: ClientSession) -> None:

@@ -270,7 +270,8 @@ def guardians_pages(context: Context) -> Pages:
     @routes.route("/<string:volunteer_id>/guardians", methods=["GET", "POST"])
     @allow("coordinator")
     def edit_guardians(volunteer_id: str) -> Response:
-        child, form = view_volunteer(volunteer_id, actor=current(), context=context), Form()
+        child = view_volunteer(volunteer_id, actor=current(), context=context)
+        form = Form()
         candidates: list[VolunteerSummary] = []
 
         def search() -> None:
@@ -311,7 +312,8 @@ def qualifications_pages(context: Context) -> Pages:
     @allow("coordinator")
     def edit_qualifications(volunteer_id: str) -> Response:
         lock_for_edit(volunteer_id)
-        person, form = view_volunteer(volunteer_id, actor=current(), context=context), Form()
+        person = view_volunteer(volunteer_id, actor=current(), context=context)
+        form = Form()
 
         def submit() -> None:
             removed = request.form.get("remove")

@@ -125,7 +125,8 @@ class Record:
 def build_record(volunteer: Volunteer, tab: str, reader_id: str, context: Context) -> Record:
     """Describe the record with ``tab`` open; an unknown tab opens the overview."""
     person = serialise_profile(volunteer, context.settings, context.clock())
-    names, href = profile_context(person, context.store), f"/office/people/{volunteer['_id']}"
+    names = profile_context(person, context.store)
+    href = f"/office/people/{volunteer['_id']}"
     is_deleted = "erased_at" in volunteer
     keys = [key for key in _TABS if not (is_deleted and key == "account")]
     tab = tab if tab in keys else "overview"
@@ -227,7 +228,8 @@ def _list_offers(volunteer: Volunteer, person: Profile, reader_id: str, context:
     is_other = volunteer["_id"] != reader_id
     is_editable = not person["merged_into"] and "erased_at" not in volunteer
     manage = is_other and is_editable
-    is_active, has_left = person["status"] == "active", person["status"] == "left"
+    is_active = person["status"] == "active"
+    has_left = person["status"] == "left"
     is_unconfirmed = manage and is_active and evidence.needs_confirmation(volunteer)
     controls_account = manage and (
         not volunteer["grants"] or can_manage(context.store.people.get(reader_id), volunteer)

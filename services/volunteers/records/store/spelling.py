@@ -38,7 +38,8 @@ def _syllables(name: str) -> list[tuple[str, ...]]:
 
 def name_search_fields(name: str) -> SearchFields:
     """Build a name's search fields: pinyin spellings, sort key and suffixes."""
-    variants, suffixes = readings(name), name_suffixes(name)
+    variants = readings(name)
+    suffixes = name_suffixes(name)
     terms = list(dict.fromkeys([*suffixes, *map(normalise_name, suffixes)]))
     pieces = [*dict.fromkeys((*terms, *variants, *_given_names(name)))]
     return {"pinyin": variants, "sort_name": variants[0], "name_pieces": pieces}

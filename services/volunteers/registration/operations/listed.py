@@ -111,7 +111,8 @@ class FormerRows:
         key = f"deleted namesake: {import_key(listed.key())}"
         identifiers = (text for earlier in shorter for text in self._identifiers(earlier, 1))
         if row.answers.get(key) != NEW and any(map(self.is_erased, identifiers)):
-            zh, en = f"{listed.name}是另一个人吗？", f"Is this {listed.name} someone else?"
+            zh = f"{listed.name}是另一个人吗？"
+            en = f"Is this {listed.name} someone else?"
             option = answer(key, NEW, "是另一个人，导入", "Someone else: import")
             raise MayBeDeleted(field="name").asking(Question(key, zh, en, [option]))
 
@@ -139,7 +140,8 @@ def list_additions(person: Volunteer, listed: Volunteer) -> VolunteerChanges:
     blanks = ("sex", "phone", "email", "guardian", "residence_code", "skills", "service_kinds")
     given = {name: listed.get(name) for name in blanks if listed.get(name) and not person.get(name)}
     changes = cast(VolunteerChanges, given)
-    born, path = listed["birth_date"], listed["organisation_path"]
+    born = listed["birth_date"]
+    path = listed["organisation_path"]
     if born != person["birth_date"] and born.startswith(person["birth_date"]):
         changes["birth_date"] = born
     if path != person["organisation_path"] and path.startswith(person["organisation_path"]):

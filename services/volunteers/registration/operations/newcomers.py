@@ -18,7 +18,8 @@ from shared.imports.importer import ParsedRow
 from shared.imports.questions import answer
 from shared.storage.mongo import Document
 
-UNKNOWN_PEOPLE, ADD = "unknown people", "add with consent"
+UNKNOWN_PEOPLE = "unknown people"
+ADD = "add with consent"
 ADD_OPTION = answer(
     UNKNOWN_PEOPLE,
     ADD,
@@ -31,7 +32,8 @@ class Newcomers:
     """The people whom one import will add."""
 
     def __init__(self, context: Context) -> None:
-        self._context, self._store = context, context.store
+        self._context = context
+        self._store = context.store
         self._former = FormerRows(context)
         self._planned: dict[str, Volunteer] = {}  # by import key
         self._phones: Counter[str] = Counter()
@@ -110,7 +112,8 @@ def add_newcomer(person: Volunteer, context: Context, session: ClientSession) ->
 
 def insert_people(people: Sequence[Volunteer], context: Context, session: ClientSession) -> None:
     """Insert the volunteers with unique numbers and their registration events."""
-    store, at = context.store, context.clock()
+    store = context.store
+    at = context.clock()
     used_numbers = store.import_lookups.numbers_taken([person["number"] for person in people])
     for person in people:
         while person["number"] in used_numbers:

@@ -87,7 +87,8 @@ def register_volunteer(
     organisation = context.store.organisations.get_active(
         registration.organisation_id, field="organisation_id"
     )
-    at, person_id = context.clock(), command_id()
+    at = context.clock()
+    person_id = command_id()
     person = build_person(
         registration, person_id=person_id, organisation=organisation, context=context, at=at, by=by
     )
@@ -129,13 +130,14 @@ def build_person(
     The password is checked but not hashed, and the store adds derived fields and the event later.
     Raises a Refusal for the first invalid field.
     """
-    store, settings = context.store, context.settings
+    store = context.store
+    settings = context.settings
     document, birth_date, guardian = _validate_identity(registration, settings, at)
     volunteers.check_consent(registration.consent_version, settings.consent_version)
     volunteers.check_mail(registration.email, registration.wants_email)
-    name, phone = (
-        formats.parse_name(registration.name),
-        parse_phone(registration.phone, settings.phone_region) if registration.has_phone else None,
+    name = formats.parse_name(registration.name)
+    phone = (
+        parse_phone(registration.phone, settings.phone_region) if registration.has_phone else None
     )
     if registration.password is not None:
         identity_number = "" if document.kind == UNVERIFIED else document.number
@@ -348,7 +350,8 @@ def enter_volunteer(registration: Registration, *, actor: Identity, context: Con
 
 def register_entered(data: Mapping[str, Any], *, context: Context) -> None:
     """Create the volunteer from a person_entered event payload. Duplicates are ignored."""
-    person_id, at = data["volunteer_id"], context.clock()
+    person_id = data["volunteer_id"]
+    at = context.clock()
     data = {"sex": "", "birth_date": "", "phone": None, **data}  # child_added has none of them
     if context.store.people.find(person_id):
         return

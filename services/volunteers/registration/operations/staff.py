@@ -39,7 +39,8 @@ def build_staff_account(
     else:
         key = documents.build_external_key(organisation["_id"], "set-up", person_id)
         document = documents.placeholder_document(key)
-    birth_date, sex = details.birth_date or document.birth_date(), details.sex or document.sex()
+    birth_date = details.birth_date or document.birth_date()
+    sex = details.sex or document.sex()
     if not birth_date or not sex:
         raise RequiredWithoutIdentity(field="sex" if birth_date else "birth_date")
     registration = Registration(

@@ -18,7 +18,9 @@ from shared.contracts.volunteer_fields import FIELDS
 from shared.pages import Form
 from shared.parsing.phones import parse_phone
 
-IDENTITY, CONTACT, PASSWORD = 1, 2, 3
+IDENTITY = 1
+CONTACT = 2
+PASSWORD = 3
 _PROFILE_FIELDS = tuple(field.name for field in FIELDS)
 _FIELDS = {
     IDENTITY: ("name", "identity", "birth_date", "sex"),
@@ -46,7 +48,9 @@ class Steps:
     """The progress of one request through the form. ``schema`` is that of the whole form."""
 
     def __init__(self, form: Form, schema: type[Schema], context: Context) -> None:
-        self._form, self._schema, self._context = form, schema, context
+        self._form = form
+        self._schema = schema
+        self._context = context
         # A form without a step is the single page of earlier releases.
         submitted = {"1": IDENTITY, "2": CONTACT}.get(form.value("step"), PASSWORD)
         self._number = submitted if form.sent else IDENTITY
@@ -92,7 +96,8 @@ class Steps:
 
     def _check(self) -> None:
         """Validate the steps so far, without revealing whether anyone is registered."""
-        context, settings = self._context, self._context.settings
+        context = self._context
+        settings = self._context.settings
         if self._number == IDENTITY:
             check_applicant(self._load(IDENTITY), context=context)
             return

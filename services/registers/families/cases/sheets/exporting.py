@@ -79,7 +79,8 @@ def export_families(
         cases = CaseRepository(case_type, context).export(where, reason, by=by)
         return {case["_id"]: case for case in sorted(cases, key=lambda c: (c["at"], c["number"]))}
 
-    families, names = read(FAMILIES), OrganisationNames(nodes, organisation_id)
+    families = read(FAMILIES)
+    names = OrganisationNames(nodes, organisation_id)
     rows = (
         row
         for family in families.values()

@@ -36,7 +36,9 @@ from shared.imports.reading.lines import sort_again
 from shared.imports.reading.other_people import ask_who, quote_column
 from shared.refusal import Invalid
 
-_SUBJECT, _MEMBER, _RELATIVE = "对象", "成员", "relative_"
+_SUBJECT = "对象"
+_MEMBER = "成员"
+_RELATIVE = "relative_"
 _OWNERS = {
     _SUBJECT: "(?:结对|受助|被?帮扶|关爱|慰问|走访|服务|[资补]助)?"
     "(?:(?:农村)?(?:留守|困境|残疾|流动)?儿童|孤儿|孩子|受[助益]人|被(?:慰问|帮扶|走访)人"
@@ -144,7 +146,8 @@ def _assign_household_marks(layout: Layout) -> None:
     marks = {"household", "head", "member", "relation", "relative_name"}
     lists_people = not marks.isdisjoint(layout.fields.values())
     for heading in unused:
-        title, texts = normalise_heading(heading.name), layout.texts(heading)
+        title = normalise_heading(heading.name)
+        texts = layout.texts(heading)
         if _SIZE.fullmatch(title) and (lists_people or (any(texts) and not all(texts))):
             layout.assign(heading, "size")
         elif _HAMLET.fullmatch(title) and lists_people and not layout.headings_of("hamlet"):
@@ -167,7 +170,8 @@ def _assign_serial(layout: Layout, heading: Heading) -> None:
         name = heading.name
         labels = {"household": ("是，同号为一户", "Yes, one household")}
         labels[""] = "不是，每行一户", "No, each row is a family"
-        zh, en = f"“{name}”相同的行是同一户吗？", f"Are rows with the same “{name}” one household?"
+        zh = f"“{name}”相同的行是同一户吗？"
+        en = f"Are rows with the same “{name}” one household?"
         layout.ask(ask_to_choose(f"households by {name}", zh, en, labels, ("headings", name)))
 
 
@@ -216,7 +220,8 @@ class _People:
     """The people in each row of one table: the row's own person, the head, and relatives."""
 
     def __init__(self, layout: Layout, today: date) -> None:
-        self._layout, self._today = layout, today
+        self._layout = layout
+        self._today = today
         self._meanings = dict(self._read_meanings())
         self._names: dict[Heading, str] = {}
         """The name columns, each with its person. The row's own person is ""."""
@@ -254,8 +259,10 @@ class _People:
             is_likely = _CARER.search(heading.label) and not re.search("关系|称谓", heading.label)
             texts = [*filter(has_text, layout.texts(heading))] if is_likely else []
             if self._holds_names(texts) and not layout.is_chosen(heading):
-                label, target = quote_column(layout, heading), ("headings", heading.name)
-                zh, en = f"{label}都是已成年的监护人吗？", f"Are all in {label} adult guardians?"
+                label = quote_column(layout, heading)
+                target = ("headings", heading.name)
+                zh = f"{label}都是已成年的监护人吗？"
+                en = f"Are all in {label} adult guardians?"
                 labels = {
                     "guardian": ("是", "Yes"),
                     "": ("不是，不导入此列", "No, leave it unused"),
@@ -279,7 +286,8 @@ class _People:
             field = layout.fields.get(heading.name, "")
             meaning = _read_heading(heading, field)
             if layout.is_chosen(heading):
-                owner, detail = meaning.owner if meaning else "", field.removeprefix(_RELATIVE)
+                owner = meaning.owner if meaning else ""
+                detail = field.removeprefix(_RELATIVE)
                 if field in ("name", "member", "head"):
                     yield heading, _Meaning(HEAD if field == "head" else _SUBJECT, "name")
                 elif field in PERSON_FIELDS:
@@ -320,7 +328,9 @@ class _People:
         def named(*wanted: str) -> list[Heading]:
             return [h for h, owner in owners.items() if owner in wanted and h not in is_relative]
 
-        own, members, heads = named(_SUBJECT, ""), named(_MEMBER), named(HEAD)
+        own = named(_SUBJECT, "")
+        members = named(_MEMBER)
+        heads = named(HEAD)
         may_be_kin = all(_KIN.search(h.label) for h in own if h.parts[1:])
         if chosen := [heading for heading in own if layout.is_chosen(heading)]:
             own = chosen
@@ -331,7 +341,8 @@ class _People:
             own = own[:1]
         field = "name"
         if not own and len(members) == 1 and self._has_a_row_per_member(members[0], owners):
-            own, field = members, "member"
+            own = members
+            field = "member"
             self._own_owners.add(_MEMBER)
         elif not own:
             own = heads or named(f"{_SUBJECT}1") or named(f"{_MEMBER}1")
@@ -390,7 +401,8 @@ class _People:
 
     def _judge_relation(self, heading: Heading, name: Heading) -> str | None:
         """Leave out 奶奶 after a column of fathers. A page asks, if nothing else settles it."""
-        layout, person = self._layout, self._names[name]
+        layout = self._layout
+        person = self._names[name]
         roles = filter(is_likely_adult, set(layout.texts(heading)))
         differs = any(person[0] not in (_owner_in(role)[0] or role) for role in roles)
         if not (differs and re.match(ELDER, person)):
@@ -401,7 +413,8 @@ class _People:
 
     def _judge(self, heading: Heading, detail: str, name: Heading) -> str:
         """Decide by the ages whether a detail after a relative's name is hers, or ask."""
-        layout, person = self._layout, self._names[name]
+        layout = self._layout
+        person = self._names[name]
         if not any(layout.texts(heading)) or not any(layout.texts(name)):
             return ""
         is_carer = not re.match(f"{_MEMBER}|{_SUBJECT}|{DESCENDANT}", person)
@@ -432,7 +445,8 @@ class _People:
         ]
         options.append(Option("别人的，不导入", "Someone else's", Choices({heading.name: ""})))
         label = f"“{heading.label}” ({heading.letter})"
-        zh, en = f"{label}是谁的？", f"Whose is {label}?"
+        zh = f"{label}是谁的？"
+        en = f"Whose is {label}?"
         self._layout.ask(Question(f"person in {heading.name}", zh, en, options))
 
     def _ages_beside(self, heading: Heading, name: Heading) -> set[int]:

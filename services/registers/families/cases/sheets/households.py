@@ -14,7 +14,8 @@ from shared.imports.place_names import place_of
 from shared.imports.questions import Question, ask_to_choose
 from shared.refusal import Invalid
 
-_SAME, _SEPARATE = "same", "separate"
+_SAME = "same"
+_SEPARATE = "separate"
 _DOOR = re.compile(r"\d[号室栋幢]?$|[号室]$")
 _AREA = re.compile("(?:[村组镇乡屯庄队]|社区|小区|街道)$")
 _MAX_CANDIDATES = 5
@@ -132,8 +133,10 @@ def _differ(first: str, second: str) -> bool:
 
 
 def _read_marks(row: ParsedRow) -> _Marks:
-    values, relatives = row.values, relatives_in(row)
-    name, head = name_key(values["name"] or values["member"] or ""), name_key(values["head"] or "")
+    values = row.values
+    relatives = relatives_in(row)
+    name = name_key(values["name"] or values["member"] or "")
+    head = name_key(values["head"] or "")
     relation = values["relation"] or ""
     is_named_head = head and (name == head or not (name or "head" in row.inherited))
     is_head = is_head_word(relation) if relation else bool(is_named_head or values["is_head"])
@@ -178,7 +181,8 @@ class Households:
     def key_of(self, row: ParsedRow) -> object:
         if record := row.values["record"]:
             return "record", record
-        marks, sheet = _read_marks(row), self._sheets[row.sheet]
+        marks = _read_marks(row)
+        sheet = self._sheets[row.sheet]
         self._enter(row)
         previous = (
             self._previous if self._previous and self._previous.scope == self._scope else None
@@ -208,7 +212,8 @@ class Households:
         household = self._by_row.get((row.sheet, row.number))
         doubts = [doubt for doubt in (household.doubts if household else ()) if doubt.applies()]
         if doubts:
-            first, second = doubts[0].other.place, doubts[0].row.place
+            first = doubts[0].other.place
+            second = doubts[0].row.place
             error = HouseholdUnclear(field="household", row=first, other=second)
             raise error.asking(*{q.key: q for q in map(_build_question, doubts)}.values())
 
@@ -231,7 +236,9 @@ class Households:
     def _enter(self, row: ParsedRow) -> None:
         """Follow the scope. A village or hamlet may stand only in its first row."""
         if self._table != (row.sheet, row.section):
-            self._table, self._village, self._hamlet = (row.sheet, row.section), "", ""
+            self._table = (row.sheet, row.section)
+            self._village = ""
+            self._hamlet = ""
         self._village = place_of(row.values["organisation"] or "") or self._village
         self._hamlet = name_key(row.values["hamlet"] or "") or self._hamlet
 
@@ -253,7 +260,8 @@ class Households:
         return self._find_by_position(marks, previous, own) if previous else None
 
     def _find_by_carer(self, marks: _Marks, own: _Household) -> _Household:
-        row, relatives = marks.row, relatives_in(marks.row)
+        row = marks.row
+        relatives = relatives_in(marks.row)
         carer = relatives.get("监护人") or relatives.get("成员", {})
         name = carer.get("name") or row.values["guardian"]
         phone = carer.get("phone") or row.values["phone"]
@@ -291,7 +299,8 @@ class Households:
     ) -> _Household | None:
         """Distinguish an unsorted list, or a sheet of members, from numbers that start again."""
         other = earlier[-1]
-        is_near, first = other.scope == self._scope, self._first_numbers[other.scope]
+        is_near = other.scope == self._scope
+        first = self._first_numbers[other.scope]
         restarts = marks.number == first
         has_restarted = not is_near and self._first_numbers.get(self._scope) == first
         if not (other.has_other_head(marks) or _differ(other.address, marks.address)):
@@ -339,7 +348,8 @@ class Households:
         self, marks: _Marks, previous: _Household, own: _Household
     ) -> _Household | None:
         """Place a row that has neither a number nor a head's name."""
-        row, sheet = marks.row, self._sheets[marks.row.sheet]
+        row = marks.row
+        sheet = self._sheets[marks.row.sheet]
         if marks.is_head:
             is_late = not previous.has_head_row and previous.last.is_relative
             return previous if is_late and previous.is_proven(marks) else None
@@ -402,7 +412,8 @@ class Households:
 
         By default the doubt ends if each household turns out to have a head of its own.
         """
-        row, other_row = own.last.row, other.last.row
+        row = own.last.row
+        other_row = other.last.row
         choice = row.answers.get(_key(kind, row, other_row))
         if choice in (_SAME, _SEPARATE):
             return other if choice == _SAME else None
@@ -425,11 +436,14 @@ def _key(kind: str, row: ParsedRow, other: ParsedRow | None = None) -> str:
 
 def _build_question(doubt: _Doubt) -> Question:
     kind, row, other, _ = doubt
-    key, first, second = _key(kind, row, other), other.place, row.place
+    key = _key(kind, row, other)
+    first = other.place
+    second = row.place
     zh, en = _KINDS.get(kind) or (
         f"{first:zh}与{second:zh}是同一户吗？",
         f"Are rows {first} and {second} one household?",
     )
-    yes, no = ("是同一户", "Yes, one household"), ("不是，各是一户", "No, separate households")
+    yes = ("是同一户", "Yes, one household")
+    no = ("不是，各是一户", "No, separate households")
     group = None if kind else ("都是同一户", "Each pair is one household")
     return ask_to_choose(key, zh, en, {_SAME: yes, _SEPARATE: no})._replace(group=group)

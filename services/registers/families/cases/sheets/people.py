@@ -47,7 +47,8 @@ class HouseholdRowsDiffer(Invalid):
 class HouseholdTooLarge(Invalid):
     """Raised when a household has more people than a family record can hold."""
 
-    zh, en = "一户最多{most}人。", "A household can have at most {most} people."
+    zh = "一户最多{most}人。"
+    en = "A household can have at most {most} people."
 
 
 class BirthDateUnclear(Invalid):
@@ -148,7 +149,8 @@ def _situations(rows: Sequence[ParsedRow]) -> list[str]:
 
 def _answer_for_missing(row: ParsedRow, name: str) -> str:
     """Ask once per sheet. A constant would also fill the blank rows of other families' members."""
-    key, (zh, en) = f"families without {name} {row.sheet}".strip(), BY_NAME[name].words
+    key = f"families without {name} {row.sheet}".strip()
+    (zh, en) = BY_NAME[name].words
     zh_sheet, en_sheet = (f"“{row.sheet}”中", f" in “{row.sheet}”") if row.sheet else ("", "")
     zh = f"{zh_sheet}没有填写“{zh}”的家庭应填什么？"
     en = f"What is “{en}” for the families{en_sheet} that have none?"

@@ -29,7 +29,8 @@ from shared.pages import t
 from shared.security.auth import Identity
 from shared.web.problems import language
 
-MAX_EXPORTED, _MAX_WORD_CELL = 1000, 100
+MAX_EXPORTED = 1000
+_MAX_WORD_CELL = 100
 RECORD_INPUTS = (
     CaseField(
         name="reason",
@@ -108,8 +109,10 @@ class DatedRecord(NamedTuple):
 
 def export_register(values: Record, user: Identity, context: Context) -> bytes:
     """Render the requests that the user's desks received in a period, oldest first."""
-    cases, desks = CaseRepository(HELP_REQUESTS, context), own_desks(user, context)
-    first, last = values["first_day"], values["last_day"]
+    cases = CaseRepository(HELP_REQUESTS, context)
+    desks = own_desks(user, context)
+    first = values["first_day"]
+    last = values["last_day"]
     if not desks:
         raise OnlyDeskMembers
     if last < first:

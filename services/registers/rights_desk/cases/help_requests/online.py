@@ -35,7 +35,8 @@ class HelpRequestPolicy(AlertPolicy):
         if isinstance(caller.principal, Anonymous):
             valid = {"by": "public", "revoke_receipt": None, "locked_at": None}
             return AccessRules(metadata=[{"_id": caller.principal.credential, **valid}])
-        rules, alerted = super().rules(caller), desk_filters("alerts.desk_id", self.desks(caller))
+        rules = super().rules(caller)
+        alerted = desk_filters("alerts.desk_id", self.desks(caller))
         return replace(rules, on_request=[*rules.on_request, *alerted])
 
     def shared_transitions(self, caller: Caller) -> Collection[str]:

@@ -27,13 +27,16 @@ from shared.ids import command_id, id_from
 from shared.parsing.text import clean_code
 from shared.refusal import Conflict, Invalid, NotFound, TooMany
 
-_DIGITS, _HOUR = 16, timedelta(hours=1)
-_MAX_WRONG_RECEIPTS, _LOCKOUT = 10, timedelta(minutes=10)
+_DIGITS = 16
+_HOUR = timedelta(hours=1)
+_MAX_WRONG_RECEIPTS = 10
+_LOCKOUT = timedelta(minutes=10)
 _MAX_REPLIES = 1000
 # Concurrent requests conflict on the case counter. Taking turns is faster than retrying, and fair.
 _SUBMITTING = threading.Lock()
 
-_DOUBLE_TAP, _MEMORY = timedelta(seconds=20), timedelta(days=30)
+_DOUBLE_TAP = timedelta(seconds=20)
+_MEMORY = timedelta(days=30)
 
 
 class ReceiptUnreadable(Invalid):
@@ -90,7 +93,8 @@ class Progress(NamedTuple):
 
 def destinations(context: Context) -> Destinations:
     """Offer desks from the county upward. A lower desk qualifies only if none is above it."""
-    tree, counties = context.store.desks.tree(), context.store.copies.county_paths(limit=2)
+    tree = context.store.desks.tree()
+    counties = context.store.copies.county_paths(limit=2)
     if not context.store.data_keys.available:
         return Destinations([], None)
     if len(counties) == 1 and (desk := tree.nearest(counties[0])):
@@ -104,11 +108,10 @@ class Receipts:
     """Submits and looks up requests for one visitor, rate-limited by their IP ``network``."""
 
     def __init__(self, context: Context, network: str) -> None:
-        self._context, self._network = context, network
-        self._cases, self._throttles = (
-            CaseRepository(HELP_REQUESTS, context),
-            context.store.throttles,
-        )
+        self._context = context
+        self._network = network
+        self._cases = CaseRepository(HELP_REQUESTS, context)
+        self._throttles = context.store.throttles
 
     def submit(self, values: Record) -> str:
         """Store a request and return its receipt. A repeated command gets the same one."""
@@ -180,7 +183,8 @@ class Receipts:
         receipt = clean_code(text)
         if not re.fullmatch(f"[0-9]{{{_DIGITS}}}", receipt):
             raise ReceiptUnreadable(field="receipt")
-        key, holder = self._cases.keyed_hash("lookups", self._network), self._principal_for(receipt)
+        key = self._cases.keyed_hash("lookups", self._network)
+        holder = self._principal_for(receipt)
         self._enforce_rate_limit(key, _MAX_WRONG_RECEIPTS, _LOCKOUT)
         case = self._cases.find_one({}, by=holder)
         if case is None:
@@ -200,7 +204,8 @@ class Resends:
     """Remembers keyed hashes of submitted forms for 30 days."""
 
     def __init__(self, context: Context) -> None:
-        self._context, self._throttles = context, context.store.throttles
+        self._context = context
+        self._throttles = context.store.throttles
         self._hash = CaseRepository(HELP_REQUESTS, context).keyed_hash
 
     def token_for(self, fields: Iterable[tuple[str, str]]) -> str:
@@ -217,7 +222,8 @@ class Resends:
 
     def was_refused_earlier(self) -> bool:
         """Count a refusal of the current command, for browsers that load no style sheets."""
-        key, now = self._hash("refused", command_id()), self._context.clock()
+        key = self._hash("refused", command_id())
+        now = self._context.clock()
         return now - self._throttles.hit(key, now, _MEMORY).since > _DOUBLE_TAP
 
     def _sign(self, key: str) -> str:

@@ -78,7 +78,8 @@ ALERTS = Alerts(URL, recipients=lambda chain: chain[:1], is_for_all_cases=False)
 
 
 def _on_create(change: CaseChange) -> None:
-    record, desk = change.record, route_new_case(change)
+    record = change.record
+    desk = route_new_case(change)
     record["received_on"] = checked_day(change, "received_on", EARLIEST_DAY)
     if record.get("flood"):
         record["status"] = "triage"
@@ -116,7 +117,8 @@ def _on_save(change: CaseChange) -> None:
 
 def _on_addition(change: CaseChange) -> None:
     """Add the dangers that the sender reports in a further online message."""
-    record, known = change.record, change.record.get("dangers") or []
+    record = change.record
+    known = change.record.get("dangers") or []
     if new := [name for name in change.values.get("dangers") or () if name not in known]:
         record["dangers"] = [*known, *new]
         record["safety_plan"] = None  # it was made without knowing of them

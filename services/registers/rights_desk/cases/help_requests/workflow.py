@@ -37,7 +37,8 @@ from shared.cases.refusals import FieldMissing, OwnCase
 from shared.security.auth import Identity
 
 EARLIEST_DAY = "2000-01-01"
-_MAX_REVIEWS, _TIME_TO_ASK_FOR_REVIEW = 2, timedelta(days=30)
+_MAX_REVIEWS = 2
+_TIME_TO_ASK_FOR_REVIEW = timedelta(days=30)
 STATES = {
     "open": ("待受理", "New"),
     "triage": ("待甄别", "Awaiting triage"),
@@ -112,7 +113,8 @@ def _record_referral_reply(change: CaseChange) -> None:
 
 
 def _answer(change: CaseChange) -> None:
-    record, values = change.record, change.values
+    record = change.record
+    values = change.values
     check_can_close(record)
     if record.get("awaited_agencies"):
         raise errors.ReferralUnanswered

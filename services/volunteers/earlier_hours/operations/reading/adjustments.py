@@ -24,7 +24,9 @@ from shared.imports.units import looks_like_duration
 from shared.parsing.numbers import HOURS, MINUTES
 
 _ADDED = re.compile("(?<!参)加|延[时长]|overtime", re.I)
-_MAX_SMALL, _MAX_LIKELY_HOURS, _MAX_VALUES = 120, 4, 500
+_MAX_SMALL = 120
+_MAX_LIKELY_HOURS = 4
+_MAX_VALUES = 500
 
 
 def offer_adjustments(layout: Layout, meanings: Meanings) -> Iterator[Tick]:
@@ -32,7 +34,8 @@ def offer_adjustments(layout: Layout, meanings: Meanings) -> Iterator[Tick]:
     asked = {n for q in layout.open_questions for o in q.options for n in o.choices.headings}
     for heading in (item for item in list_free(layout) if item.name not in asked):
         name = heading.name
-        is_deducted, is_added = bool(DEDUCTED.search(name)), bool(_ADDED.search(name))
+        is_deducted = bool(DEDUCTED.search(name))
+        is_added = bool(_ADDED.search(name))
         is_other = meanings[heading].is_other and not re.search("率|比例", name)
         is_other |= holds_weekdays(layout, heading) and not (is_deducted or is_added)
         if is_other or MONEY.search(name) or NOT_SERVED.search(name) or name.endswith("号"):
@@ -40,7 +43,8 @@ def offer_adjustments(layout: Layout, meanings: Meanings) -> Iterator[Tick]:
         texts = [*dict.fromkeys(filled(layout, heading))][:_MAX_VALUES]
         if not (sizes := {text: size for text in texts if (size := _size(text, is_deducted))}):
             continue
-        largest, hours = max(sizes.values()), layout.headings_of(*DURATION_FIELDS)
+        largest = max(sizes.values())
+        hours = layout.headings_of(*DURATION_FIELDS)
         if not (is_deducted or is_added) and (
             largest > _MAX_SMALL or any(is_twin(layout, used, heading) for used in hours)
         ):
@@ -50,7 +54,8 @@ def offer_adjustments(layout: Layout, meanings: Meanings) -> Iterator[Tick]:
         stated = units_in_heading(heading, column)
         units = {name: min(stated, default=MINUTES if largest > _MAX_LIKELY_HOURS else HOURS)}
         tick = offer_column(replace(layout, units=units), heading, column, next(iter(sizes)))
-        zh, en = f"{tick.zh}；否则时长不变", f"{tick.en}; otherwise the hours stay as they are"
+        zh = f"{tick.zh}；否则时长不变"
+        en = f"{tick.en}; otherwise the hours stay as they are"
         on = tick.on | Choices(units={} if stated else units)
         yield Tick(zh, en, on, tick.off, is_on=False, is_open=is_deducted or is_added)
 

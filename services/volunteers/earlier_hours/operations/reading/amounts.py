@@ -40,11 +40,13 @@ TOTAL_COLUMNS = ("recognised", "hours", "minutes", "total")
 ROUNDING_MINUTES = 3
 """The error of hours that are written with one decimal."""
 _SIGNS = {"deductions": -1, "additions": 1}
-_EACH, _TOTAL = "each", "total"
+_EACH = "each"
+_TOTAL = "total"
 
 
 class TickIsNoDuration(Invalid):
-    zh, en = "打勾不是时长，请填小时数。", "A tick is not a duration. Enter the hours."
+    zh = "打勾不是时长，请填小时数。"
+    en = "A tick is not a duration. Enter the hours."
 
 
 class TotalOfSeveralPeople(Invalid):
@@ -158,7 +160,8 @@ def _read_cells(row: ParsedRow) -> list[Amount]:
     They come from its columns per period or activity, or else its credit and honorary hours, or
     else its total. The others of these must agree.
     """
-    plan, values = plan_of(row), row.values
+    plan = plan_of(row)
+    values = row.values
     when = read_when(row)
     grid = _read_grid(row, when, plan) if row.parts else []
     served = [amount for amount in grid if not amount.is_balance]
@@ -179,12 +182,14 @@ def _read_cells(row: ParsedRow) -> list[Amount]:
             return balances
         raise HoursMissing(field=column)
     parts, *others = statements
-    own, balance = _sum(parts), _sum(balances)
+    own = _sum(parts)
+    balance = _sum(balances)
     if parts is total and column == "total" and balance:  # the total includes the balance
         if own < balance:
             raise TotalDiffers(field=column, hours=round(balance / 60, 2))
         parts = [total[0]._replace(minutes=own - balance)]
-    is_grid, parts = parts is served, _adjust(parts, row)
+    is_grid = parts is served
+    parts = _adjust(parts, row)
     sums = own, own + balance, _sum(parts), _sum(parts) + balance
     for other in others:  # each part may have been rounded
         if all(abs(_sum(other) - sum_) > len(parts) for sum_ in sums):
@@ -275,8 +280,10 @@ def _amount(column: str, when: When, minutes: int, row: ParsedRow, title: str = 
 
 def _read_total(row: ParsedRow, plan: Plan) -> tuple[str, int | None]:
     """Return the column and the minutes of the row's one duration."""
-    values, column = row.values, total_column(row)
-    hours, minutes = values[column], values["minutes"]
+    values = row.values
+    column = total_column(row)
+    hours = values[column]
+    minutes = values["minutes"]
     if column == "hours" and minutes is not None:
         if hours is None:
             return "minutes", minutes
@@ -290,7 +297,8 @@ def _read_total(row: ParsedRow, plan: Plan) -> tuple[str, int | None]:
 
 def _build_amounts(row: ParsedRow, when: When, plan: Plan) -> list[Amount]:
     """Return the amounts of a row that states no duration, one for each day of its times."""
-    values, days = row.values, defaultdict[When, list[Span]](list)
+    values = row.values
+    days = defaultdict[When, list[Span]](list)
     if values["service_length"] is not None and "service_counts" not in row.present:
         return [_amount("service_length", when, values["service_length"], row)]
     cells = {part.heading.name: part.value for part in row.parts}

@@ -11,7 +11,11 @@ from services.volunteers.earlier_hours.operations.reading.workbook import Servic
 from shared.imports.questions import Question, answer
 
 RUNNING = "running totals"
-_DIFFERENCES, _OPENING, _YEARLY, _LAST, _OWN = "differences", "opening", "yearly", "last", "own"
+_DIFFERENCES = "differences"
+_OPENING = "opening"
+_YEARLY = "yearly"
+_LAST = "last"
+_OWN = "own"
 _OPTIONS = (
     (
         _DIFFERENCES,
@@ -43,7 +47,8 @@ def share_totals(workbook: Workbook) -> None:
         ):
             groups[-1].append(service)
     for first, *others in (group for group in groups if len(group) > 1 and group[0].own):
-        plan, group = first.plan, [first, *others]
+        plan = first.plan
+        group = [first, *others]
         if len({service.person for service in group}) > 1:
             plan.unassignable |= {service.number for service in group}
             continue
@@ -115,14 +120,17 @@ def _last_only(series: Series) -> list[Amount]:
 
 
 def _differences(series: Series, rule: str | None) -> list[Amount]:
-    results, previous, highest = [], None, 0
+    results = []
+    previous = None
+    highest = 0
     for service, amount in series:
         if previous and rule == _YEARLY and not _is_same_year(previous, amount):
             highest = 0
         if amount.minutes < highest:
             service.plan.row_notes[service.number] = "running_differs"
         results.append(amount._replace(minutes=max(amount.minutes - highest, 0)))
-        previous, highest = amount, max(highest, amount.minutes)
+        previous = amount
+        highest = max(highest, amount.minutes)
     if rule == _OPENING:
         results[0] = results[0]._replace(period="", title=_OPENING_TITLE, is_balance=True)
     return results
@@ -141,7 +149,8 @@ def _ask_about_series(series: Series) -> Question:
 def net_balances(workbook: Workbook) -> None:
     """Reduce a balance brought forward by the earlier hours that the file itself lists."""
     for services in workbook.by_person():
-        earlier, seen = 0, {0}
+        earlier = 0
+        seen = {0}
         for service in sorted(services, key=lambda service: service.period):
             balance = sum(amount.minutes for amount in service.amounts if amount.is_balance)
             if balance and earlier:
@@ -168,7 +177,8 @@ def check_running_totals(workbook: Workbook) -> None:
             for scope in _scopes(service):
                 totals[scope] += sum(amount.minutes for amount in service.amounts)
         sums: Counter[object] = Counter()
-        offset, is_first = 0, True
+        offset = 0
+        is_first = True
         for service in services:
             for scope in _scopes(service):
                 sums[scope] += sum(amount.minutes for amount in service.amounts)

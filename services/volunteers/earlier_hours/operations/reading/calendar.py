@@ -29,7 +29,8 @@ def date_numbers(layout: Layout, meanings: Meanings, candidates: Sequence[Headin
     has_month = bool(months or layout.headings_of("month") or "month" in layout.section_fields)
     for heading in numbered:
         meaning = meanings[heading]
-        when, number = meaning.when, meaning.number
+        when = meaning.when
+        number = meaning.number
         says_month = re.search("月份|各月|^月$|month", " ".join(heading.parts[:-1]), re.I)
         if when.month or (has_month and not says_month) or 28 <= highest <= 31:
             when = when._replace(day=number if number <= 31 else 0)
@@ -74,10 +75,8 @@ def _first_year(layout: Layout, monthly: Sequence[Heading]) -> int:
     stated = re.findall(r"(?:19|20)\d\d", " ".join([layout.sheet_name, *layout.titles]))
     years = dict.fromkeys(str(int(year) - back) for year in stated for back in (0, 1))
     name = label(monthly[:1])
-    zh, en = (
-        f"各月跨了年。“{name}”是哪一年？",
-        f"The months cross New Year. Which year is “{name}” in?",
-    )
+    zh = f"各月跨了年。“{name}”是哪一年？"
+    en = f"The months cross New Year. Which year is “{name}” in?"
     options = [answer(key, year, f"{year}年", year) for year in years]
     layout.ask(Question(key, zh, en, options, ("answers", key)))
     return 0

@@ -74,7 +74,8 @@ def assign_date_columns(layout: Layout, plan: Plan) -> None:
 
 
 def _assign_by_contents(layout: Layout, heading: Heading) -> None:
-    field, last = layout.fields.get(heading.name, ""), normalise_heading(heading.parts[-1])
+    field = layout.fields.get(heading.name, "")
+    last = normalise_heading(heading.parts[-1])
     if field in ("", "date") and last in _DATE_PARTS:
         layout.assign(heading, _DATE_PARTS[last])
     elif field == "date" and _always(layout, heading, cells.parse_day):
@@ -215,9 +216,11 @@ def offer_shortened_days(layout: Layout) -> None:
     texts = {text for heading in dates for text in layout.texts(heading)}
     for text in sorted(texts.difference(layout.choices.values.get("date", ()))):
         if match := re.fullmatch(r"(\d\d?)\.([123])", text):
-            month, day = f"{match[1]}月", match[2]
+            month = f"{match[1]}月"
+            day = match[2]
             on, off = (Choices(values={"date": {text: t}}) for t in (f"{month}{day}日", month))
-            zh, en = f"{text} → {month}{day}日，不是{day}0日", f"{text} → day {day}, not {day}0"
+            zh = f"{text} → {month}{day}日，不是{day}0日"
+            en = f"{text} → day {day}, not {day}0"
             layout.offers.append(Tick(zh, en, on, off))
 
 
@@ -267,7 +270,8 @@ def ask_about_blanks(layout: Layout) -> None:
     groups: dict[tuple[int, ...], list[Heading]] = {}
     fields = ("year", "month", "day", "date", "title")
     for heading in (item for field in fields for item in layout.headings_of(field)[:1]):
-        field, texts = layout.fields[heading.name], layout.texts(heading)
+        field = layout.fields[heading.name]
+        texts = layout.texts(heading)
         merged = {n for m in layout.merges_in(heading) for n in range(m.top, m.bottom + 1)}
         lines = enumerate([] if heading.name in layout.choices.blanks else layout.data)
         blanks = [index for index, line in lines if not texts[index] and line.number not in merged]

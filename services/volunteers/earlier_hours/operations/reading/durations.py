@@ -27,7 +27,8 @@ from shared.imports.questions import Option, Question, answer
 from shared.imports.units import is_unit, size_of, with_unit
 from shared.parsing.numbers import HOURS
 
-_ADD, _SAME = "add", "same"
+_ADD = "add"
+_SAME = "same"
 _ADDED_WORDS = ("新增", "存入", "增加")  # beside 上月累计, these name the period's own hours
 _THIS_PERIOD = re.compile("[本今当][年月]|年度|全年")
 
@@ -176,9 +177,11 @@ def _relate_minutes(layout: Layout, plan: Plan) -> None:
     is_same = all(abs(whole - rest) <= ROUNDING_MINUTES for whole, rest in pairs)
     is_part = all(whole % 60 == 0 and rest < 60 for whole, rest in pairs)
     rule = layout.answers.get(key) or (_ADD if is_part else _SAME if is_same else "")
-    plan.adds_minutes, plan.compares_minutes = rule == _ADD, rule == _SAME
+    plan.adds_minutes = rule == _ADD
+    plan.compares_minutes = rule == _SAME
     if rule not in (_ADD, _SAME):
-        first, second = label([hours]), label([minutes])
+        first = label([hours])
+        second = label([minutes])
         options = [
             answer(key, _ADD, "两列相加", "Add the two"),
             answer(
@@ -187,5 +190,6 @@ def _relate_minutes(layout: Layout, plan: Plan) -> None:
             Option(f"只用“{first}”", f"Only “{first}”", choose([minutes], "")),
             Option(f"只用“{second}”", f"Only “{second}”", choose([hours], "")),
         ]
-        zh, en = f"“{first}”和“{second}”是什么关系？", f"How do “{first}” and “{second}” relate?"
+        zh = f"“{first}”和“{second}”是什么关系？"
+        en = f"How do “{first}” and “{second}” relate?"
         layout.ask(Question(key, zh, en, options))

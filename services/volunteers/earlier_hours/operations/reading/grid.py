@@ -57,10 +57,8 @@ _SCORE = re.compile(
     r"(?:折[算合]|绩效|系数|权重|量化|评[级定比]|[总均加扣减打折计核评效]分|[算合]值)(?:[(（]\w{1,2}[)）])?$"
 )
 _ORDINAL = re.compile("[一二三四五六七八九十]")  # a weekday, a grade or a group
-_CLAIMED, _APPROVED = (
-    re.compile("[申自上填]报|申请"),
-    re.compile("[认核审]定|[审复]核|核[准实]|确认|批准"),
-)
+_CLAIMED = re.compile("[申自上填]报|申请")
+_APPROVED = re.compile("[认核审]定|[审复]核|核[准实]|确认|批准")
 _APPROVED_BY = re.compile(r"[^未待不没无否拟]{0,4}[认核审]定(?:时[长数])?(?:[(（].+)?")
 _LEAVE = re.compile(r"[^\d半]{0,2}[假休病缺旷停未没]\D?")
 _NO_ACTIVITY = re.compile(r"信用|荣誉|(?:实际)?(?:[用耗]时)?(?:\(?[时分]\)?)?")
@@ -70,7 +68,8 @@ class GridFinder:
     """Assigns the fields ``amounts`` and ``subtotals``, and fills in the plan for them."""
 
     def __init__(self, layout: Layout, plan: Plan) -> None:
-        self._layout, self._plan = layout, plan
+        self._layout = layout
+        self._plan = plan
         self._tick_key = f"length of ticks in {layout.key}"
         self.meanings = {item: self._read(item) for item in layout.headings}
         captions = " ".join([layout.sheet_name, *layout.titles, *layout.notes])
@@ -138,7 +137,8 @@ class GridFinder:
 
     def _is_known(self, heading: Heading) -> bool:
         """Check for a heading that is wholly a period, under no title about something else."""
-        meaning, layout = self.meanings[heading], self._layout
+        meaning = self.meanings[heading]
+        layout = self._layout
         is_hours = meaning.is_time or (self._says_hours and not self._says_other)
         is_period = self._is_period(heading) and not meaning.number
         is_usual = holds(layout, heading, cells.is_amount)
@@ -146,7 +146,8 @@ class GridFinder:
 
     def _is_earlier(self, balance: Heading) -> bool:
         """Ask about 历年累计, which may or may not include the table's own hours."""
-        layout, name = self._layout, label([balance])
+        layout = self._layout
+        name = label([balance])
         if layout.is_chosen(balance) or not re.search("历[年史]", name):
             return True
         labels = {"amounts": ("不含，另外导入", "No: import them as well")}
@@ -165,7 +166,9 @@ class GridFinder:
         return self._layout.fields.get(heading.name, "")
 
     def _is_candidate(self, heading: Heading) -> bool:
-        layout, meaning, field = self._layout, self.meanings[heading], self._field(heading)
+        layout = self._layout
+        meaning = self.meanings[heading]
+        field = self._field(heading)
         if layout.is_chosen(heading):
             return field in ("amounts", "service_counts", "subtotals")
         if restates_minutes(layout):
@@ -218,7 +221,9 @@ class GridFinder:
         self, candidates: Sequence[Heading], certain: Sequence[Heading]
     ) -> tuple[list[Heading], list[Heading], list[Heading]]:
         """Divide columns into periods, activities and subtotals."""
-        periods, activities, subtotals = list[Heading](), list[Heading](), list[Heading]()
+        periods = list[Heading]()
+        activities = list[Heading]()
+        subtotals = list[Heading]()
         parts = [item for item in (*candidates, *certain) if self._field(item) != "subtotals"]
         for heading in candidates:
             meaning = self.meanings[heading]
@@ -240,7 +245,8 @@ class GridFinder:
         balances: Sequence[Heading],
     ) -> list[Heading]:
         """Return the columns that are hours. A total proves it, and otherwise the user is asked."""
-        layout, both = self._layout, [*periods, *activities]
+        layout = self._layout
+        both = [*periods, *activities]
         divided = (*both, *subtotals, *balances)
         known = [item for item in layout.headings_of(*DURATION_FIELDS) if item not in divided]
         if not any(filled(layout, item) for item in both):
@@ -274,7 +280,8 @@ class GridFinder:
         self, columns: Sequence[Heading], periods: Sequence[Heading]
     ) -> list[Heading]:
         """Return the columns that headings or titles call hours, and ask about the others."""
-        layout, has_spans = self._layout, self._has_spans()
+        layout = self._layout
+        has_spans = self._has_spans()
         money = [item for item in columns if MONEY.search(item.name)]
         is_said = self._says_hours and not (self._says_other or periods or money or has_spans)
         dated = periods if self._says_hours or not self._says_other else []
@@ -355,16 +362,15 @@ class GridFinder:
     def _ask_if_hours(
         self, columns: Sequence[Heading], totals: Sequence[Heading], *, is_likely: bool = False
     ) -> None:
-        names, counts = label(columns), choose(totals, "") | choose(columns, "service_counts")
+        names = label(columns)
+        counts = choose(totals, "") | choose(columns, "service_counts")
         options = [
             Option("是服务时长", "Yes, they are hours", choose(columns, "amounts")),
             Option("不是，不导入", "No, leave them out", choose([*columns, *totals], "")),
             Option("是次数，要乘以每次时长", "They count services", counts),
         ]
-        zh, en = (
-            f"“{names}”各列的数字是服务时长吗？",
-            f"Are the numbers under “{names}” hours served?",
-        )
+        zh = f"“{names}”各列的数字是服务时长吗？"
+        en = f"Are the numbers under “{names}” hours served?"
         ticks = [
             tick_column(self._layout, item, "amounts", is_on=is_likely and self._may_be_hours(item))
             for item in columns
@@ -392,10 +398,8 @@ class GridFinder:
         for group in by_measure.values():
             only = choose(columns, "") | choose(group, "amounts")
             options.append(Option(f"只用“{label(group)}”", f"Only “{label(group)}”", only))
-        zh, en = (
-            f"“{names}”都是时长。应如何计算？",
-            f"“{names}” all hold hours. Which of them count?",
-        )
+        zh = f"“{names}”都是时长。应如何计算？"
+        en = f"“{names}” all hold hours. Which of them count?"
         self._layout.ask(Question(f"hours in {names}", zh, en, options))
         return True
 
@@ -414,7 +418,8 @@ class GridFinder:
 
     def _drop_restated(self, parts: Sequence[Heading]) -> None:
         """Leave out a period's minutes where they only restate its hours."""
-        layout, by_slot = self._layout, dict[Slot, list[Heading]]()
+        layout = self._layout
+        by_slot = dict[Slot, list[Heading]]()
         for heading in sorted(parts, key=is_in_minutes):
             by_slot.setdefault(self._plan.slots[heading.name], []).append(heading)
         for twin, heading in (h for h in by_slot.values() if len(h) == 2 and is_in_minutes(h[1])):

@@ -86,7 +86,8 @@ def _prepare_nameless(layout: Layout, *, is_alone: bool) -> None:
         return
     _interpret_table(layout, Plan(), is_alone=is_alone)
     error = layout.problem or ColumnsMissing(field="file", zh="姓名", en="Name")
-    layout.problem, layout.questions = error.asking(*error.questions, *layout.questions), []
+    layout.problem = error.asking(*error.questions, *layout.questions)
+    layout.questions = []
 
 
 def _interpret_table(layout: Layout, plan: Plan, *, is_alone: bool) -> None:

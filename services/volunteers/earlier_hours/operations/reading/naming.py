@@ -138,7 +138,8 @@ def offer_substitutes(layout: Layout) -> None:
             zh, en, *_ = tick_column(layout, other, "name")
             zh += f"，不记给“{label(named)}”（{len(lines)} 行）"
             en += f", and not “{label(named)}” (rows: {len(lines)})"
-            on, off = Choices(cells=edits, answers={key: KEEP}), Choices(answers={key: SKIP})
+            on = Choices(cells=edits, answers={key: KEEP})
+            off = Choices(answers={key: SKIP})
             layout.offers.append(Tick(zh, en, on, off, is_open=True))
 
 
@@ -165,9 +166,11 @@ def offer_companions(layout: Layout) -> None:
                 layout.address(line.number, named[0].position): "、".join(dict.fromkeys(own + more))
                 for line, own, more in rows
             }
-            on, off = Choices(cells=edits, answers={key: KEEP}), Choices(answers={key: SKIP})
+            on = Choices(cells=edits, answers={key: KEEP})
+            off = Choices(answers={key: SKIP})
             who = quote_column(layout, other)
-            zh, en = f"{who} → 也参加了服务，计入时长", f"{who} → served too, and gets hours"
+            zh = f"{who} → 也参加了服务，计入时长"
+            en = f"{who} → served too, and gets hours"
             layout.offers.append(Tick(zh, en, on, off, is_on=False, is_open=True))
 
 
@@ -203,8 +206,10 @@ def choose_volunteer(layout: Layout) -> None:
     if people[0] != used or (len(named) > 1 and [h.parts[-1] for h in named].count("姓名") != 1):
         layout.ask(ask_who(layout, "name", people))
     else:
-        tick, others = tick_column(layout, used, "name"), label(rivals)
-        zh, en = f"{tick.zh}，不记给“{others}”", f"{tick.en}, and not “{others}”"
+        tick = tick_column(layout, used, "name")
+        others = label(rivals)
+        zh = f"{tick.zh}，不记给“{others}”"
+        en = f"{tick.en}, and not “{others}”"
         layout.offers.append(tick._replace(zh=zh, en=en))
 
 

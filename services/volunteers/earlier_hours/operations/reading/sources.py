@@ -50,14 +50,17 @@ _IN_AND_OUT = re.compile(r".*[到入进来始起上].*\|.*[离退出走束止下
 _MEASURE = re.compile(f"(?:{OTHER_MEASURE.pattern})$", re.I)
 _HEAD_COUNT = re.compile("[人户]数$|年龄")
 _SIGNS = {"end": "–", "service_length": "×", "total": "="}
-_MAX_WAYS, _MAX_QUOTED = 12, 6
+_MAX_WAYS = 12
+_MAX_QUOTED = 6
 
 
 class SourceFinder:
     """Asks where a table's hours come from, if it has no source for them or more than one."""
 
     def __init__(self, layout: Layout, plan: Plan, meanings: Meanings) -> None:
-        self._layout, self._plan, self._meanings = layout, plan, meanings
+        self._layout = layout
+        self._plan = plan
+        self._meanings = meanings
         self._used = {item: layout.fields[item.name] for item in layout.headings_of(*_FIELDS)}
         self._starts = layout.headings_of("start")
         if {*self._used.values()} == {"start", "amounts"} and len(self._starts) == 1:
@@ -76,7 +79,8 @@ class SourceFinder:
         self._length_key = _LENGTH + f" in {layout.key}" * bool(layout.label)
 
     def run(self) -> None:
-        layout, fields = self._layout, set(self._used.values())
+        layout = self._layout
+        fields = set(self._used.values())
         fields |= {*layout.choices.constants, *layout.stated}.intersection(_FIELDS)
         is_counted = "service_counts" in fields and "service_length" not in fields
         is_missing = fields <= {"start"} or fields == {"end"}
@@ -100,7 +104,9 @@ class SourceFinder:
 
     def _apply_likely(self) -> bool:
         """Use the only span, or the only count with the length in a note, as a proposal."""
-        layout, clocks, lengths = self._layout, self._clocks, noted_lengths(self._layout)
+        layout = self._layout
+        clocks = self._clocks
+        lengths = noted_lengths(self._layout)
         ways: list[Way] = [{item: "times"} for item in self._ranges]
         if len(clocks) == 2 and _is_in_and_out(clocks):
             ways.append({clocks[0]: "start", clocks[1]: "end"})
@@ -137,8 +143,10 @@ class SourceFinder:
         layout.problem = ColumnsMissing(field="file", zh="服务时长", en="Hours").asking(question)
 
     def _ask_for_length(self) -> None:
-        key, names = self._length_key, label(self._layout.headings_of("service_counts"))
-        zh, en = f"“{names}”是次数。每次几小时？", f"“{names}” counts services. How long is each?"
+        key = self._length_key
+        names = label(self._layout.headings_of("service_counts"))
+        zh = f"“{names}”是次数。每次几小时？"
+        en = f"“{names}” counts services. How long is each?"
         options = [Option(f"{n} 小时", f"{n} h", Choices(answers={key: n})) for n in "1234"]
         options[:0] = (Option(n, n, Choices(answers={key: n})) for n in noted_lengths(self._layout))
         self._layout.ask(Question(key, zh, en, options, ("answers", key)))
@@ -158,7 +166,9 @@ class SourceFinder:
 
     def _propose_over_rivals(self) -> None:
         """Have the present source confirmed if unused columns could give other hours."""
-        layout, meanings, used = self._layout, self._meanings, self._used
+        layout = self._layout
+        meanings = self._meanings
+        used = self._used
         unused = [item for item in unchosen(layout) if item.name not in layout.covered]
         rivals = [item for item in unused if item in self._numbers and meanings[item].may_be_hours]
         if rivals:
@@ -199,7 +209,8 @@ class SourceFinder:
         return is_claimed or is_groups or bool(is_unserved)
 
     def _span_ways(self) -> Iterator[Way]:
-        clocks, ranges = self._clocks, dict.fromkeys(self._ranges, "times")
+        clocks = self._clocks
+        ranges = dict.fromkeys(self._ranges, "times")
         named = {item: field for item, field in self._used.items() if field in SPAN_FIELDS}
         if [*named.values()].count("start") == [*named.values()].count("end") > 1:
             yield named
@@ -239,9 +250,11 @@ class SourceFinder:
             if way not in ways[:index]
         ]
         name = f"“{layout.label}”" * bool(layout.label)
-        zh, en = f"{name}时长怎样计算？", f"What gives the hours{f' in {name}' * bool(name)}?"
+        zh = f"{name}时长怎样计算？"
+        en = f"What gives the hours{f' in {name}' * bool(name)}?"
         if names := label([*self._used]):
-            zh, en = f"单看“{names}”不能确定。{zh}", f"“{names}” leaves a doubt. {en}"
+            zh = f"单看“{names}”不能确定。{zh}"
+            en = f"“{names}” leaves a doubt. {en}"
         return Question(f"hours in {names}", zh, en, options)
 
 

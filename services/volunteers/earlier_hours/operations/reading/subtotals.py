@@ -32,7 +32,8 @@ def assign_subtotals(
         layout.assign(totals[0], "running")
     within = {one: [part for part in parts if lies_in(meanings, part, one)] for one in subtotals}
     for heading in sorted(subtotals, key=lambda one: len(within[one] or parts)):
-        meaning, inner = meanings[heading], within[heading]
+        meaning = meanings[heading]
+        inner = within[heading]
         if meaning.is_cumulative and not add_up(layout, inner or parts, (), [heading]):
             layout.assign(heading, "" if meaning.is_dated else "running")
             continue

@@ -23,16 +23,21 @@ from shared.parsing.identity_numbers import redact
 from shared.parsing.numbers import HOURS, MINUTES
 
 _SUMMARY = re.compile(r"汇总|总表|[合总累]计|总时|排[名行]|summary|total|overview", re.I)
-_MAX_NOTES, _MAX_EXAMPLES = 10, 3
-_DETAILS, _ONLY_SUMMARY, _BOTH = "details", "summary", "both"
+_MAX_NOTES = 10
+_MAX_EXAMPLES = 3
+_DETAILS = "details"
+_ONLY_SUMMARY = "summary"
+_BOTH = "both"
 
 
 class SummaryLeftOut(SheetSkipped):
-    zh, en = "是其他表的汇总，不重复计入", "it sums up other tables, whose hours count once"
+    zh = "是其他表的汇总，不重复计入"
+    en = "it sums up other tables, whose hours count once"
 
 
 class DetailsLeftOut(SheetSkipped):
-    zh, en = "已选择只导入汇总表", "only the summary is imported, by choice"
+    zh = "已选择只导入汇总表"
+    en = "only the summary is imported, by choice"
 
 
 def leave_out_summaries(workbook: Workbook) -> None:
@@ -102,7 +107,8 @@ def _compare(summary: Layout, people: Sequence[Sequence[Service]], *, is_named: 
             if amount.period in around or not periods.isdisjoint(enclosing_periods(amount.period))
         ]
         details |= {id(service.layout): service.layout for service, _ in others}
-        stated, listed = sum(a.minutes for a in own), sum(amount.minutes for _, amount in others)
+        stated = sum(a.minutes for a in own)
+        listed = sum(amount.minutes for _, amount in others)
         is_dated_alike = "" in periods or all(amount.period for _, amount in others)
         shared += bool(others)
         if abs(stated - listed) > ROUNDING_MINUTES:
@@ -163,8 +169,11 @@ def check_total_rows(layout: Layout, plan: Plan) -> None:
 
 
 def _differing_totals(layout: Layout, heading: Heading) -> list[int]:
-    unit, data = MINUTES if is_in_minutes(heading) else HOURS, {item.number for item in layout.data}
-    sums, starts, stated = [0], [0], []
+    unit = MINUTES if is_in_minutes(heading) else HOURS
+    data = {item.number for item in layout.data}
+    sums = [0]
+    starts = [0]
+    stated = []
     for line in layout.below:
         minutes = read_minutes(heading.text_in(line), unit)
         if line.number in data:

@@ -64,8 +64,10 @@ def unchosen(layout: Layout) -> list[Heading]:
 
 def tick_column(layout: Layout, heading: Heading, field: str, *, is_on: bool = True) -> Tick:
     """Offer a meaning for a column, as in 走访日期 5月6日 → 服务日期."""
-    text, (zh, en) = f"{heading.label} {''.join(filled(layout, heading)[:1])[:20]}", _OFFERED[field]
-    on, off = choose([heading], field), choose([heading], "")
+    text = f"{heading.label} {''.join(filled(layout, heading)[:1])[:20]}"
+    (zh, en) = _OFFERED[field]
+    on = choose([heading], field)
+    off = choose([heading], "")
     layout.covered.add(heading.name)
     return Tick(f"{text} → {zh}", f"{text} → {en}", on, off, is_on)
 
@@ -77,11 +79,13 @@ def usable_titles(layout: Layout) -> list[str]:
 
 def offer_title(layout: Layout, text: str, field: str, value: str, *, is_on: bool = True) -> None:
     """Offer a value in a title for all rows, or apply it once it is accepted."""
-    key, (zh, en) = f"{field} of {layout.key}", _OFFERED[field]
+    key = f"{field} of {layout.key}"
+    (zh, en) = _OFFERED[field]
     if layout.answers.get(key) == value:
         layout.stated[field] = [Statement(TITLE, value)]
     elif key not in layout.answers:
-        on, off = Choices(answers={key: value}), Choices(answers={key: SKIP})
+        on = Choices(answers={key: value})
+        off = Choices(answers={key: SKIP})
         layout.offers.append(Tick(f"“{text}” → {zh}", f"“{text}” → {en}", on, off, is_on))
 
 
@@ -154,8 +158,10 @@ def _row_sums(layout: Layout, columns: Sequence[Heading]) -> list[int]:
 
 def lies_in(meanings: Meanings, heading: Heading, outer: Heading) -> bool:
     """Check whether a column is a part of another's period."""
-    inner, around = meanings[heading], meanings[outer]
-    own, other = inner.when, around.when
+    inner = meanings[heading]
+    around = meanings[outer]
+    own = inner.when
+    other = around.when
     if heading == outer or not (around.is_dated and inner.is_dated) or inner.is_balance:
         return False
     if (own.year and other.year not in (0, own.year)) or own.is_undated or other.is_undated:
