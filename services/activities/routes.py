@@ -12,20 +12,23 @@ from services.activities.applicants import pages as applicants_pages
 from services.activities.attendance.api import check_ins
 from services.activities.attendance.pages import check_in, correction, dashboard
 from services.activities.back_entries import api as back_entries_api
-from services.activities.browsing import pages as browsing_pages
+from services.activities.browsing.pages import my_shifts
+from services.activities.browsing.pages import public as browsing_pages
 from services.activities.bulletins import api as bulletins_api
 from services.activities.bulletins.pages import bulletin as bulletin_pages
 from services.activities.bulletins.pages import listing as bulletin_lists
 from services.activities.calendar_feed import api as calendar_api
-from services.activities.calendar_feed.pages import feed
+from services.activities.calendar_feed.pages import feed, own_links
 from services.activities.closing.api import archive as closing_api
 from services.activities.closing.api import ending as ending_api
 from services.activities.closing.pages import archive, ending, summary
 from services.activities.context import Context
 from services.activities.courses import api as courses_api
 from services.activities.courses import pages as courses_pages
-from services.activities.day import api as day_api
+from services.activities.day.api import day as day_api
+from services.activities.day.api import pairs as pairs_api
 from services.activities.day.pages import day, paste
+from services.activities.day.pages import pairs as pairs_pages
 from services.activities.duties.api import changes as duty_changes_api
 from services.activities.duties.api import duties as duties_api
 from services.activities.duties.api import months as duty_months_api
@@ -48,14 +51,10 @@ from services.activities.kiosks.pages import codes as kiosk_codes
 from services.activities.kiosks.pages import office as kiosk_office
 from services.activities.kiosks.pages import tablet
 from services.activities.messages import api as messages_api
-from services.activities.my_shifts import pages as my_shifts_pages
 from services.activities.news import pages as news_pages
 from services.activities.office_fragments import api as office_api
 from services.activities.office_fragments import pages as office_pages
 from services.activities.offline_roll_call import pages as offline_roll_call_pages
-from services.activities.own_links import pages as own_links_pages
-from services.activities.pairs import api as pairs_api
-from services.activities.pairs import pages as pairs_pages
 from services.activities.past_activities import api as past_activities_api
 from services.activities.past_activities.pages import record as past_activities_pages
 from services.activities.posters import api as posters_api
@@ -70,10 +69,10 @@ from services.activities.publishing.pages import (
     publish,
     series,
 )
-from services.activities.rosters import api as rosters_api
-from services.activities.rosters import pages as rosters_pages
-from services.activities.rotas import api as rotas_api
-from services.activities.rotas import pages as rotas_pages
+from services.activities.rosters.api import rosters as rosters_api
+from services.activities.rosters.api import series_rota as series_rota_api
+from services.activities.rosters.pages import rosters as rosters_pages
+from services.activities.rosters.pages import series_rota as series_rota_pages
 from services.activities.schedule import api as schedule_api
 from services.activities.schedule.pages import assigning, board, duty_sheet
 from services.activities.search import views as search_views
@@ -151,7 +150,7 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         publishing_api.picture_blueprint(context),
         posters_api.blueprint(context),
         bulletins_api.blueprint(context),
-        rotas_api.blueprint(context),
+        series_rota_api.blueprint(context),
         sign_ups.form_blueprint(context),
         sign_ups.companion_blueprint(context),
         agreements_api.blueprint(context),
@@ -177,10 +176,10 @@ def page_blueprints(context: Context) -> list[Pages]:
         browsing_pages.calendar_pages(context),
         browsing_pages.activity_pages(context),
         posters_pages.pages(context),
-        my_shifts_pages.pages(context),
+        my_shifts.pages(context),
         courses_pages.pages(context),
         feed.pages(context),
-        own_links_pages.pages(context),
+        own_links.pages(context),
         check_in.pages(context),
         office_pages.person_pages(context),
         office_pages.team_pages(context),
@@ -206,7 +205,7 @@ def page_blueprints(context: Context) -> list[Pages]:
         actions.pages(context),
         publish.pages(context),
         series.pages(context),
-        rotas_pages.pages(context),
+        series_rota_pages.pages(context),
         questions.pages(context),
         form.pages(context),
         agreements_pages.pages(context),

@@ -24,8 +24,8 @@ RETIRED = {
 KEPT = {  # released exports, stored texts and search synonyms
     "docs/api/http.zh.md": "录取",
     "docs/guide/glossary.zh.md": "录取",
-    "services/activities/rotas/api.py": "排班表",
-    "services/activities/rotas/operations.py": "录取 排班表",
+    "services/activities/rosters/api/series_rota.py": "排班表",
+    "services/activities/rosters/operations/series_rota.py": "录取 排班表",
     "services/activities/sign_ups/domain/roster_rows.py": "录取",
     "services/hours/reports/domain.py": "组织者",
     "shared/language/stored_texts.py": "资料合并",

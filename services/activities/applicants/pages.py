@@ -16,8 +16,8 @@ from services.activities.programme.domain.lifecycle import undo_deadline
 from services.activities.programme.domain.records import ActivityView
 from services.activities.programme.pages import show_activity_tab
 from services.activities.programme.views import get_managed_activity, serialise_activity
-from services.activities.rosters.api import RosterArgs
-from services.activities.rosters.operations import RosterPage, read_roster_page
+from services.activities.rosters.api.rosters import RosterArgs
+from services.activities.rosters.operations.rosters import RosterPage, read_roster_page
 from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.operations.decisions import (
     VERDICTS,

@@ -1,4 +1,4 @@
-"""Sign-ups: the form, eligibility, waitlists, decisions, moves, cancellations and reminders.
+"""Sign-ups: the form, eligibility, waitlists, series, decisions, moves, cancellations, reminders.
 
 A *row* is a stored sign-up. A *live* sign-up is accepted, waitlisted or pending. A volunteer's
 *busy times* are the periods of their accepted shifts, stored to detect clashes. An *interval* is

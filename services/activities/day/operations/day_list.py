@@ -7,7 +7,7 @@ from datetime import datetime
 from services.activities.agreements.operations.acceptance import flag_pending
 from services.activities.attendance.domain.roll_call import undoable_action
 from services.activities.context import Context
-from services.activities.pairs.operations import can_be_checked
+from services.activities.day.operations.pairs import can_be_checked
 from services.activities.programme.domain.lifecycle import find_ending, find_shift
 from services.activities.programme.domain.records import Activity, Shift
 from services.activities.programme.operations.permissions import get_managed_activity_by_shift

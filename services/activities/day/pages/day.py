@@ -14,7 +14,7 @@ from services.activities.attendance.api.schemas import CallInput
 from services.activities.attendance.domain.roll_call import RollCallEntry
 from services.activities.attendance.operations.roll_call import Roll, UndoCall, call_roll, undo_call
 from services.activities.context import Context
-from services.activities.day.api import UndoEveryoneInput
+from services.activities.day.api.day import UndoEveryoneInput
 from services.activities.day.operations.day_list import Day, Person, Search, get_day, read_list
 from services.activities.day.operations.everyone import Arrivals, check_in_everyone, undo_everyone
 from services.activities.sign_ups.domain.agreements import PENDING

@@ -1,4 +1,7 @@
-"""The fragment that lists a volunteer's links and codes, without their secrets."""
+"""The part of /me/sessions that lists a volunteer's calendar link, kiosk code and kiosks.
+
+It shows none of their secrets.
+"""
 
 from flask import Response
 
@@ -24,7 +27,7 @@ def pages(context: Context) -> Pages:
         )
         link = get_link(caller, context=context)
         return fragment(
-            "own_links/links.html",
+            "calendar_feed/own_links.html",
             fetched_at=link["last_fetched_at"],
             has_link_ended=link["replaces_ended_link"],
             has_code=code.digits is not None,

@@ -54,7 +54,7 @@ def pages(context: Context) -> Pages:
         url_prefix = "/my/shifts?past=1&" if past else "/my/shifts?"
         cursor = page["next_cursor"]
         return show(
-            "my_shifts/list.html",
+            "browsing/my_shifts.html",
             title=t("我的报名", "My shifts"),
             items=page["items"] if past else sorted(page["items"], key=_is_given_up),
             summarise_attendance=attendance_views.summarise_attendance,
@@ -122,7 +122,7 @@ def _render_sign_up(sign_up_id: str, form: Form, context: Context) -> Response:
         else []
     )
     return show(
-        "my_shifts/shift.html",
+        "browsing/my_shift.html",
         title=sign_up["activity_title"],
         status=form.status,
         back=("/my/shifts", t("我的报名", "My shifts")),

@@ -3,7 +3,7 @@
 from flask import Response, make_response, redirect
 
 from services.activities.context import Context
-from services.activities.pairs import operations
+from services.activities.day.operations import pairs
 from shared.pages import Pages
 from shared.web import allow, current
 
@@ -16,7 +16,7 @@ def pages(context: Context) -> Pages:
     @routes.post("/onsite/<string:shift_id>/pairs/<string:volunteer_id>")
     @allow("volunteer")
     def open_check(shift_id: str, volunteer_id: str) -> Response:
-        operations.open_check(shift_id, volunteer_id, current(), context=context)
+        pairs.open_check(shift_id, volunteer_id, current(), context=context)
         query = f"then=/onsite/{shift_id}&waits={_SECONDS_TO_WAIT}"
         return make_response(redirect(f"/me/pair-checks/{volunteer_id}?{query}", 303))
 

@@ -4,7 +4,7 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields
 
 from services.activities.context import Context
-from services.activities.pairs import operations
+from services.activities.day.operations import pairs
 from shared.json_types import JsonDict
 from shared.web import allow, current
 
@@ -21,7 +21,7 @@ def blueprint(context: Context) -> Blueprint:
     @routes.response(200, PairedPeople())
     def list_paired(shift_id: str) -> JsonDict:
         """List the people on a shift who may have both an account and a listed profile."""
-        return {"volunteer_ids": operations.list_paired(shift_id, current(), context=context)}
+        return {"volunteer_ids": pairs.list_paired(shift_id, current(), context=context)}
 
     @routes.post("/<string:shift_id>/pairs/<string:volunteer_id>/check")
     @allow("volunteer")
@@ -31,6 +31,6 @@ def blueprint(context: Context) -> Blueprint:
 
         Give the answer within 15 minutes, with `PUT /volunteers/{volunteer_id}/pair-check`.
         """
-        operations.open_check(shift_id, volunteer_id, current(), context=context)
+        pairs.open_check(shift_id, volunteer_id, current(), context=context)
 
     return routes

@@ -7,7 +7,11 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.activities.context import Context
-from services.activities.rosters.operations import RosterPage, export_roster, read_roster_page
+from services.activities.rosters.operations.rosters import (
+    RosterPage,
+    export_roster,
+    read_roster_page,
+)
 from services.activities.rosters.store.rosters import SORTS
 from services.activities.rosters.views import list_access_log, list_views
 from services.activities.sign_ups.api.schemas import RosterLine

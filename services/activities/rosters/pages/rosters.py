@@ -9,14 +9,14 @@ from werkzeug.datastructures import MultiDict
 
 from services.activities.context import Context
 from services.activities.programme.views import describe_start
-from services.activities.rosters.api import (
+from services.activities.rosters.api.rosters import (
     ExportArgs,
     LooksArgs,
     RosterArgs,
     ViewInput,
     download_response,
 )
-from services.activities.rosters.operations import (
+from services.activities.rosters.operations.rosters import (
     RosterPage,
     export_roster,
     read_own_people,

@@ -1,0 +1,1 @@
+"""The public pages, and a volunteer's own shifts."""

@@ -1,0 +1,1 @@
+"""API routes for a shift's day."""

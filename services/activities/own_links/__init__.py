@@ -1,1 +1,0 @@
-"""This service's part of /me/sessions: the caller's calendar link, kiosk code and kiosks."""

@@ -1,0 +1,1 @@
+"""API routes for rosters and for the rota of a weekly series."""

@@ -1,0 +1,1 @@
+"""Read and export rosters and the rota of a weekly series."""

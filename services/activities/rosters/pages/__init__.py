@@ -1,0 +1,1 @@
+"""Office pages for rosters, and the downloads of a weekly series' rota."""
