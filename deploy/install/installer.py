@@ -27,7 +27,7 @@ from deploy.install import (
 from deploy.install import plan as planning
 from deploy.install.changes import Changes
 from deploy.install.errors import InstallError
-from deploy.install.plan import Options, Plan
+from deploy.install.plan import InstallPlan, Options
 from deploy.local import host, network, ports
 from services.volunteers.site.domain import AlreadySetUp
 
@@ -37,7 +37,7 @@ _UNFINISHED = layout.HOME / "unfinished"
 _LOCK = Path("/run/kindhours-install.lock")
 
 
-def install(source: Path, options: Options, report: Report) -> Plan:
+def install(source: Path, options: Options, report: Report) -> InstallPlan:
     """Install the bundle or clone ``source``, or apply ``options`` again."""
     with exclusive():
         preflight.require_programs()
@@ -93,7 +93,12 @@ def is_finished() -> bool:
 
 
 def _install(
-    source: Path, plan: Plan, files: Mapping[Path, bytes], report: Report, *, check_domain: bool
+    source: Path,
+    plan: InstallPlan,
+    files: Mapping[Path, bytes],
+    report: Report,
+    *,
+    check_domain: bool,
 ) -> None:
     if source.is_relative_to(layout.RELEASES):
         raise InstallError("the installation is unfinished: install again from the bundle or clone")

@@ -19,7 +19,7 @@ from deploy.install.errors import InstallError
 _DOWNLOADS = layout.RELEASES / "downloads"
 
 
-class Choice(NamedTuple):
+class ReleaseSource(NamedTuple):
     """A bundle, clone or installed release, and the versions of Python and the servers for it."""
 
     source: Path
@@ -56,7 +56,7 @@ def require_usable(source: Path, installed: Release) -> None:
         )
 
 
-def choose(source: Path, installed: Release, report: Callable[[str], None]) -> Choice | None:
+def choose(source: Path, installed: Release, report: Callable[[str], None]) -> ReleaseSource | None:
     """Return what to install, or None if nothing is newer than the installation."""
     current = layout.CURRENT.resolve()
     carried = releases.read_release(source)
@@ -75,13 +75,13 @@ def choose(source: Path, installed: Release, report: Callable[[str], None]) -> C
         if carried is None or source == current:
             raise ReleaseError(f"the servers were not updated: {error}") from None
         report(f"using the bundle's servers: {error}")
-        return Choice(source, carried.programs, with_latest=False)
+        return ReleaseSource(source, carried.programs, with_latest=False)
     if carried is None or updates(latest, carried.programs):
-        return Choice(source, latest, with_latest=True)
-    return None if source == current else Choice(source, carried.programs, with_latest=False)
+        return ReleaseSource(source, latest, with_latest=True)
+    return None if source == current else ReleaseSource(source, carried.programs, with_latest=False)
 
 
-def place(choice: Choice, report: Callable[[str], None]) -> Path:
+def place(choice: ReleaseSource, report: Callable[[str], None]) -> Path:
     """Install the release, unless an interrupted upgrade has done so."""
     folder = choice.folder
     if releases.read_release(folder) is None:

@@ -31,7 +31,7 @@ class Options:
 
 
 @dataclass(frozen=True)
-class Plan:
+class InstallPlan:
     """The site, the ports it needs, and what to write. An empty setting is removed."""
 
     host: str
@@ -48,7 +48,7 @@ class Plan:
         return bool(_proxy_of(self.settings))
 
 
-def make(options: Options, previous: Mapping[str, str], now: datetime) -> Plan:
+def make(options: Options, previous: Mapping[str, str], now: datetime) -> InstallPlan:
     """Plan an installation. Without other options, a site keeps its certificates or its proxy."""
     wants_acme = bool(options.acme_directory or options.acme_ca)
     proxy = options.behind_proxy
@@ -70,13 +70,13 @@ def make(options: Options, previous: Mapping[str, str], now: datetime) -> Plan:
         proxy = _proxy_of(previous)
     if proxy is not None:
         settings |= _behind_proxy(proxy, options.port, previous if _proxy_of(previous) else {})
-        return Plan(site.host, (int(settings["HTTP_PORT"]),), settings)
+        return InstallPlan(site.host, (int(settings["HTTP_PORT"]),), settings)
     if options.port:
         raise InstallError("--port needs --behind-proxy. Give a public port as --domain NAME:PORT")
     settings |= _outdated(previous, is_same_site=is_same_site)
     if options.plain_http:
         address = (is_same_site and previous.get("HTTP_ADDRESS")) or EVERY_ADDRESS
-        return Plan(
+        return InstallPlan(
             site.host, (port,), settings | {"HTTP_ADDRESS": address, "HTTP_PORT": str(port)}
         )
     certificate = options.certificate
@@ -89,9 +89,11 @@ def make(options: Options, previous: Mapping[str, str], now: datetime) -> Plan:
         settings["HTTPS_KEY"] = str(layout.CERTIFICATE_KEY)
         settings["HTTPS_CERTIFICATE"] = str(layout.CERTIFICATE)
         files = {layout.CERTIFICATE: pair.chain, layout.CERTIFICATE_KEY: pair.key}
-        return Plan(site.host, (80, port) if port == usual_port else (port,), settings, files)
+        return InstallPlan(
+            site.host, (80, port) if port == usual_port else (port,), settings, files
+        )
     acme_settings, files = _acme(options, site, previous)
-    return Plan(site.host, (80, port), settings | acme_settings, files)
+    return InstallPlan(site.host, (80, port), settings | acme_settings, files)
 
 
 def _proxy_of(settings: Mapping[str, str]) -> str | None:

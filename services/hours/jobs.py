@@ -5,7 +5,7 @@ from services.hours.certificates.operations.issuers import renew_signing_keys
 from services.hours.context import Context
 from services.hours.corrections.operations.submissions import clear_proofs, encrypt_proofs
 from services.hours.crediting.operations import release_held_hours
-from services.hours.deadlines.operations import remind_of_duties
+from services.hours.deadlines.operations import remind_of_deadlines
 from services.hours.import_export.cases import import_records
 from services.hours.ledger_audit.operations import seal_books
 from services.hours.profile_merges.operations import move_leftovers
@@ -33,7 +33,7 @@ def jobs(context: Context) -> tuple[Job, ...]:
         Job("list_credits", 5, lambda: open_new_notices(context=context), on_any_clock=True),
         Job("count_journals", 5, context.store.counts.catch_up, rest=60, on_any_clock=True),
         Job("settle_notices", 5, lambda: finalise_notices(context=context)),
-        Job("remind_of_duties", 600, lambda: remind_of_duties(context=context)),
+        Job("remind_of_duties", 600, lambda: remind_of_deadlines(context=context)),
         Job(
             "publish_counting_rules",
             10,

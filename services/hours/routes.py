@@ -28,7 +28,7 @@ from services.hours.import_export import api as moving_api
 from services.hours.import_export import pages as moving_pages
 from services.hours.organisation_transfers import api as transfers_api
 from services.hours.organisation_transfers import pages as transfers_pages
-from services.hours.organisation_transfers.cases import SUCCESSIONS, TRANSFERS
+from services.hours.organisation_transfers.cases import MERGERS, TRANSFERS
 from services.hours.page_components.pages.office import OfficeContext
 from services.hours.person_totals import api as person_totals_api
 from services.hours.person_totals.pages import paper as person_totals_paper
@@ -71,7 +71,7 @@ _CASE_ROUTES = {"stars/applications": STARS}
 _CASE_PAGES = {
     "hours/stars": STARS,
     "transfers": TRANSFERS,
-    "transfers/successions": SUCCESSIONS,
+    "transfers/successions": MERGERS,
     "hours/freezes": FREEZES,
 }
 """Case kinds by path under /office/."""

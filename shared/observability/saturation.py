@@ -14,7 +14,7 @@ _BEGINS = 0.93
 _ENDS = 0.8
 
 
-class Reading(NamedTuple):
+class ProcessorTicks(NamedTuple):
     """The processors' busy and idle ticks so far, at a time of ``time.monotonic``."""
 
     at: float
@@ -22,7 +22,7 @@ class Reading(NamedTuple):
     idle: int
 
 
-def read_processors() -> Reading:
+def read_processors() -> ProcessorTicks:
     """Add up the times of the processors that this process may use; zero if they are hidden."""
     usable = {f"cpu{number}" for number in os.sched_getaffinity(0)}
     try:
@@ -35,15 +35,15 @@ def read_processors() -> Reading:
             user, nice, system, free, waiting, *interrupted = map(int, fields[:8])
             busy += user + nice + system + sum(interrupted)
             idle += free + waiting
-    return Reading(time.monotonic(), busy, idle)
+    return ProcessorTicks(time.monotonic(), busy, idle)
 
 
 class Saturation:
     """A gauge of the last few seconds' load, for a caller that asks several times a second."""
 
-    def __init__(self, read: Callable[[], Reading] = read_processors) -> None:
+    def __init__(self, read: Callable[[], ProcessorTicks] = read_processors) -> None:
         self._read = read
-        self._readings: deque[Reading] = deque()
+        self._readings: deque[ProcessorTicks] = deque()
         self._is_saturated = False
 
     def check(self) -> bool:

@@ -32,7 +32,7 @@ _ID = "clock"
 _REMEMBERED_CONFIRMATIONS = 100
 
 
-class Reading(TypedDict):
+class ClockSample(TypedDict):
     """The clock's time, with a measure of elapsed time that setting the clock does not affect."""
 
     time: datetime
@@ -43,14 +43,14 @@ class Reading(TypedDict):
 class Hold(TypedDict):
     """A jump that has been neither reversed nor confirmed."""
 
-    seen: Reading  # the first reading after the latest jump
+    seen: ClockSample  # the first reading after the latest jump
     expected: datetime  # the right time then or, after a restart, the last trusted time
     after_restart: bool
     too_late: datetime | None  # the earliest time during this hold that was too far ahead
 
 
 class ClockState(TypedDict):
-    trusted: Reading
+    trusted: ClockSample
     latest_plausible: datetime | None  # the limit while the clock settles after booting
     hold: Hold | None
     is_simulated: bool
@@ -74,13 +74,13 @@ def _boot_id() -> str:
         return f"{socket.gethostname()}:{time.time()}"  # every start then counts as a boot
 
 
-def take_reading(now: datetime) -> Reading:
+def take_reading(now: datetime) -> ClockSample:
     """Add the uptime, which includes the time that the machine was suspended."""
     uptime = time.clock_gettime(getattr(time, "CLOCK_BOOTTIME", time.CLOCK_MONOTONIC))
     return {"time": now, "boot": _boot_id(), "uptime": uptime}
 
 
-def _expected_time(earlier: Reading, now: Reading) -> datetime | None:
+def _expected_time(earlier: ClockSample, now: ClockSample) -> datetime | None:
     """Return the time that follows from an earlier reading, or None after a restart."""
     elapsed = now["uptime"] - earlier["uptime"]
     if earlier["boot"] != now["boot"] or elapsed < -_SAVE_SECONDS:
@@ -88,17 +88,19 @@ def _expected_time(earlier: Reading, now: Reading) -> datetime | None:
     return earlier["time"] + timedelta(seconds=elapsed)
 
 
-def _has_jumped(earlier: Reading, now: Reading) -> bool:
+def _has_jumped(earlier: ClockSample, now: ClockSample) -> bool:
     expected = _expected_time(earlier, now)
     return expected is None or abs(now["time"] - expected) > TOLERANCE
 
 
-def _trust(now: Reading, latest_plausible: datetime | None = None) -> ClockState:
+def _trust(now: ClockSample, latest_plausible: datetime | None = None) -> ClockState:
     limit = latest_plausible if now["uptime"] < _SETTLING_SECONDS else None
     return {"trusted": now, "latest_plausible": limit, "hold": None, "is_simulated": False}
 
 
-def assess(state: ClockState | None, now: Reading, confirmed: datetime | None = None) -> ClockState:
+def assess(
+    state: ClockState | None, now: ClockSample, confirmed: datetime | None = None
+) -> ClockState:
     """Return the state after a new reading. ``confirmed`` is a time that a person vouched for."""
     if state is None:
         return _trust(now)
@@ -168,7 +170,7 @@ class ClockGuard:
     clock: Clock = system_clock
     is_simulated: Callable[[], bool] = lambda: False
     on_change: Callable[[Hold | None], None] = lambda _: None
-    _saved: Reading | None = None
+    _saved: ClockSample | None = None
     _state: ClockState | None = None
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
@@ -188,20 +190,20 @@ class ClockGuard:
 
         return raise_if_jumped
 
-    def _read(self) -> tuple[Reading, bool]:
+    def _read(self) -> tuple[ClockSample, bool]:
         was_simulated = self.is_simulated()
         now = self.clock()
         if was_simulated or self.is_simulated():  # a simulation may begin or end at any moment
             return take_reading(system_clock()), True
         return take_reading(now), False
 
-    def _is_outdated(self, now: Reading, is_simulated: bool) -> bool:
+    def _is_outdated(self, now: ClockSample, is_simulated: bool) -> bool:
         if not self._saved or not self._state or self._state["is_simulated"] != is_simulated:
             return True
         max_age = _HELD_POLL_SECONDS if self._state["hold"] else _SAVE_SECONDS
         return now["uptime"] - self._saved["uptime"] > max_age or _has_jumped(self._saved, now)
 
-    def _save(self, now: Reading, is_simulated: bool) -> None:
+    def _save(self, now: ClockSample, is_simulated: bool) -> None:
         rows = self.database[_COLLECTION]
         record = _load(self.database)
         before = record.get("state")

@@ -1,8 +1,8 @@
-"""Retired Chinese terms stay out of the product and its manual. The glossary has today's terms."""
+"""A term has one meaning, and retired Chinese terms stay out of the product and its manual."""
 
 import re
 
-from tests.architecture.sources import ROOT, name_of
+from tests.architecture.sources import ROOT, files, name_of
 
 RETIRED = {
     "管理员(?<!系统管理员)(?<!公众号管理员)(?<!数据库管理员)|协调员": "妇联干部 or 系统管理员",
@@ -31,6 +31,26 @@ KEPT = {  # released exports, stored texts and search synonyms
     "shared/language/stored_texts.py": "资料合并",
     "shared/office/menu_search.py": "排班表 重复资料",
 }
+# The one class that each word names. Any other needs a qualified name, such as ``TimeClaim``.
+RESERVED = {
+    "Choice": [],  # no record of the domain has this name
+    "Claim": ["services/volunteers/claims/domain.py"],
+    "Duty": ["services/activities/duties/domain/records.py"],
+    "Merger": ["services/volunteers/records/domain/types.py"],
+    "Plan": ["services/registers/plans/views/document.py"],
+    "Question": ["shared/imports/questions.py"],
+    "Reading": ["services/registers/figures/views/indicators.py"],
+}
+
+
+def test_a_reserved_word_names_one_class() -> None:
+    words = "|".join(RESERVED)
+    class_or_alias = re.compile(rf"\n(?: *class |type )?({words})(?:[(:\[]| = )")
+    homes: dict[str, list[str]] = {word: [] for word in RESERVED}
+    for path in files("services", "shared", "deploy"):
+        for word in class_or_alias.findall(path.read_text()):
+            homes[word].append(name_of(path))
+    assert homes == RESERVED
 
 
 def test_retired_terms_do_not_return() -> None:

@@ -16,9 +16,9 @@ from psutil import Process
 from deploy.local.embedded import temporary_mongo
 from deploy.local.keys import token_pair
 from services.hours import wsgi
-from services.hours.ledger.domain.claims import build_claim
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import build_credit, minutes_of
+from services.hours.ledger.domain.time_claims import build_claim
 from services.hours.person_totals.views.labels import format_hours
 from services.hours.rules.domain.values import Rules
 from services.hours.statistics.store.counts import LedgerCounts

@@ -11,7 +11,7 @@ from tests.benchmarks.screen import Screen
 
 
 @dataclass(frozen=True)
-class Plan:
+class BenchmarkPlan:
     """``events`` is the size of a credit round; everything else shrinks with it. ``wanted`` are
     the names of the results asked for, ``paces`` what the machine did between rounds."""
 

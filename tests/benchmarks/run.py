@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 from tests.benchmarks.notebook import Notebook
 from tests.benchmarks.pace import pace, slowest
 from tests.benchmarks.parts import Parts, real_parts
-from tests.benchmarks.plan import Plan
+from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.result import Result
 from tests.benchmarks.screen import Screen
 
@@ -24,7 +24,7 @@ class Measure(NamedTuple):
     """A benchmark and the names of its results. ``needs_servers``: a MongoDB and a RabbitMQ."""
 
     results: tuple[str, ...]
-    run: Callable[[Plan], Iterable[Result]]
+    run: Callable[[BenchmarkPlan], Iterable[Result]]
     needs_servers: bool = True
 
 
@@ -91,7 +91,7 @@ class Run:
         )
         try:
             with servers as parts:
-                plan = Plan(
+                plan = BenchmarkPlan(
                     parts,
                     self.events,
                     self.rounds,

@@ -20,7 +20,7 @@ from tests.benchmarks.entrants import Missing
 from tests.benchmarks.measures import ledger
 from tests.benchmarks.measures.crediting import Field, _against, compete
 from tests.benchmarks.parts import Parts
-from tests.benchmarks.plan import Plan
+from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.race import Inexact, Lap, best_choice, run_lap
 from tests.benchmarks.screen import Screen
 
@@ -33,8 +33,8 @@ def parts(mongo_uri: str, amqp_uri: str, tmp_path_factory: pytest.TempPathFactor
 
 
 @pytest.fixture
-def plan(parts: Parts) -> Plan:
-    return Plan(parts, 500, 1, Screen(), frozenset())
+def plan(parts: Parts) -> BenchmarkPlan:
+    return BenchmarkPlan(parts, 500, 1, Screen(), frozenset())
 
 
 def test_a_lap_measures_time_cpu_and_memory_and_verifies_the_ledger(parts: Parts) -> None:
@@ -47,7 +47,7 @@ def test_a_lap_measures_time_cpu_and_memory_and_verifies_the_ledger(parts: Parts
 
 
 def test_a_missing_peer_is_reported_and_skipped(
-    plan: Plan, capsys: pytest.CaptureFixture[str]
+    plan: BenchmarkPlan, capsys: pytest.CaptureFixture[str]
 ) -> None:
     absent, fainting = BROKEN + "absent", BROKEN + "fainting"
     names = ["ours", absent, "bare_limit", fainting]
@@ -62,7 +62,7 @@ def test_a_missing_peer_is_reported_and_skipped(
 
 
 def test_the_ledger_row_reports_missing_npm(
-    plan: Plan, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    plan: BenchmarkPlan, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The ledger benchmark's peer is medici, an npm package."""
     monkeypatch.setattr(ledger, "MODULES", tmp_path / "nothing was installed")
@@ -72,12 +72,12 @@ def test_the_ledger_row_reports_missing_npm(
     assert "medici was left out" in result.note
 
 
-def test_the_race_fails_without_kindhours(plan: Plan) -> None:
+def test_the_race_fails_without_kindhours(plan: BenchmarkPlan) -> None:
     with pytest.raises(Missing):
         Field().leave_out("ours", "it does not start")
 
 
-def test_a_wrong_ledger_fails_loudly(plan: Plan) -> None:
+def test_a_wrong_ledger_fails_loudly(plan: BenchmarkPlan) -> None:
     wrong = BROKEN + "forgetful"
     lap = run_lap(plan.parts, wrong, {"messages": 1, "packed": False}, 500)
     assert "505 of 500 attendances were credited" in lap.faults

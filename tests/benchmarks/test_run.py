@@ -24,7 +24,7 @@ from tests.benchmarks import pace
 from tests.benchmarks.measures import DEFAULT, MEASURES
 from tests.benchmarks.notebook import Notebook
 from tests.benchmarks.parts import ROOT, Parts
-from tests.benchmarks.plan import Plan
+from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.report import TITLES
 from tests.benchmarks.result import Result
 from tests.benchmarks.run import Busy, Measure, Run, own_folder, wanted
@@ -44,22 +44,22 @@ def no_servers(log: Path) -> Iterator[Parts]:
     yield Parts("", "", log)
 
 
-def good(_: Plan) -> list[Result]:
+def good(_: BenchmarkPlan) -> list[Result]:
     return [Result("P1", "≥ 2", "times", 3.0, exact=True), Result("P2", "≥ 2", "times", 3.0)]
 
 
-def other(_: Plan) -> list[Result]:
+def other(_: BenchmarkPlan) -> list[Result]:
     return [
         Result("P10", "≤ 5", "ms", 3.0, exact=True),
         Result("P10-x", "≤ 5", "ms", 9, exact=True),
     ]
 
 
-def broken(_: Plan) -> list[Result]:
+def broken(_: BenchmarkPlan) -> list[Result]:
     raise OSError("no disk is left")
 
 
-def stopped(_: Plan) -> list[Result]:
+def stopped(_: BenchmarkPlan) -> list[Result]:
     raise KeyboardInterrupt
 
 
@@ -123,7 +123,7 @@ def test_a_failed_measure_does_not_stop_the_others_and_is_retried(tmp_path: Path
 
 
 def test_results_before_a_failure_are_saved(tmp_path: Path) -> None:
-    def halfway(plan: Plan) -> Iterator[Result]:
+    def halfway(plan: BenchmarkPlan) -> Iterator[Result]:
         yield from other(plan)
         raise OSError("no disk is left")
 
@@ -155,7 +155,7 @@ def test_the_default_run_measures_everything_on_the_page() -> None:
 
 
 def test_a_wrong_ledger_is_an_error_and_is_measured_again(tmp_path: Path) -> None:
-    def wrong(_: Plan) -> list[Result]:
+    def wrong(_: BenchmarkPlan) -> list[Result]:
         return [Result("P1", "≥ 2", "times", 3.0, rounds=[{"faults": ["one is missing"]}])]
 
     run = make(tmp_path, {"wrong": (("P1",), wrong)})

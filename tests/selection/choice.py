@@ -22,7 +22,7 @@ _DOCUMENT_CHECKS = "tests/contracts"
 
 
 @dataclass
-class Choice:
+class ChosenTests:
     """Single ``tests``, whole ``paths`` (test files or folders), and the reason for them."""
 
     reason: str
@@ -34,7 +34,7 @@ class Choice:
         return "tests" in self.paths
 
 
-def choose(change: Change, sources: Sources, record: Record | None) -> Choice:
+def choose(change: Change, sources: Sources, record: Record | None) -> ChosenTests:
     if _SUITE_WIDE.fullmatch(change.path):
         return _everything("every test depends on it")
     try:
@@ -51,8 +51,8 @@ def is_test_file(path: str) -> bool:
     return path.startswith("tests/") and PurePosixPath(path).match("test_*.py")
 
 
-def _everything(reason: str) -> Choice:
-    return Choice(reason, paths={"tests"})
+def _everything(reason: str) -> ChosenTests:
+    return ChosenTests(reason, paths={"tests"})
 
 
 def _find_own_tests(path: str, sources: Sources) -> set[str]:
@@ -78,21 +78,21 @@ def _as_test_paths(modules: Iterable[str]) -> set[str]:
     }
 
 
-def _guess(change: Change, sources: Sources) -> Choice:
+def _guess(change: Change, sources: Sources) -> ChosenTests:
     """Choose without a record. Only a feature's file has tests that its name leads to."""
     path = change.path
     if path.startswith("docs/") or path.endswith(".md"):
         name = PurePosixPath(path).name.encode()
         naming = (file for file, content in sources.contents.items() if name in content)
         paths = {_SOURCE_CHECKS, _DOCUMENT_CHECKS, *filter(is_test_file, naming)}
-        return Choice("the checks of the documents, and tests that name it", paths=paths)
+        return ChosenTests("the checks of the documents, and tests that name it", paths=paths)
     if is_test_file(path) or (path.startswith("services/") and _find_own_tests(path, sources)):
         importers = sources.find_importers(uses.module_of(path)) if path.endswith(".py") else {}
         paths = set(filter(is_test_file, importers))
         if not path.endswith(".py"):  # pages are often tested for a whole service
             pattern = f"tests/integration/{path.split('/')[1]}/test_*pages.py"
             paths |= {file for file in sources.contents if PurePosixPath(file).match(pattern)}
-        return Choice("its own tests, and those that import it", paths=paths)
+        return ChosenTests("its own tests, and those that import it", paths=paths)
     if path.startswith("services/") and path.count("/") > 1:
         service = path.split("/")[1]
         importers = (
@@ -100,7 +100,7 @@ def _guess(change: Change, sources: Sources) -> Choice:
         )
         paths = {f"tests/unit/{service}", f"tests/integration/{service}"}
         paths |= set(filter(is_test_file, importers))
-        return Choice("no test folder has its name, so its whole service", paths=paths)
+        return ChosenTests("no test folder has its name, so its whole service", paths=paths)
     return _everything("without a record, any test may use it")
 
 
@@ -111,7 +111,7 @@ class _Tracer:
         self._change, self._sources, self._record = change, sources, record
         self._impact = Impact(sources, record.unprobed)
 
-    def choose(self) -> Choice:
+    def choose(self) -> ChosenTests:
         path, before, after = self._change
         impact = self._impact
         impact.uses.add(uses.read(path))
@@ -130,7 +130,7 @@ class _Tracer:
         tests = self._record.tests_with(impact.uses)
         verb = "ran the affected code" if path.endswith(".py") else "read it"
         shared = ", also through a shared fixture" * any(s.startswith("fixture") for s in scopes)
-        return Choice(
+        return ChosenTests(
             f"its own tests, and those that {verb}{shared}", tests, _as_test_paths(unprobed)
         )
 

@@ -8,7 +8,7 @@ import pytest
 from xdist.workermanage import WorkerController
 
 from tests.selection import record, snapshot
-from tests.selection.choice import Choice, choose, is_test_file
+from tests.selection.choice import ChosenTests, choose, is_test_file
 from tests.selection.impact import Sources
 from tests.selection.record import Record
 from tests.selection.uses import ROOT
@@ -46,7 +46,7 @@ def select(base: str) -> tuple[Selection, list[str]]:
     changes = snapshot.changes_since(base or (recorded.tree if recorded else "HEAD"))
     since = base or (f"the `make test` of {recorded.recorded_at}" if recorded else "HEAD")
     lines = [f"Files changed since {since}: {len(changes)}"]
-    choices = [Choice("", set(recorded.failed))] if recorded else []
+    choices = [ChosenTests("", set(recorded.failed))] if recorded else []
     for number, change in enumerate(changes):
         choices.append(choice := choose(change, sources, recorded))
         if number < _FILES_EXPLAINED or choice.is_everything:
@@ -63,7 +63,7 @@ def select(base: str) -> tuple[Selection, list[str]]:
     return selection, [*lines, _summarise(selection, recorded)]
 
 
-def combine(choices: list[Choice], sources: Sources, recorded: Record | None) -> Selection:
+def combine(choices: list[ChosenTests], sources: Sources, recorded: Record | None) -> Selection:
     tests = {test for choice in choices for test in choice.tests}
     paths = {path for choice in choices for path in choice.paths}
     files = set(filter(is_test_file, sources.contents))

@@ -14,7 +14,7 @@ from services.activities.programme.domain.charge import led_by
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store.search import text_filter
 from services.activities.programme.store.search_index import COLLECTION, LISTED, scope_of
-from services.activities.programme.store.search_pieces import Choice, piece_choices
+from services.activities.programme.store.search_pieces import AlternativePieces, piece_choices
 from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
 
@@ -36,11 +36,13 @@ class _IndexRange:
     field: str
     direction: int
 
-    def find(self, choice: Choice, where: Document, fields: Document) -> Cursor[Document]:
+    def find(
+        self, choice: AlternativePieces, where: Document, fields: Document
+    ) -> Cursor[Document]:
         query = {"pieces": {"$in": choice}, **self.bounds, **where}
         return self.entries.find(query, fields, hint=self.index).sort(self.field, self.direction)
 
-    def rarest_choice(self, word: str) -> Choice:
+    def rarest_choice(self, word: str) -> AlternativePieces:
         """Return a piece that few entries have, or else the one with the sparsest entries."""
         choices = piece_choices(word)
         if len(choices) == 1:

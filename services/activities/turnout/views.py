@@ -8,8 +8,8 @@ from services.activities.context import Context
 from services.activities.turnout.domain import add_shifts
 from services.activities.turnout.store import ShortShift
 from shared.office.overview.measures import (
+    MeasureValue,
     Overview,
-    Reading,
     YearReadings,
     overview_scope,
     rate,
@@ -37,7 +37,7 @@ class WeekFilled(NamedTuple):
     """This week's fill rate and short shifts, and the rates of the weeks up to this one."""
 
     organisation_id: str
-    reading: Reading
+    reading: MeasureValue
     short: int
     trend: list[float | None]
 
@@ -140,7 +140,7 @@ def _readings(name: str, year: YearSeries, last_day: date, today: date) -> YearR
     period = Slots("0101", slot_of(last_day.isoformat()))
     latest = slot_of(min(today, date(year.year, 12, 31)).isoformat())
 
-    def read(series: Series, slots: Slots) -> Reading:
+    def read(series: Series, slots: Slots) -> MeasureValue:
         begun = Slots(slots.first, min(slots.last, latest))
         return rate(*(series.total(count, begun) for count in _RATES[name]))
 

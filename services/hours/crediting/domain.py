@@ -4,14 +4,14 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from datetime import date
 
-from services.hours.ledger.domain.claims import Claim, Impossible
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journal_types import Journal, Window
 from services.hours.ledger.domain.journals import entry_number
 from services.hours.ledger.domain.merges import origin_of
+from services.hours.ledger.domain.time_claims import Impossible, TimeClaim
 
 
-def newer_claims(claims: Sequence[Claim], journals: Iterable[Journal]) -> list[Claim]:
+def newer_claims(claims: Sequence[TimeClaim], journals: Iterable[Journal]) -> list[TimeClaim]:
     """Return the claims whose revision is newer than any in ``journals``.
 
     Raises Impossible if an attendance names a different volunteer, which is a publisher bug.
@@ -31,8 +31,8 @@ def newer_claims(claims: Sequence[Claim], journals: Iterable[Journal]) -> list[C
 
 
 def interacting_claims(
-    claims: Sequence[Claim], journals: Iterable[Journal], days: DailyLimits
-) -> list[Claim]:
+    claims: Sequence[TimeClaim], journals: Iterable[Journal], days: DailyLimits
+) -> list[TimeClaim]:
     """Return all claims of each volunteer whose new claims interact with ``journals``.
 
     A claim interacts with a journal if it overlaps it, shares its shift, corrects it, or may exceed
@@ -43,7 +43,7 @@ def interacting_claims(
         by_person[journal["volunteer_id"]].append(journal)
     if not by_person:
         return []
-    claims_by_person: defaultdict[str, list[Claim]] = defaultdict(list)
+    claims_by_person: defaultdict[str, list[TimeClaim]] = defaultdict(list)
     for claim in claims:
         if claim.volunteer_id in by_person:
             claims_by_person[claim.volunteer_id].append(claim)
@@ -58,7 +58,7 @@ def interacting_claims(
     ]
 
 
-def _interacts(claim: Claim, journal: Journal) -> bool:
+def _interacts(claim: TimeClaim, journal: Journal) -> bool:
     if (
         claim.attendance_id == journal["attendance_id"]
         or claim.session.shift_id == journal["shift_id"]
@@ -73,7 +73,7 @@ def _interacts(claim: Claim, journal: Journal) -> bool:
 
 
 def _may_exceed_daily_limit(
-    claims: Sequence[Claim], journals: Iterable[Journal], days: DailyLimits
+    claims: Sequence[TimeClaim], journals: Iterable[Journal], days: DailyLimits
 ) -> bool:
     """Return whether the claims and journals together may exceed a daily limit."""
     # A credit and its reversal share a window; any corrected window may be the active one.

@@ -27,11 +27,11 @@ from services.hours.held_hours.operations import (
     find_own_witnesses,
     list_hold_reasons,
 )
-from services.hours.ledger.domain.claims import Claim, Impossible, build_claim
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import entry_number, unreversed_claims
 from services.hours.ledger.domain.merges import last_journals, origin_of, with_current_holders
+from services.hours.ledger.domain.time_claims import Impossible, TimeClaim, build_claim
 from services.hours.ledger.domain.visits import visit_attendance
 from services.hours.ledger.domain.witnesses import witness_ids
 from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
@@ -61,7 +61,7 @@ def credit_attendance(events: Sequence[Event], *, context: Context) -> list[Outc
     book = context.store.rules.book()
     days = DailyLimits(book, context.zone)
     outcomes: list[Outcome] = []
-    newest: dict[str, Claim] = {}
+    newest: dict[str, TimeClaim] = {}
     requests: dict[str, str] = {}
     traces: list[Document] = []
     for event in events:
@@ -96,7 +96,7 @@ def credit_attendance(events: Sequence[Event], *, context: Context) -> list[Outc
 
 
 def _allocate(
-    claims: Sequence[Claim],
+    claims: Sequence[TimeClaim],
     requests: Mapping[str, str],
     days: DailyLimits,
     store: Store,
@@ -110,10 +110,10 @@ def _allocate(
     if journals and (moved := with_current_holders(fresh, journals)) != fresh:
         fresh = moved
         journals = _load_affected_journals(moved, store, session)
-    credited: defaultdict[str, dict[str, Claim]] = defaultdict(dict)
+    credited: defaultdict[str, dict[str, TimeClaim]] = defaultdict(dict)
     for active in unreversed_claims(journals):
         credited[active.volunteer_id][active.attendance_id] = active
-    changes: defaultdict[str, dict[str, Claim | None]] = defaultdict(dict)
+    changes: defaultdict[str, dict[str, TimeClaim | None]] = defaultdict(dict)
     for claim in newer_claims(fresh, journals):
         changes[claim.volunteer_id][claim.attendance_id] = claim
     next_entries = next_entry_numbers(journals)
@@ -126,7 +126,7 @@ def _allocate(
 
 
 def _load_affected_journals(
-    claims: Sequence[Claim], store: Store, session: ClientSession
+    claims: Sequence[TimeClaim], store: Store, session: ClientSession
 ) -> Iterable[Journal]:
     """Load every journal that the claims may affect.
 

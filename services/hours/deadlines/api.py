@@ -18,7 +18,7 @@ class DutyArgs(Input):
     organisation_id = Id(load_default=None)
 
 
-class Duty(Schema):
+class DutySchema(Schema):  # published as "Duty", because apispec drops the suffix
     """A pending task with a deadline."""
 
     kind = fields.String()
@@ -37,7 +37,7 @@ class Duty(Schema):
 class Duties(Schema):
     """The list of pending tasks with deadlines."""
 
-    items = fields.List(fields.Nested(Duty()))
+    items = fields.List(fields.Nested(DutySchema()))
     late = fields.Integer()
     more = fields.Boolean()
     warning = fields.String(allow_none=True)

@@ -25,7 +25,7 @@ REMINDER_DAYS = 3
 
 
 @dataclass(frozen=True, slots=True)
-class Duty:
+class Deadline:
     """A pending task with its deadline.
 
     ``about`` is the id of the pending record, ``since`` the start of the period, ``turn`` the
@@ -69,17 +69,17 @@ class DeadlineCalendar:
         return cls(rules, days, zone, now.astimezone(zone).date())
 
     def deadline(self, began: date, working_days: int) -> tuple[date, int]:
-        """Return the last day and the working days left. Many duties share them."""
+        """Return the last day and the working days left. Many deadlines share them."""
         if (key := (began, working_days)) not in self._deadlines:
             due = self.days.after(*key)
             self._deadlines[key] = due, self.days.between(self.today, due)
         return self._deadlines[key]
 
 
-def build_duty(
+def build_deadline(
     kind: str, row: Mapping[str, Any], since: datetime, calendar: DeadlineCalendar
-) -> Duty:
-    """Build the duty for a record that has been pending from ``since``.
+) -> Deadline:
+    """Build the deadline for a record that has been pending from ``since``.
 
     ``row`` has _id, title or activity_title, organisation_id, organisation_path and optionally
     person_in_charge_id.
@@ -87,7 +87,7 @@ def build_duty(
     began = since.astimezone(calendar.zone).date()
     path = row["organisation_path"]
     due, left = calendar.deadline(began, calendar.rules.rules_for(path, began).recording_days)
-    return Duty(
+    return Deadline(
         kind,
         row["_id"],
         row.get("title") or row.get("activity_title") or "",

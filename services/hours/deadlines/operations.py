@@ -5,7 +5,7 @@ One reminder is sent three working days before the deadline and one when it has 
 
 from services.hours.context import Context
 from services.hours.deadlines import domain as deadlines_domain
-from services.hours.deadlines.domain import DeadlineCalendar, Duty, build_duty
+from services.hours.deadlines.domain import Deadline, DeadlineCalendar, build_deadline
 from shared.contracts.hours_people import RecordDue
 from shared.storage.mongo import Document
 from shared.storage.outbox import FIELD, outbox_entry
@@ -14,14 +14,14 @@ from shared.time.clock import Clock
 _MAX_ACTIVITIES = 1_000
 
 
-def remind_of_duties(*, context: Context) -> int:
+def remind_of_deadlines(*, context: Context) -> int:
     """Send the due reminders and return their number. Idempotent."""
     now = context.clock()
     calendar = DeadlineCalendar.at(
         now, context.store.rules.book(), context.store.calendar.days(), context.zone
     )
     tasks = [
-        build_duty(deadlines_domain.CLOSE, row, row["end"], calendar)
+        build_deadline(deadlines_domain.CLOSE, row, row["end"], calendar)
         for row in context.store.pending_tasks.activities(["/"], now, _MAX_ACTIVITIES)
     ]
     due = {_reminder_id(task): task for task in tasks if task.stage and task.person_id}
@@ -33,11 +33,11 @@ def remind_of_duties(*, context: Context) -> int:
     )
 
 
-def _reminder_id(task: Duty) -> str:
+def _reminder_id(task: Deadline) -> str:
     return f"{task.kind}:{task.about}:{task.stage}"
 
 
-def _build_reminder(key: str, task: Duty, clock: Clock) -> Document:
+def _build_reminder(key: str, task: Deadline, clock: Clock) -> Document:
     at = clock()
     data = {
         "volunteer_id": task.person_id,

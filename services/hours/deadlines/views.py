@@ -6,7 +6,7 @@ from typing import Any
 
 from services.hours.context import Context
 from services.hours.deadlines import domain as deadlines_domain
-from services.hours.deadlines.domain import DeadlineCalendar, Duty, build_duty
+from services.hours.deadlines.domain import Deadline, DeadlineCalendar, build_deadline
 from services.hours.store import Store
 from services.hours.working_days.views import missing_schedule_warning
 from shared.security.auth import Identity
@@ -28,58 +28,58 @@ def list_deadlines(
         organisation = context.store.copies.known_organisation(organisation_id)
         by.must_reach("organiser", organisation["path"])
         paths = [organisation["path"]]
-    tasks, calendar = load_duties(paths, context, now)
+    tasks, calendar = load_deadlines(paths, context, now)
     people = context.store.copies.people({task.person_id for task in tasks if task.person_id})
     kinds = [task.kind for task in tasks]
     return {
-        "items": [_serialise_duty(task, people) for task in tasks],
+        "items": [_serialise_deadline(task, people) for task in tasks],
         "late": sum(task.late for task in tasks),
         "more": any(kinds.count(kind) >= MAX_PER_KIND for kind in set(kinds)),
         "warning": calendar_warning(tasks, calendar, language),
     }
 
 
-def load_duties(
+def load_deadlines(
     paths: Sequence[str], context: Context, now: datetime
-) -> tuple[list[Duty], DeadlineCalendar]:
+) -> tuple[list[Deadline], DeadlineCalendar]:
     """Return the pending tasks under ``paths``, earliest deadline first, and the calendar used."""
     store = context.store
     calendar = DeadlineCalendar.at(now, store.rules.book(), store.calendar.days(), context.zone)
-    duties = pending_duties(paths, store, now, calendar)
-    return sorted(duties, key=lambda duty: (duty.due, duty.about)), calendar
+    deadlines = pending_deadlines(paths, store, now, calendar)
+    return sorted(deadlines, key=lambda deadline: (deadline.due, deadline.about)), calendar
 
 
 def calendar_warning(
-    duties: Sequence[Duty], calendar: DeadlineCalendar, language: str
+    deadlines: Sequence[Deadline], calendar: DeadlineCalendar, language: str
 ) -> str | None:
     """Return a warning if a deadline was counted in a year without a holiday schedule."""
-    last = max((duty.due for duty in duties), default=calendar.today)
+    last = max((deadline.due for deadline in deadlines), default=calendar.today)
     unscheduled = calendar.days.unscheduled_years(calendar.today, last)
     return missing_schedule_warning(unscheduled, language) if unscheduled else None
 
 
-def pending_duties(
+def pending_deadlines(
     paths: Sequence[str], store: Store, now: datetime, calendar: DeadlineCalendar
-) -> Iterator[Duty]:
+) -> Iterator[Deadline]:
     """Yield all pending tasks under ``paths``."""
     limit = MAX_PER_KIND
     for row in store.pending_tasks.activities(paths, now, limit):
-        yield build_duty(deadlines_domain.CLOSE, row, row["end"], calendar)
+        yield build_deadline(deadlines_domain.CLOSE, row, row["end"], calendar)
     decisions = store.pending_tasks.decisions(paths, limit)
     for row in decisions.back_entries:
-        yield build_duty(deadlines_domain.APPROVE, row, row["shift_end"], calendar)
+        yield build_deadline(deadlines_domain.APPROVE, row, row["shift_end"], calendar)
     for row in decisions.batches:
-        yield build_duty(
+        yield build_deadline(
             deadlines_domain.APPROVE, _batch_row(row), row["waiting"]["since"], calendar
         )
     for row in decisions.filed_corrections:
-        yield build_duty(deadlines_domain.CHECK, row, row["filed_at"], calendar)
+        yield build_deadline(deadlines_domain.CHECK, row, row["filed_at"], calendar)
     for row in decisions.checked_corrections:
-        yield build_duty(deadlines_domain.DECIDE, row, row["filed_at"], calendar)
+        yield build_deadline(deadlines_domain.DECIDE, row, row["filed_at"], calendar)
     for row in decisions.objections:
-        yield build_duty(deadlines_domain.OBJECTION, row, row["at"], calendar)
+        yield build_deadline(deadlines_domain.OBJECTION, row, row["at"], calendar)
     for row in decisions.long_days:
-        yield build_duty(
+        yield build_deadline(
             deadlines_domain.LONG_DAY,
             _long_day_row(row),
             _end_of_day(row["date"], calendar.zone),
@@ -108,7 +108,7 @@ def _end_of_day(day: str, zone: tzinfo) -> datetime:
     return datetime.fromisoformat(day).replace(tzinfo=zone) + timedelta(hours=23, minutes=59)
 
 
-def _serialise_duty(task: Duty, people: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
+def _serialise_deadline(task: Deadline, people: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
     person = people.get(task.person_id) if task.person_id else None
     return {
         "kind": task.kind,

@@ -14,10 +14,10 @@ from services.hours.extra_hours.domain import (
 )
 from services.hours.extra_hours.store import approver_paths, day_key
 from services.hours.ledger.domain.allocation import REACH
-from services.hours.ledger.domain.claims import Claim
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journals import unreversed_claims
 from services.hours.ledger.domain.refusals import OwnHours
+from services.hours.ledger.domain.time_claims import TimeClaim
 from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
 from services.hours.rules.domain.refusals import SamePersonTwice
 from shared.conditions import hours_conditions, require
@@ -155,7 +155,9 @@ def _recount_day(
     first = midnight - reach
     last = midnight + timedelta(days=1) + reach
     journals = context.store.recounts.between([volunteer_id], first, last, session)
-    claims: dict[str, Claim] = {claim.attendance_id: claim for claim in unreversed_claims(journals)}
+    claims: dict[str, TimeClaim] = {
+        claim.attendance_id: claim for claim in unreversed_claims(journals)
+    }
     recount_ids = {
         key for key, claim in claims.items() if claim.count.held and days.day_of(claim) == day
     }

@@ -1,7 +1,7 @@
 """The hours ledger: immutable double-entry records of whole minutes, and the balances they sum to.
 
-An *attendance* is one check-in to check-out. A *claim* is its time, submitted for crediting. A
-*journal* is one ledger entry: a credit of minutes or its reversal. A *posting* is the credit or
+An *attendance* is one check-in to check-out. A *time claim* is its time, submitted for crediting.
+A *journal* is one ledger entry: a credit of minutes or its reversal. A *posting* is the credit or
 reversal that one attendance needs; an *allocation* is all the postings for one volunteer.
 
 A *block* is a hashed batch of journals written together, linked to the previous block to form a

@@ -6,7 +6,7 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields
 
 from services.hours.context import Context
-from services.hours.organisation_transfers.cases import SUCCESSIONS, TRANSFERS
+from services.hours.organisation_transfers.cases import MERGERS, TRANSFERS
 from shared.cases.routes import CaseRoutes, routes
 from shared.web.conditions import unmet_conditions_field
 from shared.web.schemas import Instant
@@ -34,9 +34,9 @@ class Custody(Schema):
 
 def blueprints(context: Context) -> list[Blueprint]:
     """Build the routes under /api/v1/transfers and /api/v1/successions."""
-    successions = Blueprint("successions", __name__, url_prefix="/api/v1/successions")
-    succession_routes = CaseRoutes(successions, SUCCESSIONS, context, response=Custody())
-    succession_routes.add_create()
-    succession_routes.add_transitions()
+    mergers = Blueprint("successions", __name__, url_prefix="/api/v1/successions")
+    merger_routes = CaseRoutes(mergers, MERGERS, context, response=Custody())
+    merger_routes.add_create()
+    merger_routes.add_transitions()
     options: dict[str, Any] = {"answer": Custody(), "lines": _MAX_PAGE_SIZE, "key": "transfer_id"}
-    return [routes(TRANSFERS, context, "transfers", **options), successions]
+    return [routes(TRANSFERS, context, "transfers", **options), mergers]

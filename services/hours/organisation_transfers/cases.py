@@ -1,7 +1,7 @@
 """Transfers and mergers, which let one organisation certify hours recorded by another.
 
 A volunteer requests a transfer, which is the consent the 2012 practice requires, and the receiving
-organisation decides. After a merger or dissolution (a succession) the successor certifies
+organisation decides. After a merger or dissolution, the successor certifies
 (民发〔2015〕149号). Journals are unchanged and still name the recording organisation.
 """
 
@@ -223,7 +223,7 @@ TRANSFERS: CaseType = CaseType(
 )
 
 
-def _prepare_succession(change: CaseChange) -> None:
+def _prepare_merger(change: CaseChange) -> None:
     """Record a successor. The caller must administer both organisations.
 
     Raises ToItself, NoSuchOrganisation, OutOfScope, ReceiverClosed, HasSuccessor, InACircle (a
@@ -247,12 +247,12 @@ def _prepare_succession(change: CaseChange) -> None:
     change.record |= {"to_path": organisation["path"]}
     change.record["decision"] |= {"by": change.by.volunteer_id, "at": change.at}
     predecessor = store.copies.known_organisation(from_id)
-    if change.record.get("hands_over") and not _can_absorb(organisation, predecessor):
+    if change.record.get("hands_over") and not _can_merge_into(organisation, predecessor):
         raise CannotHandOver(field="hands_over")
     _publish_successor(change, to_id)
 
 
-def _can_absorb(successor: Record, predecessor: Record) -> bool:
+def _can_merge_into(successor: Record, predecessor: Record) -> bool:
     """Check that the successor can take the predecessor's place in the tree."""
     is_lower = LEVELS.index(successor["level"]) > LEVELS.index(predecessor["level"])
     return not is_lower and not successor["path"].startswith(predecessor["path"])
@@ -262,7 +262,7 @@ def _publish_successor(change: CaseChange, successor_id: str | None = None) -> N
     """Have the other services hand members, activities and figures over or, for None, back."""
     if change.record.get("hands_over"):
         key = change.record["from_id"]
-        revision = change.context.store.custody.count_succession_changes(key, change.session) + 1
+        revision = change.context.store.custody.count_merger_changes(key, change.session) + 1
         change.publish(
             SuccessorChanged, organisation_id=key, successor_id=successor_id, revision=revision
         )
@@ -273,13 +273,13 @@ def _must_reach_predecessor(record: Record, by: Identity, context: Any) -> None:
     by.must_reach("administrator", predecessor["path"])
 
 
-def _describe_extent(succession: Record) -> Cell:
-    if succession.get("hands_over"):
+def _describe_extent(merger: Record) -> Cell:
+    if merger.get("hands_over"):
         return Cell(t("人员、活动和数据", "People, activities and figures"))
     return Cell(t("只代为出具证明", "Certificates only"))
 
 
-SUCCESSIONS = CaseType(
+MERGERS = CaseType(
     "succession",
     ("机构合并承接", "Organisation mergers"),
     "custody",
@@ -368,7 +368,7 @@ SUCCESSIONS = CaseType(
         ),
     ),
     policy=RolePolicy(create_role="administrator"),
-    on_create=_prepare_succession,
+    on_create=_prepare_merger,
     discriminator={"kind": "succession"},
     organisation=OrganisationFields("to_id", "to_path"),
     description=(

@@ -1,6 +1,6 @@
 """The ``custody`` collection: transfers of the right to certify recorded hours.
 
-Fields: kind ("transfer" of one volunteer's record, or "succession" after a merger), from_id, to_id,
+Fields: kind ("transfer" of one volunteer's record, or "succession" for a merger), from_id, to_id,
 to_path (organisations), decision.
 
 Each also has a case's fields: _id, organisation_id, organisation_path, volunteer_id, by, at,
@@ -34,7 +34,7 @@ INDEXES = [
 
 
 class CustodyChanges:
-    """Read-only queries on transfers and successions."""
+    """Read-only queries on transfers and mergers."""
 
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
@@ -44,7 +44,7 @@ class CustodyChanges:
         rows = self._rows.find({"kind": "succession", "status": "accepted"}, session=session)
         return {row["from_id"]: row["to_id"] for row in rows}
 
-    def count_succession_changes(self, from_id: str, session: ClientSession) -> int:
+    def count_merger_changes(self, from_id: str, session: ClientSession) -> int:
         """Count how often a successor of this organisation was recorded or revoked."""
         rows = self._rows.find({"kind": "succession", "from_id": from_id}, session=session)
         return sum(2 if row["status"] == "revoked" else 1 for row in rows)

@@ -15,10 +15,10 @@ from services.hours.context import Context
 from services.hours.earlier_hours.operations import move_imported_hours
 from services.hours.held_hours.operations import find_requiring_hosts
 from services.hours.ledger.domain import merges
-from services.hours.ledger.domain.claims import Claim
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import claim_from_journal, unreversed_claims
+from services.hours.ledger.domain.time_claims import TimeClaim
 from services.hours.ledger.domain.witnesses import is_own_witness, witness_ids
 from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
 from services.hours.time_credits.domain.journals import (
@@ -109,7 +109,7 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
     if not moves:
         return False
 
-    changes: defaultdict[str, dict[str, Claim | None]] = defaultdict(dict)
+    changes: defaultdict[str, dict[str, TimeClaim | None]] = defaultdict(dict)
     for journal, holder in moves:
         key = journal["attendance_id"]
         if journal["kind"] == "credit":
@@ -121,7 +121,7 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
             store.unidentified.hold_again(data, session, is_own_witness=True)
         elif is_held(journal):
             store.unidentified.hold_again(merges.attendance_data(journal), session)
-    credited: defaultdict[str, dict[str, Claim]] = defaultdict(dict)
+    credited: defaultdict[str, dict[str, TimeClaim]] = defaultdict(dict)
     for claim in unreversed_claims(journals):
         credited[claim.volunteer_id][claim.attendance_id] = claim
     days = DailyLimits(store.rules.book(), context.zone)

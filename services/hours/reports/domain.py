@@ -151,8 +151,8 @@ def value_label(value: Any, language: str) -> Any:
     return _VALUE_LABELS[value][language != "zh"] if value in _VALUE_LABELS else value
 
 
-class AttendanceMerger:
-    """A month-by-month merger that buffers attendances which may continue into the next month."""
+class AttendanceJoiner:
+    """A buffer that joins the parts of an attendance, which may continue into the next month."""
 
     def __init__(self) -> None:
         self._waiting: dict[Key, list[Journal]] = {}

@@ -24,7 +24,7 @@ from services.hours.reports.domain import (
     PERSON,
     SERVICE,
     TRAINING,
-    AttendanceMerger,
+    AttendanceJoiner,
     TooManyRows,
     column_headings,
     decimal_hours,
@@ -135,12 +135,12 @@ class Export:
 
     def _attendances(self) -> Iterator[Document]:
         """Yield one merged record per attendance at a shift, matching how totals count them."""
-        merger = AttendanceMerger()
+        joiner = AttendanceJoiner()
         for volume in volumes(*self.days.around(self.zone)):
             month = self.store.services.journals_in_month(volume, list(self.units))
             for batch in _batch_by_volunteer(month):
-                yield from merger.add_month(volume, active_credits(batch, self.days, self.zone))
-        yield from merger.flush()
+                yield from joiner.add_month(volume, active_credits(batch, self.days, self.zone))
+        yield from joiner.flush()
 
     def _service_cells(self, attendance: Document) -> Row:
         return (

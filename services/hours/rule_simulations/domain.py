@@ -6,8 +6,8 @@ from datetime import date, timedelta, tzinfo
 from typing import Any, NamedTuple
 
 from services.hours.ledger.domain.allocation import Claims
-from services.hours.ledger.domain.claims import ZERO_COUNT, Claim, rules_for_record
 from services.hours.ledger.domain.journal_types import Window
+from services.hours.ledger.domain.time_claims import ZERO_COUNT, TimeClaim, rules_for_record
 from services.hours.ledger.domain.times import from_epoch_minute, to_epoch_minute, to_local_time
 from services.hours.rules.domain.book import Source
 from services.hours.rules.domain.validation import validate_rules
@@ -103,7 +103,7 @@ class Scope(NamedTuple):
     first: date
     last: date
 
-    def contains(self, claim: Claim, zone: tzinfo) -> bool:
+    def contains(self, claim: TimeClaim, zone: tzinfo) -> bool:
         """Return whether the claim's shift is in this scope."""
         record = claim.record
         if self.organisation_id not in record["organisation_path"].split("/"):
@@ -118,7 +118,7 @@ class Scope(NamedTuple):
 class RecountPlan(NamedTuple):
     """The claims that changed (``changes``) and the attendances to recount (``recount_ids``)."""
 
-    changes: Mapping[str, Claim | None]
+    changes: Mapping[str, TimeClaim | None]
     recount_ids: frozenset[str]
     complete: bool
     """False if more claims remain for a later batch."""
@@ -130,7 +130,7 @@ def plan_recount(
     """Plan the recount of one volunteer's claims, earliest first, up to ``limit`` changes."""
     inside = [claim for claim in claims.values() if scope.contains(claim, zone)]
     inside.sort(key=lambda claim: (claim.check_in, claim.attendance_id))
-    changes: dict[str, Claim | None] = {}
+    changes: dict[str, TimeClaim | None] = {}
     for index, claim in enumerate(inside):
         new = rebuild_claim(claim, source, zone)
         if _differs(claim, new):
@@ -140,7 +140,7 @@ def plan_recount(
     return RecountPlan(changes, _attendance_ids(inside), complete=True)
 
 
-def rebuild_claim(claim: Claim, source: Source, zone: tzinfo) -> Claim:
+def rebuild_claim(claim: TimeClaim, source: Source, zone: tzinfo) -> TimeClaim:
     """Rebuild an active credit's claim under the rules of ``source``."""
     record = claim.record
     begins = to_epoch_minute(record["shift_start"])
@@ -165,11 +165,11 @@ def rebuild_claim(claim: Claim, source: Source, zone: tzinfo) -> Claim:
     )
 
 
-def _differs(old: Claim, new: Claim) -> bool:
+def _differs(old: TimeClaim, new: TimeClaim) -> bool:
     """Return whether the window or rules differ, ignoring the rules' version label."""
     old_rules, new_rules = ({**claim.record["rules"], "version": ""} for claim in (old, new))
     return (old.start, old.end) != (new.start, new.end) or old_rules != new_rules
 
 
-def _attendance_ids(claims: list[Claim]) -> frozenset[str]:
+def _attendance_ids(claims: list[TimeClaim]) -> frozenset[str]:
     return frozenset(claim.attendance_id for claim in claims)

@@ -15,9 +15,9 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.ledger.domain.allocation import REACH, Allocation, Claims, allocate
-from services.hours.ledger.domain.claims import Claim
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journals import unreversed_claims
+from services.hours.ledger.domain.time_claims import TimeClaim
 from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
 from services.hours.rule_simulations.domain import (
     ApproverWouldGain,
@@ -331,13 +331,13 @@ def _scope(trial: Document) -> Scope:
 
 def _load_claims(
     people: Iterable[str], trial: Document, context: Context, session: ClientSession | None = None
-) -> dict[str, dict[str, Claim]]:
+) -> dict[str, dict[str, TimeClaim]]:
     """Load the volunteers' active claims in the period, plus a margin for nearby claims."""
     scope = _scope(trial)
     reach = timedelta(minutes=2 * REACH) + timedelta(days=2)
     first = datetime.combine(scope.first, datetime.min.time(), context.zone) - reach
     last = datetime.combine(scope.last, datetime.min.time(), context.zone) + reach
-    claims_by_person: defaultdict[str, dict[str, Claim]] = defaultdict(dict)
+    claims_by_person: defaultdict[str, dict[str, TimeClaim]] = defaultdict(dict)
     for claim in unreversed_claims(context.store.recounts.between(people, first, last, session)):
         claims_by_person[claim.volunteer_id][claim.attendance_id] = claim
     return claims_by_person

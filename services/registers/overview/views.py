@@ -12,8 +12,8 @@ from services.registers.replicas.views import resolve_organisation
 from shared.office.overview.measures import (
     TOO_EARLY,
     Comparison,
+    MeasureValue,
     Overview,
-    Reading,
     YearReadings,
     YearScope,
     amount,
@@ -144,7 +144,7 @@ def _amounts(
 ) -> YearReadings:
     """Read the count named ``yearly`` for the period, and ``monthly`` for each month."""
 
-    def read(series: Series, name: str, slots: Slots) -> Reading:
+    def read(series: Series, name: str, slots: Slots) -> MeasureValue:
         return amount(figure.to_display_units(series.total(name, slots)))
 
     return YearReadings(
@@ -157,7 +157,7 @@ def _amounts(
 def _retention(year: YearSeries, last_month: int, judged: date) -> YearReadings:
     """Judge each cohort up to the day ``judged``, and total those up to ``last_month``."""
 
-    def share(series: Series, first: int, last: int) -> Reading:
+    def share(series: Series, first: int, last: int) -> MeasureValue:
         if not last or month_end(year.year, last) > judged:
             return TOO_EARLY
         slots = month_slots(first, last)

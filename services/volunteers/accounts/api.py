@@ -7,8 +7,8 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, ValidationError, fields, validate, validates_schema
 
 from services.volunteers.accounts.operations.limited_sessions import (
-    Choice,
     Client,
+    ProfileChoice,
     choose_profile,
     get_offer,
 )
@@ -431,7 +431,7 @@ def _add_sms_routes(routes: Blueprint, context: Context) -> None:
         code = fields["code"]
         password = fields.get("password")
         result = sign_in_with_sms(phone, code, "/", client, password=password, context=context)
-        if not isinstance(result, Choice):
+        if not isinstance(result, ProfileChoice):
             return asdict(result)
         offer = get_offer(result.secret, context=context)
         return {

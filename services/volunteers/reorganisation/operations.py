@@ -26,8 +26,8 @@ from services.volunteers.organisations.domain.tree import (
 )
 from services.volunteers.organisations.operations import move_changes, publish_cascaded_changes
 from services.volunteers.records.domain.types import (
-    Handover,
     Merger,
+    MergerTrace,
     Organisation,
     OrganisationChanges,
     RoleGrant,
@@ -36,7 +36,7 @@ from services.volunteers.records.domain.types import (
     Volunteer,
     VolunteerChanges,
 )
-from services.volunteers.reorganisation.store import Handovers
+from services.volunteers.reorganisation.store import MergerQueries
 from services.volunteers.store import Store
 from services.volunteers.store.inventory import INVENTORY
 from shared.messaging.outcomes import Done, Hold, Outcome, Poison
@@ -62,8 +62,8 @@ class Placement:
         return self._nodes[key]
 
     def destination(
-        self, owner_id: str, handover: Handover | None = None
-    ) -> tuple[Organisation, Handover | None]:
+        self, owner_id: str, handover: MergerTrace | None = None
+    ) -> tuple[Organisation, MergerTrace | None]:
         """Return a record's rightful organisation and its new ``handover``.
 
         A record that was moved by hand after a merger no longer follows that merger.
@@ -72,7 +72,7 @@ class Placement:
         node = final_successor(origin, self.node)
         return node, None if node["_id"] == origin else {"from_id": origin, "to_id": node["_id"]}
 
-    def free_name(self, name: str, handover: Handover | None, taken: Collection[str]) -> str:
+    def free_name(self, name: str, handover: MergerTrace | None, taken: Collection[str]) -> str:
         """Return an unused name, adding the former organisation or a number if needed."""
         suffix = f"（{self.node(handover['from_id'])['name']}）" if handover else ""
         name = name.removesuffix(suffix) or name
@@ -97,7 +97,7 @@ class Placement:
             return False
         changes: TeamChanges = {"organisation_path": node["path"]}
         if node["_id"] != team["organisation_id"]:
-            taken = Handovers(self._context.store.database).names_in("teams", node["_id"])
+            taken = MergerQueries(self._context.store.database).names_in("teams", node["_id"])
             name = self.free_name(team["name"], handover or team.get("handover"), taken)
             changes |= {"organisation_id": node["_id"], "handover": handover, "name": name}
         self._context.store.teams.change(team, changes, at=self._context.clock())
@@ -169,11 +169,11 @@ def merge_organisation(data: Mapping[str, Any], *, context: Context) -> Outcome:
         return Poison(f"cannot merge or restore organisation {key}: {refusal.en}")
     publish_cascaded_changes(context=context)
     placement = Placement(context)
-    handovers = Handovers(store.database)
+    queries = MergerQueries(store.database)
     try:
-        for team in handovers.candidates("teams", key):
+        for team in queries.candidates("teams", key):
             placement.update_team(team)
-        for person in handovers.candidates("people", key):
+        for person in queries.candidates("people", key):
             placement.update_person(person)
     except Changed:
         raise Hold(f"a member of {key} is being edited") from None
@@ -196,7 +196,7 @@ def _revoke(
 ) -> Organisation:
     """Put the organisation back. Its name and area code may have been reused since."""
     placement = Placement(context, session)
-    handovers = Handovers(context.store.database)
+    queries = MergerQueries(context.store.database)
     changes: OrganisationChanges = {"merger": None}
     parent = None
     if merger["parent_id"]:
@@ -204,16 +204,16 @@ def _revoke(
             merger["parent_id"], node.get("handover")
         )
     if merger["status"] == "active" and (parent is None or parent["status"] == "active"):
-        taken = handovers.names_in("organisations", parent["_id"] if parent else None, session)
+        taken = queries.names_in("organisations", parent["_id"] if parent else None, session)
         changes |= {"status": "active", "name": placement.free_name(node["name"], None, taken)}
-        if node["code"] and handovers.is_code_taken(node["code"], session):
+        if node["code"] and queries.is_code_taken(node["code"], session):
             changes["code"] = None
     return _move(node, parent, changes, context, session)
 
 
 def _place_sub_organisations(key: str, context: Context, session: ClientSession) -> None:
-    handovers = Handovers(context.store.database)
-    for candidate in handovers.candidates("organisations", key, session):
+    queries = MergerQueries(context.store.database)
+    for candidate in queries.candidates("organisations", key, session):
         placement = Placement(context, session)  # each move outdates the paths below it
         child = placement.node(candidate["_id"])
         parent, handover = placement.destination(candidate["parent_id"], child.get("handover"))
@@ -224,7 +224,7 @@ def _place_sub_organisations(key: str, context: Context, session: ClientSession)
             else bool(child.get("handover")) and not child.get("merger")
         )
         if follows and parent["_id"] != child["parent_id"]:
-            taken = handovers.names_in("organisations", parent["_id"], session)
+            taken = queries.names_in("organisations", parent["_id"], session)
             name = placement.free_name(child["name"], handover or child.get("handover"), taken)
             _move(child, parent, {"handover": handover, "name": name}, context, session)
 

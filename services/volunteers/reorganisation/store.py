@@ -14,7 +14,7 @@ _OWNER_FIELDS = {
 }
 
 
-class Handovers:
+class MergerQueries:
     """Unindexed queries, which run only when a merger is recorded or revoked."""
 
     def __init__(self, database: Db) -> None:

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import date
 from typing import NamedTuple
 
-from shared.office.overview.measures import RATES, Comparison, Reading
+from shared.office.overview.measures import RATES, Comparison, MeasureValue
 from shared.pages.figure_definitions import DEFINITIONS
 from shared.pages.words import t
 
@@ -32,7 +32,7 @@ def format_number(value: float) -> str:
     return f"{value:,.1f}".removesuffix(".0")
 
 
-def format_reading(reading: Reading, *, with_counts: bool = False) -> str:
+def format_reading(reading: MeasureValue, *, with_counts: bool = False) -> str:
     """Format a reading as 312.5, 78% or "78% (39 of 50)"."""
     if reading["value"] is None:
         return t("观察期未满", "Too early") if reading["too_early"] else "–"
@@ -42,7 +42,7 @@ def format_reading(reading: Reading, *, with_counts: bool = False) -> str:
     return f"{format_number(reading['value'])}%{counts if with_counts else ''}"
 
 
-def format_headline(name: str, reading: Reading) -> str:
+def format_headline(name: str, reading: MeasureValue) -> str:
     """Format a reading with its Chinese unit. The English labels imply theirs."""
     unit = "" if reading["value"] is None else {"hours": "小时", "volunteers": "人"}.get(name, "")
     return format_reading(reading) + t(unit, "")

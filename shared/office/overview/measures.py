@@ -23,7 +23,7 @@ class YearNotBegun(Invalid):
     en = "That year has not begun."
 
 
-class Reading(TypedDict):
+class MeasureValue(TypedDict):
     """A value, or None for no figure. A rate is the percentage ``count`` of ``out_of``."""
 
     value: float | None
@@ -33,8 +33,8 @@ class Reading(TypedDict):
 
 
 class Comparison(TypedDict):
-    current: Reading
-    previous: Reading
+    current: MeasureValue
+    previous: MeasureValue
 
 
 class MonthComparison(Comparison):
@@ -65,15 +65,15 @@ class Overview(TypedDict):
     measures: list[Measure]
 
 
-NO_FIGURE: Reading = {"value": None, "count": None, "out_of": None, "too_early": False}
-TOO_EARLY: Reading = {**NO_FIGURE, "too_early": True}
+NO_FIGURE: MeasureValue = {"value": None, "count": None, "out_of": None, "too_early": False}
+TOO_EARLY: MeasureValue = {**NO_FIGURE, "too_early": True}
 
 
-def amount(value: float) -> Reading:
+def amount(value: float) -> MeasureValue:
     return {**NO_FIGURE, "value": value}
 
 
-def rate(count: int, out_of: int) -> Reading:
+def rate(count: int, out_of: int) -> MeasureValue:
     """Return a percentage, or no figure if there is no denominator."""
     if not out_of:
         return NO_FIGURE
@@ -94,9 +94,9 @@ def year_before(day: date) -> date:
 class YearReadings(NamedTuple):
     """One measure in one year. Each function gives the reading of a month or a unit."""
 
-    total: Reading
-    of_month: Callable[[int], Reading]
-    of_unit: Callable[[str], Reading]
+    total: MeasureValue
+    of_month: Callable[[int], MeasureValue]
+    of_unit: Callable[[str], MeasureValue]
 
 
 @dataclass(frozen=True)

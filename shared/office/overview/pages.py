@@ -15,7 +15,7 @@ from shared.office.overview.display import (
     measure_label,
     month_label,
 )
-from shared.office.overview.measures import MEASURES, MONTHS, Comparison, Measure, Reading
+from shared.office.overview.measures import MEASURES, MONTHS, Comparison, Measure, MeasureValue
 from shared.pages import Bilingual, Pages, fragment, t
 from shared.pages.charts import Series
 from shared.pages.gathering import gathered
@@ -138,7 +138,7 @@ def _records_url(measure: Measure, query: Mapping[str, str]) -> str:
 
 
 def _chart(measure: Measure, year: int) -> Chart:
-    def series(series_year: int, readings: list[Reading]) -> Series:
+    def series(series_year: int, readings: list[MeasureValue]) -> Series:
         texts = [format_reading(reading, with_counts=True) for reading in readings]
         return Series(str(series_year), [reading["value"] for reading in readings], texts)
 

@@ -16,7 +16,7 @@ from tests.benchmarks import wire
 from tests.benchmarks.bank import HANDLER
 from tests.benchmarks.entrants import OURS, PLACE, Missing
 from tests.benchmarks.job import attendance, ledger
-from tests.benchmarks.plan import Plan
+from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.result import Result, middle
 from tests.benchmarks.verify import credited, faults_in
 
@@ -27,7 +27,7 @@ _TURNS = 2
 """Times either drains in a round: a second of work is soon disturbed."""
 
 
-def measure(plan: Plan) -> list[Result]:
+def measure(plan: BenchmarkPlan) -> list[Result]:
     """Ten thousand credits from each backlog in turn, on fresh ledgers.
 
     The million waits in a broker of its own, so that it is poured once: each round takes its first
@@ -63,7 +63,7 @@ def measure(plan: Plan) -> list[Result]:
     ]
 
 
-def _pour(plan: Plan, amqp_uri: str, first: int, count: int) -> None:
+def _pour(plan: BenchmarkPlan, amqp_uri: str, first: int, count: int) -> None:
     """Have exactly these events wait."""
     with Connection(amqp_uri) as connection:
         topology.declare(connection)
@@ -83,7 +83,7 @@ def _pour(plan: Plan, amqp_uri: str, first: int, count: int) -> None:
         plan.screen.step()
 
 
-def _drain(plan: Plan, amqp_uri: str, count: int) -> tuple[float, list[str]]:
+def _drain(plan: BenchmarkPlan, amqp_uri: str, count: int) -> tuple[float, list[str]]:
     """Credits a second over the first ``count`` of what waits, and what is wrong afterwards."""
     name = f"bench_backlog_{new_id()}"
     books = ledger(plan.parts.mongo_uri, name)

@@ -7,14 +7,14 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.hours.certificates.views.pdf_layout import build_pdf
 from shared.replicas.site import Letterhead
-from tests.benchmarks.plan import Plan
+from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.result import Result, middle
 from tests.unit.hours.certificates.samples import certificate, signed
 
 _CERTIFICATES = 20
 
 
-def measure(_: Plan) -> list[Result]:
+def measure(_: BenchmarkPlan) -> list[Result]:
     """Render a one-page certificate repeatedly; the first time also loads the font."""
     key = Ed25519PrivateKey.generate()
     more = {

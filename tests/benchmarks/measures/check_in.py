@@ -7,7 +7,7 @@ from shared.json_types import JsonDict
 from tests.benchmarks.load import closed_loop
 from tests.benchmarks.measures.web import serve
 from tests.benchmarks.people import Keys
-from tests.benchmarks.plan import Plan
+from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.result import Result, middle
 from tests.benchmarks.shift import Shift
 
@@ -16,7 +16,7 @@ _CONNECTIONS = 64
 _WARM_UP_REQUESTS = 200
 
 
-def measure(plan: Plan) -> list[Result]:
+def measure(plan: BenchmarkPlan) -> list[Result]:
     """Send the same requests to both applications in turn, under the same gunicorn settings."""
     keys, people = Keys(), plan.size(3_000, 300) + _WARM_UP_REQUESTS
     rounds: list[dict[str, float]] = []

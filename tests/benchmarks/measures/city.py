@@ -23,12 +23,12 @@ from tests.benchmarks.city.live_work import INTERVALS, LiveWork, Probe, sms_sett
 from tests.benchmarks.city.pages import REQUESTS, slowdown, time_pages
 from tests.benchmarks.decade.builder import time_verify
 from tests.benchmarks.installation import Installation
-from tests.benchmarks.plan import Plan
+from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.result import Result, middle, percentile
 from tests.integration.notifications.vendors import Vendors, vendors
 
 
-def measure(plan: Plan) -> Iterator[Result]:
+def measure(plan: BenchmarkPlan) -> Iterator[Result]:
     builder = Builder(plan.size(FULL_COUNT, 2), plan.parts.log, plan.say)
     started, kept = time.monotonic(), builder.city()
     yield Result("city-build", "", "s", round(time.monotonic() - started), exact=True)
@@ -69,7 +69,7 @@ def _describe(mongo: MongoClient[Document]) -> dict[str, int]:
 
 
 def _measure_pages(
-    plan: Plan, alone: Installation, city: Installation, size: dict[str, int]
+    plan: BenchmarkPlan, alone: Installation, city: Installation, size: dict[str, int]
 ) -> Result:
     for system in (alone, city):
         system.wait_until_quiet()
@@ -97,7 +97,7 @@ def _set_checkpoint(system: Installation) -> None:
 
 
 def _measure_load(
-    plan: Plan, city: Installation, mongo: MongoClient[Document], provider: Vendors
+    plan: BenchmarkPlan, city: Installation, mongo: MongoClient[Document], provider: Vendors
 ) -> JsonDict:
     crowd = plan.size(3_000, 600)
     live = LiveWork(city, mongo, provider, crowd)

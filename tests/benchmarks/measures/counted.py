@@ -10,7 +10,7 @@ from shared.ids import new_id
 from tests.benchmarks.bank import Bank
 from tests.benchmarks.entrants import OURS
 from tests.benchmarks.job import Db, attendance
-from tests.benchmarks.plan import Plan
+from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.race import as_rows, run_lap
 from tests.benchmarks.result import Result, middle
 from tests.benchmarks.verify import faults_in
@@ -54,19 +54,19 @@ def round_trips(mongo_uri: str, credits_: int) -> tuple[float, bool]:
     return used / credits_, exact
 
 
-def measure(plan: Plan) -> list[Result]:
+def measure(plan: BenchmarkPlan) -> list[Result]:
     """The counted figures."""
     ways = {"P8": _trips, "P9": _hot, "P11": _bytes}
     return [way(plan) for name, way in ways.items() if name in plan.wanted]
 
 
-def _trips(plan: Plan) -> Result:
+def _trips(plan: BenchmarkPlan) -> Result:
     trips, exact = round_trips(plan.parts.mongo_uri, plan.size(10_000, 2_000))
     plan.say(f"{trips:.4f} round trips a credit")
     return Result("P8", "≤ 0.03", "round trips per credit", round(trips, 4), trips, exact=exact)
 
 
-def _hot(plan: Plan) -> Result:
+def _hot(plan: BenchmarkPlan) -> Result:
     """One organisation's account that every credit draws on, against twelve."""
     count = plan.size(20_000, 2_000)
     rounds = []
@@ -91,7 +91,7 @@ def _hot(plan: Plan) -> Result:
     )
 
 
-def _bytes(plan: Plan) -> Result:
+def _bytes(plan: BenchmarkPlan) -> Result:
     """Bytes on disk for each credit, all collections and indexes of the hour bank."""
     count = plan.size(50_000, 5_000)
     weights: dict[str, dict[str, int]] = {}

@@ -23,7 +23,7 @@ from tests.benchmarks.crowd import RushFigures, bring_on_site, run_rush, scans
 from tests.benchmarks.installation import Installation, install
 from tests.benchmarks.load import REFUSALS, closed_loop, open_loop, request
 from tests.benchmarks.measures.rush import crowd_size
-from tests.benchmarks.plan import Plan
+from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.releases import WORKING_TREE
 from tests.benchmarks.result import Result, middle, percentile
 from tests.benchmarks.verify import JOURNALS
@@ -69,7 +69,7 @@ class Stage(TypedDict):
 class County:
     """The installation, the operator's database connection and the volunteers' access tokens."""
 
-    plan: Plan
+    plan: BenchmarkPlan
     system: Installation
     mongo: MongoClient[JsonDict]
     tokens: list[str]
@@ -89,7 +89,7 @@ class County:
         return not faults
 
 
-def measure(plan: Plan) -> Iterator[Result]:
+def measure(plan: BenchmarkPlan) -> Iterator[Result]:
     """Grow the installation in two stages, then run the wanted steps on it.
 
     Each result is yielded once it is verified, so a later failure does not lose it.

@@ -13,7 +13,7 @@ from tests.benchmarks.entrants import (
     in_words,
     title_of,
 )
-from tests.benchmarks.plan import Plan
+from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.race import Lap, as_rows, best_choice, run_lap
 from tests.benchmarks.result import Result, middle
 
@@ -47,7 +47,7 @@ class Field:
         self.out[name] = why
 
 
-def measure(plan: Plan) -> list[Result]:
+def measure(plan: BenchmarkPlan) -> list[Result]:
     """All contenders of what is wanted in turn, round by round, each at its best setting."""
     goals = [goal for goal in RIVALS if goal in plan.wanted]
     names = [OURS, *dict.fromkeys(name for goal in goals for name in RIVALS[goal][1])]
@@ -55,7 +55,7 @@ def measure(plan: Plan) -> list[Result]:
 
 
 def compete(
-    plan: Plan,
+    plan: BenchmarkPlan,
     names: Sequence[str],
     rivals: dict[str, tuple[str, tuple[str, ...]]],
 ) -> list[Result]:
@@ -79,14 +79,14 @@ def compete(
     return [_against(result, goal, who, runners) for result, (goal, who) in rivals.items()]
 
 
-def _count(plan: Plan, name: str) -> int:
+def _count(plan: BenchmarkPlan, name: str) -> int:
     """Return a round's events. Slow consumers reach a steady rate early, so they get fewer."""
     if name in (*ONE_AT_A_TIME, "celery_batches_peer"):
         return max(500, plan.events // _TENTH)
     return max(500, int(plan.events * _BATCHED_SHARE))
 
 
-def _field(plan: Plan, names: Sequence[str]) -> Field:
+def _field(plan: BenchmarkPlan, names: Sequence[str]) -> Field:
     """Everybody's best setting, found on small laps."""
     runners = Field()
     plan.screen.expect(len(names) * (1 + plan.rounds))

@@ -26,7 +26,7 @@ from tests.benchmarks.decade.pages import time_pages
 from tests.benchmarks.installation import Installation, install, run_installation
 from tests.benchmarks.measures.rush import crowd_size
 from tests.benchmarks.parts import ROOT
-from tests.benchmarks.plan import Plan
+from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.releases import WORKING_TREE
 from tests.benchmarks.result import Result
 from tests.benchmarks.volunteers import add_volunteers, sign_tokens
@@ -37,7 +37,7 @@ REQUESTS = 20
 _AFTER_THE_BACKUP = START + timedelta(minutes=30)
 
 
-def measure(plan: Plan) -> list[Result]:
+def measure(plan: BenchmarkPlan) -> list[Result]:
     size = FULL_SIZE.scaled(plan.share)
     folder = Path(os.environ.get("DECADE_FOLDER") or ROOT / "var/decade")
     county = KeptCounty(folder / str(size.attendances))
@@ -52,7 +52,9 @@ def measure(plan: Plan) -> list[Result]:
     return _results(details, "; ".join(faults + details.pop("faults")))
 
 
-def _measure_county(plan: Plan, county: KeptCounty, data: Path, size: Size, crowd: int) -> JsonDict:
+def _measure_county(
+    plan: BenchmarkPlan, county: KeptCounty, data: Path, size: Size, crowd: int
+) -> JsonDict:
     shutil.copy(county.secrets, data)
     clock, started = RehearsalClock(data / "clock", _AFTER_THE_BACKUP), time.monotonic()
     plan.say(run_command(data, "restore", "--live", "--verify", "later", os.fspath(county.backup)))

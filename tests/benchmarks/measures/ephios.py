@@ -9,7 +9,7 @@ from tests.benchmarks.contenders.ephios_site import Site
 from tests.benchmarks.load import Outcome, closed_loop, request
 from tests.benchmarks.measures import rush
 from tests.benchmarks.measures.rush import APPLICANTS, PLACES, ROSTER_PAGE_ROWS, SignUpFigures
-from tests.benchmarks.plan import Plan
+from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.releases import CURRENT
 from tests.benchmarks.result import Result, middle, percentile
 from tests.rush import CONNECTIONS
@@ -18,7 +18,7 @@ _CSRF_TOKEN = "k" * 32
 _THROUGH_PROXY = {"X-Forwarded-Proto": "https", "Origin": "https://127.0.0.1"}
 
 
-def measure(plan: Plan) -> list[Result]:
+def measure(plan: BenchmarkPlan) -> list[Result]:
     """Measure ephios and compare it with this run's rounds of the rush, or else with a new one."""
     seconds = plan.size(30, 5)
     with ephios_site.running_site(plan.parts.log) as site:

@@ -14,7 +14,7 @@ from tests.benchmarks.load import closed_loop, request
 from tests.benchmarks.measures.rosters import pages
 from tests.benchmarks.measures.web import serve
 from tests.benchmarks.people import Keys
-from tests.benchmarks.plan import Plan
+from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.result import Result, middle, percentile
 from tests.benchmarks.verify import faults_in
 
@@ -25,13 +25,13 @@ _LOTS = 12
 Cost = dict[str, float]
 
 
-def marks_of(plan: Plan) -> list[int]:
+def marks_of(plan: BenchmarkPlan) -> list[int]:
     """The sizes at which cost is taken: three, a power of ten apart in a whole run."""
     top = plan.size(1_000_000, 20_000)
     return [top // 100, top // 10, top] if top >= 100 * _LOT else [_LOT, top]
 
 
-def measure(plan: Plan) -> list[Result]:
+def measure(plan: BenchmarkPlan) -> list[Result]:
     """Each of what is wanted, on a database of its own."""
     found = []
     if plan.wanted & {"P10", "P14"}:
@@ -41,7 +41,7 @@ def measure(plan: Plan) -> list[Result]:
     return found
 
 
-def _ledger(plan: Plan) -> list[Result]:
+def _ledger(plan: BenchmarkPlan) -> list[Result]:
     name = f"bench_growth_{new_id()}"
     marks = marks_of(plan)
     with MongoClient[dict[str, Any]](plan.parts.mongo_uri, w="majority", tz_aware=True) as client:
@@ -71,7 +71,7 @@ def _ledger(plan: Plan) -> list[Result]:
     ]
 
 
-def _fill(bank: Bank, marks: list[int], plan: Plan) -> tuple[Cost, Cost, int]:
+def _fill(bank: Bank, marks: list[int], plan: BenchmarkPlan) -> tuple[Cost, Cost, int]:
     """CPU microseconds a credit behind each mark, those of a small ledger meanwhile, and how many
     credits there are in the end.
 
@@ -110,7 +110,7 @@ def _another(bank: Bank) -> Iterator[Bank]:
         bank.database.client.drop_database(database)
 
 
-def _until(bank: Bank, done: int, mark: int, plan: Plan) -> int:
+def _until(bank: Bank, done: int, mark: int, plan: BenchmarkPlan) -> int:
     """Credit lot by lot until there are as many as ``mark`` says; how many there are."""
     while done < mark:
         _credit(bank, done, plan)
@@ -118,7 +118,7 @@ def _until(bank: Bank, done: int, mark: int, plan: Plan) -> int:
     return done
 
 
-def _credit(bank: Bank, start: int, plan: Plan) -> float:
+def _credit(bank: Bank, start: int, plan: BenchmarkPlan) -> float:
     """Credit a lot; CPU microseconds a credit of this process and of MongoDB. What a relay would
     have published by then is taken out of the outboxes."""
     events = [attendance(number) for number in range(start, start + _LOT)]
@@ -133,7 +133,7 @@ def _credit(bank: Bank, start: int, plan: Plan) -> float:
     return used / len(events) * 1e6
 
 
-def _balances(plan: Plan, name: str, times: int) -> list[float]:
+def _balances(plan: BenchmarkPlan, name: str, times: int) -> list[float]:
     """Milliseconds of GET /api/v1/hours/me on one connection, the first tenth left out."""
     keys = Keys()
     people = [keys.headers(f"{number:024x}") for number in range(min(VOLUNTEERS, times))]
@@ -148,7 +148,7 @@ def _balances(plan: Plan, name: str, times: int) -> list[float]:
     return outcome.milliseconds()[times // 10 :]
 
 
-def _rosters(plan: Plan) -> Result:
+def _rosters(plan: BenchmarkPlan) -> Result:
     """The dearest page of a roster at each size against the cheapest, as p50."""
     found = pages(plan, marks_of(plan))
     worst = round(

@@ -19,7 +19,7 @@ from tests.benchmarks.bank import Bank
 from tests.benchmarks.entrants import Missing, in_words
 from tests.benchmarks.job import Db, events_with_repeats
 from tests.benchmarks.parts import ROOT, Child
-from tests.benchmarks.plan import Plan
+from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.race import Inexact
 from tests.benchmarks.result import Result, middle
 from tests.benchmarks.verify import faults_in, faults_of
@@ -38,7 +38,7 @@ _TIMES = 20
 Found = dict[str, Any]
 
 
-def measure(plan: Plan) -> list[Result]:
+def measure(plan: BenchmarkPlan) -> list[Result]:
     """Interleaved rounds of both; then the balance of an account with many lines."""
     result = Result("ledger", "", "times")
     count, lines = plan.size(10_000, 1_000), plan.size(100_000, 5_000)
@@ -72,7 +72,7 @@ def measure(plan: Plan) -> list[Result]:
     return [result]
 
 
-def _best(plan: Plan, count: int) -> dict[str, int]:
+def _best(plan: BenchmarkPlan, count: int) -> dict[str, int]:
     if not shutil.which("node"):
         raise Missing("node is not installed")
     if not MODULES.exists():
@@ -89,7 +89,7 @@ def _best(plan: Plan, count: int) -> dict[str, int]:
 
 
 @contextmanager
-def _books(plan: Plan) -> Iterator[Db]:
+def _books(plan: BenchmarkPlan) -> Iterator[Db]:
     name = f"bench_ledger_{new_id()}"
     with MongoClient[Found](plan.parts.mongo_uri, w="majority", tz_aware=True) as client:
         try:
@@ -98,7 +98,7 @@ def _books(plan: Plan) -> Iterator[Db]:
             client.drop_database(name)
 
 
-def _ours(plan: Plan, count: int) -> Found:
+def _ours(plan: BenchmarkPlan, count: int) -> Found:
     """The hour bank in this process, in batches of 200; a balance is a row, whatever its lines."""
     with _books(plan) as books:
         bank, events = Bank(books), events_with_repeats(count)
@@ -115,7 +115,7 @@ def _ours(plan: Plan, count: int) -> Found:
     return {"rate": rate, "faults": faults, "balance_ms": round(middle(taken), 3)}
 
 
-def _medici(plan: Plan, choice: dict[str, int], count: int, lines: int) -> Found:
+def _medici(plan: BenchmarkPlan, choice: dict[str, int], count: int, lines: int) -> Found:
     """medici in a process of node; ``lines``: what its account is filled up to, 0 asks nothing."""
     with _books(plan) as books, tempfile.NamedTemporaryFile("w", suffix=".json") as file:
         json.dump(events_with_repeats(count), file)
@@ -140,7 +140,7 @@ def _medici(plan: Plan, choice: dict[str, int], count: int, lines: int) -> Found
     return found
 
 
-def _ask(plan: Plan, child: Child, line: str) -> Found:
+def _ask(plan: BenchmarkPlan, child: Child, line: str) -> Found:
     plan.parts.tell(child, line)
     answer = plan.parts.line_of(child)
     if not answer:

@@ -13,7 +13,7 @@ from shared.ids import new_id
 from tests.benchmarks import wire
 from tests.benchmarks.contenders.books import Books
 from tests.benchmarks.job import attendance
-from tests.benchmarks.plan import Plan
+from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.result import Result, middle
 
 QUEUE = "bench_limits"
@@ -22,7 +22,7 @@ _BULK = 200
 _STILL_SECONDS = 10
 
 
-def measure(plan: Plan) -> list[Result]:
+def measure(plan: BenchmarkPlan) -> list[Result]:
     """The limits are no goals; they stand beside them so that others can judge."""
     uri = plan.parts.amqp_uri
     many, few = plan.size(20_000, 2_000), plan.size(2_000, 200)

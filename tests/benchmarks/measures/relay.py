@@ -14,13 +14,13 @@ from shared.messaging.relay import Relay
 from shared.storage import kernel, outbox
 from shared.storage.indexes import sync_indexes
 from tests.benchmarks.job import attendance
-from tests.benchmarks.plan import Plan
+from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.result import Result, middle
 
 STOCK_QUEUE = "bench_stock_dispatch"
 
 
-def measure(plan: Plan) -> list[Result]:
+def measure(plan: BenchmarkPlan) -> list[Result]:
     """Interleaved rounds of both."""
     uri = plan.parts.amqp_uri
     count, few = plan.size(50_000, 2_000), plan.size(5_000, 500)

@@ -12,7 +12,7 @@ from shared.storage.paging import encode
 from tests.benchmarks.load import closed_loop, request
 from tests.benchmarks.measures.web import serve
 from tests.benchmarks.people import Keys
-from tests.benchmarks.plan import Plan
+from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.result import middle, percentile
 from tests.benchmarks.shift import ORGANISATION, PATH, Shift
 
@@ -21,7 +21,7 @@ _PAGES = 300
 _SORTED_BY = ("start", "name_key", "_id")
 
 
-def pages(plan: Plan, sizes: list[int]) -> dict[str, dict[str, Any]]:
+def pages(plan: BenchmarkPlan, sizes: list[int]) -> dict[str, dict[str, Any]]:
     """{size: {rows, p50, p99, cpu_ms}}: milliseconds of a page of 100, and all its CPU."""
     found = {}
     for size in sizes:
@@ -30,7 +30,7 @@ def pages(plan: Plan, sizes: list[int]) -> dict[str, dict[str, Any]]:
     return found
 
 
-def _pages(plan: Plan, size: int) -> dict[str, Any]:
+def _pages(plan: BenchmarkPlan, size: int) -> dict[str, Any]:
     keys, name = Keys(), f"bench_rosters_{new_id()}"
     who = keys.headers("e" * 24, ("coordinator", PATH))
     with MongoClient[dict[str, Any]](plan.parts.mongo_uri, tz_aware=True) as client:

@@ -9,7 +9,7 @@ from shared.json_types import JsonDict
 from tests.benchmarks import releases
 from tests.benchmarks.crowd import RushFigures, run_rush
 from tests.benchmarks.installation import install
-from tests.benchmarks.plan import Plan
+from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.releases import BASELINE, CURRENT
 from tests.benchmarks.result import Result, middle
 from tests.benchmarks.volunteers import add_volunteers
@@ -44,11 +44,11 @@ class Round(RushFigures):
     comparable: SignUpFigures | None
 
 
-def crowd_size(plan: Plan) -> int:
+def crowd_size(plan: BenchmarkPlan) -> int:
     return plan.size(3_000, 100)
 
 
-def measure(plan: Plan) -> list[Result]:
+def measure(plan: BenchmarkPlan) -> list[Result]:
     """Alternate between the releases, with one round each if two would take too much of the run."""
     pairs = min(plan.rounds, _MAX_ROUNDS)
     plan.screen.expect(2 * pairs)
@@ -75,7 +75,7 @@ def measure(plan: Plan) -> list[Result]:
     ]
 
 
-def run_round(plan: Plan, name: str) -> Round:
+def run_round(plan: BenchmarkPlan, name: str) -> Round:
     """Run one rush on an empty installation of a release, and verify it."""
     with install(releases.prepare(name), plan.parts.log) as system:
         everyone = add_volunteers(system, range(max(crowd_size(plan), APPLICANTS)))

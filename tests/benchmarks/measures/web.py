@@ -10,14 +10,14 @@ from deploy.local.ports import free_port
 from shared.ids import new_id
 from tests.benchmarks.load import closed_loop, request
 from tests.benchmarks.people import Keys
-from tests.benchmarks.plan import Plan
+from tests.benchmarks.plan import BenchmarkPlan
 from tests.benchmarks.result import Result, middle, percentile
 from tests.benchmarks.shift import ORGANISATION, PATH, SECRET, Shift
 
 _OURS = "services.activities.wsgi:app"
 
 
-def measure(plan: Plan) -> list[Result]:
+def measure(plan: BenchmarkPlan) -> list[Result]:
     """Pages of 100 of a roster of 10,000, walked to the end; the p99 of all pages."""
     keys, name = Keys(), f"bench_roster_{new_id()}"
     people = plan.size(10_000, 1_000)
@@ -45,7 +45,7 @@ def measure(plan: Plan) -> list[Result]:
     return [found]
 
 
-def serve(plan: Plan, app: str, database: str, keys: Keys) -> tuple[Any, int]:
+def serve(plan: BenchmarkPlan, app: str, database: str, keys: Keys) -> tuple[Any, int]:
     """A gunicorn of two processes as production has them; returns it and its port.
 
     Raises RuntimeError when it does not answer within half a minute.

@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 
 from services.hours.deadlines.views import list_deadlines
-from services.hours.ledger.domain.claims import build_claim
+from services.hours.ledger.domain.time_claims import build_claim
 from services.hours.ledger.views.balance import Month, monthly_hours
 from services.hours.rules.domain.values import Rules
 from services.hours.statements.views import read_statement

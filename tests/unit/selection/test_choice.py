@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.selection.choice import Choice, choose
+from tests.selection.choice import ChosenTests, choose
 from tests.selection.impact import Sources
 from tests.selection.record import Part, Record
 from tests.selection.snapshot import Change
@@ -58,7 +58,7 @@ def make_record(**more_tests: list[str]) -> Record:
     return Record("", "", {}, [], [part])
 
 
-def edit(path: str, old: bytes, new: bytes, record: Record | None) -> Choice:
+def edit(path: str, old: bytes, new: bytes, record: Record | None) -> ChosenTests:
     before = FILES.get(path, old)
     assert old in before
     after = before.replace(old, new)

@@ -13,7 +13,7 @@ from services.activities.attendance.domain.roll_call import RollCallEntry
 from services.activities.attendance.domain.scans import Action
 from services.activities.attendance.operations.codes import show_code
 from services.activities.attendance.operations.corrections import correct_attendance
-from services.activities.attendance.operations.proofs import Claim
+from services.activities.attendance.operations.proofs import PresenceClaim
 from services.activities.attendance.operations.roll_call import Roll, call_roll
 from services.activities.attendance.operations.scans import record_choice, record_explicit
 from services.activities.context import Context
@@ -86,7 +86,7 @@ def record_claim(body: JsonDict, action: Action, context: Context) -> CheckInVie
     return record_explicit(build_claim(body), action, context=context)
 
 
-def build_claim(body: JsonDict) -> Claim:
+def build_claim(body: JsonDict) -> PresenceClaim:
     """Build the caller's evidence of being on site (a code or location) from the request."""
     coordinates = {name: body.pop(name, None) for name in ("latitude", "longitude")}
     location = (
@@ -95,7 +95,7 @@ def build_claim(body: JsonDict) -> Claim:
         else Point(coordinates["latitude"], coordinates["longitude"])
     )
     caller = current()
-    return Claim(volunteer_id=caller.volunteer_id, phone=location, by=caller, **body)
+    return PresenceClaim(volunteer_id=caller.volunteer_id, phone=location, by=caller, **body)
 
 
 @lru_cache(maxsize=64)

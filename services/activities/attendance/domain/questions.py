@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 from datetime import datetime
 
-from services.activities.attendance.domain.scans import MARGIN, Choice, Reading
+from services.activities.attendance.domain.scans import MARGIN, ScanChoice, ScanReading
 
-CHOICE_LABELS: dict[Choice, dict[str, str]] = {
+CHOICE_LABELS: dict[ScanChoice, dict[str, str]] = {
     "in": {"zh": "我来参加服务", "en": "I am here to volunteer"},
     "next": {"zh": "我只参加下一场", "en": "I am only here for the next shift"},
     "continue": {"zh": "我继续服务", "en": "I am staying on"},
@@ -14,7 +14,7 @@ CHOICE_LABELS: dict[Choice, dict[str, str]] = {
     "out": {"zh": "我现在离开", "en": "I am leaving now"},
 }
 _RUNNING = {"zh": "我参加正在进行的这一场", "en": "I am here for the current shift"}
-_NOT_ALL_ALONG: dict[Choice, dict[str, str]] = {
+_NOT_ALL_ALONG: dict[ScanChoice, dict[str, str]] = {
     "in": {"zh": "不是，刚到。{}", "en": "No, I just got here. {}"},
     "next": {"zh": "不是，刚到。{}", "en": "No, I just got here. {}"},
     "out": {"zh": "不是，后一场没参加。{}", "en": "No, I missed the later shift. {}"},
@@ -33,7 +33,7 @@ _WHICH_WAY = {"zh": "您是来服务，还是要离开？", "en": "Are you arriv
 _WHICH_SHIFT = {"zh": "您现在参加哪一场？", "en": "Which shift are you here for?"}
 
 
-def word_question(choices: Sequence[Choice], language: str) -> str:
+def word_question(choices: Sequence[ScanChoice], language: str) -> str:
     if "continue" in choices:
         return _STAYING_ON[language]
     if "stayed_out" in choices:
@@ -41,7 +41,7 @@ def word_question(choices: Sequence[Choice], language: str) -> str:
     return (_WHICH_WAY if "out" in choices else _WHICH_SHIFT)[language]
 
 
-def word_answers(choices: Sequence[Choice], language: str) -> dict[Choice, str]:
+def word_answers(choices: Sequence[ScanChoice], language: str) -> dict[ScanChoice, str]:
     """Label the choices so that each answers the question and excludes the others."""
     labels = {choice: CHOICE_LABELS[choice][language] for choice in choices}
     if "in" in choices and "next" in choices:
@@ -52,7 +52,7 @@ def word_answers(choices: Sequence[Choice], language: str) -> dict[Choice, str]:
     return labels
 
 
-def find_rescan_choice(offered: Sequence[Reading], now: datetime) -> Choice | None:
+def find_rescan_choice(offered: Sequence[ScanReading], now: datetime) -> ScanChoice | None:
     """Return the answer that scanning again gives at a kiosk without keys.
 
     It never claims past time for someone who may be arriving, and scanning twice to be sure.

@@ -26,8 +26,8 @@ _SOON = timedelta(minutes=30)
 _LONGEST_GAP = timedelta(hours=1)
 
 Action = Literal["in", "out"]
-Choice = Literal["in", "next", "continue", "stayed", "stayed_out", "out"]
-ACTIONS: dict[Choice, Action] = {
+ScanChoice = Literal["in", "next", "continue", "stayed", "stayed_out", "out"]
+ACTIONS: dict[ScanChoice, Action] = {
     # In the order of a question's answers, where "yes" always comes first.
     "stayed_out": "out",  # she went on earlier without a scan, and is leaving
     "stayed": "in",  # the same, and is staying
@@ -78,10 +78,10 @@ class Move(NamedTuple):
     at: datetime
 
 
-class Reading(NamedTuple):
+class ScanReading(NamedTuple):
     """One meaning of a scan. Without moves, it confirms what is already recorded."""
 
-    choice: Choice
+    choice: ScanChoice
     row: SignUp
     at: datetime
     moves: tuple[Move, ...] = ()
@@ -97,7 +97,7 @@ class Reading(NamedTuple):
         return self.choice != "continue" and [move.kind for move in self.moves] == [self.action]
 
 
-def read_scan(scan: Scan) -> list[Reading]:
+def read_scan(scan: Scan) -> list[ScanReading]:
     """Return the scan's readings, the safest first, or none if it must be refused."""
     present = _list_present(scan)
     if fresh := [row for row in present if scan.now - _scanned_at(row) < REPEAT_WINDOW]:
@@ -110,14 +110,14 @@ def read_scan(scan: Scan) -> list[Reading]:
     return _read_afresh(scan)
 
 
-def list_choices(readings: Sequence[Reading]) -> list[Reading]:
+def list_choices(readings: Sequence[ScanReading]) -> list[ScanReading]:
     """Return the readings to offer as answers, in a fixed order; none if there is no doubt."""
     by_choice = {reading.choice: reading for reading in readings}
     offered = [by_choice[choice] for choice in ACTIONS if choice in by_choice]
     return offered if len(offered) > 1 else []
 
 
-def pick_reading(readings: Sequence[Reading], choice: Choice) -> Reading:
+def pick_reading(readings: Sequence[ScanReading], choice: ScanChoice) -> ScanReading:
     """Return the chosen reading; an answer given twice is a repeat. Raises ChoiceNotOffered."""
     for reading in reversed(readings):
         is_repeat = len(readings) == 1 and not reading.moves and reading.action == ACTIONS[choice]
@@ -126,7 +126,7 @@ def pick_reading(readings: Sequence[Reading], choice: Choice) -> Reading:
     raise ChoiceNotOffered(field="choice")
 
 
-def list_at_stake(readings: Sequence[Reading]) -> list[SignUp]:
+def list_at_stake(readings: Sequence[ScanReading]) -> list[SignUp]:
     """Return the sign-ups whose hours depend on her answering that she stays, or has stayed."""
     rows = [reading.row for reading in readings if reading.choice == "continue"]
     return rows + [move.row for each in readings for move in each.moves if move.kind == "stayed"]
@@ -158,11 +158,11 @@ def explain_refusal(scan: Scan) -> Refusal:
     return required(check_in_refusal((coming or rows)[0], scan.now, scan.rules))
 
 
-def confirm_stored(row: SignUp) -> Reading:
+def confirm_stored(row: SignUp) -> ScanReading:
     """Return the reading that repeats the sign-up's last check-in or check-out."""
     if opened := row["open"]:
-        return Reading("in", row, opened["at"])
-    return Reading("out", row, row["intervals"][-1]["check_out_at"])
+        return ScanReading("in", row, opened["at"])
+    return ScanReading("out", row, row["intervals"][-1]["check_out_at"])
 
 
 def is_same_site(first: SignUp, second: SignUp) -> bool:
@@ -189,13 +189,13 @@ def close_lapsed(row: SignUp, others: Iterable[SignUp]) -> Interval:
     return interval
 
 
-def _read_afresh(scan: Scan) -> list[Reading]:
+def _read_afresh(scan: Scan) -> list[ScanReading]:
     if readings := _read_unscanned_stay(scan) or _read_overdue(scan):
         return readings
     return _read_departure(scan) if _list_present(scan) else _read_arrival(scan)
 
 
-def _read_again(scan: Scan, presumed: Sequence[SignUp]) -> list[Reading]:
+def _read_again(scan: Scan, presumed: Sequence[SignUp]) -> list[ScanReading]:
     """Read the last scan as if its presumed check-ins had not been recorded."""
     at = _scanned_at(presumed[-1])
     rows = [_retract(row, scan.rules) if row in presumed else row for row in scan.rows]
@@ -213,7 +213,7 @@ def _retract(row: SignUp, rules: CheckInRules) -> SignUp:
     return {**row, "open": None, "pairs": pairs}
 
 
-def _read_arrival(scan: Scan) -> list[Reading]:
+def _read_arrival(scan: Scan) -> list[ScanReading]:
     """Choose between the shift that is running and the one that starts next."""
     now = scan.now
     rows = [row for row in scan.rows if _can_enter(row, scan)]
@@ -226,7 +226,7 @@ def _read_arrival(scan: Scan) -> list[Reading]:
     early = _enter("next", coming, now)
     is_return = any(past["check_out_at"] > running["start"] for past in _list_valid(running))
     if is_return and (bridge := _bridge(running, coming, now)):
-        back = Reading("in", coming, now, (*bridge, Move("unsure", coming, now)))
+        back = ScanReading("in", coming, now, (*bridge, Move("unsure", coming, now)))
     elif scan.shift_id == running["shift_id"]:
         return [back]
     elif scan.shift_id == coming["shift_id"]:
@@ -236,7 +236,7 @@ def _read_arrival(scan: Scan) -> list[Reading]:
     return [back, early] if is_return or coming["start"] - now > _SOON else [early, back]
 
 
-def _read_departure(scan: Scan) -> list[Reading]:
+def _read_departure(scan: Scan) -> list[ScanReading]:
     """Check her out of everything at the site, unless she goes on to the next shift."""
     now = scan.now
     present = _list_present(scan)
@@ -245,7 +245,7 @@ def _read_departure(scan: Scan) -> list[Reading]:
         Move("lapse" if row is not current and now > row["end"] + MARGIN else "out", row, now)
         for row in present
     )
-    leave = Reading("out", current, now, moves)
+    leave = ScanReading("out", current, now, moves)
     if onward := _go_on(scan, present, now):
         if (opened := onward.row["open"]) and "until" not in opened:  # an unsure one is replaced
             kept = tuple(move for move in _join(moves, onward) if move.row is not onward.row)
@@ -255,7 +255,7 @@ def _read_departure(scan: Scan) -> list[Reading]:
     return [leave, *(_enter("next", row, now) for row in named if _can_enter(row, scan))]
 
 
-def _read_after_check_out(scan: Scan) -> list[Reading]:
+def _read_after_check_out(scan: Scan) -> list[ScanReading]:
     """Read a scan that closely follows a check-out, her own or the organiser's."""
     ends = [
         (row, valid[-1])
@@ -267,7 +267,7 @@ def _read_after_check_out(scan: Scan) -> list[Reading]:
     row, last = max(ends, key=lambda end: end[1]["check_out_at"])
     at = last["check_out_at"]
     elapsed = scan.now - at
-    repeat = Reading("out", row, at)
+    repeat = ScanReading("out", row, at)
     if elapsed < REPEAT_WINDOW:
         left = [other for other, interval in ends if interval["check_out_at"] == at]
         if onward := _go_on(scan, left, at):
@@ -276,7 +276,7 @@ def _read_after_check_out(scan: Scan) -> list[Reading]:
     return [repeat] if scan.shift_id is None and (elapsed < REPEAT_WINDOW or is_sent_home) else []
 
 
-def _go_on(scan: Scan, left: Sequence[SignUp], at: datetime) -> Reading | None:
+def _go_on(scan: Scan, left: Sequence[SignUp], at: datetime) -> ScanReading | None:
     """Continue from the shifts ``left`` at ``at`` into one that starts then, losing no minute."""
     first = left[0]
     for row in scan.rows:
@@ -290,11 +290,11 @@ def _go_on(scan: Scan, left: Sequence[SignUp], at: datetime) -> Reading | None:
             move = Move("in", row, boundary if is_seamless else at)
         else:
             continue
-        return Reading("continue", row, move.at, (*_bridge(first, row, at), move))
+        return ScanReading("continue", row, move.at, (*_bridge(first, row, at), move))
     return None
 
 
-def _join(leaving: tuple[Move, ...], onward: Reading) -> tuple[Move, ...]:
+def _join(leaving: tuple[Move, ...], onward: ScanReading) -> tuple[Move, ...]:
     """Combine leaving with going on, without a check-out that a bridge would take back."""
     first, *rest = onward.moves
     if first.kind != "bridge":
@@ -330,7 +330,7 @@ def _bridge(first: SignUp, second: SignUp, at: datetime) -> tuple[Move, ...]:
     return (Move("bridge", first, at),) if is_needed else ()
 
 
-def _read_overdue(scan: Scan) -> list[Reading]:
+def _read_overdue(scan: Scan) -> list[ScanReading]:
     """Read a scan that is nearer to her next shift than to the one that she never left."""
     now = scan.now
     last = _find_last_attended(scan)
@@ -339,10 +339,10 @@ def _read_overdue(scan: Scan) -> list[Reading]:
     arrivals = _read_arrival(scan) if _is_unfinished(last) else []
     if not arrivals or arrivals[0].row["start"] - now > now - last["end"]:
         return []
-    return _after_lapses(scan, [*arrivals, Reading("out", last, _left_at(last, scan))])
+    return _after_lapses(scan, [*arrivals, ScanReading("out", last, _left_at(last, scan))])
 
 
-def _read_unscanned_stay(scan: Scan) -> list[Reading]:
+def _read_unscanned_stay(scan: Scan) -> list[ScanReading]:
     """Read a scan well into shifts that follow the one she attended: did she stay, or come back?"""
     now = scan.now
     last = _find_last_attended(scan)
@@ -359,7 +359,7 @@ def _read_unscanned_stay(scan: Scan) -> list[Reading]:
             arrival._replace(moves=(Move("unsure", arrival.row, now),)) for arrival in arrivals
         ]
     if not arrivals or arrivals[0].row["start"] - now > _SOON:
-        arrivals.insert(0, Reading("out", last, _left_at(last, scan)))
+        arrivals.insert(0, ScanReading("out", last, _left_at(last, scan)))
     return _after_lapses(scan, arrivals + stays)
 
 
@@ -382,7 +382,7 @@ def _list_unscanned(last: SignUp, scan: Scan) -> list[SignUp]:
     return rows
 
 
-def _stay(rows: Sequence[SignUp], scan: Scan) -> list[Reading]:
+def _stay(rows: Sequence[SignUp], scan: Scan) -> list[ScanReading]:
     """Return the readings in which she served these shifts from their start."""
     now = scan.now
     last = rows[-1]
@@ -390,20 +390,22 @@ def _stay(rows: Sequence[SignUp], scan: Scan) -> list[Reading]:
     for row in rows[:-1]:
         moves += (Move("stayed", row, row["start"]), Move("out", row, row["end"]))
     moves += (Move("stayed", last, last["start"]),)
-    leave = Reading("stayed_out", last, now, (*moves, Move("out", last, now)))
+    leave = ScanReading("stayed_out", last, now, (*moves, Move("out", last, now)))
     later = [row for row in scan.rows if row["start"] > last["start"]]
     if onward := _go_on(replace(scan, rows=later), [last], now):
         return [leave, onward._replace(choice="stayed", moves=_join(leave.moves, onward))]
-    return [leave, Reading("stayed", last, last["start"], moves)] if now < last["end"] else [leave]
+    return (
+        [leave, ScanReading("stayed", last, last["start"], moves)] if now < last["end"] else [leave]
+    )
 
 
-def _after_lapses(scan: Scan, readings: Iterable[Reading]) -> list[Reading]:
+def _after_lapses(scan: Scan, readings: Iterable[ScanReading]) -> list[ScanReading]:
     lapses = tuple(Move("lapse", row, scan.now) for row in scan.rows if row["open"])
     return [reading._replace(moves=lapses + reading.moves) for reading in readings]
 
 
-def _enter(choice: Choice, row: SignUp, at: datetime) -> Reading:
-    return Reading(choice, row, at, (Move("in", row, at),))
+def _enter(choice: ScanChoice, row: SignUp, at: datetime) -> ScanReading:
+    return ScanReading(choice, row, at, (Move("in", row, at),))
 
 
 def _can_enter(row: SignUp, scan: Scan) -> bool:

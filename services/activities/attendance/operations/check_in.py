@@ -16,7 +16,7 @@ from services.activities.attendance.domain.check_in_rules import (
 )
 from services.activities.attendance.domain.records import CheckInView
 from services.activities.attendance.operations.proofs import (
-    Claim,
+    PresenceClaim,
     Proof,
     get_check_in_rules,
     prove_presence,
@@ -35,7 +35,7 @@ from shared.storage.mongo import Busy
 _ATTEMPTS = 3
 
 
-def check_in(claim: Claim, *, context: Context) -> CheckInView:
+def check_in(claim: PresenceClaim, *, context: Context) -> CheckInView:
     """Check the volunteer in and return the open attendance.
 
     A retry returns the same result, even after the code expires if it has an idempotency key.
@@ -53,7 +53,7 @@ def check_in(claim: Claim, *, context: Context) -> CheckInView:
         raise
 
 
-def _check_in(claim: Claim, now: datetime, context: Context) -> CheckInView:
+def _check_in(claim: PresenceClaim, now: datetime, context: Context) -> CheckInView:
     proof = prove_presence(claim, now, context=context)
     entry = _build_check_in(claim, proof, now, context.settings)
     for _ in range(_ATTEMPTS):
@@ -81,7 +81,7 @@ def _check_in(claim: Claim, now: datetime, context: Context) -> CheckInView:
 
 
 def _build_check_in(
-    claim: Claim, proof: Proof, now: datetime, settings: ActivitySettings
+    claim: PresenceClaim, proof: Proof, now: datetime, settings: ActivitySettings
 ) -> CheckInUpdate:
     rules = get_check_in_rules(settings)
     return CheckInUpdate(
@@ -100,7 +100,7 @@ def _build_check_in(
     )
 
 
-def build_device_data(claim: Claim, proof: Proof, settings: ActivitySettings) -> DeviceData:
+def build_device_data(claim: PresenceClaim, proof: Proof, settings: ActivitySettings) -> DeviceData:
     """Return the device hash and distance used for anomaly detection in the hours service.
 
     The device id is stored as a keyed hash, which only reveals whether two devices match.

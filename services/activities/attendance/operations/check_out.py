@@ -16,7 +16,7 @@ from services.activities.attendance.domain.check_in_rules import (
 from services.activities.attendance.domain.records import CheckInView, CheckOutView
 from services.activities.attendance.operations.check_in import serialise_check_in
 from services.activities.attendance.operations.proofs import (
-    Claim,
+    PresenceClaim,
     Proof,
     get_check_in_rules,
     prove_presence,
@@ -46,7 +46,7 @@ class _Departure:
     at: datetime
 
 
-def check_out(claim: Claim, *, context: Context) -> CheckOutView:
+def check_out(claim: PresenceClaim, *, context: Context) -> CheckOutView:
     """Check the volunteer out and return the closed interval.
 
     A retry returns the same result, even after the code expires if it has an idempotency key.
@@ -62,7 +62,7 @@ def check_out(claim: Claim, *, context: Context) -> CheckOutView:
         raise
 
 
-def _check_out(claim: Claim, now: datetime, context: Context) -> CheckOutView:
+def _check_out(claim: PresenceClaim, now: datetime, context: Context) -> CheckOutView:
     proof = prove_presence(claim, now, context=context)
     departure = _Departure(id_from(proof.shift_id, claim.volunteer_id), proof, now)
     process = partial(_check_out_batch, context=context)

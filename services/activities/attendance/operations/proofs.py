@@ -22,7 +22,7 @@ from shared.security.auth import Identity
 
 
 @dataclass(frozen=True, slots=True)
-class Claim:
+class PresenceClaim:
     """A volunteer's evidence of being on site.
 
     It is either ``token``, or ``shift_id`` with ``digits`` or ``phone`` (the phone's position, to
@@ -72,7 +72,7 @@ class Proof:
         return ("by_location",) if self.method == "location" else ()
 
 
-def prove_presence(claim: Claim, now: datetime, *, context: Context) -> Proof:
+def prove_presence(claim: PresenceClaim, now: datetime, *, context: Context) -> Proof:
     """Verify a claim. A valid token or code needs no database access.
 
     Raises CodeNotOurs, CodeExpired, NotSignedUp, WrongDigits, TooManyTries, NoSuchShift,
@@ -107,7 +107,7 @@ def _record_failed_attempt(sign_up_id: str, now: datetime, context: Context) -> 
         raise error
 
 
-def _verify_location(claim: Claim, shift_id: str, context: Context) -> Proof:
+def _verify_location(claim: PresenceClaim, shift_id: str, context: Context) -> Proof:
     activity = context.store.activities.get_by_shift(shift_id)
     if activity is None:
         raise NoSuchShift()

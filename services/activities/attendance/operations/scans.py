@@ -18,7 +18,7 @@ from services.activities.attendance.domain.check_in_rules import (
     own_code_refusal,
 )
 from services.activities.attendance.domain.records import CheckInView
-from services.activities.attendance.domain.scans import Action, Choice, Move, Reading, Scan
+from services.activities.attendance.domain.scans import Action, Move, Scan, ScanChoice, ScanReading
 from services.activities.attendance.operations.after_shift import build_lapse
 from services.activities.attendance.operations.check_in import (
     build_device_data,
@@ -32,7 +32,7 @@ from services.activities.attendance.operations.check_out import (
 )
 from services.activities.attendance.operations.codes import choose_shift
 from services.activities.attendance.operations.proofs import (
-    Claim,
+    PresenceClaim,
     Proof,
     get_check_in_codes,
     get_check_in_rules,
@@ -63,7 +63,7 @@ class ScanResult(NamedTuple):
 
 
 def record_reading(
-    reading: Reading, scan: Scan, claim: Claim, *, is_presumed: bool, context: Context
+    reading: ScanReading, scan: Scan, claim: PresenceClaim, *, is_presumed: bool, context: Context
 ) -> datetime:
     """Record a reading of a proven claim, and return the time of its check-in or check-out.
 
@@ -88,7 +88,7 @@ def record_reading(
     return reading.at
 
 
-def _check_out_as_read(reading: Reading, proof: Proof, context: Context) -> bool:
+def _check_out_as_read(reading: ScanReading, proof: Proof, context: Context) -> bool:
     """Check out without reading the sign-up again. Return False if it has changed."""
     interval = close_interval(required(reading.row["open"]), reading.at, proof.method, None)
     update = build_check_out(reading.row, interval, reading.at, *proof.marks)
@@ -98,7 +98,7 @@ def _check_out_as_read(reading: Reading, proof: Proof, context: Context) -> bool
 @dataclass(frozen=True, slots=True)
 class _Recorder:
     scan: Scan
-    claim: Claim
+    claim: PresenceClaim
     proof: Proof
     is_presumed: bool
     bridge_end: datetime | None
@@ -182,7 +182,9 @@ def scan_shift_code(shift_id: str, rows: Sequence[SignUp], context: Context) -> 
     return Scan(now, rules, [], rows, shift_id)
 
 
-def record_choice(claim: Claim, action: Action, choice: Choice, *, context: Context) -> CheckInView:
+def record_choice(
+    claim: PresenceClaim, action: Action, choice: ScanChoice, *, context: Context
+) -> CheckInView:
     """Record the reading of a shift's code that the volunteer chose, and return the attendance.
 
     Raises ChoiceNotOffered and the errors of prove_presence and record_reading.
@@ -219,12 +221,12 @@ def _check_can_use_code(volunteer_id: str, proof: Proof, context: Context) -> No
         raise error
 
 
-def record_explicit(claim: Claim, action: Action, *, context: Context) -> CheckInView:
+def record_explicit(claim: PresenceClaim, action: Action, *, context: Context) -> CheckInView:
     """Check in to the claim's own shift, or out of it."""
     return check_in(claim, context=context) if action == "in" else check_out(claim, context=context)
 
 
-def record_digits(claim: Claim, action: Action, *, context: Context) -> ScanResult:
+def record_digits(claim: PresenceClaim, action: Action, *, context: Context) -> ScanResult:
     """Record what typed digits mean, if it agrees with the button pressed; otherwise ask.
 
     Raises the errors of choose_shift, prove_presence and record_reading.

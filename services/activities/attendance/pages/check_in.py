@@ -17,7 +17,7 @@ from services.activities.attendance.domain.check_in_rules import check_in_refusa
 from services.activities.attendance.domain.codes import CodeExpired, CodeNotOurs
 from services.activities.attendance.domain.scans import Action
 from services.activities.attendance.operations.proofs import (
-    Claim,
+    PresenceClaim,
     get_check_in_codes,
     get_check_in_rules,
 )
@@ -98,7 +98,7 @@ def _add_code_routes(routes: Pages, context: Context) -> None:
         def move() -> ScanResult:
             if "latitude" in request.form:
                 return _record_form(form, way, context)
-            claim = Claim(current().volunteer_id, by=current(), **form.load(DigitsInput()))
+            claim = PresenceClaim(current().volunteer_id, by=current(), **form.load(DigitsInput()))
             return record_digits(claim, way, context=context)
 
         return _redirect_after(way, form.result) if form.attempt(move) else render_page(form)

@@ -29,7 +29,7 @@ from services.activities.context import Context
 from services.activities.day.operations.pasted_list import (
     MAX_PEOPLE,
     SKIP,
-    Choice,
+    EntryDecision,
     build_person_line,
 )
 from services.activities.programme.domain.records import Activity, Shift
@@ -88,7 +88,7 @@ class WrittenName:
     key: str
     source: str
     entry: Entry
-    choice: Choice
+    choice: EntryDecision
 
 
 def extras_key(shift_id: str) -> str:
@@ -207,7 +207,7 @@ class SheetForm(Form):
         for entry in entries:
             repeats[entry.written] += 1
             key = id_from(source, entry.written, str(repeats[entry.written]))[:12]
-            choice = Choice(self.value(f"who.{key}"))
+            choice = EntryDecision(self.value(f"who.{key}"))
             self.written.append(WrittenName(key, source, entry, choice))
             own_line = self._with_details(replace(line, key=key, role=entry.role), shift, source)
             if own_line is None or choice.who == SKIP:

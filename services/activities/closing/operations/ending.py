@@ -62,7 +62,7 @@ class EndActivity:
 
 
 @dataclass(frozen=True, slots=True)
-class Plan:
+class CheckedEnding:
     """An ending that is checked but not stored. ``fingerprint`` identifies its inputs."""
 
     activity: Activity
@@ -74,7 +74,7 @@ class Plan:
 
 def plan_ending(
     message: EndActivity, *, context: Context, session: ClientSession | None = None
-) -> Plan:
+) -> CheckedEnding:
     """Work out an ending without writing.
 
     Raises NoSuchActivity, OutOfScope, and the errors of ``domain.ending`` and
@@ -107,7 +107,7 @@ def plan_ending(
     )
     outcomes = [_complete(row, message.times.get(row["_id"]), terms, context) for row in rows]
     outcomes = attendance.spare_unrecorded(outcomes)
-    return Plan(activity, scope, ending, outcomes, _fingerprint(scope, rows))
+    return CheckedEnding(activity, scope, ending, outcomes, _fingerprint(scope, rows))
 
 
 def list_expected(

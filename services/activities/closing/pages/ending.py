@@ -13,8 +13,8 @@ from services.activities.closing.domain.attendance import Outcome, has_edits, ti
 from services.activities.closing.domain.hours import Adjustment
 from services.activities.closing.operations.archive import AddPhoto, add_photo
 from services.activities.closing.operations.ending import (
+    CheckedEnding,
     EndActivity,
-    Plan,
     end_activity,
     list_expected,
     plan_ending,
@@ -197,7 +197,7 @@ def _render(
     return _show_preview(plan, form, message, previewed, context)
 
 
-def _is_ticked_on_entry(plan: Plan) -> bool:
+def _is_ticked_on_entry(plan: CheckedEnding) -> bool:
     """Return whether the activity was entered after it began, and its people ticked right then.
 
     Such a tick records when the list was typed, so the preview starts from the stated start.
@@ -220,7 +220,7 @@ def _redirect_without_hours(activity: Activity, form: Form) -> Response:
 
 def _plan_unedited(
     activity_id: str, message: EndActivity | None, form: Form, context: Context
-) -> Plan:
+) -> CheckedEnding:
     """Plan at the submitted time, or now if that is invalid or attendance has changed since."""
     request_now = EndActivity(activity_id, current(), _shift_id())
     if message is None:
@@ -253,7 +253,7 @@ def _show(template: str, activity: Activity, form: Form, **values: Any) -> Respo
 
 
 def _show_preview(
-    plan: Plan, form: Form, message: EndActivity | None, previewed: str, context: Context
+    plan: CheckedEnding, form: Form, message: EndActivity | None, previewed: str, context: Context
 ) -> Response:
     """Render the plan. ``previewed`` identifies the submitted edits, if it includes them."""
     activity = plan.activity
@@ -301,7 +301,7 @@ def _is_started_at_once(activity: Activity) -> bool:
 
 
 def _find_doubtful_start(
-    plan: Plan, message: EndActivity | None, *, is_empty: bool
+    plan: CheckedEnding, message: EndActivity | None, *, is_empty: bool
 ) -> datetime | None:
     """Return the shift's start if the work seems to have begun before it."""
     for outcome in plan.outcomes:
@@ -313,7 +313,7 @@ def _find_doubtful_start(
     return start if is_brief and (is_empty or _is_started_at_once(plan.activity)) else None
 
 
-def _count_late_ticks(plan: Plan, delay: timedelta) -> int:
+def _count_late_ticks(plan: CheckedEnding, delay: timedelta) -> int:
     """Count the people whom an organiser first checked in at least ``delay`` after the start."""
     rows = [outcome.after for outcome in plan.outcomes]
     return sum(

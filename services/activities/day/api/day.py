@@ -13,7 +13,7 @@ from services.activities.day.operations.pasted_list import (
     NEW,
     SKIP,
     AddPastedList,
-    Choice,
+    EntryDecision,
     add_pasted_list,
 )
 from shared.json_types import JsonDict
@@ -158,6 +158,6 @@ def blueprint(context: Context) -> Blueprint:
     return routes
 
 
-def _read_choice(choice: JsonDict) -> Choice:
+def _read_choice(choice: JsonDict) -> EntryDecision:
     who = next((name for name in (NEW, SKIP) if choice.get(name)), choice.get("volunteer_id", ""))
-    return Choice(who, choice.get("role_id"))
+    return EntryDecision(who, choice.get("role_id"))

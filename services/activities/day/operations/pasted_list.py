@@ -30,7 +30,7 @@ SKIP = "skip"
 
 
 @dataclass(frozen=True, slots=True)
-class Choice:
+class EntryDecision:
     """The organiser's answer for an entry. ``who`` is a volunteer's id, NEW or SKIP."""
 
     who: str = ""
@@ -45,7 +45,7 @@ class AddPastedList:
     text: str
     by: Identity
     word: str
-    choices: Mapping[int, Choice] = field(default_factory=dict)
+    choices: Mapping[int, EntryDecision] = field(default_factory=dict)
     adults: bool = False
     here: bool = False
     over_places: bool = False
@@ -60,7 +60,7 @@ class PastedLine:
     """
 
     entry: Entry
-    choice: Choice
+    choice: EntryDecision
     role_id: str | None
     outcome: LineOutcome
 
@@ -87,7 +87,7 @@ def add_pasted_list(message: AddPastedList, *, context: Context) -> PastedResult
     note = read_group_note(text, roles, villages, limit=MAX_PEOPLE, field_name="text")
     if not note.entries:
         raise EmptyList(field="text")
-    choices = [message.choices.get(index, Choice()) for index in range(len(note.entries))]
+    choices = [message.choices.get(index, EntryDecision()) for index in range(len(note.entries))]
     role_ids = [
         choice.role_id or roles.get(entry.role)
         for entry, choice in zip(note.entries, choices, strict=True)
@@ -121,7 +121,7 @@ def add_pasted_list(message: AddPastedList, *, context: Context) -> PastedResult
 
 def build_person_line(
     entry: Entry,
-    choice: Choice,
+    choice: EntryDecision,
     role_id: str | None,
     villages: Mapping[str, Sequence[str]],
     *,

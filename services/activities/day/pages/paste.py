@@ -13,7 +13,7 @@ from services.activities.day.operations.pasted_list import (
     NEW,
     SKIP,
     AddPastedList,
-    Choice,
+    EntryDecision,
     PastedLine,
     PastedResult,
     add_pasted_list,
@@ -96,7 +96,7 @@ def pages(context: Context) -> Pages:
         added = sum(line.outcome.status == "done" for line in result.lines)
         known = set(form.list("refused"))  # the preview has shown why
         choices = {
-            index: Choice(SKIP)
+            index: EntryDecision(SKIP)
             if line.outcome.status in _FINISHED or str(index) in known
             else line.choice
             for index, line in enumerate(result.lines)
@@ -134,7 +134,7 @@ def _read_form(day: Day) -> AddPastedList:
         current(),
         str(word),
         choices={
-            index: Choice(form.get(f"who.{index}", ""), form.get(f"role.{index}") or None)
+            index: EntryDecision(form.get(f"who.{index}", ""), form.get(f"role.{index}") or None)
             for index in range(MAX_PEOPLE)
             if not is_edited  # the answers were about other lines
         },

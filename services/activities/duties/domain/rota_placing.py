@@ -65,7 +65,7 @@ class Placement(NamedTuple):
 
 
 @dataclass(slots=True)
-class Plan:
+class RotaChanges:
     """The changes that are due, and what stays open."""
 
     additions: list[Placement] = field(default_factory=list)
@@ -101,7 +101,7 @@ class Placing:
         self._month = month
         self._people = people
         self._now = now
-        self._plan = Plan()
+        self._plan = RotaChanges()
         self._calendar = Calendar(rota, [turn.slot for turn in turns])
         self._cells: dict[date, list[Cell]] = defaultdict(list)
         for cell in month.cells:
@@ -114,7 +114,7 @@ class Placing:
         self._named: dict[Cell, set[str]] = defaultdict(set)
         self._unsettled: set[Cell] = set()  # whose people depend on an open question
 
-    def run(self) -> Plan:
+    def run(self) -> RotaChanges:
         wishes = [wish for at, turn in enumerate(self._turns) for wish in self._locate(at, turn)]
         serving = list(self._identify(self._drop_absent(wishes)))
         for wish, volunteer_id in serving:

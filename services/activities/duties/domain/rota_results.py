@@ -7,7 +7,7 @@ from typing import NamedTuple
 from services.activities.back_entries.domain.places import has_attendance
 from services.activities.duties.domain.month import Cell, Month
 from services.activities.duties.domain.records import Entry
-from services.activities.duties.domain.rota_placing import Plan
+from services.activities.duties.domain.rota_placing import RotaChanges
 from services.activities.duties.domain.rotas import Rota
 
 
@@ -26,7 +26,7 @@ class Review(NamedTuple):
 
     rota: Rota
     result: Result
-    plan: Plan
+    plan: RotaChanges
 
 
 def sort_entries(rota_id: str, month: Month) -> Result:

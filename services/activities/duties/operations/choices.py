@@ -14,8 +14,11 @@ MAX_CHOICES = 8
 
 
 @dataclass(frozen=True, slots=True)
-class Choice:
-    """With a ``refusal`` she cannot be chosen. An ``obstacle`` alone only advises against it."""
+class CellCandidate:
+    """A volunteer who might fill a cell of the month.
+
+    With a ``refusal`` she cannot be chosen. An ``obstacle`` alone only advises against it.
+    """
 
     person: VolunteerReplica
     refusal: Refusal | None
@@ -24,7 +27,7 @@ class Choice:
 
 def list_choices(
     month: Month, cell: Cell, text: str, by: Identity, *, context: Context
-) -> list[Choice]:
+) -> list[CellCandidate]:
     """Return the duty's people, the most suitable first, and then others of the caller's.
 
     Whether one of the others is free shows only when she is chosen.
@@ -35,7 +38,9 @@ def list_choices(
     if text:
         ids = store.filter_people(text, ids)
     choices = [
-        Choice(month.people[key], month.find_refusal(key, cell), month.find_obstacle(key, cell))
+        CellCandidate(
+            month.people[key], month.find_refusal(key, cell), month.find_obstacle(key, cell)
+        )
         for key in ids
     ]
     choices.sort(key=lambda choice: _rank(choice, month))
@@ -45,10 +50,10 @@ def list_choices(
         others = store.find_other_people(
             text, by.paths("organiser"), [*month.members, *seated], MAX_CHOICES - len(choices)
         )
-        choices += (Choice(person, month.find_bar_for(person, cell)) for person in others)
+        choices += (CellCandidate(person, month.find_bar_for(person, cell)) for person in others)
     return sorted(choices, key=lambda choice: choice.refusal is not None)
 
 
-def _rank(choice: Choice, month: Month) -> tuple[bool, bool, int, list[str]]:
+def _rank(choice: CellCandidate, month: Month) -> tuple[bool, bool, int, list[str]]:
     count = month.count(choice.person["_id"])
     return bool(choice.refusal), bool(choice.obstacle), count, choice.person["pinyin"]

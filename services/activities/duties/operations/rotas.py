@@ -16,7 +16,7 @@ from services.activities.duties.domain import rotas
 from services.activities.duties.domain.month import Month, NotFreeThen
 from services.activities.duties.domain.pattern import parse_month
 from services.activities.duties.domain.records import Entry
-from services.activities.duties.domain.rota_placing import Placement, Placing, Plan
+from services.activities.duties.domain.rota_placing import Placement, Placing, RotaChanges
 from services.activities.duties.domain.rota_results import Result, Review, sort_entries
 from services.activities.duties.domain.rotas import Issue, Rota, load_turn, store_turn
 from services.activities.duties.operations.members import build_change, build_entry, enrol
@@ -94,14 +94,14 @@ def _add(rota: Rota, month: Month, by: Identity, context: Context, session: Clie
     _place(rota, month, by, context, session)
 
 
-def _plan(rota: Rota, month: Month, search: NameSearch, context: Context) -> Plan:
+def _plan(rota: Rota, month: Month, search: NameSearch, context: Context) -> RotaChanges:
     turns = [load_turn(turn) for turn in rota["turns"]]
     return Placing(rota, turns, month, search.load_people(rota, turns), context.clock()).run()
 
 
 def _place(
     rota: Rota, month: Month, by: Identity, context: Context, session: ClientSession
-) -> Plan:
+) -> RotaChanges:
     """Write whatever can be placed with the rota's answers, and the rota itself."""
     plan = _plan(rota, month, NameSearch(month, by, context), context)
     placed = [*plan.additions, *(row for row in plan.attendance if row.listing == "listed")]
@@ -147,7 +147,7 @@ def review_rotas(month: Month, search: NameSearch, by: Identity, context: Contex
     reviews = []
     looked_up: set[str] = set()
     for rota in stored:
-        plan = _plan(rota, month, search, context) if rota["turns"] else Plan()
+        plan = _plan(rota, month, search, context) if rota["turns"] else RotaChanges()
         reviews.append(Review(rota, sort_entries(rota["_id"], month), plan))
         busy = {
             row.turn.name for row in plan.unplaced if isinstance(row.issue.refusal, NotFreeThen)
@@ -232,7 +232,7 @@ def _check_answer(issue: Issue, value: str, search: NameSearch) -> None:
         raise UnknownPerson(field="person")
 
 
-def _copy_for(rota: Rota, month: str, plan: Plan, context: Context) -> Rota:
+def _copy_for(rota: Rota, month: str, plan: RotaChanges, context: Context) -> Rota:
     """Return another month's part as an import of its own, with the answers so far."""
     turns = [store_turn(load_turn(rota["turns"][at])) for at in sorted(plan.elsewhere[month])]
     own_keys = [rotas.question_key(kind, "", "") for kind in ("replace", "weekday")]

@@ -10,7 +10,7 @@ from services.activities.duties.domain.filling import Gap, Obstacle
 from services.activities.duties.domain.month import Cell, Month
 from services.activities.duties.domain.periods import settings_on
 from services.activities.duties.domain.records import is_series
-from services.activities.duties.operations.choices import Choice
+from services.activities.duties.operations.choices import CellCandidate
 from services.activities.duties.operations.closures import list_coming_closures
 from services.activities.duties.pages import labels
 from services.activities.sign_ups.domain.eligibility import AgeUnknown
@@ -188,7 +188,7 @@ def _describe_gaps(month: Month, gaps: list[Gap]) -> list[str]:
     ]
 
 
-def build_options(month: Month, choices: list[Choice]) -> list[Option]:
+def build_options(month: Month, choices: list[CellCandidate]) -> list[Option]:
     names = labels.distinct_names([*month.people.values(), *(row.person for row in choices)])
     return [
         Option(row.person["_id"], names[row.person["_id"]], _note(month, row), not row.refusal)
@@ -196,7 +196,7 @@ def build_options(month: Month, choices: list[Choice]) -> list[Option]:
     ]
 
 
-def _note(month: Month, choice: Choice) -> str:
+def _note(month: Month, choice: CellCandidate) -> str:
     key = choice.person["_id"]
     if choice.refusal:
         return choice.refusal.text(language())

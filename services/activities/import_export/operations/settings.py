@@ -12,7 +12,7 @@ from typing import Any
 from services.activities.import_export.domain.rows import Values, common_value
 from services.activities.programme.domain.case_links import PLACE
 from services.activities.programme.domain.courses import DEFAULT_TERMS
-from services.activities.programme.domain.records import Activity, Question
+from services.activities.programme.domain.records import Activity, SignUpQuestion
 from services.activities.sign_ups.domain import agreements
 from services.activities.sign_ups.domain.questions import MAX_OPTIONS, MAX_QUESTIONS, get_form
 from services.activities.sign_ups.operations.form import build_questions
@@ -74,12 +74,12 @@ def _parse_moment(text: str, _formats: Sequence[str] = ()) -> datetime:
         ) from None
 
 
-def _format_question(question: Question) -> str:
+def _format_question(question: SignUpQuestion) -> str:
     mark = _REQUIRED if question["required"] else _OPTIONAL
     return f"{mark}：{format_list([question['text'], *question['options']])}"
 
 
-def _parse_questions(text: str, _formats: Sequence[str] = ()) -> list[Question]:
+def _parse_questions(text: str, _formats: Sequence[str] = ()) -> list[SignUpQuestion]:
     """Parse a line per question, such as "必答：衣服尺码、大、小" for one with two options."""
     rows: list[dict[str, object]] = []
     for line in text.split("\n"):

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from cryptography.exceptions import InvalidTag
 
-from services.activities.attendance.domain.scans import Choice, ChoiceNotOffered
+from services.activities.attendance.domain.scans import ChoiceNotOffered, ScanChoice
 from services.activities.context import Context
 from services.activities.kiosks.operations.scans import Confirmation, record_scan
 from shared.parsing.text import clean_code
@@ -18,10 +18,10 @@ _TICKET_SECONDS = 60
 _READING_SECONDS = 3  # a scan sooner than this was made before she could read the question
 
 
-class Question(NamedTuple):
+class KioskPrompt(NamedTuple):
     code: str
-    choices: list[Choice]
-    rescan_choice: Choice | None
+    choices: list[ScanChoice]
+    rescan_choice: ScanChoice | None
     asked_at: float  # Unix time
 
 
@@ -37,13 +37,13 @@ def submit_input(
     confirmation = record_scan(token, code, choice, context=context)
     if not confirmation["choices"]:
         return confirmation, ""
-    question = Question(code, confirmation["choices"], confirmation["rescan_choice"], now)
+    question = KioskPrompt(code, confirmation["choices"], confirmation["rescan_choice"], now)
     return confirmation, encrypt(_get_key(context), json.dumps(question).encode(), token).hex()
 
 
 def _interpret(
-    text: str, ticket: str, question: Question | None, now: float
-) -> tuple[str, Choice | None]:
+    text: str, ticket: str, question: KioskPrompt | None, now: float
+) -> tuple[str, ScanChoice | None]:
     typed = clean_code(text)
     if ticket and len(typed) == 1:
         for number, choice in enumerate(question.choices if question else (), 1):
@@ -55,12 +55,14 @@ def _interpret(
     return text, None
 
 
-def open_question(ticket: str, token: str, context: Context) -> Question | None:
+def open_question(ticket: str, token: str, context: Context) -> KioskPrompt | None:
     """Return the ticket's question, unless it has expired or is not this kiosk's."""
     if not ticket:
         return None
     try:
-        question = Question(*json.loads(decrypt(_get_key(context), bytes.fromhex(ticket), token)))
+        question = KioskPrompt(
+            *json.loads(decrypt(_get_key(context), bytes.fromhex(ticket), token))
+        )
     except (InvalidTag, ValueError):
         return None
     return question if context.clock().timestamp() - question.asked_at < _TICKET_SECONDS else None

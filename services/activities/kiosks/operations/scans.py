@@ -7,8 +7,12 @@ from typing import TypedDict
 from services.activities.attendance.domain import scans
 from services.activities.attendance.domain.check_in_rules import TooEarly, shares_a_day
 from services.activities.attendance.domain.questions import find_rescan_choice
-from services.activities.attendance.domain.scans import Action, Choice, Reading, Scan
-from services.activities.attendance.operations.proofs import Claim, Proof, get_check_in_rules
+from services.activities.attendance.domain.scans import Action, Scan, ScanChoice, ScanReading
+from services.activities.attendance.operations.proofs import (
+    PresenceClaim,
+    Proof,
+    get_check_in_rules,
+)
 from services.activities.attendance.operations.scans import (
     ScanOvertaken,
     find_retried,
@@ -34,13 +38,13 @@ class Confirmation(TypedDict):
     action: Action
     at: datetime
     is_repeat: bool
-    choices: list[Choice]  # the answers, if a question remains
-    rescan_choice: Choice | None
+    choices: list[ScanChoice]  # the answers, if a question remains
+    rescan_choice: ScanChoice | None
     needs_back_entry: bool
 
 
 def record_scan(
-    token: str, code: str, choice: Choice | None = None, *, context: Context
+    token: str, code: str, choice: ScanChoice | None = None, *, context: Context
 ) -> Confirmation:
     """Check the code's owner in to a shift at the kiosk's venue, or out of it.
 
@@ -54,7 +58,9 @@ def record_scan(
         return _record_scan(token, code, choice, context)
 
 
-def _record_scan(token: str, code: str, choice: Choice | None, context: Context) -> Confirmation:
+def _record_scan(
+    token: str, code: str, choice: ScanChoice | None, context: Context
+) -> Confirmation:
     store = context.store
     now = context.clock()
     kiosk = authenticate_kiosk(token, context=context).kiosk
@@ -89,8 +95,8 @@ def _record_scan(token: str, code: str, choice: Choice | None, context: Context)
 
 
 def _choose(
-    readings: list[Reading], choice: Choice | None, scan: Scan, context: Context
-) -> Reading:
+    readings: list[ScanReading], choice: ScanChoice | None, scan: Scan, context: Context
+) -> ScanReading:
     if choice:
         return scans.pick_reading(readings, choice)
     if readings:
@@ -147,17 +153,19 @@ def _build_scan(
     return Scan(now, rules, here, elsewhere), activities
 
 
-def _build_claim(row: SignUp, activity: Activity, method: str, context: Context) -> Claim:
+def _build_claim(row: SignUp, activity: Activity, method: str, context: Context) -> PresenceClaim:
     """Build the kiosk's claim. Released consumers accept no new ``method``."""
     shift_id = row["shift_id"]
     settings = context.settings
     early = timedelta(minutes=settings.check_in_opens_minutes)
     shared_day = shares_a_day(shift_id, activity["shifts"], early, get_check_in_rules(settings))
-    return Claim(row["volunteer_id"], proof=Proof(shift_id, method, shared_day, at_kiosk=True))
+    return PresenceClaim(
+        row["volunteer_id"], proof=Proof(shift_id, method, shared_day, at_kiosk=True)
+    )
 
 
 def _confirm(
-    person: VolunteerReplica, reading: Reading, offered: list[Reading], now: datetime
+    person: VolunteerReplica, reading: ScanReading, offered: list[ScanReading], now: datetime
 ) -> Confirmation:
     return {
         "masked_name": domain.mask_name(person["name"]),

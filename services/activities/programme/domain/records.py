@@ -106,7 +106,7 @@ class HeadCount(TypedDict):
     count: int
 
 
-class Question(TypedDict):
+class SignUpQuestion(TypedDict):
     """An organiser's question on the sign-up form."""
 
     question_id: str  # stays when the question is reworded
@@ -119,7 +119,7 @@ class Question(TypedDict):
 class SignUpForm(TypedDict):
     """The information that an activity asks for at sign-up."""
 
-    questions: list[Question]
+    questions: list[SignUpQuestion]
     emergency_contact: str  # off | optional | required
 
 

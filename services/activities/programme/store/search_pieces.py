@@ -14,7 +14,7 @@ from shared.storage.names import normalise_name
 _LATIN_RUN = re.compile("[a-z0-9]+")
 _SHORT, _LONG = 2, 4  # letters in a Latin piece
 
-Choice = tuple[str, ...]
+AlternativePieces = tuple[str, ...]
 """Pieces of which a matching text has at least one."""
 
 
@@ -32,7 +32,7 @@ def text_pieces(texts: Iterable[str]) -> list[str]:
     return sorted(pieces)
 
 
-def piece_choices(word: str) -> list[Choice]:
+def piece_choices(word: str) -> list[AlternativePieces]:
     """Return the ways to look up a half-width word that is not blank."""
     letters = _fold(word)
     runs = _LATIN_RUN.findall(letters)

@@ -27,7 +27,7 @@ class TooManyShifts(Conflict):
     en = "There are more than {limit} shifts. Choose an organisation or a shorter period."
 
 
-class Duty(NamedTuple):
+class StaffedShift(NamedTuple):
     shift: ScheduledShift
     hours: str
     in_charge: str
@@ -37,7 +37,7 @@ class Duty(NamedTuple):
 class DutySheet(NamedTuple):
     organisations: list[str]
     filters: list[str]
-    days: list[tuple[Day, list[Duty]]]
+    days: list[tuple[Day, list[StaffedShift]]]
 
 
 def pages(context: Context) -> Pages:
@@ -80,7 +80,7 @@ def _build_sheet(selection: Selection, caller: Identity, context: Context) -> Du
     cards = build_cards(shifts, selection, "", context.zone)
     duties = {
         day: [
-            Duty(
+            StaffedShift(
                 card.shift,
                 card.hours[0],
                 in_charge.get(card.shift.person_in_charge_id, ""),

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import Final
 
-from services.activities.programme.domain.records import ActivityBase, Question, SignUpForm
+from services.activities.programme.domain.records import ActivityBase, SignUpForm, SignUpQuestion
 from services.activities.sign_ups.domain.records import (
     Answer,
     EmergencyContact,
@@ -96,12 +96,12 @@ def has_form(activity: ActivityBase) -> bool:
     return bool(form["questions"]) or form["emergency_contact"] != "off"
 
 
-def get_option_ids(question: Question | None) -> dict[str, str]:
+def get_option_ids(question: SignUpQuestion | None) -> dict[str, str]:
     """Return a question's option ids by their texts."""
     return dict(zip(question["options"], question["option_ids"], strict=True)) if question else {}
 
 
-def current_wording(answer: Answer, question: Question | None) -> str:
+def current_wording(answer: Answer, question: SignUpQuestion | None) -> str:
     """Return the answer, or the present text of the chosen option if that was reworded."""
     chosen = answer.get("option_id")  # absent for free text, and in earlier releases
     texts = (text for text, key in get_option_ids(question).items() if key == chosen)
@@ -198,7 +198,7 @@ def _revise_answers(form: SignUpForm, row: SignUp, responses: Responses) -> list
     return answers
 
 
-def _build_answer(question: Question, text: str) -> Answer:
+def _build_answer(question: SignUpQuestion, text: str) -> Answer:
     key = question["question_id"]
     option_ids = get_option_ids(question)
     answer: Answer = {"question_id": key, "question": question["text"], "answer": text}

@@ -10,7 +10,7 @@ from pymongo.client_session import ClientSession
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.not_found import NoSuchSignUp
-from services.activities.programme.domain.records import Activity, Question, SignUpForm
+from services.activities.programme.domain.records import Activity, SignUpForm, SignUpQuestion
 from services.activities.programme.operations.permissions import (
     can_manage_activity,
     require_managed_activity,
@@ -67,7 +67,7 @@ def save_form(
     return form
 
 
-def build_questions(rows: Sequence[Mapping[str, Any]], form: SignUpForm) -> list[Question]:
+def build_questions(rows: Sequence[Mapping[str, Any]], form: SignUpForm) -> list[SignUpQuestion]:
     """Build the questions that replace those of ``form``; ``rows`` follow QuestionInput.
 
     New wording that also changes between a written answer and a choice is a new question.
@@ -83,7 +83,7 @@ def build_questions(rows: Sequence[Mapping[str, Any]], form: SignUpForm) -> list
         is_same_kind = claimed and bool(claimed["options"]) == bool(row["options"])
         claims[text] = row["question_id"] if is_same_kind else None
     ids = _assign_ids("question", claims, {old["text"]: key for key, old in existing.items()})
-    built: list[Question] = []
+    built: list[SignUpQuestion] = []
     for row, text, key in zip(rows, claims, ids, strict=True):
         texts = [" ".join(option.split()) for option in row["options"]]
         claimed_ids = row["option_ids"] or [None] * len(texts)

@@ -6,11 +6,15 @@ from datetime import datetime, timedelta
 from services.activities.attendance.domain.roll_call import RollCallEntry
 from services.activities.attendance.operations.check_in import check_in
 from services.activities.attendance.operations.check_out import check_out
-from services.activities.attendance.operations.proofs import Claim, get_check_in_codes
+from services.activities.attendance.operations.proofs import PresenceClaim, get_check_in_codes
 from services.activities.attendance.operations.roll_call import Roll, call_roll
 from services.activities.closing.operations.ending import EndActivity, end_activity, list_expected
 from services.activities.context import Context
-from services.activities.day.operations.pasted_list import AddPastedList, Choice, add_pasted_list
+from services.activities.day.operations.pasted_list import (
+    AddPastedList,
+    EntryDecision,
+    add_pasted_list,
+)
 from services.activities.programme.domain.records import Activity, required
 from services.activities.publishing.operations.cancellation import CancelActivity, cancel_activity
 from services.activities.sign_ups.domain.rules import has_attendance
@@ -78,7 +82,7 @@ def take_step(
         codes = get_check_in_codes(context.settings)
         code = codes.at(progress.shift["shift_id"], context.clock(), shared_day=False)
         scan = check_in if progress.stage == "check_in" else check_out
-        scan(Claim(by.volunteer_id, token=codes.token(code), by=by), context=context)
+        scan(PresenceClaim(by.volunteer_id, token=codes.token(code), by=by), context=context)
     elif progress.stage == "credited":
         _end(required(progress.activity), script, by, context)
 
@@ -86,7 +90,7 @@ def take_step(
 def build_list(shift_id: str, visit: Visit, script: Script, by: Identity) -> AddPastedList:
     """Build the request that adds the WeChat group's numbered list."""
     text = "\n".join(f"{number}. {name}" for number, name in enumerate(script.names, 1))
-    choices = {0: Choice(visit.volunteer_id)}
+    choices = {0: EntryDecision(visit.volunteer_id)}
     return AddPastedList(shift_id, text, by, script.consent, choices)
 
 

@@ -12,7 +12,7 @@ from datetime import datetime, timedelta, tzinfo
 from typing import Any, NamedTuple
 
 from services.hours.corrections.domain import refusals
-from services.hours.ledger.domain.claims import BACK_ENTRY, Claim, build_claim
+from services.hours.ledger.domain.time_claims import BACK_ENTRY, TimeClaim, build_claim
 from services.hours.rules.domain.book import Source
 from services.hours.rules.domain.values import Rules
 
@@ -129,7 +129,7 @@ def _format_time(moment: datetime, zone: tzinfo) -> str:
     return f"{moment.astimezone(zone):%Y-%m-%d %H:%M}"
 
 
-def build_back_entry_claim(entry: Mapping[str, Any], source: Source, zone: tzinfo) -> Claim:
+def build_back_entry_claim(entry: Mapping[str, Any], source: Source, zone: tzinfo) -> TimeClaim:
     """Build the claim for an approved back-entry, using its id as the attendance id.
 
     Raises Impossible (inconsistent attendance data).

@@ -31,10 +31,10 @@ from services.hours.corrections.operations.conditions import (
     rules_for_shift,
     volunteer_conditions,
 )
-from services.hours.ledger.domain.claims import group_claims
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journals import entry_number, unreversed_claims
 from services.hours.ledger.domain.refusals import OwnHours
+from services.hours.ledger.domain.time_claims import group_claims
 from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
 from services.hours.replicas.domain import NoSuchVolunteer
 from services.hours.store import Store

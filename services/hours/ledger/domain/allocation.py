@@ -8,12 +8,12 @@ from datetime import date
 from types import MappingProxyType
 from typing import NamedTuple
 
-from services.hours.ledger.domain.claims import Claim, Session
 from services.hours.ledger.domain.daily_limits import DailyLimits, LongDay, group_long_days
+from services.hours.ledger.domain.time_claims import Session, TimeClaim
 from services.hours.rules.domain.values import DAY
 from shared.hour_counting import Count, count_all, count_one
 
-Claims = Mapping[str, Claim]
+Claims = Mapping[str, TimeClaim]
 """One volunteer's claims by attendance id."""
 
 REACH = 4 * DAY
@@ -27,10 +27,10 @@ class Posting(NamedTuple):
     """A change to one attendance: a reversal of its active credit, a new credit, or both."""
 
     attendance_id: str
-    credited: Claim | None
+    credited: TimeClaim | None
     counted: Count
     """The minutes that count after the change."""
-    reversed: Claim | None
+    reversed: TimeClaim | None
     requested: bool
     """False if the posting is only a side effect of a change to another claim."""
 
@@ -45,7 +45,7 @@ class Allocation(NamedTuple):
 
 
 def allocate(
-    changes: Mapping[str, Claim | None],
+    changes: Mapping[str, TimeClaim | None],
     standing: Claims,
     days: DailyLimits,
     again: Collection[str] = (),
@@ -88,7 +88,7 @@ def allocate(
     )
 
 
-def _allocate_single(new: Claim) -> Allocation:
+def _allocate_single(new: TimeClaim) -> Allocation:
     """Allocate a claim with no other claims nearby (the common fast path)."""
     plain = new.terms.plain
     count = Count(new.end - new.start) if plain else count_one(new, 0, travelled=False)
@@ -98,7 +98,7 @@ def _allocate_single(new: Claim) -> Allocation:
 
 def _affected_long_days(
     postings: Iterable[Posting],
-    recounted: Iterable[Claim],
+    recounted: Iterable[TimeClaim],
     claims: Claims,
     counts: Mapping[str, Count],
     days: DailyLimits,
@@ -113,9 +113,9 @@ def _affected_long_days(
     return group_long_days(affected_days, claims.values(), counts, days) if affected_days else {}
 
 
-def _is_within_reach(claim: Claim, changed_claims: Iterable[Claim]) -> bool:
+def _is_within_reach(claim: TimeClaim, changed_claims: Iterable[TimeClaim]) -> bool:
     return any(abs(claim.check_in - other.check_in) <= REACH for other in changed_claims)
 
 
-def _attended_sessions(claims: Iterable[Claim]) -> set[Session]:
+def _attended_sessions(claims: Iterable[TimeClaim]) -> set[Session]:
     return {claim.session for claim in claims if not claim.void}

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from datetime import date, datetime, tzinfo
 from typing import Any, Final, NamedTuple
 
-from services.hours.ledger.domain.claims import Claim
+from services.hours.ledger.domain.time_claims import TimeClaim
 from services.hours.ledger.domain.times import to_epoch_minute, to_local_time
 from services.hours.rules.domain.approval_levels import combine_approvals, required_approval
 from services.hours.rules.domain.book import Source
@@ -28,18 +28,18 @@ class DailyLimits:
     approved: Mapping[date, int] = field(default_factory=dict)
     """Approved total minutes by date."""
 
-    def day_of(self, claim: Claim) -> date:
+    def day_of(self, claim: TimeClaim) -> date:
         return to_local_time(claim.check_in, self.zone)[0]
 
     def day_at(self, check_in_at: datetime) -> date:
         return to_local_time(to_epoch_minute(check_in_at), self.zone)[0]
 
-    def rules_of(self, claim: Claim) -> Rules:
+    def rules_of(self, claim: TimeClaim) -> Rules:
         """Return the rules of the claim's organisation on the local date its shift began."""
         begins = to_local_time(to_epoch_minute(claim.record["shift_start"]), self.zone)[0]
         return self.source.rules_for(claim.record["organisation_path"], begins)
 
-    def limit_of(self, claim: Claim, day: date) -> int:
+    def limit_of(self, claim: TimeClaim, day: date) -> int:
         """Return the limit in minutes that applies to this claim on ``day``."""
         return max(self.rules_of(claim).day_limit, self.approved.get(day, 0))
 
@@ -47,7 +47,7 @@ class DailyLimits:
 class LongDay(NamedTuple):
     """All of a volunteer's claims on one day, each with its count."""
 
-    claims: tuple[tuple[Claim, Count], ...]
+    claims: tuple[tuple[TimeClaim, Count], ...]
 
     @property
     def minutes(self) -> int:
@@ -61,10 +61,13 @@ class LongDay(NamedTuple):
 
 
 def group_long_days(
-    dates: Iterable[date], claims: Iterable[Claim], counts: Mapping[str, Count], days: DailyLimits
+    dates: Iterable[date],
+    claims: Iterable[TimeClaim],
+    counts: Mapping[str, Count],
+    days: DailyLimits,
 ) -> dict[date, LongDay]:
     """Group the non-void claims by the given dates."""
-    claims_by_day: dict[date, list[tuple[Claim, Count]]] = {day: [] for day in dates}
+    claims_by_day: dict[date, list[tuple[TimeClaim, Count]]] = {day: [] for day in dates}
     for claim in claims:
         if (day := days.day_of(claim)) in claims_by_day and not claim.void:
             claims_by_day[day].append((claim, counts[claim.attendance_id]))
@@ -99,14 +102,14 @@ def build_approval_request(
     }
 
 
-def _recorders(claim: Claim) -> list[str | None]:
+def _recorders(claim: TimeClaim) -> list[str | None]:
     """Return the ids of the staff who recorded or approved the attendance."""
     evidence = claim.record.get("evidence")
     approver_id = evidence["approved_by"] if evidence else None
     return [claim.record["recorded_by"], *claim.record.get("also_recorded_by", ()), approver_id]
 
 
-def _summarise_claim(claim: Claim, count: Count) -> dict[str, Any]:
+def _summarise_claim(claim: TimeClaim, count: Count) -> dict[str, Any]:
     return {
         **{key: claim.record[key] for key in _SUMMARY_FIELDS},
         "minutes": count.minutes,

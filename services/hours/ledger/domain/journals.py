@@ -9,13 +9,13 @@ from datetime import datetime
 from typing import Any, Final, cast
 
 from services.hours.ledger.domain.allocation import Posting
-from services.hours.ledger.domain.claims import BACK_ENTRY, Claim, Session
 from services.hours.ledger.domain.journal_types import (
     AttendanceSnapshot,
     Journal,
     JournalLine,
     OptionalFields,
 )
+from services.hours.ledger.domain.time_claims import BACK_ENTRY, Session, TimeClaim
 from services.hours.ledger.domain.times import to_epoch_minute
 from shared.hour_counting import Count, Terms
 from shared.language.stored_texts import CORRECTED_REASON, OVERLAP_REASON
@@ -46,7 +46,7 @@ def minutes_of(journal: Journal) -> int:
     return journal["lines"][0]["minutes"]
 
 
-def build_credit(claim: Claim, count: Count, entry: int, at: datetime) -> Journal:
+def build_credit(claim: TimeClaim, count: Count, entry: int, at: datetime) -> Journal:
     """Build the journal that moves a claim's minutes from the organisation to the volunteer.
 
     A claim worth zero minutes also gets a journal, which records why.
@@ -65,7 +65,7 @@ def build_credit(claim: Claim, count: Count, entry: int, at: datetime) -> Journa
     }
 
 
-def build_reversal(claim: Claim, reason: str, at: datetime) -> Journal:
+def build_reversal(claim: TimeClaim, reason: str, at: datetime) -> Journal:
     """Build the journal that reverses an active credit."""
     return {
         "_id": journal_id(claim.attendance_id, claim.entry + 1),
@@ -105,7 +105,7 @@ def reversal_reason(posting: Posting) -> str:
     return posting.credited.record["reason"] or CORRECTED_REASON
 
 
-def unreversed_claims(journals: Iterable[Journal]) -> list[Claim]:
+def unreversed_claims(journals: Iterable[Journal]) -> list[TimeClaim]:
     """Return the claims of the unreversed credits. ``journals`` must include their reversals."""
     all_journals = list(journals)
     reversed_ids = {
@@ -118,12 +118,12 @@ def unreversed_claims(journals: Iterable[Journal]) -> list[Claim]:
     ]
 
 
-def claim_from_journal(journal: Journal) -> Claim:
+def claim_from_journal(journal: Journal) -> TimeClaim:
     """Rebuild a credit's claim, with the rules that applied when it was posted."""
     source = journal["lines"][1]["account"]
     window = journal["window"]
     attendance = {key: value for key, value in journal.items() if key not in _JOURNAL_ONLY_FIELDS}
-    return Claim(
+    return TimeClaim(
         journal["attendance_id"],
         journal["volunteer_id"],
         journal["attendance_revision"],
@@ -157,7 +157,7 @@ def _optional_fields(count: Count) -> OptionalFields:
     return adjustments
 
 
-def _lines(claim: Claim, minutes: int) -> list[JournalLine]:
+def _lines(claim: TimeClaim, minutes: int) -> list[JournalLine]:
     return [
         {"account": volunteer_account(claim.volunteer_id), "minutes": minutes},
         {"account": claim.session.account, "minutes": -minutes},

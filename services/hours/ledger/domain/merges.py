@@ -16,9 +16,9 @@ from types import MappingProxyType
 from typing import Any
 
 from services.hours.ledger.domain.allocation import Posting
-from services.hours.ledger.domain.claims import ZERO_COUNT, Claim
 from services.hours.ledger.domain.journal_types import AttendanceSnapshot, Journal, OptionalFields
 from services.hours.ledger.domain.journals import entry_number, journal_id, minutes_of
+from services.hours.ledger.domain.time_claims import ZERO_COUNT, TimeClaim
 from services.hours.ledger.domain.witnesses import is_own_witness
 
 
@@ -42,7 +42,7 @@ def last_journals(journals: Iterable[Journal]) -> dict[str, Journal]:
     return {journal["attendance_id"]: journal for journal in sorted(journals, key=entry_number)}
 
 
-def reassign(claim: Claim, volunteer_id: str) -> Claim:
+def reassign(claim: TimeClaim, volunteer_id: str) -> TimeClaim:
     """Return a copy of the claim for another volunteer, with no minutes counted yet."""
     origin = origin_of(claim.record)
     record: AttendanceSnapshot = {**claim.record, "volunteer_id": volunteer_id}
@@ -52,7 +52,9 @@ def reassign(claim: Claim, volunteer_id: str) -> Claim:
     return replace(claim, volunteer_id=volunteer_id, record=record, entry=-1, count=ZERO_COUNT)
 
 
-def with_current_holders(claims: Sequence[Claim], journals: Iterable[Journal]) -> list[Claim]:
+def with_current_holders(
+    claims: Sequence[TimeClaim], journals: Iterable[Journal]
+) -> list[TimeClaim]:
     """Assign each corrected claim to the record that has its attendance's latest journal."""
     holders = {key: last["volunteer_id"] for key, last in last_journals(journals).items()}
     return [

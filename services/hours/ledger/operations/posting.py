@@ -16,7 +16,6 @@ from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
 from services.hours.ledger.domain.allocation import Allocation, Claims, Posting, allocate
-from services.hours.ledger.domain.claims import Claim
 from services.hours.ledger.domain.daily_limits import DailyLimits, LongDay, build_approval_request
 from services.hours.ledger.domain.journal_types import Journal, OptionalFields
 from services.hours.ledger.domain.journals import (
@@ -27,6 +26,7 @@ from services.hours.ledger.domain.journals import (
     volunteer_account,
 )
 from services.hours.ledger.domain.merges import origin_of
+from services.hours.ledger.domain.time_claims import TimeClaim
 from services.hours.ledger.operations.events import (
     hours_corrected_event,
     hours_credited_event,
@@ -40,7 +40,7 @@ from shared.contracts.envelope import Event
 from shared.storage.mongo import Document
 from shared.storage.outbox import pack_events
 
-Changes = Mapping[str, Mapping[str, Claim | None]]
+Changes = Mapping[str, Mapping[str, TimeClaim | None]]
 """Claims by volunteer id and attendance id; None removes a claim."""
 
 _LARGE_BATCH = 100  # journals; for fewer, starting a thread is not worth its cost

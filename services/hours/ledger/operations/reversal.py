@@ -6,7 +6,6 @@ from datetime import datetime
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
-from services.hours.ledger.domain.claims import group_claims
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import (
@@ -21,6 +20,7 @@ from services.hours.ledger.domain.refusals import (
     NotACredit,
     OwnHours,
 )
+from services.hours.ledger.domain.time_claims import group_claims
 from services.hours.ledger.operations.posting import Changes, Entry, allocate_all, post_journals
 from shared.context import request_id
 from shared.security.auth import Identity

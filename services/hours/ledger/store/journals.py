@@ -14,9 +14,9 @@ from pymongo.collection import Collection
 
 from services.hours.ledger.domain.allocation import REACH
 from services.hours.ledger.domain.blocks import BLOCK
-from services.hours.ledger.domain.claims import Claim
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import journal_id
+from services.hours.ledger.domain.time_claims import TimeClaim
 from services.hours.ledger.domain.times import from_epoch_minute, to_epoch_minute, volume_of
 from services.hours.ledger.store.chains import RECORD, Chain, EncodedBatch
 from services.hours.ledger.store.commands import run_write_command
@@ -81,14 +81,16 @@ class Journals:
         self._database = database
         self._chain = chain
 
-    def nearby_summaries(self, claims: Iterable[Claim], session: ClientSession) -> list[Journal]:
+    def nearby_summaries(
+        self, claims: Iterable[TimeClaim], session: ClientSession
+    ) -> list[Journal]:
         """Return summaries of nearby journals, enough to rule out duplicates and overlaps.
 
         Covers each attendance's first journal and the volunteer's journals within a day.
         """
         return self._find(_nearby_query(claims, DAY), _SUMMARY_PROJECTION, session)
 
-    def near(self, claims: Iterable[Claim], session: ClientSession) -> list[Journal]:
+    def near(self, claims: Iterable[TimeClaim], session: ClientSession) -> list[Journal]:
         """Return each attendance's first journal and the volunteer's journals within 2 * REACH."""
         return self._find(_nearby_query(claims, 2 * REACH), None, session)
 
@@ -167,7 +169,7 @@ class Journals:
         return list(self._rows.find(query, fields, batch_size=_BATCH_SIZE, session=session))
 
 
-def _nearby_query(claims: Iterable[Claim], reach: int) -> Document:
+def _nearby_query(claims: Iterable[TimeClaim], reach: int) -> Document:
     """Build a query for journals within ``reach`` minutes of each claim.
 
     Claims on the same day share a clause: a batch usually covers one day, a replay many.

@@ -3,7 +3,7 @@
 from flask import Response, request
 
 from services.hours.context import Context
-from services.hours.deadlines.views import MAX_PER_KIND, load_duties
+from services.hours.deadlines.views import MAX_PER_KIND, load_deadlines
 from services.hours.today.pages import kinds
 from services.hours.today.pages.tasks import list_frozen_wallets, load_queues, shorten_queues
 from shared.office.task_lists import Chip, count_tasks, is_overdue, present_tasks
@@ -57,8 +57,8 @@ def pages(context: Context) -> Pages:
     @routes.get("/hours/parts/late")
     @allow("organiser")
     def show_overdue_warning() -> Response:
-        duties, _ = load_duties(current().paths("organiser"), context, context.clock())
-        late = sum(duty.late for duty in duties)
+        deadlines, _ = load_deadlines(current().paths("organiser"), context, context.clock())
+        late = sum(deadline.late for deadline in deadlines)
         return fragment("today/overdue_warning.html", late=late) if late else empty_fragment()
 
     return routes

@@ -9,14 +9,14 @@ from services.hours.anomalies.store import FindingFilter
 from services.hours.context import Context
 from services.hours.crediting.store import COLLECTION as HELD_ATTENDANCES
 from services.hours.crediting.store import OWN_WITNESS
-from services.hours.deadlines.domain import CLOSE, Duty
-from services.hours.deadlines.views import MAX_PER_KIND, calendar_warning, load_duties
+from services.hours.deadlines.domain import CLOSE, Deadline
+from services.hours.deadlines.views import MAX_PER_KIND, calendar_warning, load_deadlines
 from services.hours.organisation_transfers.cases import TRANSFERS
 from services.hours.recognition.cases.stars import STARS
 from services.hours.rules.views import find_undecided_upgrade, rules_to_confirm
 from services.hours.time_credits.cases import FREEZES
 from services.hours.today.pages import kinds
-from services.hours.today.pages.duties import build_duty_tasks
+from services.hours.today.pages.deadlines import build_deadline_tasks
 from services.hours.today.pages.own_witness import build_own_witness_tasks
 from shared.cases import CaseRepository, CaseType, CaseView
 from shared.health.checks import CONTACT
@@ -43,11 +43,11 @@ class Queues(NamedTuple):
 
 def list_tasks(by: Identity, *, context: Context) -> list[Task]:
     """List the caller's tasks for Today. A colleague's appears once it is overdue."""
-    duties, calendar = load_duties(by.paths("organiser"), context, now())
-    warning = calendar_warning(duties, calendar, language())
+    deadlines, calendar = load_deadlines(by.paths("organiser"), context, now())
+    warning = calendar_warning(deadlines, calendar, language())
     # A county can have hundreds of activities to close, so only those that are listed are worded.
-    closings = [duty for duty in duties if duty.kind == CLOSE]
-    others = [duty for duty in duties if duty.kind != CLOSE]
+    closings = [deadline for deadline in deadlines if deadline.kind == CLOSE]
+    others = [deadline for deadline in deadlines if deadline.kind != CLOSE]
     tasks = _build_tasks([*closings[: shared_tasks.MAX_PER_KIND], *others], by, context)
     own = [task for task in tasks if task.actions or is_overdue(task)]
     listed = shorten_queues(own, tasks, shared_tasks.MAX_PER_KIND, closings=len(closings))
@@ -112,13 +112,13 @@ def _identity_rule_task(organisation_id: str) -> Task:
 
 
 def load_queues(by: Identity, context: Context) -> Queues:
-    duties, calendar = load_duties(by.paths("organiser"), context, now())
-    warning = calendar_warning(duties, calendar, language())
-    return Queues(_build_tasks(duties, by, context), warning)
+    deadlines, calendar = load_deadlines(by.paths("organiser"), context, now())
+    warning = calendar_warning(deadlines, calendar, language())
+    return Queues(_build_tasks(deadlines, by, context), warning)
 
 
-def _build_tasks(duties: list[Duty], by: Identity, context: Context) -> list[Task]:
-    tasks = [*build_duty_tasks(duties, by, context)]
+def _build_tasks(deadlines: list[Deadline], by: Identity, context: Context) -> list[Task]:
+    tasks = [*build_deadline_tasks(deadlines, by, context)]
     # These queues are mostly empty in the whole installation, which one query finds out.
     in_use = context.store.pending_tasks.find_nonempty(
         {

@@ -38,7 +38,7 @@ _ANSWERS = {
 }
 
 
-class Question(NamedTuple):
+class UnclearEntriesWarning(NamedTuple):
     """The warning about one year's unclear entries, with a button for each answer."""
 
     title: str
@@ -56,7 +56,7 @@ class IndicatorGroup(NamedTuple):
     options: Options
 
 
-def question_about(unclear: UnclearYear) -> Question:
+def question_about(unclear: UnclearYear) -> UnclearEntriesWarning:
     indicator = unclear.indicator
     href = f"{URL}/{unclear.entry_ids[0]}"
     name = t(*indicator.words)
@@ -65,7 +65,7 @@ def question_about(unclear: UnclearYear) -> Question:
         format_value(value, indicator) + t(f"（{day}）", f" ({day})")
         for day, value in unclear.values
     )
-    return Question(
+    return UnclearEntriesWarning(
         t(f"请确认“{name}”的口径（{where}）", f"Say what the entries for “{name}” mean ({where})"),
         t(
             f"{values}。这几个数目前是相加计算的；如果后一个已包含前一个，就会重复。",
@@ -81,7 +81,7 @@ def question_about(unclear: UnclearYear) -> Question:
 
 def questions_for(
     figures: Iterable[Figure], unclear: Sequence[UnclearYear], scope: FigureScope
-) -> list[Question]:
+) -> list[UnclearEntriesWarning]:
     """Return the questions about the entries that count in these figures."""
     keys = {figure.denominator or figure.filters.get("kind", "") for figure in figures}
     parts = {part for key in keys & scope.indicators.keys() for part in scope.indicators[key].parts}

@@ -14,7 +14,7 @@ from services.registers.notices_and_returns.domain.sums import Cells
 from services.registers.notices_and_returns.views.mergers import OwnPart, own_part_of
 from services.registers.notices_and_returns.views.organisations import own_organisation_ids
 from services.registers.notices_and_returns.views.questions import (
-    Question,
+    AskedIndicator,
     list_questions,
     suggest_rows,
 )
@@ -53,7 +53,7 @@ class OpenReturn:
     """The newest comes first."""
     collected: Tally
     answerer: Answerer | None
-    questions: list[Question]
+    questions: list[AskedIndicator]
     """These are empty for a caller who may not answer."""
     suggested_rows: Cells
     own_part: OwnPart

@@ -33,7 +33,7 @@ from services.registers.notices_and_returns.views.organisations import (
     active_below,
     names_of,
 )
-from services.registers.notices_and_returns.views.questions import Question
+from services.registers.notices_and_returns.views.questions import AskedIndicator
 from services.registers.plans.cases.items import TASKS
 from services.registers.plans.pages.rows import format_targets
 from services.registers.plans.views.progress import progress_of
@@ -168,7 +168,9 @@ class _ShownVersion:
     reason: str
 
 
-def _merger_hints(question: Question, units: list[MergedUnit], *, is_prefilled: bool) -> list[str]:
+def _merger_hints(
+    question: AskedIndicator, units: list[MergedUnit], *, is_prefilled: bool
+) -> list[str]:
     """State the merged units' amounts. A form that shows typed values can only ask for them."""
     added = t("应含{0}的 {1}。", "Include {1} from {0}.")
     removed = t("不应含{0}的 {1}。", "Leave out {1} from {0}.")
@@ -184,7 +186,7 @@ def _merger_hints(question: Question, units: list[MergedUnit], *, is_prefilled: 
     ]
 
 
-def _field(question: Question, opened: OpenReturn, form: Form) -> _Field:
+def _field(question: AskedIndicator, opened: OpenReturn, form: Form) -> _Field:
     indicator = question.indicator
     asks = opened.notice["asks"]
     hints = _merger_hints(question, opened.own_part.units, is_prefilled=not form.sent)

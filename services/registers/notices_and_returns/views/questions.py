@@ -21,7 +21,7 @@ Source = Literal["records", "entries", "answer"]
 
 
 @dataclass(frozen=True, slots=True)
-class Question:
+class AskedIndicator:
     """An indicator to enter. Except ``collected``, the values are for the recipient's own part."""
 
     indicator: Indicator
@@ -35,7 +35,7 @@ class Question:
 
 def list_questions(
     record: Return, asks: Asks, collected: Tally, part: OwnPart, by: Identity, context: Context
-) -> list[Question]:
+) -> list[AskedIndicator]:
     organisation = context.store.copies.known_organisation(record["organisation_id"])
     asked = asked_of(organisation, indicators_of(asks, context), context.settings.privacy_threshold)
     entered = [indicator for indicator in asked if indicator.kind != "ratio"]
@@ -96,7 +96,7 @@ class _Figures:
     parents: Mapping[str, str]
     units: Sequence[MergedUnit]
 
-    def question(self, record: Return, part: OwnPart, collected: Decimal | None) -> Question:
+    def question(self, record: Return, part: OwnPart, collected: Decimal | None) -> AskedIndicator:
         """Suggest all that the answer will replace.
 
         That is the value last sent, or the new count if the earlier one was sent unchanged, with
@@ -124,7 +124,7 @@ class _Figures:
         counted = self._counted(own_units)
         if joined and source != "answer" and suggested != counted:
             source = "entries"
-        return Question(self.indicator, collected, counted, suggested, source, joined)
+        return AskedIndicator(self.indicator, collected, counted, suggested, source, joined)
 
     def _alone(self, key: str) -> Reading:
         """Return an organisation's reading without those of the others below it."""

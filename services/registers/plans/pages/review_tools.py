@@ -39,7 +39,7 @@ _SPLIT_WORDS = 20
 _BREAKS = (re.compile(r"(?:[。；！？;\n]|\. )[\s”）]*"), re.compile(r"，|, "))
 
 
-class Choice(NamedTuple):
+class RepairButton(NamedTuple):
     """A button. ``repair`` is the request that it sends, as a query string."""
 
     label: str
@@ -55,8 +55,8 @@ class Tools(NamedTuple):
     """
 
     subject: str
-    groups: dict[str, list[Choice]]
-    with_input: tuple[Choice, ...] = ()
+    groups: dict[str, list[RepairButton]]
+    with_input: tuple[RepairButton, ...] = ()
     words: str = ""
     other_items: tuple[tuple[str, str], ...] = ()
 
@@ -65,35 +65,41 @@ def request_for(action: str, **arguments: object) -> str:
     return urlencode({"action": action, **arguments})
 
 
-def selection_choices(**arguments: str) -> tuple[Choice, ...]:
+def selection_choices(**arguments: str) -> tuple[RepairButton, ...]:
     return (
-        Choice(t("设为工作事项", "Make an item"), request_for("add_item", **arguments)),
-        Choice(t("设为目标", "Make a target"), request_for("add_target", **arguments)),
-        Choice(t("从这里拆分", "Split here"), request_for("split_item", **arguments)),
+        RepairButton(t("设为工作事项", "Make an item"), request_for("add_item", **arguments)),
+        RepairButton(t("设为目标", "Make a target"), request_for("add_target", **arguments)),
+        RepairButton(t("从这里拆分", "Split here"), request_for("split_item", **arguments)),
     )
 
 
-def range_choices(**arguments: str) -> list[Choice]:
+def range_choices(**arguments: str) -> list[RepairButton]:
     return [
-        Choice(t("计划从这里开始", "The plan starts here"), request_for("start_here", **arguments)),
-        Choice(t("计划到这里结束", "The plan ends here"), request_for("end_here", **arguments)),
+        RepairButton(
+            t("计划从这里开始", "The plan starts here"), request_for("start_here", **arguments)
+        ),
+        RepairButton(
+            t("计划到这里结束", "The plan ends here"), request_for("end_here", **arguments)
+        ),
     ]
 
 
-def part_choices(draft: Draft) -> list[Choice]:
+def part_choices(draft: Draft) -> list[RepairButton]:
     """List the parts of the text and the whole of it, unless it is one plan from start to end."""
     whole = (0, len(draft["blocks"]) - 1)
     current = (draft["first"], draft["last"]) if draft["is_part_chosen"] else None
     kinds = {"review": t("（回顾）", " (review)"), "notice": t("（通知）", " (notice)"), "plan": ""}
     choices = [
-        Choice(
+        RepairButton(
             f"{index + 1}. {part['title']}{kinds[part['kind']]}",
             request_for("choose_part", part=index),
             current == (part["first"], part["last"]),
         )
         for index, part in enumerate(draft["parts"])
     ]
-    everything = Choice(t("全文", "The whole text"), request_for("choose_all"), current == whole)
+    everything = RepairButton(
+        t("全文", "The whole text"), request_for("choose_all"), current == whole
+    )
     return [*choices, everything] if choices or current != whole else []
 
 
@@ -113,7 +119,9 @@ def _block_tools(index: int, draft: Draft) -> Tools:
     key = block["id"]
     is_inside = draft["first"] <= index <= draft["last"]
     styles = [
-        Choice(t(*label), request_for("restyle", block_id=key, style=name), name == style_of(block))
+        RepairButton(
+            t(*label), request_for("restyle", block_id=key, style=name), name == style_of(block)
+        )
         for name, label in STYLES.items()
         if not block["rows"]
     ]
@@ -132,11 +140,11 @@ def _item_tools(key: str, draft: Draft, titles: dict[str, str]) -> Tools:
     end = draft["items"][later[0]]["position"] if later else text.starts[draft["last"] + 1]
     groups = {
         t("与上一项合并", "Join with the item before"): [
-            Choice(titles[other], request_for("join_items", item=key, to_item=other))
+            RepairButton(titles[other], request_for("join_items", item=key, to_item=other))
             for other in earlier
         ],
         t("与下一项合并", "Join with the next item"): [
-            Choice(titles[other], request_for("join_items", item=other, to_item=key))
+            RepairButton(titles[other], request_for("join_items", item=other, to_item=key))
             for other in later
         ],
         t("拆分，后一项从这里开始", "Split, starting the second item at"): _splits(
@@ -146,14 +154,14 @@ def _item_tools(key: str, draft: Draft, titles: dict[str, str]) -> Tools:
     return Tools(f"item-{key}", groups)
 
 
-def _splits(text: DraftText, start: int, end: int) -> list[Choice]:
+def _splits(text: DraftText, start: int, end: int) -> list[RepairButton]:
     """Offer an item's later sentences or, if it has only one, its later clauses."""
     for index in range(text.index_at(start) + 1, text.index_at(end - 1) + 1):
         if text.blocks[index]["kind"] != "prose" or text.after_marker(text.starts[index]) >= end:
             end = text.starts[index]
             break
     words = text.words(start, end)
-    choices = list[Choice]()
+    choices = list[RepairButton]()
     for pattern in _BREAKS:
         for match in [] if choices else [*pattern.finditer(words)][:_MAX_SPLITS]:
             if rest := words[match.end() :][:_SPLIT_WORDS].partition("\n")[0]:
@@ -164,7 +172,7 @@ def _splits(text: DraftText, start: int, end: int) -> list[Choice]:
                     words=rest,
                     occurrence=text.occurrence_at(position, rest),
                 )
-                choices.append(Choice(rest + "…" * (len(rest) == _SPLIT_WORDS), repair))
+                choices.append(RepairButton(rest + "…" * (len(rest) == _SPLIT_WORDS), repair))
     return choices
 
 
@@ -174,13 +182,15 @@ def _target_tools(key: str, draft: Draft, titles: dict[str, str]) -> Tools:
     del keys[index]
     nearby = keys[max(index - _NEARBY_ITEMS, 0) : index + _NEARBY_ITEMS]
     choices = [
-        Choice(titles[other], request_for("move_target", target=key, to_item=other))
+        RepairButton(titles[other], request_for("move_target", target=key, to_item=other))
         for other in nearby
     ]
-    own = Choice(t("单列为一项", "An item of its own"), request_for("detach_target", target=key))
+    own = RepairButton(
+        t("单列为一项", "An item of its own"), request_for("detach_target", target=key)
+    )
     tools = Tools(f"target-{key}", {t("把目标移到", "Move the target to"): [*choices, own]})
     if nearby == keys:
         return tools
-    move = Choice(t("移到所选事项", "Move there"), request_for("move_target", target=key))
+    move = RepairButton(t("移到所选事项", "Move there"), request_for("move_target", target=key))
     others = tuple((other, titles[other]) for other in keys)
     return tools._replace(with_input=(move,), other_items=others)

@@ -48,7 +48,7 @@ class Client:
 
 
 @dataclass(frozen=True, slots=True)
-class Choice:
+class ProfileChoice:
     """A choice between several profiles, which the holder of ``secret`` may make once."""
 
     secret: str = field(repr=False)
@@ -100,7 +100,7 @@ def find_profiles(proof: Proof, context: Context) -> list[Volunteer]:
 
 def sign_in_limited(
     proof: Proof, next_url: str, client: Client, *, context: Context
-) -> SessionTokens | Choice | None:
+) -> SessionTokens | ProfileChoice | None:
     """Open the proof's only profile, or offer a choice. Return None if it can open none."""
     people = find_profiles(proof, context)
     if not people and not _find_unchecked(proof, context):
@@ -114,7 +114,7 @@ def sign_in_limited(
         next_url=next_url,
         volunteer_ids=[person["_id"] for person in concerned],
     )
-    return Choice(context.store.pending_sign_ins.add("choose", pending, context.clock()))
+    return ProfileChoice(context.store.pending_sign_ins.add("choose", pending, context.clock()))
 
 
 def _find_proof(secret: str, context: Context) -> Proof:

@@ -5,8 +5,8 @@ from datetime import timedelta
 from services.volunteers.accounts.domain import RESEND_SECONDS
 from services.volunteers.accounts.operations import codes
 from services.volunteers.accounts.operations.limited_sessions import (
-    Choice,
     Client,
+    ProfileChoice,
     Proof,
     sign_in_limited,
 )
@@ -85,7 +85,7 @@ def sign_in_with_sms(
     *,
     password: str | None = None,
     context: Context,
-) -> SessionTokens | Choice:
+) -> SessionTokens | ProfileChoice:
     """Use up the code, and open the phone's profile or offer a choice.
 
     Raises PhoneUnreadable, TooManyTries, OwnCodeWrong, CodeOpensNoAccount.

@@ -6,8 +6,8 @@ from flask import Response, make_response, redirect, request
 
 from services.volunteers.accounts.api import IdEndingInput
 from services.volunteers.accounts.operations.limited_sessions import (
-    Choice,
     Client,
+    ProfileChoice,
     Proof,
     choose_profile,
     get_offer,
@@ -32,9 +32,9 @@ def continue_with(proof: Proof, next_url: str, context: Context) -> Response | N
     return go_on(result, next_url, context) if result else None
 
 
-def go_on(result: SessionTokens | Choice, next_url: str, context: Context) -> Response:
+def go_on(result: SessionTokens | ProfileChoice, next_url: str, context: Context) -> Response:
     """Redirect to the choice, or set the session's cookies and redirect to ``next_url``."""
-    if isinstance(result, Choice):
+    if isinstance(result, ProfileChoice):
         return put_pending(make_response(redirect(HERE, 303)), result.secret)
     return _enter(result, next_url, context)
 

@@ -4,7 +4,7 @@ from flask import Response, make_response, redirect, request
 
 from services.volunteers.accounts.api import SmsCodeInput, SmsCodeRequestInput
 from services.volunteers.accounts.domain import RESEND_SECONDS
-from services.volunteers.accounts.operations.limited_sessions import Choice, Client
+from services.volunteers.accounts.operations.limited_sessions import Client, ProfileChoice
 from services.volunteers.accounts.operations.sessions import SessionTokens
 from services.volunteers.accounts.operations.sms_sign_in import request_sms_code, sign_in_with_sms
 from services.volunteers.accounts.pages.arrival import registration_url
@@ -67,7 +67,7 @@ def add_code_route(routes: Pages, context: Context) -> None:
         form = Form()
         next_url = safe_local_url(request.args.get("next"))
 
-        def sign_in() -> SessionTokens | Choice:
+        def sign_in() -> SessionTokens | ProfileChoice:
             fields = form.load(SmsCodeInput())
             client = Client(client_network(), device())
             return sign_in_with_sms(

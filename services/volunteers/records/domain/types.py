@@ -16,7 +16,7 @@ class EncryptedIdentity(TypedDict):
     indexes: list[str]  # a "version:digest" blind index per active key
 
 
-class Handover(TypedDict):
+class MergerTrace(TypedDict):
     """The trace of a merger on a volunteer, team or sub-organisation, so that it can be undone."""
 
     from_id: str  # its own organisation, before any merger
@@ -287,7 +287,7 @@ class AccountState(MergeFields, SearchFields):
     created_by: str | None  # None after self-registration
     role_history: NotRequired[list[RoleChange]]  # read it with roles.history
     guardian_links: NotRequired[list[GuardianLink]]
-    handover: NotRequired[Handover | None]
+    handover: NotRequired[MergerTrace | None]
     former_homes: NotRequired[list[FormerHome]]
     former_identities: NotRequired[list[str]]  # keyed hashes; see people/store/former_identities.py
     former_account_ids: NotRequired[list[str]]  # the accounts whose hashes this one has matched
@@ -379,7 +379,7 @@ class VolunteerChanges(MergeFields, ProfileFields, SearchFields, total=False):
     adult: Statement | None
     office_notes: list[OfficeNote]
     imported_remarks: list[str]
-    handover: Handover | None
+    handover: MergerTrace | None
     former_homes: list[FormerHome]
     former_identities: list[str]
     former_account_ids: list[str]
@@ -420,7 +420,7 @@ class Organisation(TypedDict):
     past_parent_ids: NotRequired[list[str]]  # all of them, so that imports recognise old lists
     merger: NotRequired[Merger | None]
     merger_revision: NotRequired[int]  # of the last successor_changed event applied
-    handover: NotRequired[Handover | None]
+    handover: NotRequired[MergerTrace | None]
     untold: NotRequired[bool]  # changed with an ancestor; the event is not yet published
 
 
@@ -436,7 +436,7 @@ class OrganisationChanges(TypedDict, total=False):
     moved_from: list[Move]
     merger: Merger | None
     merger_revision: int
-    handover: Handover | None
+    handover: MergerTrace | None
     former_parents: list[FormerParent]
     past_parent_ids: list[str]
 
@@ -449,7 +449,7 @@ class Team(TypedDict):
     organisation_id: str
     organisation_path: str
     ancestors: NotRequired[list[str]]  # the IDs in organisation_path, added by the store
-    handover: NotRequired[Handover | None]
+    handover: NotRequired[MergerTrace | None]
     leader_ids: list[str]
     has_lost_leader: NotRequired[bool]  # it had a leader and now has none
     status: str  # "active" or "dissolved"
@@ -464,7 +464,7 @@ class TeamChanges(TypedDict, total=False):
     name: str
     founded_on: str
     organisation_id: str
-    handover: Handover | None
+    handover: MergerTrace | None
     organisation_path: str
     ancestors: list[str]
     leader_ids: list[str]

@@ -1,6 +1,6 @@
 """Expected statuses of the notice, freeze, transfer, deadline, clock and calendar routes."""
 
-from services.hours.organisation_transfers.cases import SUCCESSIONS, TRANSFERS
+from services.hours.organisation_transfers.cases import MERGERS, TRANSFERS
 from services.hours.public_notices.cases import OBJECTIONS
 from services.hours.public_notices.operations import open_new_notices
 from services.hours.time_credits.cases import FREEZES
@@ -153,7 +153,7 @@ def prepare(service: HoursService) -> dict[str, str]:
     service.replicate(OrganisationChanged, organisation("旧镇", f"/{COUNTY}/{former}/"))
     merger = {"from_id": former, "to_id": TOWN, "decision": {"reason": "合并"}}
     administrator = Identity(ANOTHER, "V2", (Grant("administrator", f"/{COUNTY}/"),))
-    succession = file(SUCCESSIONS, merger, by=administrator, context=service.context)
+    succession = file(MERGERS, merger, by=administrator, context=service.context)
     return {
         "succession": succession["_id"],
         "transfer": transfer["_id"],

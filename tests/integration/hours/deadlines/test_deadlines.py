@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 from flask.testing import FlaskClient
 
-from services.hours.deadlines.operations import remind_of_duties
+from services.hours.deadlines.operations import remind_of_deadlines
 from services.hours.public_notices.cases import OBJECTIONS
 from services.hours.public_notices.operations import open_new_notices
 from shared.cases import file
@@ -71,7 +71,7 @@ def due(api: FlaskClient, bearer: Any) -> Any:
 
 
 def remind(service: HoursService) -> list[dict[str, Any]]:
-    remind_of_duties(context=service.context)
+    remind_of_deadlines(context=service.context)
     return list(service.database["reminders"].find().sort("at", 1))
 
 

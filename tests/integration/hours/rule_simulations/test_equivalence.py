@@ -18,9 +18,9 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from services.hours.ledger.domain.allocation import count_all
-from services.hours.ledger.domain.claims import build_claim
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journals import unreversed_claims
+from services.hours.ledger.domain.time_claims import build_claim
 from services.hours.ledger.operations import posting
 from services.hours.rule_simulations import operations as simulations_operations
 from services.hours.rule_simulations.operations import (

@@ -41,11 +41,13 @@ class Day:
             }
             start = end + random.choice(gaps)
 
-    def read(self, minute: float, shift_id: str | None = None) -> list[scans.Reading]:
+    def read(self, minute: float, shift_id: str | None = None) -> list[scans.ScanReading]:
         rows = [dict(row) for row in self.rows.values()]
         return scans.read_scan(scans.Scan(at(minute), RULES, rows, shift_id=shift_id))
 
-    def record(self, reading: scans.Reading, minute: float, *, is_presumed: bool = False) -> None:
+    def record(
+        self, reading: scans.ScanReading, minute: float, *, is_presumed: bool = False
+    ) -> None:
         ends = [move.row["end"] for move in reading.moves if move.kind in ("bridge", "hold")]
         for kind, named, time in reading.moves:
             row = self.rows[named["_id"]]

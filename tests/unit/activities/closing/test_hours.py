@@ -7,8 +7,8 @@ import pytest
 
 from services.activities.closing.domain.hours import count_hours
 from services.activities.sign_ups.domain.intervals import attendance_data
-from services.hours.ledger.domain.claims import build_claim
 from services.hours.ledger.domain.daily_limits import DailyLimits
+from services.hours.ledger.domain.time_claims import build_claim
 from services.hours.rules.domain.book import Row, RuleBook
 from services.hours.rules.domain.values import Rules
 from shared.hour_counting import count_all

@@ -9,7 +9,6 @@ from hypothesis import strategies as st
 
 from services.hours.crediting.domain import newer_claims, next_entry_numbers
 from services.hours.ledger.domain.allocation import allocate, count_all
-from services.hours.ledger.domain.claims import Claim, Count, Impossible, build_claim
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import (
@@ -18,6 +17,7 @@ from services.hours.ledger.domain.journals import (
     reversal_reason,
     unreversed_claims,
 )
+from services.hours.ledger.domain.time_claims import Count, Impossible, TimeClaim, build_claim
 from services.hours.rules.domain.book import RuleBook, Source
 from services.hours.rules.domain.values import Rules
 from tests.unit.hours.attendances import ZONE, at, attendance
@@ -34,7 +34,7 @@ class Ledger:
         self.attendance_count = 0
 
     def credit(self, *batch: Data) -> None:
-        newest: dict[str, Claim] = {}
+        newest: dict[str, TimeClaim] = {}
         for claim in (build_claim(data, self.rules, ZONE) for data in batch):
             rival = newest.get(claim.attendance_id)
             if rival is None or claim.revision > rival.revision:
@@ -45,7 +45,7 @@ class Ledger:
     def reverse(self, attendance_id: str) -> None:
         self._post({attendance_id: None})
 
-    def _post(self, changes: dict[str, Claim | None]) -> None:
+    def _post(self, changes: dict[str, TimeClaim | None]) -> None:
         current = {claim.attendance_id: claim for claim in unreversed_claims(self.journals)}
         allocation = allocate(changes, current, self.days)
         free = next_entry_numbers(self.journals)

@@ -4,13 +4,13 @@ from typing import Any
 
 import pytest
 
-from services.hours.ledger.domain.claims import Claim, Impossible, build_claim
+from services.hours.ledger.domain.time_claims import Impossible, TimeClaim, build_claim
 from services.hours.ledger.domain.times import to_epoch_minute
 from services.hours.rules.domain.values import Rules
 from tests.unit.hours.attendances import ORGANISATION, ZONE, at, attendance
 
 
-def make_claim(*times: Any, rules: Rules | None = None, **more: Any) -> Claim:
+def make_claim(*times: Any, rules: Rules | None = None, **more: Any) -> TimeClaim:
     return build_claim(attendance(*times, **more), rules or Rules(), ZONE)
 
 

@@ -6,8 +6,8 @@ from datetime import date
 import pytest
 
 from services.hours.ledger.domain.allocation import REACH, allocate, count_all
-from services.hours.ledger.domain.claims import Count, build_claim
 from services.hours.ledger.domain.daily_limits import DailyLimits, build_approval_request
+from services.hours.ledger.domain.time_claims import Count, build_claim
 from services.hours.rules.domain.book import Row, RuleBook
 from services.hours.rules.domain.values import Rules
 from tests.unit.hours.attendances import ORGANISATION, VOLUNTEER, ZONE, at, attendance

@@ -5,10 +5,10 @@ from typing import Any
 import pytest
 
 from services.hours.ledger.domain.allocation import count_all
-from services.hours.ledger.domain.claims import build_claim
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.explanations import explain, explain_in_all_languages
 from services.hours.ledger.domain.journals import build_credit, build_reversal, claim_from_journal
+from services.hours.ledger.domain.time_claims import build_claim
 from services.hours.rules.domain.values import Rules
 from tests.unit.hours.attendances import ZONE, at, attendance
 

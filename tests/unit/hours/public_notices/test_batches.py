@@ -7,8 +7,8 @@ would overwrite each other.
 
 from datetime import UTC, datetime
 
-from services.hours.ledger.domain.claims import Count, build_claim
 from services.hours.ledger.domain.journals import build_credit
+from services.hours.ledger.domain.time_claims import Count, build_claim
 from services.hours.public_notices.domain import build_batches
 from services.hours.rules.domain.values import Rules
 from shared.time.working_days import WorkingDays

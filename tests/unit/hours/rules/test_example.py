@@ -4,8 +4,8 @@ from datetime import UTC
 
 import pytest
 
-from services.hours.ledger.domain.claims import build_claim
 from services.hours.ledger.domain.daily_limits import DailyLimits
+from services.hours.ledger.domain.time_claims import build_claim
 from services.hours.rules.domain.example import work_example
 from services.hours.rules.domain.values import Rules
 from shared.hour_counting import count_all

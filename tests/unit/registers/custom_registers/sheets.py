@@ -20,7 +20,7 @@ TODAY = date(2026, 1, 15)
 _KINDS = {"@": "counting_date", "~": "date", "+": "number", "=": "plain_number", "?": "choice"}
 
 
-class Reading(NamedTuple):
+class ReadSheet(NamedTuple):
     rows: list[str]
     questions: list[str]
 
@@ -82,7 +82,7 @@ def accept_all(register, file, mapping=None, *, on_page=True):
     for _ in range(4):
         rows, questions = read_once(register, file, mapping, on_page=on_page)
         if not questions:
-            return Reading(rows, asked)
+            return ReadSheet(rows, asked)
         asked += (question.key for question in questions)
         mapping = add_choices(mapping, Choices.combine(q.options[0].choices for q in questions))
     raise AssertionError(f"the questions do not end: {asked}")

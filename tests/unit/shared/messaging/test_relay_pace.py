@@ -8,14 +8,14 @@ from kombu import Connection
 from pymongo import MongoClient
 
 from shared.messaging.relay import Relay
-from shared.observability.saturation import Reading, Saturation, read_processors
+from shared.observability.saturation import ProcessorTicks, Saturation, read_processors
 from shared.storage.mongo import Document
 
 
 def gauge(percent_busy: Iterable[int]) -> Saturation:
     """Return a gauge whose readings are a second apart, with these loads in between."""
     totals = enumerate(accumulate(percent_busy, initial=0))
-    readings = (Reading(step, busy, step * 100 - busy) for step, busy in totals)
+    readings = (ProcessorTicks(step, busy, step * 100 - busy) for step, busy in totals)
     return Saturation(lambda: next(readings))
 
 

@@ -19,7 +19,7 @@ from shared.imports.questions import FileAmbiguous
 from shared.refusal import Invalid
 
 
-class Reading(NamedTuple):
+class ReadFile(NamedTuple):
     amounts: list  # (name, Amount)
     warnings: set[str]
     asked: int
@@ -56,12 +56,12 @@ def read(
     mapping: dict | None = None,
     *,
     strict: bool = False,
-) -> Reading:
+) -> ReadFile:
     """Read a file. ``choose`` returns the choices that answer a question. Raises Invalid."""
     rules = json.dumps(mapping).encode() if mapping else None
     for asked in range(6):
         try:
-            return Reading(*_read_once(data, rules, strict), asked)
+            return ReadFile(*_read_once(data, rules, strict), asked)
         except Invalid as error:
             if not (choose and error.questions):
                 raise

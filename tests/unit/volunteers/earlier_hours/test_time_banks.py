@@ -23,7 +23,7 @@ from shared.refusal import Invalid
 from tests.unit.volunteers.earlier_hours.files import option, read, workbook
 
 
-class Reading(NamedTuple):
+class ReadTimeBank(NamedTuple):
     figures: dict
     questions: list[str]
     accounts: list
@@ -75,7 +75,7 @@ def _add_up(rows, asked):
         if account and account.figures and account.stated_balance is None:
             own = account.figures
             figures[name] = (served[name], own["spent_minutes"] / 60, own["balance_minutes"] / 60)
-    return Reading(figures, asked, [*accounts.values()], periods)
+    return ReadTimeBank(figures, asked, [*accounts.values()], periods)
 
 
 BOTH = {"王兰": (100, 30, 70), "李梅": (12.5, 0, 12.5)}

@@ -25,7 +25,11 @@ from services.volunteers.earlier_hours.operations.reading.bank_figures import (
     read_figures,
 )
 from services.volunteers.earlier_hours.operations.reading.bank_model import FIELDS, Bank, EntryType
-from services.volunteers.earlier_hours.operations.reading.plan import Plan, Slot, plan_of
+from services.volunteers.earlier_hours.operations.reading.plan import (
+    Slot,
+    TableInterpretation,
+    plan_of,
+)
 from services.volunteers.earlier_hours.operations.reading.spans import Span, sum_spans
 from shared.imports.choices import Choices
 from shared.imports.columns import CellMissing, CellUnreadable
@@ -225,7 +229,7 @@ def _refuse_total(field: str, heading: str, minutes: int) -> Invalid:
     return error.asking(question) if heading else error
 
 
-def _are_months_of_unknown_year(amounts: Sequence[Amount], plan: Plan) -> bool:
+def _are_months_of_unknown_year(amounts: Sequence[Amount], plan: TableInterpretation) -> bool:
     is_undated = not any(amount.period or amount.is_honorary for amount in amounts)
     return is_undated and any(slot.when.month or slot.when.months for slot in plan.slots.values())
 
@@ -278,7 +282,7 @@ def _amount(column: str, when: When, minutes: int, row: ParsedRow, title: str = 
     return Amount(column, when.period, minutes, title, column == "honorary", is_balance)
 
 
-def _read_total(row: ParsedRow, plan: Plan) -> tuple[str, int | None]:
+def _read_total(row: ParsedRow, plan: TableInterpretation) -> tuple[str, int | None]:
     """Return the column and the minutes of the row's one duration."""
     values = row.values
     column = total_column(row)
@@ -295,7 +299,7 @@ def _read_total(row: ParsedRow, plan: Plan) -> tuple[str, int | None]:
     return column, hours
 
 
-def _build_amounts(row: ParsedRow, when: When, plan: Plan) -> list[Amount]:
+def _build_amounts(row: ParsedRow, when: When, plan: TableInterpretation) -> list[Amount]:
     """Return the amounts of a row that states no duration, one for each day of its times."""
     values = row.values
     days = defaultdict[When, list[Span]](list)
@@ -324,7 +328,7 @@ def _build_amounts(row: ParsedRow, when: When, plan: Plan) -> list[Amount]:
     ]
 
 
-def _read_grid(row: ParsedRow, when: When, plan: Plan) -> list[Amount]:
+def _read_grid(row: ParsedRow, when: When, plan: TableInterpretation) -> list[Amount]:
     """Read the columns per period or activity, and check their subtotals."""
     cells = {part.heading.name: part.value for part in row.parts}
     amounts: dict[str, Amount] = {}
@@ -349,7 +353,7 @@ def _read_grid(row: ParsedRow, when: When, plan: Plan) -> list[Amount]:
     return list(amounts.values())
 
 
-def _is_in(name: str, cover: frozenset[str], plan: Plan) -> bool:
+def _is_in(name: str, cover: frozenset[str], plan: TableInterpretation) -> bool:
     """Check whether a column, or a subtotal that stands in for its columns, is covered."""
     return name in cover or (name in plan.subtotals and plan.subtotals[name].covers[0] <= cover)
 

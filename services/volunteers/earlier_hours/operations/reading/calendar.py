@@ -7,7 +7,7 @@ from datetime import date
 from itertools import pairwise
 
 from services.volunteers.earlier_hours.operations.cells import When, split_when
-from services.volunteers.earlier_hours.operations.reading.plan import Plan
+from services.volunteers.earlier_hours.operations.reading.plan import TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.table import (
     Meanings,
     label,
@@ -82,7 +82,9 @@ def _first_year(layout: Layout, monthly: Sequence[Heading]) -> int:
     return 0
 
 
-def repeat_weekly_ticks(layout: Layout, plan: Plan, served: Sequence[Heading]) -> None:
+def repeat_weekly_ticks(
+    layout: Layout, plan: TableInterpretation, served: Sequence[Heading]
+) -> None:
     """Ask whether a tick under 星期一 is one Monday, or each Monday of the title's month."""
     slots = {item.name: plan.slots[item.name] for item in served if _WEEKDAY.search(item.label)}
     slots = {name: slot for name, slot in slots.items() if slot.tick_minutes and not slot.when.day}

@@ -14,7 +14,7 @@ from services.volunteers.earlier_hours.operations.headings import (
     OTHER_MEASURE,
     THIS_YEAR,
 )
-from services.volunteers.earlier_hours.operations.reading.plan import Note, Plan
+from services.volunteers.earlier_hours.operations.reading.plan import Note, TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
     SAMPLE_SIZE,
@@ -58,7 +58,7 @@ def _always(layout: Layout, heading: Heading, parse: Parse) -> bool:
     return bool(texts) and all(cells.can_read(parse, text) for text in texts)
 
 
-def assign_date_columns(layout: Layout, plan: Plan) -> None:
+def assign_date_columns(layout: Layout, plan: TableInterpretation) -> None:
     """Tell dates, their parts and times of day by their contents."""
     for heading in (heading for heading in layout.headings if heading.parts):
         _assign_by_contents(layout, heading)
@@ -124,7 +124,7 @@ def _fits(layout: Layout, hours: int, rows: Sequence[int] | None = None) -> bool
     return all(amount <= hours * 60 * (60 if is_in_minutes else 1) for amount in amounts)
 
 
-def settle_captions(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
+def settle_captions(layout: Layout, plan: TableInterpretation, *, is_alone: bool) -> None:
     """Drop the dates in captions that the rows do not need, or that are not their period."""
     chosen = {layout.choices.headings.get(caption) for caption in (SHEET_NAME, TITLE)}
     days = [
@@ -181,7 +181,7 @@ def _is_day_of_service(layout: Layout, statement: Statement, *, is_alone: bool) 
     return any(split_when(text)[1] for text in titles)
 
 
-def offer_dates(layout: Layout, plan: Plan) -> None:
+def offer_dates(layout: Layout, plan: TableInterpretation) -> None:
     """Offer the dates in unused columns and titles to a table whose rows have none."""
     if layout.headings_of("date", "year", "month", "day", "amount_dates") or (
         "date" in layout.stated
@@ -224,7 +224,7 @@ def offer_shortened_days(layout: Layout) -> None:
             layout.offers.append(Tick(zh, en, on, off))
 
 
-def settle_year(layout: Layout, plan: Plan) -> None:
+def settle_year(layout: Layout, plan: TableInterpretation) -> None:
     """Ask for the year of months and days that have none."""
     given = {*layout.fields.values(), *layout.stated, *layout.section_fields}
     if "year" in given or "year" in layout.choices.constants:

@@ -7,7 +7,7 @@ from itertools import product
 from services.volunteers.earlier_hours.operations import cells
 from services.volunteers.earlier_hours.operations.headings import CUMULATIVE, THIS_YEAR
 from services.volunteers.earlier_hours.operations.reading.amounts import ROUNDING_MINUTES
-from services.volunteers.earlier_hours.operations.reading.plan import Plan, Slot
+from services.volunteers.earlier_hours.operations.reading.plan import Slot, TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
     SPAN_FIELDS,
@@ -33,7 +33,7 @@ _ADDED_WORDS = ("新增", "存入", "增加")  # beside 上月累计, these name
 _THIS_PERIOD = re.compile("[本今当][年月]|年度|全年")
 
 
-def settle_durations(layout: Layout, plan: Plan, meanings: Meanings) -> None:
+def settle_durations(layout: Layout, plan: TableInterpretation, meanings: Meanings) -> None:
     _apply_unit_column(layout)
     _drop_restated_times(layout, meanings)
     pair_times(layout, plan, meanings)
@@ -71,7 +71,7 @@ def _drop_restated_times(layout: Layout, meanings: Meanings) -> None:
             layout.assign(heading, "")
 
 
-def pair_times(layout: Layout, plan: Plan, meanings: Meanings) -> None:
+def pair_times(layout: Layout, plan: TableInterpretation, meanings: Meanings) -> None:
     """Pair the starts and ends from left to right. The headings of several may date them."""
     starts, ends, ranges = map(layout.headings_of, SPAN_FIELDS)
     plan.pairs = [(start.name, end.name) for start, end in zip(starts, ends, strict=False)]
@@ -167,7 +167,7 @@ def _find_own_amount(layout: Layout, meanings: Meanings) -> None:
             layout.assign(heading, "running" if meanings[heading].is_cumulative else "hours")
 
 
-def _relate_minutes(layout: Layout, plan: Plan) -> None:
+def _relate_minutes(layout: Layout, plan: TableInterpretation) -> None:
     """Decide whether minutes add to the hours or restate them, or ask."""
     hours, minutes = (layout.headings_of(name)[0] for name in ("hours", "minutes"))
     rests = column_minutes(layout, minutes._replace(parts=("分钟",)))

@@ -24,7 +24,7 @@ from services.volunteers.earlier_hours.operations.reading.marks import (
     has_ticks,
     settle_marks,
 )
-from services.volunteers.earlier_hours.operations.reading.plan import Plan, Slot
+from services.volunteers.earlier_hours.operations.reading.plan import Slot, TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.records_export import restates_minutes
 from services.volunteers.earlier_hours.operations.reading.subtotals import assign_subtotals
 from services.volunteers.earlier_hours.operations.reading.table import (
@@ -67,7 +67,7 @@ _NO_ACTIVITY = re.compile(r"信用|荣誉|(?:实际)?(?:[用耗]时)?(?:\(?[时�
 class GridFinder:
     """Assigns the fields ``amounts`` and ``subtotals``, and fills in the plan for them."""
 
-    def __init__(self, layout: Layout, plan: Plan) -> None:
+    def __init__(self, layout: Layout, plan: TableInterpretation) -> None:
         self._layout = layout
         self._plan = plan
         self._tick_key = f"length of ticks in {layout.key}"

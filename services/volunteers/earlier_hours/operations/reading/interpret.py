@@ -19,7 +19,7 @@ from services.volunteers.earlier_hours.operations.reading.grid import GridFinder
 from services.volunteers.earlier_hours.operations.reading.newer_headings import (
     settle_newer_headings,
 )
-from services.volunteers.earlier_hours.operations.reading.plan import Plan
+from services.volunteers.earlier_hours.operations.reading.plan import TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.records_export import (
     settle_records_export,
 )
@@ -72,7 +72,9 @@ def interpret(layouts: Sequence[Layout]) -> None:
         _prepare_nameless(layout, is_alone=len(layouts) == 1)
     workbook = Workbook(tables)
     for layout in tables:
-        layout.findings = plan = Plan(caption=_hash_captions(layout), workbook=workbook)
+        layout.findings = plan = TableInterpretation(
+            caption=_hash_captions(layout), workbook=workbook
+        )
         if not layout.is_verbatim:
             _interpret_table(layout, plan, is_alone=len(tables) == 1)
     if not any(layout.questions or layout.is_verbatim for layout in tables):
@@ -82,15 +84,15 @@ def interpret(layouts: Sequence[Layout]) -> None:
 def _prepare_nameless(layout: Layout, *, is_alone: bool) -> None:
     """Find the hours too, so that their questions come with the one for the missing name."""
     if layout.choices.constants.keys() & {"name", "number"}:
-        dating.assign_date_columns(layout, Plan())
+        dating.assign_date_columns(layout, TableInterpretation())
         return
-    _interpret_table(layout, Plan(), is_alone=is_alone)
+    _interpret_table(layout, TableInterpretation(), is_alone=is_alone)
     error = layout.problem or ColumnsMissing(field="file", zh="姓名", en="Name")
     layout.problem = error.asking(*error.questions, *layout.questions)
     layout.questions = []
 
 
-def _interpret_table(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
+def _interpret_table(layout: Layout, plan: TableInterpretation, *, is_alone: bool) -> None:
     settle_newer_headings(layout, plan)
     BankFinder(layout, plan, is_alone=is_alone).run()
     dating.assign_date_columns(layout, plan)
@@ -122,7 +124,7 @@ def _interpret_table(layout: Layout, plan: Plan, *, is_alone: bool) -> None:
     summaries.check_total_rows(layout, plan)
 
 
-def _offer_activities(layout: Layout, plan: Plan) -> None:
+def _offer_activities(layout: Layout, plan: TableInterpretation) -> None:
     """Show the names that are cut from headings, and offer those in a column or a title."""
     if not layout.headings_of("title", "amount_titles") and "title" not in layout.choices.constants:
         _offer_title(layout)

@@ -5,7 +5,7 @@ from services.volunteers.earlier_hours.operations.columns import (
     PER_PERSON_HEADINGS,
 )
 from services.volunteers.earlier_hours.operations.reading.naming import has_person
-from services.volunteers.earlier_hours.operations.reading.plan import Plan
+from services.volunteers.earlier_hours.operations.reading.plan import TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.table import DURATION_FIELDS
 from shared.imports.headings import normalise_heading
 from shared.imports.layout import Heading, Layout
@@ -14,7 +14,7 @@ from shared.imports.reading.name_lists import LIST_HEADINGS, split_names
 _MAX_TITLE_LENGTH = 200
 
 
-def settle_newer_headings(layout: Layout, plan: Plan) -> None:
+def settle_newer_headings(layout: Layout, plan: TableInterpretation) -> None:
     """Use such a column only if the table has no other for its purpose."""
     _prefer_older(layout, LIST_HEADINGS, "name", "number")
     for heading in _prefer_older(layout, ACTIVITY_HEADINGS, "title"):

@@ -54,8 +54,8 @@ class Note(NamedTuple):
 
 
 @dataclass
-class Plan:
-    """Columns are given by heading name, and rows by number."""
+class TableInterpretation:
+    """The meaning of a table's columns and rows. Columns are given by heading, rows by number."""
 
     slots: dict[str, Slot] = field(default_factory=dict)
     subtotals: dict[str, Subtotal] = field(default_factory=dict)
@@ -97,9 +97,9 @@ class Plan:
     """The rows of a passbook that cancel service which it does not list."""
 
 
-def plan_of(row: ParsedRow) -> Plan:
+def plan_of(row: ParsedRow) -> TableInterpretation:
     """Return the plan of a row's table. One that is read by a mapping's ``fields`` has none."""
-    return row.findings if isinstance(row.findings, Plan) else _NO_PLAN
+    return row.findings if isinstance(row.findings, TableInterpretation) else _NO_PLAN
 
 
-_NO_PLAN = Plan()
+_NO_PLAN = TableInterpretation()

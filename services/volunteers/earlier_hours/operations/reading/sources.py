@@ -17,7 +17,7 @@ from services.volunteers.earlier_hours.operations.headings import (
 )
 from services.volunteers.earlier_hours.operations.reading.amounts import read_own_amounts
 from services.volunteers.earlier_hours.operations.reading.durations import pair_times
-from services.volunteers.earlier_hours.operations.reading.plan import Note, Plan
+from services.volunteers.earlier_hours.operations.reading.plan import Note, TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
     SAMPLE_SIZE,
@@ -57,7 +57,7 @@ _MAX_QUOTED = 6
 class SourceFinder:
     """Asks where a table's hours come from, if it has no source for them or more than one."""
 
-    def __init__(self, layout: Layout, plan: Plan, meanings: Meanings) -> None:
+    def __init__(self, layout: Layout, plan: TableInterpretation, meanings: Meanings) -> None:
         self._layout = layout
         self._plan = plan
         self._meanings = meanings
@@ -277,7 +277,9 @@ def _describe(layout: Layout, way: Way, meanings: Meanings) -> tuple[str, str]:
     fields = {item.name: "name" for item in layout.headings_of("name")[:1]}
     fields |= {heading.name: field for heading, field in way.items()}
     below = [row for row in layout.below if row is line or row.number in layout.skipped]
-    trial = replace(layout, fields=fields, data=[line], below=below, merges=(), findings=Plan())
+    trial = replace(
+        layout, fields=fields, data=[line], below=below, merges=(), findings=TableInterpretation()
+    )
     trial.choices |= Choices(fields)
     pair_times(trial, trial.findings, meanings)
     with suppress(Invalid):

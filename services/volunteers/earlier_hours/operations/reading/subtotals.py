@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from services.volunteers.earlier_hours.operations.cells import UNKNOWN
-from services.volunteers.earlier_hours.operations.reading.plan import Plan, Subtotal
+from services.volunteers.earlier_hours.operations.reading.plan import Subtotal, TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.table import (
     Meanings,
     add_up,
@@ -13,7 +13,7 @@ from shared.imports.layout import Heading, Layout
 
 
 def assign_subtotals(
-    layout: Layout, plan: Plan, meanings: Meanings, subtotals: Sequence[Heading]
+    layout: Layout, plan: TableInterpretation, meanings: Meanings, subtotals: Sequence[Heading]
 ) -> None:
     """Make every total but one a column that is only checked."""
     served = layout.headings_of("amounts")

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from services.volunteers.earlier_hours.domain import enclosing_periods
 from services.volunteers.earlier_hours.operations.cells import read_minutes
 from services.volunteers.earlier_hours.operations.reading.amounts import ROUNDING_MINUTES
-from services.volunteers.earlier_hours.operations.reading.plan import Note, Plan
+from services.volunteers.earlier_hours.operations.reading.plan import Note, TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
     is_in_minutes,
@@ -155,7 +155,7 @@ def _ask_about_summary(
     )
 
 
-def check_total_rows(layout: Layout, plan: Plan) -> None:
+def check_total_rows(layout: Layout, plan: TableInterpretation) -> None:
     """Note the 合计 rows that are not the sum of the rows above them, or of all rows."""
     if TOTAL_ROW not in layout.skipped.values():
         return

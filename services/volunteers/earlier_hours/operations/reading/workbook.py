@@ -8,7 +8,7 @@ from typing import NamedTuple
 from services.volunteers.earlier_hours.domain import Amount
 from services.volunteers.earlier_hours.operations.columns import COLUMNS
 from services.volunteers.earlier_hours.operations.reading import amounts
-from services.volunteers.earlier_hours.operations.reading.plan import Plan
+from services.volunteers.earlier_hours.operations.reading.plan import TableInterpretation
 from shared.imports.extraction import read_on_trial
 from shared.imports.importer import ParsedRow
 from shared.imports.layout import Layout
@@ -34,8 +34,8 @@ class Service(NamedTuple):
     """The row from which a merged cell gives it the duration, or 0."""
 
     @property
-    def plan(self) -> Plan:
-        plan: Plan = self.layout.findings
+    def plan(self) -> TableInterpretation:
+        plan: TableInterpretation = self.layout.findings
         return plan
 
     @property

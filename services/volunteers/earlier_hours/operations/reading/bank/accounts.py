@@ -19,7 +19,7 @@ from services.volunteers.earlier_hours.operations.reading.bank_figures import (
     read_figures,
 )
 from services.volunteers.earlier_hours.operations.reading.bank_model import Account, Bank, RowKey
-from services.volunteers.earlier_hours.operations.reading.plan import Plan
+from services.volunteers.earlier_hours.operations.reading.plan import TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.summaries import SummaryLeftOut
 from services.volunteers.earlier_hours.operations.reading.workbook import DETAILS, person_key
 from shared.ids import id_from
@@ -43,8 +43,8 @@ class _Row(NamedTuple):
     is_readable: bool
 
     @property
-    def plan(self) -> Plan:
-        plan: Plan = self.layout.findings
+    def plan(self) -> TableInterpretation:
+        plan: TableInterpretation = self.layout.findings
         return plan
 
     @property

@@ -18,7 +18,7 @@ from services.volunteers.earlier_hours.operations.reading.bank.words import (
     read_bank_heading,
 )
 from services.volunteers.earlier_hours.operations.reading.bank_model import FIELDS, Bank, EntryType
-from services.volunteers.earlier_hours.operations.reading.plan import Note, Plan
+from services.volunteers.earlier_hours.operations.reading.plan import Note, TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
     filled,
@@ -60,7 +60,7 @@ def name_holders(layouts: Sequence[Layout]) -> None:
 class BankFinder:
     """Sets ``plan.bank`` if a table states spending or a balance."""
 
-    def __init__(self, layout: Layout, plan: Plan, *, is_alone: bool) -> None:
+    def __init__(self, layout: Layout, plan: TableInterpretation, *, is_alone: bool) -> None:
         self._layout = layout
         self._plan = plan
         self._is_alone = is_alone
@@ -437,7 +437,9 @@ def needs_hours(layout: Layout, bank: Bank | None) -> bool:
     return clocks > 1 or any(holds(layout, h, cells.is_time_range) for h in layout.headings_of(""))
 
 
-def settle_service(layout: Layout, plan: Plan, bank: Bank, *, is_alone: bool) -> None:
+def settle_service(
+    layout: Layout, plan: TableInterpretation, bank: Bank, *, is_alone: bool
+) -> None:
     """Note which figures the table has, once its hours are found, and derive missing hours."""
     plan.slots |= {
         name: slot._replace(title="")

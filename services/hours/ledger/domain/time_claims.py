@@ -49,7 +49,7 @@ class Session(NamedTuple):
 
 
 @dataclass(slots=True)
-class Claim:
+class TimeClaim:
     """An attendance interval to be credited, with the rules that apply to it.
 
     ``check_in``, ``start`` and ``end`` are minutes since 1970; ``start == end`` is an empty window.
@@ -73,7 +73,7 @@ class Claim:
     count: Count = ZERO_COUNT
 
 
-def build_claim(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Claim:
+def build_claim(data: Mapping[str, Any], source: Source, zone: tzinfo) -> TimeClaim:
     """Build the claim for an ``attendance_recorded`` event.
 
     The organisation's rules on the shift's start date in ``zone`` apply. Raises Impossible.
@@ -126,7 +126,7 @@ def build_claim(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Claim:
         record["api_key"] = data["api_key"]
     if "merged_from" in data:
         record["merged_from"] = data["merged_from"]
-    return Claim(
+    return TimeClaim(
         data["attendance_id"],
         data["volunteer_id"],
         data["revision"],
@@ -141,9 +141,9 @@ def build_claim(data: Mapping[str, Any], source: Source, zone: tzinfo) -> Claim:
     )
 
 
-def group_claims(claims: Iterable[Claim]) -> dict[str, dict[str, Claim]]:
+def group_claims(claims: Iterable[TimeClaim]) -> dict[str, dict[str, TimeClaim]]:
     """Return the claims by volunteer id and attendance id."""
-    groups: dict[str, dict[str, Claim]] = {}
+    groups: dict[str, dict[str, TimeClaim]] = {}
     for claim in claims:
         groups.setdefault(claim.volunteer_id, {})[claim.attendance_id] = claim
     return groups
