@@ -28,7 +28,7 @@ from services.hours.import_export import api as moving_api
 from services.hours.import_export import pages as moving_pages
 from services.hours.organisation_transfers import api as transfers_api
 from services.hours.organisation_transfers import pages as transfers_pages
-from services.hours.organisation_transfers.cases import MERGERS, TRANSFERS
+from services.hours.organisation_transfers.cases import MERGERS
 from services.hours.page_components.pages.office import OfficeContext
 from services.hours.person_totals import api as person_totals_api
 from services.hours.person_totals.pages import paper as person_totals_paper
@@ -70,7 +70,6 @@ _CASE_ROUTES = {"stars/applications": STARS}
 """Case kinds by path under /api/v1/."""
 _CASE_PAGES = {
     "hours/stars": STARS,
-    "transfers": TRANSFERS,
     "transfers/successions": MERGERS,
     "hours/freezes": FREEZES,
 }
@@ -157,6 +156,7 @@ def _office_blueprints(context: OfficeContext) -> list[Pages]:
     kinds = [pages(kind, context, path) for path, kind in _CASE_PAGES.items()]
     return [
         *kinds,
+        transfers_pages.office_pages(context),
         notices_pages.ObjectionPages(context).blueprint(),
         *recognition_pages.office_pages(context),
         extra_hours_pages.office_pages(context),

@@ -30,7 +30,6 @@ from shared.cases import (
     CaseField,
     CaseRepository,
     CaseType,
-    DetailRow,
     Layout,
     ListColumn,
     OrganisationFields,
@@ -44,7 +43,6 @@ from shared.contracts.hours_mergers import SuccessorChanged
 from shared.contracts.hours_people import TransferDecided as TransferDecidedEvent
 from shared.contracts.volunteers import LEVELS
 from shared.pages import t
-from shared.pages.words import minutes
 from shared.replicas.conditions import kept_profile, organisation_conditions
 from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
@@ -101,35 +99,6 @@ def _publish_decision(change: CaseChange) -> None:
     )
 
 
-def _count_moving_minutes(transfer: Record, context: Context) -> int:
-    """Sum the volunteer's hours that the old organisation holds, whoever recorded them."""
-    store = context.store
-    volunteer_id = transfer["volunteer_id"]
-    return sum(
-        row["minutes"]
-        for row in store.volunteer_totals.organisations(volunteer_id)
-        if transfer["from_id"] in (row["_id"], store.custody.custodian(volunteer_id, row["_id"]))
-    )
-
-
-def _describe_transfer(transfer: Record, context: Context) -> list[DetailRow]:
-    records = t(
-        "由原组织保管的该志愿者全部服务记录",
-        "All of her service records that the old organisation holds",
-    )
-    effect = t(
-        "由转入组织出具证明，时长不变",
-        "The new organisation certifies them. Her hours do not change.",
-    )
-    if transfer["status"] == "asked":
-        total = minutes(_count_moving_minutes(transfer, context))
-        records += t(f"，共{total}", f": {total}")
-    return [
-        DetailRow(t("转入内容", "What moves"), records),
-        DetailRow(t("转入后", "Effect"), effect),
-    ]
-
-
 _REASON = CaseField(
     name="reason",
     zh="说明",
@@ -179,6 +148,7 @@ TRANSFERS: CaseType = CaseType(
             "status",
         ),
         heading=("volunteer_id",),
+        lead=("from_organisation_id", "to_organisation_id"),
     ),
     transitions=(
         Transition(
@@ -210,7 +180,6 @@ TRANSFERS: CaseType = CaseType(
     ),
     policy=RolePolicy(create_role="volunteer", owner_field="volunteer_id"),
     review_queue=True,
-    detail_rows=_describe_transfer,
     on_create=_prepare_transfer,
     discriminator={"kind": "transfer"},
     organisation=OrganisationFields("to_id", "to_path"),

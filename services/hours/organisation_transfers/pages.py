@@ -1,4 +1,4 @@
-"""The /hours/transfer page, where a volunteer moves their records to another organisation."""
+"""Pages on which a volunteer requests a transfer of her records, and the receiver decides."""
 
 from typing import Any
 
@@ -8,7 +8,9 @@ from services.hours.context import Context
 from services.hours.organisation_transfers.cases import TRANSFERS
 from shared.cases import (
     CaseRepository,
+    CaseView,
 )
+from shared.cases.pages import CasePages
 from shared.cases.schemas import create_schema
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.words import minutes
@@ -17,6 +19,31 @@ from shared.web import allow, current
 HREF = "/hours/transfer"
 _MAX_SEARCH_RESULTS = 20
 _MAX_REQUESTS = 200
+
+
+class _OfficePages(CasePages):
+    detail_template = "organisation_transfers/office_transfer.html"
+    context: Context
+
+    def detail_context(self, case: CaseView) -> dict[str, Any]:
+        is_pending = case.has_content and case["status"] == "asked"
+        return {"moving_minutes": self._count_moving_minutes(case) if is_pending else None}
+
+    def _count_moving_minutes(self, transfer: CaseView) -> int:
+        """Sum the volunteer's hours that the old organisation holds, whoever recorded them."""
+        store = self.context.store
+        volunteer_id = transfer["volunteer_id"]
+        from_id = transfer["from_id"]
+        return sum(
+            row["minutes"]
+            for row in store.volunteer_totals.organisations(volunteer_id)
+            if from_id in (row["_id"], store.custody.custodian(volunteer_id, row["_id"]))
+        )
+
+
+def office_pages(context: Context) -> Pages:
+    """Build the pages under /office/transfers, where the receiving organisation decides."""
+    return _OfficePages(TRANSFERS, context, "/office/transfers").blueprint()
 
 
 def pages(context: Context) -> Pages:

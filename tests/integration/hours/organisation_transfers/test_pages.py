@@ -69,7 +69,9 @@ def test_a_volunteer_requests_the_return_of_a_record(office_site: OfficeSite) ->
     way = {"from_id": TOWN, "to_id": COUNTY}
     row = file(TRANSFERS, way, by=Identity(VOLUNTEER, "Vaaa"), context=office_site.service.context)
     page = office_site.open().get(f"/office/transfers/{row['_id']}")
-    assert "that the old organisation holds: 2 h 28 min" in page.text
+    lead = page.html.select_one("#lead")
+    assert " → " in lead.select_one(".item-title").text
+    assert lead.select_one("strong").text == "2 h 28 min"
     office_site.service.database["custody"].update_one({}, {"$set": {"status": "accepted"}})
     page = submit(
         find_form(office_site.open(VOLUNTEER).get("/hours/transfer"), "to_organisation_id")
