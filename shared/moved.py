@@ -21,7 +21,10 @@ MOVED: dict[str, tuple[str, ...]] = {
     ),
     "services.activities.domain.placing": ("services.activities.sign_ups.domain.rules",),
     "services.activities.domain.sign_up_rules": ("services.activities.sign_ups.domain.rules",),
-    "services.activities.http.check_ins": ("services.activities.attendance.api.check_ins",),
+    "services.activities.http.check_ins": (
+        "services.activities.attendance.api.check_ins",
+        "services.activities.attendance.web",
+    ),
     "services.activities.office": ("services.activities.office_fragments",),
     "services.activities.operations.check_out": (
         "services.activities.attendance.operations.check_out",

@@ -18,7 +18,7 @@ from services.hours.corrections.pages import entries, my_requests, office_reques
 from services.hours.deadlines import api as deadlines_api
 from services.hours.extra_hours import api as extra_hours_api
 from services.hours.extra_hours import pages as extra_hours_pages
-from services.hours.handovers.api import routes as handovers_api
+from services.hours.handovers import api as handovers_api
 from services.hours.handovers.pages import handing_over as handover_pages
 from services.hours.handovers.pages import setup as handover_setup_pages
 from services.hours.health.api import clock, status

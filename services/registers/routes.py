@@ -14,7 +14,7 @@ from services.registers.case_forms import pages as forms_pages
 from services.registers.committee import api as committee_api
 from services.registers.committee.pages import roster
 from services.registers.context import Context
-from services.registers.custom_registers.api import routes as custom_api
+from services.registers.custom_registers import api as custom_api
 from services.registers.custom_registers.pages import definitions as custom_definitions
 from services.registers.custom_registers.pages import rows as custom_rows
 from services.registers.families import api as families_api
@@ -26,7 +26,7 @@ from services.registers.figures.pages.indicators import IndicatorPages
 from services.registers.figures.pages.reported import ReportedPages
 from services.registers.import_export import api as import_export_api
 from services.registers.import_export import pages as import_export_pages
-from services.registers.logbooks.api import catalogue
+from services.registers.logbooks import api as logbooks_api
 from services.registers.logbooks.pages import registers as tables_pages
 from services.registers.monitoring import api as monitoring_api
 from services.registers.monitoring import pages as monitoring_pages
@@ -92,8 +92,8 @@ def api_blueprints(context: Context) -> list[Blueprint]:
         routes(INDICATOR, context, "indicators"),
         overview_api.blueprint(context),
         plans_api.blueprint(context),
-        catalogue.registers_blueprint(context),
-        catalogue.layouts_blueprint(context),
+        logbooks_api.registers_blueprint(context),
+        logbooks_api.layouts_blueprint(context),
         figures_api.case_statistics_blueprint(context),
         plans_api.annual_plan_blueprint(context),
         plan_text_api.drafts_blueprint(context),

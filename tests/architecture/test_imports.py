@@ -23,8 +23,9 @@ from tests.architecture.sources import (
 
 # Highest first. Layers in one row do not import each other.
 LAYERS = (
-    ("pages",),
-    ("api", "consumers"),
+    ("pages", "api", "consumers"),
+    ("web",),
+    ("schemas",),
     ("cases",),
     ("operations", "views"),
     ("context",),

@@ -16,7 +16,7 @@ JOURNEY = (ROOT / "docs/develop/architecture.md").read_text(encoding="utf-8")
 STOP = re.compile(r"^### (\d+)\. \[([^\]]+)\]\(\.\./\.\./([^)]+)\) · (.+)$", re.MULTILINE)
 STOPS = [(file, words.split(", ")) for _, file, _, words in STOP.findall(JOURNEY)]
 ROAD = (
-    "services/activities/attendance/api/",
+    "services/activities/attendance/web.py",
     "services/activities/attendance/operations/check_out.py",
     "services/activities/sign_ups/domain/",
     "shared/contracts/activities.py",

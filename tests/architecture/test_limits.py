@@ -9,7 +9,7 @@ from collections import Counter
 
 import pytest
 
-from services.activities.attendance.api.schemas import MAX_ROLL_CALL_ROWS
+from services.activities.attendance.schemas import MAX_ROLL_CALL_ROWS
 from services.activities.bulletins.domain import records as bulletins
 from services.activities.duties.domain import days_off, filling, pattern
 from services.activities.duties.domain.rotas import MAX_ROTAS

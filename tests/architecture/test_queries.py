@@ -23,7 +23,7 @@ HAND_BUILT_SUBTREE = re.compile(
 def test_pages_routes_and_views_write_no_database_filters():
     modules = [
         path
-        for layer in ("pages", "api", "views")
+        for layer in ("pages", "api", "web", "schemas", "views")
         for pattern in (f"*/*/{layer}.py", f"*/*/{layer}/**/*.py")
         for path in SERVICES.glob(pattern)
     ]

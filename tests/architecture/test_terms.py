@@ -24,7 +24,7 @@ RETIRED = {
 KEPT = {  # released exports, stored texts and search synonyms
     "docs/api/http.zh.md": "录取",
     "docs/guide/glossary.zh.md": "录取",
-    "services/activities/rosters/api/series_rota.py": "排班表",
+    "services/activities/rosters/web.py": "排班表",
     "services/activities/rosters/operations/series_rota.py": "录取 排班表",
     "services/activities/sign_ups/domain/roster_rows.py": "录取",
     "services/hours/reports/domain.py": "组织者",

@@ -22,8 +22,8 @@ from psutil import Process
 
 from deploy.local.embedded import temporary_mongo
 from services.volunteers.context import Context
-from services.volunteers.directory.api import DirectoryArgs
 from services.volunteers.directory.operations import search_directory
+from services.volunteers.directory.schemas import DirectoryArgs
 from services.volunteers.directory.views import build_search
 from services.volunteers.people.domain.attributes import encode_days, sum_credits
 from services.volunteers.people.store.people import INDEXES

@@ -6,12 +6,12 @@ from datetime import date
 
 from flask import request
 
-from services.activities.add_people.api import MAX_PEOPLE
 from services.activities.add_people.operations.admission import (
     LineOutcome,
     PersonLine,
     check_new_person,
 )
+from services.activities.add_people.schemas import MAX_PEOPLE
 from services.activities.context import Context
 from services.activities.sign_ups.domain.eligibility import AgeUnknown
 from services.activities.sign_ups.domain.roster_rows import format_phone

@@ -4,6 +4,7 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.activities.agreements.operations import acceptance
+from services.activities.agreements.schemas import AcceptanceInput, AgreementInput
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.views import get_managed_activity, get_visible_activity
@@ -12,20 +13,7 @@ from services.activities.sign_ups.views import list_own_signers, list_signers
 from shared.json_types import JsonDict
 from shared.web import allow, current, current_or_none
 from shared.web.revisions import Tagged, etag, if_match
-from shared.web.schemas import Id, Input, Instant, Prose, WholeNumber
-
-
-class AgreementInput(Input):
-    """The text of the agreement. An empty one removes it."""
-
-    text = Prose(required=True, min=0, max=agreements.MAX_LENGTH)
-
-
-class AcceptanceInput(Input):
-    """The version that was read, and the people for whom it is accepted."""
-
-    agreement_version = WholeNumber(required=True, min=1)
-    volunteer_ids = fields.List(Id(), required=True, validate=validate.Length(min=1, max=500))
+from shared.web.schemas import Instant
 
 
 class AgreementVersion(Schema):

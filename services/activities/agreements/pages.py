@@ -5,9 +5,9 @@ from typing import Any
 from flask import Response, request
 from marshmallow import ValidationError
 
-from services.activities.agreements.api import AcceptanceInput, AgreementInput
 from services.activities.agreements.operations import acceptance
 from services.activities.agreements.operations.requests import find_other_pending_date
+from services.activities.agreements.schemas import AcceptanceInput, AgreementInput
 from services.activities.context import Context
 from services.activities.programme.pages import show_activity_tab
 from services.activities.programme.views import get_managed_activity, get_visible_activity

@@ -9,15 +9,15 @@ from werkzeug.datastructures import MultiDict
 
 from services.activities.applicants.views import build_person_rows, build_shift_rows, sum_places
 from services.activities.context import Context
-from services.activities.messages.api import MessageInput
 from services.activities.messages.operations import SendMessage, send_message
+from services.activities.messages.schemas import MessageInput
 from services.activities.messages.views import list_sent_messages
 from services.activities.programme.domain.lifecycle import undo_deadline
 from services.activities.programme.domain.records import ActivityView
 from services.activities.programme.pages import show_activity_tab
 from services.activities.programme.views import get_managed_activity, serialise_activity
-from services.activities.rosters.api.rosters import RosterArgs
 from services.activities.rosters.operations.rosters import RosterPage, read_roster_page
+from services.activities.rosters.schemas import RosterArgs
 from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.operations.decisions import (
     VERDICTS,

@@ -1,111 +1,38 @@
 """API routes for bulletins."""
 
 from collections.abc import Mapping
-from datetime import date
 from typing import Any
 
 from flask import Response
 from flask_smorest import Blueprint
-from marshmallow import Schema, ValidationError, fields, validate
+from marshmallow import Schema, fields
 
 from services.activities.bulletins import operations
-from services.activities.bulletins.domain.records import (
-    MAX_ACTIVITIES,
-    MAX_NUMBER,
-    MAX_PHOTOS,
-    BulletinNotIssued,
+from services.activities.bulletins.schemas import (
+    YEARS,
+    BulletinChanges,
+    BulletinNews,
+    NewBulletin,
 )
-from services.activities.bulletins.views import listing, word
-from services.activities.bulletins.views.bulletin import BulletinView, get_bulletin, load_bulletin
+from services.activities.bulletins.views import listing
+from services.activities.bulletins.views.bulletin import BulletinView, get_bulletin
 from services.activities.bulletins.views.notes import NOTE_CODES
+from services.activities.bulletins.web import docx_response, load_view, save_changes
 from services.activities.context import Context
 from shared.documents.word import DOCX_TYPE
 from shared.json_types import JsonDict
 from shared.web import allow, current, sends
-from shared.web.files import FileName, serve_file
-from shared.web.problems import language
 from shared.web.revisions import Tagged, etag, if_match
-from shared.web.schema_fields import Day
-from shared.web.schemas import Id, Input, Prose, QueryNumber, WholeNumber
+from shared.web.schemas import Id, Input, QueryNumber
 
 PREFIX = "/api/v1/activities/bulletins"
-_YEARS = range(2000, 2201)
-
-
-class Line(Prose):
-    """Free text on one line."""
-
-    def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> str:
-        return " ".join(super()._deserialize(value, attr, data, **kwargs).split())
-
-
-def _check_year(day: str) -> None:
-    if date.fromisoformat(day).year not in _YEARS:
-        raise ValidationError("Not a valid date.")
-
-
-TEXTS_BY_ID = {
-    "summaries": Prose(min=0, max=20_000, allow_none=True),
-    "captions": Line(min=0, max=200, allow_none=True),
-}
-
-
-class NewBulletin(Input):
-    """The activities to report. A duty's day stands for that duty in the whole month."""
-
-    activity_ids = fields.List(
-        Id(), required=True, validate=validate.Length(min=1, max=MAX_ACTIVITIES)
-    )
-    organisation_id = Id(
-        load_default=None,
-        metadata={"description": "The issuer; by default the caller's nearest organisation."},
-    )
-    month = fields.String(
-        load_default=None,
-        validate=[validate.Regexp("^20[0-9]{2}-(0[1-9]|1[0-2])$"), validate.Length(max=7)],
-        metadata={"description": "YYYY-MM. Limits several activities to their shifts in it."},
-    )
-
-
-class BulletinChanges(Input):
-    """Values to use in place of the proposed ones. Null restores a proposed value."""
-
-    masthead = Line(max=30, allow_none=True)
-    number = WholeNumber(min=1, max=MAX_NUMBER, unit="期", allow_none=True)
-    issued_on = Day(allow_none=True, validate=_check_year)
-    issuer = Line(max=60, allow_none=True)
-    headline = Line(max=200, allow_none=True)
-    recipients = Line(min=0, max=100, allow_none=True)
-    contributor = Line(min=0, max=60, allow_none=True)
-    photo_ids = fields.List(
-        Id(),
-        allow_none=True,
-        validate=validate.Length(max=MAX_PHOTOS),
-        metadata={"description": "The photos to print. List a child's only with consent."},
-    )
-    summaries = fields.Dict(
-        keys=Id(),
-        values=TEXTS_BY_ID["summaries"],
-        metadata={"description": "Text in place of an activity's summary, by `section_id`."},
-    )
-    captions = fields.Dict(
-        keys=Id(),
-        values=TEXTS_BY_ID["captions"],
-        metadata={"description": "Captions by `photo_id`."},
-    )
-
-
-class BulletinNews(Input):
-    """The photo to publish with the text, if any. It must be one that the bulletin prints."""
-
-    photo_id = Id(load_default=None)
 
 
 class BulletinsArgs(Input):
     """The organisation and year; by default the caller's highest organisation and this year."""
 
     organisation_id = Id(load_default=None)
-    year = QueryNumber(load_default=None, min=_YEARS[0], max=_YEARS[-1])
+    year = QueryNumber(load_default=None, min=YEARS[0], max=YEARS[-1])
 
 
 class BulletinPhotoAnswer(Schema):
@@ -199,32 +126,6 @@ def _serialise(view: BulletinView) -> JsonDict:
         "text": paper.text,
         "notes": [note._asdict() | {"text": note.text(paper.language)} for note in view.notes],
     }
-
-
-def load_view(bulletin_id: str, context: Context) -> BulletinView:
-    return load_bulletin(bulletin_id, current(), language(), context)
-
-
-def save_changes(
-    view: BulletinView, changes: Mapping[str, Any], context: Context, *, issue: bool = False
-) -> None:
-    view.check_changes(changes)
-    operations.save_bulletin(
-        view.bulletin, changes, view.shelter_ids, current(), issue=issue, context=context
-    )
-
-
-def docx_response(bulletin_id: str, context: Context) -> Response:
-    """Send an issued bulletin. Raises BulletinNotIssued."""
-    view = load_view(bulletin_id, context)
-    if not view.is_issued:
-        raise BulletinNotIssued
-    paper = view.paper
-    year = view.bulletin["year"]
-    number = view.values["number"]
-    name = FileName(f"{paper.issuer}简报{year}年第{number}期", f"bulletin-{year}-{number}.docx")
-    content = word.render_docx(paper, word.load_images(paper, context.store))
-    return serve_file(content, DOCX_TYPE, name)
 
 
 def _respond(bulletin_id: str, context: Context) -> Tagged:

@@ -8,8 +8,8 @@ from services.activities.courses.operations.lessons import excuse_absence, mark_
 from services.activities.courses.views import attendance_sheet
 from services.activities.programme.views import get_managed_activity
 from services.activities.sign_ups import views as sign_ups_views
-from services.activities.sign_ups.api.schemas import SignUpsAnswer
 from services.activities.sign_ups.operations.withdrawal import leave_course
+from services.activities.sign_ups.schemas import SignUpsAnswer
 from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.schemas import Instant

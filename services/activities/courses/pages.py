@@ -11,7 +11,7 @@ from services.activities.courses.operations.learner_export import export_learner
 from services.activities.courses.operations.lessons import excuse_absence, mark_learner_present
 from services.activities.programme.pages import show_activity_tab
 from services.activities.programme.views import get_managed_activity
-from services.activities.rosters.api.rosters import download_response
+from services.activities.rosters.web import download_response
 from services.activities.sign_ups.operations.withdrawal import leave_course
 from shared.language.english import agree
 from shared.pages import Bilingual, Form, Pages, done, show, t

@@ -5,16 +5,8 @@ from functools import partial
 from flask_smorest import Blueprint
 
 from services.activities.context import Context
-from services.activities.import_export.operations.importer import ImportActivities
-from services.activities.publishing.operations.drafts import UnknownOrganisation
+from services.activities.import_export.operations.importer import ImportActivities, active_path
 from shared.imports import http
-
-
-def active_path(context: Context, organisation_id: str) -> str:
-    organisation = context.store.copies.organisation(organisation_id)
-    if organisation is None or organisation["status"] != "active":
-        raise UnknownOrganisation(field="organisation_id")
-    return str(organisation["path"])
 
 
 def blueprint(context: Context) -> Blueprint:

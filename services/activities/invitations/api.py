@@ -1,10 +1,9 @@
 """API routes for suggestions and invitations. A volunteer accepts by signing up."""
 
 from flask_smorest import Blueprint
-from marshmallow import Schema, fields, validate
+from marshmallow import Schema, fields
 
 from services.activities.context import Context
-from services.activities.invitations.domain import MAX_NOTE_LENGTH
 from services.activities.invitations.operations import (
     InvitationResult,
     decline_invitation,
@@ -13,25 +12,12 @@ from services.activities.invitations.operations import (
     list_sent_invitations,
     suggest_people,
 )
+from services.activities.invitations.schemas import InvitationsInput, VacancyArgs
 from services.activities.invitations.views import list_own_invitations
-from shared.contracts.activities_invitations import MAX_INVITEES
 from shared.json_types import JsonDict
 from shared.refusal import Conflict
 from shared.web import allow, current
-from shared.web.schemas import Id, Input, Instant, Prose
-
-
-class VacancyArgs(Input):
-    """``role_id`` may be left out when the shift has one role."""
-
-    role_id = Id(load_default=None, allow_none=True)
-
-
-class InvitationsInput(VacancyArgs):
-    volunteer_ids = fields.List(
-        Id(), required=True, validate=validate.Length(min=1, max=MAX_INVITEES)
-    )
-    note = Prose(load_default="", min=0, max=MAX_NOTE_LENGTH)
+from shared.web.schemas import Instant
 
 
 class SuggestionAnswer(Schema):

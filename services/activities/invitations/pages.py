@@ -8,7 +8,6 @@ from flask import Response, request
 from services.activities.context import Context
 from services.activities.invitations import operations as invitations_operations
 from services.activities.invitations import views as invitations_views
-from services.activities.invitations.api import InvitationsInput
 from services.activities.invitations.domain import INVITATIONS_PER_WEEK
 from services.activities.invitations.operations import (
     InvitationResult,
@@ -18,6 +17,7 @@ from services.activities.invitations.operations import (
     get_vacancy,
     invite_people,
 )
+from services.activities.invitations.schemas import InvitationsInput
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.operations.permissions import get_managed_activity_by_shift
 from shared.pages import Bilingual, Form, Pages, done, fragment, show, t

@@ -8,30 +8,12 @@ from services.activities.attendance.domain.scans import ACTIONS
 from services.activities.context import Context
 from services.activities.kiosks.operations import codes, devices
 from services.activities.kiosks.operations.scans import Confirmation, record_scan
+from services.activities.kiosks.schemas import KioskCodeInput, KioskInput, KioskPairingInput
 from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.caller import client_network
 from shared.web.problems import language
-from shared.web.schemas import Id, Input, Instant, Prose, Text, TypedCode
-
-
-class KioskInput(Input):
-    """A new kiosk: its venue, and a name that tells it from others there."""
-
-    place_id = Id(required=True)
-    name = Prose(max=40, required=True)
-
-
-class KioskPairingInput(Input):
-    """The pairing code that staff received when they added the kiosk."""
-
-    pairing_code = TypedCode(max=40, required=True)
-
-
-class KioskCodeInput(Input):
-    """A kiosk code, or the text of a personal QR code."""
-
-    code = Text(max=200, required=True)
+from shared.web.schemas import Instant, Text
 
 
 class KioskScanInput(KioskCodeInput):

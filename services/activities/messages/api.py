@@ -1,33 +1,15 @@
 """API routes for messages to the volunteers who signed up for an activity."""
 
 from flask_smorest import Blueprint
-from marshmallow import Schema, fields, validate
+from marshmallow import Schema, fields
 
 from services.activities.context import Context
 from services.activities.messages import views as messages_views
-from services.activities.messages.domain import AUDIENCES, MAX_MESSAGE_LENGTH
 from services.activities.messages.operations import SendMessage, send_message
+from services.activities.messages.schemas import MessageInput
 from shared.json_types import JsonDict
 from shared.web import allow, current
-from shared.web.schemas import Id, Input, Instant, Prose, Text
-
-
-class MessageInput(Input):
-    """A message. ``shift_id``, ``role`` and ``statuses`` narrow down the recipients."""
-
-    text = Prose(required=True, max=MAX_MESSAGE_LENGTH)
-    shift_id = Id(load_default=None, allow_none=True)
-    role = Text(
-        load_default=None,
-        allow_none=True,
-        max=50,
-        metadata={"description": "Send only to volunteers in the role with this name."},
-    )
-    statuses = fields.List(
-        fields.String(validate=validate.OneOf(AUDIENCES)),
-        load_default=list(AUDIENCES),
-        validate=validate.Length(min=1, max=len(AUDIENCES)),
-    )
+from shared.web.schemas import Instant
 
 
 class MessageAnswer(Schema):

@@ -3,8 +3,8 @@
 from flask_smorest import Blueprint
 
 from services.activities.context import Context
-from services.activities.duties.api.schemas import CalendarChangeArgs
 from services.activities.duties.operations.following import measure_calendar
+from services.activities.duties.schemas import CalendarChangeArgs
 from services.activities.office_fragments.operations import measure_closure, measure_dissolution
 from shared.impacts.schemas import ImpactResponse, serialise_impact
 from shared.json_types import JsonDict

@@ -12,9 +12,9 @@ from flask import Response, request
 from marshmallow import ValidationError, fields, post_load, validate, validates_schema
 from werkzeug.exceptions import BadRequest
 
-from services.activities.attendance.api.schemas import NobodyNamed
 from services.activities.attendance.domain.roll_call import Outcome
 from services.activities.attendance.pages.dashboard import qr_response
+from services.activities.attendance.schemas import NobodyNamed
 from services.activities.context import Context
 from services.activities.offline_roll_call.domain.personal_codes import CODE_LENGTH
 from services.activities.offline_roll_call.domain.roster_tokens import MAX_TOKEN_LENGTH

@@ -1,40 +1,16 @@
 """The API route to log a past activity that was never published."""
 
-from collections.abc import Sequence
-from typing import Any, ClassVar
+from typing import Any
 
 from flask_smorest import Blueprint
-from marshmallow import fields
 
-from services.activities.closing.api.archive import ResultsInput
 from services.activities.context import Context
-from services.activities.past_activities.operations import LogPastActivity, PastActivity
-from services.activities.programme.api import ActivityAnswer, CoHostNames, created_response
-from shared.contracts.activity_fields import FIELDS_BY_NAME
-from shared.web import allow, current
-from shared.web.schema_fields import input_field
-from shared.web.schemas import Input, Instant, Prose, YesNo
-
-_ACTIVITY_FIELDS = ("title", "kind", "organisation_id", "address", "place_id", "belongs_to")
-
-
-class HeldInput(Input):
-    """The details and results of an activity that has already been held."""
-
-    class Meta(Input.Meta):
-        include: ClassVar = {name: input_field(FIELDS_BY_NAME[name]) for name in _ACTIVITY_FIELDS}
-
-    co_hosts = CoHostNames(load_default=list)
-    start = Instant(required=True)
-    end = Instant(required=True)
-    results = fields.Nested(ResultsInput(), load_default=lambda: ResultsInput().load({}))
-    summary = Prose(load_default="", min=0, max=5000)
-    closed = YesNo(
-        load_default=True,
-        metadata={
-            "description": ("False leaves it open for photos; it closes automatically later.")
-        },
-    )
+from services.activities.past_activities.operations import PastActivity
+from services.activities.past_activities.schemas import HeldInput
+from services.activities.past_activities.web import to_message
+from services.activities.programme.api import created_response
+from services.activities.programme.schemas import ActivityAnswer
+from shared.web import allow
 
 
 def blueprint(context: Context) -> Blueprint:
@@ -50,10 +26,3 @@ def blueprint(context: Context) -> Blueprint:
         return created_response(activity, context.store)
 
     return routes
-
-
-def to_message(body: dict[str, Any], photos: Sequence[bytes] = ()) -> LogPastActivity:
-    """Build the request from a loaded ``HeldInput``."""
-    activity_fields = {name: body[name] for name in (*_ACTIVITY_FIELDS, "co_hosts")}
-    details = {name: body[name] for name in ("start", "end", "results", "summary", "closed")}
-    return LogPastActivity(activity_fields, by=current(), photos=photos, **details)

@@ -3,8 +3,8 @@
 from flask import Response
 
 from services.activities.context import Context
-from services.activities.posters.api import image_response, print_response
 from services.activities.posters.views.content import get_poster
+from services.activities.posters.web import image_response, print_response
 from shared.pages import Pages, show, t
 from shared.web import allow
 

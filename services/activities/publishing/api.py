@@ -5,7 +5,7 @@ from typing import Any
 
 from flask import request
 from flask_smorest import Blueprint
-from marshmallow import Schema, fields, validate
+from marshmallow import Schema, fields
 from marshmallow.fields import Boolean
 from werkzeug.datastructures import FileStorage
 
@@ -17,19 +17,17 @@ from services.activities.closing.operations.closing import (
 from services.activities.context import Context
 from services.activities.impacts.api import respond_with_preview
 from services.activities.programme import views as programme_views
-from services.activities.programme.api import (
+from services.activities.programme.api import created_response, required_revision
+from services.activities.programme.domain.records import Activity, ActivityView
+from services.activities.programme.operations.permissions import get_activity_in_scope
+from services.activities.programme.schemas import (
     ActivitiesAnswer,
     ActivitiesArgs,
     ActivityAnswer,
     ActivityFields,
     EffectsAnswer,
     NewActivity,
-    created_response,
-    required_revision,
 )
-from services.activities.programme.domain.records import Activity, ActivityView
-from services.activities.programme.domain.weekly_series import MAX_WEEKS
-from services.activities.programme.operations.permissions import get_activity_in_scope
 from services.activities.programme.views import get_managed_activity
 from services.activities.publishing.operations.cancellation import (
     CancelActivity,
@@ -64,6 +62,7 @@ from services.activities.publishing.operations.series import (
     change_series,
     repeat_weekly,
 )
+from services.activities.publishing.schemas import BelongsTo, RepeatInput
 from services.activities.store import Store
 from shared.impacts.domain import Consent
 from shared.impacts.schemas import ImpactResponse, ReasonAndConsent, take_consent
@@ -75,7 +74,7 @@ from shared.web import allow, current, current_or_none
 from shared.web.openapi import documents_if_match
 from shared.web.problems import language
 from shared.web.revisions import etag, if_match
-from shared.web.schemas import Id, Input, Instant, WholeNumber, YesNo
+from shared.web.schemas import Input, Instant
 
 
 def activity_blueprint(context: Context) -> Blueprint:
@@ -156,12 +155,6 @@ class EffectsArgs(Schema):
     """Query parameters for previewing the effects of an edit."""
 
     series = Boolean(load_default=False, metadata={"description": "Include the later weeks."})
-
-
-class BelongsTo(Input):
-    """The ids of the plan items and projects that an activity counts towards."""
-
-    belongs_to = fields.List(Id(), required=True, validate=validate.Length(max=10))
 
 
 def transition_blueprint(context: Context) -> Blueprint:
@@ -282,19 +275,6 @@ def picture_blueprint(context: Context) -> Blueprint:
         change_picture(ChangePicture(activity_id, b"", current()), context=context)
 
     return routes
-
-
-class RepeatInput(Input):
-    """A weekly repeat for the next ``times`` weeks. ``weeks`` selects a subset, e.g. 1, 2, 4."""
-
-    times = WholeNumber(required=True, min=1, max=MAX_WEEKS)
-    publish = YesNo(load_default=False)
-    weeks = fields.List(
-        WholeNumber(min=1, max=MAX_WEEKS),
-        load_default=None,
-        allow_none=True,
-        validate=validate.Length(min=1, max=MAX_WEEKS),
-    )
 
 
 class WeekAnswer(Schema):

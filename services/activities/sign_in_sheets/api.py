@@ -17,10 +17,10 @@ from services.activities.sign_in_sheets.operations import (
     record_sign_in_sheet,
 )
 from services.activities.sign_in_sheets.views import sheet_pdf
+from services.activities.sign_in_sheets.web import pdf_response
 from shared.json_types import JsonDict
 from shared.people.details import WhoIsThat
 from shared.web import allow, current, sends
-from shared.web.files import FileName, serve_file
 from shared.web.problems import language
 from shared.web.schemas import Id, Input, Instant, YesNo
 
@@ -92,8 +92,3 @@ def parse_sheet_row(row: JsonDict) -> SheetLine:
     if "sign_up_id" in row:
         return SheetLine(**times, sign_up_id=row["sign_up_id"])
     return SheetLine(**times, person=PersonLine(**row, is_literal=True))
-
-
-def pdf_response(file: bytes, name: str, ascii_name: str) -> Response:
-    """Build an inline PDF response, with an ASCII file name as the fallback for old browsers."""
-    return serve_file(file, "application/pdf", FileName(name, f"{ascii_name}.pdf"), inline=True)

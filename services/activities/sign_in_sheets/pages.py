@@ -10,7 +10,6 @@ from services.activities.add_people.operations.admission import LineOutcome, Per
 from services.activities.add_people.pages import PeopleList, build_rows, read_people
 from services.activities.context import Context
 from services.activities.programme.operations.permissions import get_managed_activity_by_shift
-from services.activities.sign_in_sheets.api import pdf_response
 from services.activities.sign_in_sheets.operations import (
     MAX_ROWS,
     RecordSignInSheet,
@@ -25,6 +24,7 @@ from services.activities.sign_in_sheets.views import (
     sheet_pdf,
     signature_note,
 )
+from services.activities.sign_in_sheets.web import pdf_response
 from services.activities.store import Store
 from shared.json_types import JsonDict
 from shared.pages import Form, Pages, show, t

@@ -5,19 +5,14 @@ from marshmallow import Schema, fields
 
 from services.activities.context import Context
 from services.activities.programme.views import get_visible_activity
-from services.activities.sign_ups.api.schemas import ResponsesInput, SignUpAnswer, to_responses
-from services.activities.sign_ups.operations.sign_up import SignUpRequest
+from services.activities.sign_ups.schemas import SignUpAnswer
 from services.activities.sign_ups.views import SignUpView, serialise_sign_up
 from services.activities.stand_ins import operations
+from services.activities.stand_ins.schemas import StandInInput
+from services.activities.stand_ins.web import to_request
 from shared.json_types import JsonDict
 from shared.web import allow, current, current_or_none
-from shared.web.schemas import Instant, WholeNumber
-
-
-class StandInInput(ResponsesInput):
-    """As for a sign-up. Someone who is waiting or has applied may leave out the responses."""
-
-    agreement_version = WholeNumber(load_default=None, allow_none=True, min=1)
+from shared.web.schemas import Instant
 
 
 class OfferArgs(Schema):
@@ -49,16 +44,6 @@ class OfferedPlace(OfferTimes):
 
 class OfferedPlaceList(Schema):
     items = fields.List(fields.Nested(OfferedPlace()), required=True)
-
-
-def to_request(body: JsonDict, shift_id: str) -> SignUpRequest:
-    """Build the caller's request from a loaded StandInInput."""
-    return SignUpRequest(
-        shift_id,
-        current().volunteer_id,
-        responses=to_responses(body),
-        agreement_version=body["agreement_version"],
-    )
 
 
 def blueprint(context: Context) -> Blueprint:

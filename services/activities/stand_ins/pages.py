@@ -14,7 +14,8 @@ from services.activities.sign_ups.pages.form import load_responses
 from services.activities.sign_ups.pages.labels import CONFIRMATIONS
 from services.activities.sign_ups.views import SignUpDetails
 from services.activities.stand_ins import operations
-from services.activities.stand_ins.api import StandInInput, to_request
+from services.activities.stand_ins.schemas import StandInInput
+from services.activities.stand_ins.web import to_request
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current, current_or_none
 

@@ -1,32 +1,16 @@
 """The API route to start an activity at once."""
 
-from typing import Any, ClassVar
+from typing import Any
 
 from flask_smorest import Blueprint
 
 from services.activities.context import Context
-from services.activities.programme.api import ActivityAnswer, created_response
-from services.activities.programme.domain.records import Activity
-from services.activities.start_now.operations import StartActivity, start_activity
-from shared.contracts.activity_fields import FIELDS_BY_NAME
+from services.activities.programme.api import created_response
+from services.activities.programme.schemas import ActivityAnswer
+from services.activities.start_now.schemas import StartNowInput
+from services.activities.start_now.web import start_from_input
 from shared.json_types import JsonDict
-from shared.web import allow, current
-from shared.web.schema_fields import input_field
-from shared.web.schemas import Input, Instant, WholeNumber
-
-_ACTIVITY_FIELDS = ("title", "kind", "organisation_id", "address")
-_MAX_PLACES = 10_000
-
-
-class StartNowInput(Input):
-    """An activity with one shift until `end`, from now or a `start` up to 4 hours earlier today."""
-
-    class Meta(Input.Meta):
-        include: ClassVar = {name: input_field(FIELDS_BY_NAME[name]) for name in _ACTIVITY_FIELDS}
-
-    start = Instant()
-    end = Instant(required=True)
-    places = WholeNumber(required=True, min=1, max=_MAX_PLACES)
+from shared.web import allow
 
 
 def blueprint(context: Context) -> Blueprint:
@@ -41,10 +25,3 @@ def blueprint(context: Context) -> Blueprint:
         return created_response(start_from_input(body, context), context.store)
 
     return routes
-
-
-def start_from_input(body: JsonDict, context: Context) -> Activity:
-    """Start an activity from a loaded ``StartNowInput`` and return it."""
-    values = {name: body[name] for name in _ACTIVITY_FIELDS}
-    message = StartActivity(values, body["end"], body["places"], current(), body.get("start"))
-    return start_activity(message, context=context)

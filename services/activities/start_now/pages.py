@@ -10,8 +10,9 @@ from marshmallow import ValidationError
 from services.activities.context import Context
 from services.activities.programme.views import list_recent
 from services.activities.publishing.pages.form import organisation_options
-from services.activities.start_now.api import StartNowInput, start_from_input
 from services.activities.start_now.operations import MAX_HOURS_AGO
+from services.activities.start_now.schemas import StartNowInput
+from services.activities.start_now.web import start_from_input
 from shared.contracts.activity_fields import FIELDS_BY_NAME
 from shared.json_types import JsonDict
 from shared.office.back_entry_links import RECORD_URL

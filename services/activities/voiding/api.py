@@ -6,7 +6,7 @@ from flask_smorest import Blueprint
 
 from services.activities.context import Context
 from services.activities.impacts.api import respond_with_preview
-from services.activities.programme.api import ActivityAnswer, Reason
+from services.activities.programme.schemas import ActivityAnswer, Reason
 from services.activities.programme.views import serialise_activity
 from services.activities.voiding.operations import VoidActivity, void_activity
 from shared.impacts.domain import Consent

@@ -6,6 +6,7 @@ from marshmallow import Schema, fields, validate
 from services.hours.anomalies.cases import FINDINGS
 from services.hours.anomalies.domain.explanations import KINDS
 from services.hours.anomalies.operations import request_scan
+from services.hours.anomalies.schemas import FindingArgs
 from services.hours.anomalies.store import FindingFilter
 from services.hours.anomalies.views import findings_in_scope, read_finding, serialise_finding
 from services.hours.context import Context
@@ -13,19 +14,7 @@ from shared.cases import CaseRepository
 from shared.cases.schemas import transition_schema
 from shared.json_types import JsonDict
 from shared.web import allow, current
-from shared.web.schemas import CursorArgs, Id, Instant
-
-
-class FindingArgs(CursorArgs):
-    """Anomaly filters. ``organisation_id`` includes sub-organisations and defaults to the caller's
-    whole scope.
-    """
-
-    organisation_id = Id(load_default=None)
-    kind = fields.String(load_default=None, validate=validate.OneOf(KINDS))
-    status = fields.String(
-        load_default=None, validate=validate.OneOf(("open", "dismissed", "frozen"))
-    )
+from shared.web.schemas import Instant
 
 
 class Concerned(Schema):

@@ -5,10 +5,10 @@ from typing import Any
 
 from flask import Response
 
-from services.hours.anomalies.api import FindingArgs
 from services.hours.anomalies.cases import FINDINGS
 from services.hours.anomalies.domain.refusals import ReviewerInvolved
 from services.hours.anomalies.operations import request_scan
+from services.hours.anomalies.schemas import FindingArgs
 from services.hours.anomalies.store import FindingFilter
 from services.hours.anomalies.views import findings_in_scope, read_finding
 from services.hours.page_components.pages.office import OfficeContext, redirect_to_next

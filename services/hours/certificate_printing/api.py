@@ -2,7 +2,7 @@
 
 from flask import Response
 from flask_smorest import Blueprint
-from marshmallow import Schema, fields, validate
+from marshmallow import Schema, fields
 
 from services.hours.access.views import log_read
 from services.hours.certificate_printing.domain import SKIP_REASONS, PrintRequest
@@ -11,36 +11,15 @@ from services.hours.certificate_printing.operations.prints import (
     PrintSummary,
     get_print,
     load_people,
-    prepare_print,
     summarise_print,
 )
-from services.hours.certificates.api import (
-    FINGERPRINT,
-    CertificatePreview,
-    IdentityTicketBody,
-    describe_drafts,
-    read_documents,
-)
-from services.hours.certificates.views.rendering import render_certificates
+from services.hours.certificate_printing.schemas import PrintBody
+from services.hours.certificate_printing.web import pdf_response
+from services.hours.certificates.api import CertificatePreview, IdentityTicketBody, describe_drafts
 from services.hours.context import Context
-from shared.contracts.hours_people import MAX_PRINTED_PEOPLE
 from shared.json_types import JsonDict
 from shared.web import allow, current, sends
-from shared.web.files import FileName, serve_file
-from shared.web.schemas import Id, Input, Instant, YesNo
-
-
-class PrintBody(Input):
-    """The volunteers and the inclusive period. Omit the dates to certify all hours up to today."""
-
-    volunteer_ids = fields.List(
-        Id(), required=True, validate=validate.Length(min=1, max=MAX_PRINTED_PEOPLE)
-    )
-    first = fields.Date(load_default=None, allow_none=True, data_key="from")
-    last = fields.Date(load_default=None, allow_none=True, data_key="to")
-    language = fields.String(load_default="zh", validate=validate.OneOf(("zh", "en")))
-    show_sex = YesNo(load_default=True)
-    fingerprint = Id(load_default=None, metadata=FINGERPRINT)
+from shared.web.schemas import Instant
 
 
 class PrintedCertificate(Schema):
@@ -78,16 +57,6 @@ class PrintPreview(CertificatePreview):
     """The certificates that a print would have, and the people whom it would leave out."""
 
     skipped = fields.List(fields.Nested(SkippedVolunteer()))
-
-
-def pdf_response(print_id: str, ticket: str | None, context: Context) -> Response:
-    """Return the caller's print as an uncacheable PDF attachment. A ticket adds ID numbers."""
-    documents = read_documents(ticket, context)
-    certificates = prepare_print(print_id, by=current(), context=context)
-    pdf = render_certificates(certificates, documents, context=context)
-    name = f"certificate{'s' if certificates[1:] else ''}-{certificates[0]['_id']}.pdf"
-    chinese = f"志愿服务记录证明-{certificates[0]['_id']}{'等' if certificates[1:] else ''}"
-    return serve_file(pdf, "application/pdf", FileName(chinese, name))
 
 
 def blueprint(context: Context) -> Blueprint:

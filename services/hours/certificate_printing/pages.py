@@ -8,7 +8,6 @@ from urllib.parse import urlencode
 from flask import Response, request
 
 from services.hours.access.views import log_read
-from services.hours.certificate_printing.api import PrintBody, pdf_response
 from services.hours.certificate_printing.domain import (
     Print,
     PrintDrafts,
@@ -21,6 +20,8 @@ from services.hours.certificate_printing.operations.prints import (
     load_people,
     summarise_print,
 )
+from services.hours.certificate_printing.schemas import PrintBody
+from services.hours.certificate_printing.web import pdf_response
 from services.hours.certificates.domain.certificate import CertificateRequest
 from services.hours.certificates.domain.period import MAX_YEARS, DateRange
 from services.hours.certificates.operations.issuers import ids_to_root

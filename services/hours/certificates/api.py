@@ -3,30 +3,28 @@
 Minutes are integers; dates are local.
 """
 
-from flask import Response, current_app
+from flask import Response
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.hours.certificates.domain.certificate import Certificate, CertificateRequest
-from services.hours.certificates.domain.front import HolderDocument
 from services.hours.certificates.domain.previews import fingerprint_drafts
 from services.hours.certificates.domain.printed import printed_content
 from services.hours.certificates.operations.issuers import set_signatories
 from services.hours.certificates.operations.issuing import issue_certificates, preview_certificates
 from services.hours.certificates.operations.revocation import revoke_certificate
-from services.hours.certificates.operations.verification import check_certificate, prepare_download
+from services.hours.certificates.operations.verification import check_certificate
+from services.hours.certificates.schemas import CertificateBody, IssuerBody, RevokeBody
 from services.hours.certificates.views.listing import list_own_certificates, summarise_certificate
-from services.hours.certificates.views.rendering import render_certificates
 from services.hours.certificates.views.signatures import get_public_key
+from services.hours.certificates.web import certificate_pdf
 from services.hours.context import Context
 from services.hours.earlier_hours.api import ImportedHours
 from shared.json_types import JsonDict
-from shared.security.identity_tickets import read_ticket
 from shared.web import allow, current, sends
 from shared.web.caller import client_network
-from shared.web.files import FileName, serve_file
 from shared.web.revisions import Tagged, etag, if_match
-from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose
+from shared.web.schemas import CursorArgs, Input, Instant
 
 _SERVED = {
     "description": (
@@ -34,26 +32,6 @@ _SERVED = {
         "Empty if some hours have no date. `from` and `to` are the range that was selected."
     )
 }
-FINGERPRINT = {
-    "description": "A preview's fingerprint. If the certificates would differ, none is issued."
-}
-
-
-class CertificateBody(Input):
-    """A certificate request for an inclusive period of up to ten years. Omit ``activity_ids`` to
-    include all activities. With imported hours, the period may be longer, and an import's id
-    selects them.
-    """
-
-    first = fields.Date(required=True, data_key="from")
-    last = fields.Date(required=True, data_key="to")
-    language = fields.String(load_default="zh", validate=validate.OneOf(("zh", "en")))
-    activity_ids = fields.List(
-        Id(), load_default=None, allow_none=True, validate=validate.Length(min=1, max=500)
-    )
-    organisation_id = Id(load_default=None, allow_none=True)
-    show_sex = fields.Boolean(load_default=True, truthy={True}, falsy={False})
-    fingerprint = Id(load_default=None, metadata=FINGERPRINT)
 
 
 class IdentityTicketBody(Input):
@@ -70,23 +48,6 @@ class CheckArgs(Input):
     """Verification parameters. ``c`` is the code printed on the certificate."""
 
     code = fields.String(required=True, data_key="c", validate=validate.Length(min=1, max=64))
-
-
-class RevokeBody(Input):
-    """The reason for revoking a certificate, shown to the volunteer."""
-
-    reason = Prose(required=True, min=2, max=500)
-
-
-class IssuerBody(Input):
-    """An organisation's signatories (民发〔2015〕149号). ``name`` is the name on its official seal,
-    if different.
-    """
-
-    name = Prose(load_default=None, allow_none=True, min=2, max=100)
-    responsible = Prose(required=True, min=1, max=60)
-    handler = Prose(required=True, min=1, max=60)
-    contact = Prose(required=True, min=3, max=200)
 
 
 class IssuerAnswer(Schema):
@@ -247,28 +208,6 @@ def describe_drafts(drafts: list[Certificate]) -> JsonDict:
         for draft in drafts
     ]
     return {"items": items, "fingerprint": fingerprint_drafts(drafts)}
-
-
-def read_documents(ticket: str | None, context: Context) -> dict[str, HolderDocument] | None:
-    """Return the documents in the caller's ticket, if any. Raises IdentityTicketInvalid."""
-    if ticket is None:
-        return None
-    keys = current_app.extensions["kindhours"].settings.token_public_key
-    numbers = read_ticket(
-        ticket, purpose="certificate", by=current(), public_keys=keys, at=context.clock()
-    )
-    return {key: HolderDocument(row.kind, row.number) for key, row in numbers.items()}
-
-
-def certificate_pdf(
-    number: str, ticket: str | None, context: Context, *, inline: bool = False
-) -> Response:
-    """Return the caller's certificate as an uncacheable PDF. A ticket adds her ID number."""
-    documents = read_documents(ticket, context)
-    certificate = prepare_download(number, by=current(), context=context)
-    pdf = render_certificates([certificate], documents, context=context)
-    name = FileName(f"志愿服务记录证明-{number}", f"certificate-{number}.pdf")
-    return serve_file(pdf, "application/pdf", name, inline=inline)
 
 
 def _build_request(body: JsonDict) -> CertificateRequest:

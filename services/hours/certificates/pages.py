@@ -11,7 +11,6 @@ from zoneinfo import ZoneInfo
 
 from flask import Response, make_response, render_template, request
 
-from services.hours.certificates.api import CertificateBody, IssuerBody, RevokeBody, certificate_pdf
 from services.hours.certificates.domain.certificate import Certificate, CertificateRequest
 from services.hours.certificates.domain.labels import (
     LABELS,
@@ -29,6 +28,7 @@ from services.hours.certificates.operations.issuers import set_signatories
 from services.hours.certificates.operations.issuing import issue_certificates, preview_certificates
 from services.hours.certificates.operations.revocation import revoke_certificate
 from services.hours.certificates.operations.verification import check_certificate
+from services.hours.certificates.schemas import CertificateBody, IssuerBody, RevokeBody
 from services.hours.certificates.views.issued import list_issued
 from services.hours.certificates.views.listing import (
     activities_to_certify,
@@ -37,6 +37,7 @@ from services.hours.certificates.views.listing import (
     start_of_imports,
 )
 from services.hours.certificates.views.previews import PreviewSheet, PrintedText, build_sheets
+from services.hours.certificates.web import certificate_pdf
 from services.hours.context import Context
 from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
 from services.hours.page_components.pages.office import OfficeContext

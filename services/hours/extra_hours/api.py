@@ -4,27 +4,17 @@ from datetime import date
 from typing import Any
 
 from flask_smorest import Blueprint
-from marshmallow import Schema, fields, validate
+from marshmallow import Schema, fields
 
 from services.hours.context import Context
 from services.hours.extra_hours.domain import NoSuchLongDay
 from services.hours.extra_hours.operations import Decision, decide_long_day
+from services.hours.extra_hours.schemas import LongDayBody
 from services.hours.extra_hours.views import list_pending_approvals, list_volunteer_long_days
-from shared.parsing.numbers import MINUTES
 from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.conditions import unmet_conditions_field
-from shared.web.schemas import CursorArgs, Input, Instant, Prose, WholeNumber
-
-
-class LongDayBody(Input):
-    """A decision on extra hours. ``minutes_up_to`` is the day's total to credit and defaults to the
-    maximum allowed. The volunteer sees the reason.
-    """
-
-    decision = fields.String(required=True, validate=validate.OneOf(("approve", "decline")))
-    minutes_up_to = WholeNumber(unit=MINUTES, load_default=None, min=0, max=24 * 60)
-    reason = Prose(required=True, min=2, max=500)
+from shared.web.schemas import CursorArgs, Instant
 
 
 class Decided(Schema):

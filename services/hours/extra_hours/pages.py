@@ -5,7 +5,6 @@ from typing import Any
 
 from flask import Response, request
 
-from services.hours.extra_hours.api import LongDayBody
 from services.hours.extra_hours.domain import NoSuchLongDay
 from services.hours.extra_hours.operations import (
     Decision,
@@ -13,6 +12,7 @@ from services.hours.extra_hours.operations import (
     decide_long_day,
     must_not_have_approved,
 )
+from services.hours.extra_hours.schemas import LongDayBody
 from services.hours.extra_hours.views import (
     list_decided_approvals,
     list_pending_approvals,

@@ -5,13 +5,11 @@ from typing import Any
 
 from flask import Response
 from flask_smorest import Blueprint
-from marshmallow import Schema, fields, validate
+from marshmallow import Schema, fields
 
 from services.hours.context import Context
 from services.hours.person_totals.domain.periods import checked_period
 from services.hours.person_totals.domain.table import (
-    GROUPINGS,
-    SCOPES,
     Group,
     Grouping,
     Row,
@@ -19,6 +17,7 @@ from services.hours.person_totals.domain.table import (
     Team,
     group_rows,
 )
+from services.hours.person_totals.schemas import TableChoices
 from services.hours.person_totals.views import labels
 from services.hours.person_totals.views.papers import build_papers
 from services.hours.person_totals.views.tables import Tables, log_rows, read_tables
@@ -27,21 +26,7 @@ from shared.json_types import JsonDict
 from shared.people.shared_names import ANONYMOUS_NAME
 from shared.web import allow, current, sends
 from shared.web.files import serve_file
-from shared.web.schemas import Id, Input, Instant
-
-
-class TableChoices(Input):
-    """The choices that the page and the API share."""
-
-    scope = fields.String(
-        load_default=None,
-        validate=validate.OneOf(SCOPES),
-        metadata={
-            "description": "`hosted`: hours that the organisation and those below it recorded. "
-            "`members`: hours of their volunteers anywhere, which is the default for a village."
-        },
-    )
-    group_by = fields.String(load_default=None, validate=validate.OneOf(GROUPINGS))
+from shared.web.schemas import Id, Instant
 
 
 class PersonTotalsArgs(TableChoices):

@@ -3,42 +3,26 @@
 from typing import Any
 
 from flask_smorest import Blueprint
-from marshmallow import Schema, fields, validate
+from marshmallow import Schema, fields
 
 from services.hours.context import Context
 from services.hours.recognition.cases import RECORDS
 from services.hours.recognition.cases.records import TRAININGS, list_records, record_training
+from services.hours.recognition.schemas import TrainingBody
 from shared.cases import (
     CasePage,
     CaseType,
     schemas,
 )
 from shared.cases.routes import CaseRoutes
-from shared.parsing.numbers import MINUTES
 from shared.web import allow, current
-from shared.web.schema_fields import Day
-from shared.web.schemas import CursorArgs, Id, Input, Prose, WholeNumber
-
-_MAX_MINUTES = 1_000 * 60
-_MAX_PARTICIPANTS = 500
+from shared.web.schemas import CursorArgs, Id
 
 
 class OfArgs(CursorArgs):
     """The volunteer whose records to list, with pagination."""
 
     volunteer_id = Id(required=True)
-
-
-class TrainingBody(Input):
-    """A training session for up to 500 participants. ``minutes`` is its duration."""
-
-    organisation_id = Id(required=True)
-    title = Prose(required=True, max=100)
-    content = Prose(required=True, max=2000)
-    minutes = WholeNumber(unit=MINUTES, required=True, min=1, max=_MAX_MINUTES)
-    date = Day(required=True)
-    unit = Prose(load_default=None, allow_none=True, max=100)
-    volunteer_ids = fields.List(Id(), required=True, validate=validate.Length(1, _MAX_PARTICIPANTS))
 
 
 def blueprints(context: Context) -> list[Blueprint]:

@@ -13,10 +13,10 @@ from services.hours.context import Context
 from services.hours.ledger.views.balance import get_balance, get_star_rating
 from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
 from services.hours.page_components.pages.office import OfficeContext, rename_error_fields
-from services.hours.recognition.api import TrainingBody
 from services.hours.recognition.cases import RECORDS
 from services.hours.recognition.cases.records import record_training
 from services.hours.recognition.cases.stars import STARS
+from services.hours.recognition.schemas import TrainingBody
 from shared.cases import CaseRepository
 from shared.cases.pages import CasePages
 from shared.cases.views import CasePage

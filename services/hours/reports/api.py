@@ -4,11 +4,12 @@ from typing import Any
 
 from flask import Response
 from flask_smorest import Blueprint
-from marshmallow import Schema, fields, validate
+from marshmallow import Schema, fields
 
 from services.hours.certificates.domain.period import DateRange
 from services.hours.context import Context
 from services.hours.reports.operations import log_export
+from services.hours.reports.schemas import ExportArgs
 from services.hours.reports.views import Export, as_csv, as_xlsx
 from services.hours.statistics.api import Sums
 from services.hours.statistics.views import annual_statistics
@@ -19,15 +20,6 @@ from shared.web.schemas import Id, Input, QueryNumber
 
 _XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 _TYPES = {"csv": ("zip", "application/zip", as_csv), "xlsx": ("xlsx", _XLSX, as_xlsx)}
-
-
-class ExportArgs(Input):
-    """Export parameters. The period is inclusive and at most one year."""
-
-    organisation_id = Id(required=True)
-    first = fields.Date(required=True, data_key="from")
-    last = fields.Date(required=True, data_key="to")
-    format = fields.String(load_default="xlsx", validate=validate.OneOf(("csv", "xlsx")))
 
 
 class YearArgs(Input):

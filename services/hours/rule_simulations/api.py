@@ -8,6 +8,7 @@ from marshmallow import Schema, fields, validate
 
 from services.hours.context import Context
 from services.hours.rule_simulations.operations import apply_rules, simulate_rules
+from services.hours.rule_simulations.schemas import ApplyBody
 from services.hours.rule_simulations.views import (
     export_simulation_results,
     list_simulation_results,
@@ -18,7 +19,7 @@ from shared.storage.mongo import Document
 from shared.web import allow, current, sends
 from shared.web.files import FileName, serve_file
 from shared.web.problems import language
-from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose
+from shared.web.schemas import CursorArgs, Id, Input, Instant
 
 _TYPES = {
     "csv": "text/csv; charset=utf-8",
@@ -35,12 +36,6 @@ class TrialBody(Input):
     first = fields.Date(required=True, data_key="from")
     last = fields.Date(required=True, data_key="to")
     values = fields.Dict(required=True)
-
-
-class ApplyBody(Input):
-    """The reason for applying a simulation, shown to volunteers on each reversal."""
-
-    reason = Prose(required=True, min=2, max=500)
 
 
 class TrialsArgs(CursorArgs):

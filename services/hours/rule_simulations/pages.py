@@ -14,7 +14,6 @@ from services.hours.page_components.pages.office import (
 )
 from services.hours.page_components.pages.statuses import Badge
 from services.hours.replicas.views import with_organisations, with_people
-from services.hours.rule_simulations.api import ApplyBody
 from services.hours.rule_simulations.domain import COUNTING_RULES as KEYS
 from services.hours.rule_simulations.domain import TrialTooOld
 from services.hours.rule_simulations.operations import (
@@ -23,6 +22,7 @@ from services.hours.rule_simulations.operations import (
     authorise_apply,
     simulate_rules,
 )
+from services.hours.rule_simulations.schemas import ApplyBody
 from services.hours.rule_simulations.store import APPLYING, COUNTING
 from services.hours.rule_simulations.views import (
     export_simulation_results,

@@ -17,6 +17,7 @@ from services.hours.time_credits.domain.journals import (
     volunteer_wallet,
 )
 from services.hours.time_credits.operations import donate_for_team, donate_minutes, transfer_minutes
+from services.hours.time_credits.schemas import DonationBody, Gift, TransferBody
 from services.hours.time_credits.views import (
     must_reach_team,
     organisation_wallets,
@@ -27,35 +28,13 @@ from services.hours.time_credits.views import (
 )
 from shared.cases import CaseRepository
 from shared.cases.schemas import transition_schema
-from shared.parsing.numbers import MINUTES
 from shared.web import allow, current
 from shared.web.problems import language
-from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, Text, WholeNumber
-
-_MAX_MINUTES = 100_000 * 60
+from shared.web.schemas import CursorArgs, Instant
 
 
 class StatementArgs(CursorArgs):
     """Pagination of a wallet statement."""
-
-
-class Gift(Input):
-    """An irreversible gift of at least one minute."""
-
-    minutes = WholeNumber(unit=MINUTES, required=True, min=1, max=_MAX_MINUTES)
-    reason = Prose(load_default=None, allow_none=True, max=200)
-
-
-class DonationBody(Gift):
-    """A donation to one of the donor's teams or, without ``team_id``, their organisation's pool."""
-
-    team_id = Id(load_default=None, allow_none=True)
-
-
-class TransferBody(Gift):
-    """A transfer. ``number`` is the recipient's volunteer number."""
-
-    number = Text(required=True, max=30)
 
 
 class Sums(Schema):

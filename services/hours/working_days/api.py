@@ -1,33 +1,16 @@
 """API routes for the working-day calendar: official holidays and local exceptions."""
 
-from datetime import date
 from typing import Any
 
 from flask_smorest import Blueprint
-from marshmallow import Schema, fields, validate
+from marshmallow import Schema, fields
 
 from services.hours.context import Context
-from services.hours.store import Store
+from services.hours.working_days.schemas import DayArgs, DayBody
 from services.hours.working_days.views import calendar_for_year
-from shared.security.auth import Identity
-from shared.web import allow, current
+from services.hours.working_days.web import require_root_administrator
+from shared.web import allow
 from shared.web.problems import language
-from shared.web.schemas import Input, Prose
-
-_DATE_RANGE = validate.Range(min=date(2017, 1, 1), max=date(2100, 12, 31))
-
-
-class DayArgs(Input):
-    """The date of a calendar exception."""
-
-    day = fields.Date(required=True, validate=_DATE_RANGE)
-
-
-class DayBody(DayArgs):
-    """Whether a date is a working day, and the source (a State Council or local notice)."""
-
-    working = fields.Boolean(required=True, truthy={True}, falsy={False})
-    reason = Prose(required=True, min=2, max=200)
 
 
 class DayOut(Schema):
@@ -78,11 +61,3 @@ def blueprint(context: Context) -> Blueprint:
         context.store.calendar.delete_override(args["day"])
 
     return routes
-
-
-def require_root_administrator(store: Store) -> Identity:
-    """Return the caller, who must administer the root organisation: the calendar is site-wide."""
-    by = current()
-    root = store.copies.root()
-    by.must_reach("administrator", root["path"] if root else "/")
-    return by

@@ -6,9 +6,10 @@ from flask import Response
 from marshmallow import fields
 
 from services.hours.page_components.pages.office import OfficeContext
-from services.hours.working_days.api import DayArgs, DayBody, require_root_administrator
 from services.hours.working_days.domain import lay_out_year
+from services.hours.working_days.schemas import DayArgs, DayBody
 from services.hours.working_days.views import calendar_for_year
+from services.hours.working_days.web import require_root_administrator
 from shared.json_types import JsonDict
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.form_data import load_query

@@ -7,11 +7,9 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields
 
 from services.hours.context import Context
-from services.hours.year_review.views.card import Card, build_card, render_card
 from services.hours.year_review.views.summary import YearReview, get_year_review
-from shared.replicas.branches import viewer_branch_id
+from services.hours.year_review.web import card_response
 from shared.web import allow, current, sends
-from shared.web.files import FileName, serve_file
 from shared.web.schemas import Input
 
 
@@ -37,20 +35,6 @@ class YearInReview(Schema):
     activities = fields.Integer()
     favourite_kind = fields.String(allow_none=True)
     star = fields.Integer(metadata={"description": "The rating held today."})
-
-
-def own_card(review: YearReview, context: Context, *, named: bool) -> Card:
-    person = context.store.copies.person(current().volunteer_id) if named else None
-    # A card without a name does not give away her county either.
-    name, branch_id = (person["name"], viewer_branch_id(current())) if person else ("", "")
-    return build_card(review, name, branch_id, context)
-
-
-def card_response(args: dict[str, Any], context: Context) -> Response:
-    review = get_year_review(current().volunteer_id, args["year"], context)
-    image = render_card(own_card(review, context, named=args["named"]))
-    name = FileName(f"我的{review.year}年志愿服务", f"year-{review.year}.jpg")
-    return serve_file(image, "image/jpeg", name)
 
 
 def blueprint(context: Context) -> Blueprint:

@@ -6,9 +6,9 @@ from typing import Any
 from flask import Response, request
 
 from services.hours.context import Context
-from services.hours.year_review.api import card_response, own_card
-from services.hours.year_review.views.card import render_card
+from services.hours.year_review.views.card import own_card, render_card
 from services.hours.year_review.views.summary import FIRST_YEAR, NoSuchYear, get_year_review
+from services.hours.year_review.web import card_response
 from shared.pages import Pages, show, t
 from shared.web import allow, current
 
@@ -24,7 +24,11 @@ def pages(context: Context) -> Pages:
         """Embed the picture, so that WeChat can save it without asking for it signed out."""
         args = _read_args()
         review = get_year_review(current().volunteer_id, args["year"], context)
-        card = own_card(review, context, named=args["named"]) if review.minutes > 0 else None
+        card = (
+            own_card(review, current(), context, named=args["named"])
+            if review.minutes > 0
+            else None
+        )
         return show(
             "year_review/year.html",
             title=t("年度回顾", "My year in review"),

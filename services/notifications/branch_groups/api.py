@@ -4,13 +4,13 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields
 
 from services.notifications.branch_groups.views import describe_group
-from services.notifications.channels.api import GroupInput
+from services.notifications.branch_groups.web import save_group
 from services.notifications.channels.domain.channels import Channel, group_of
 from services.notifications.channels.operations.configure import (
-    configure_channel,
     disable_channel,
     send_test,
 )
+from services.notifications.channels.schemas import GroupInput
 from services.notifications.context import Context
 from shared.json_types import JsonDict
 from shared.replicas.branches import get_administered, list_administered
@@ -31,11 +31,6 @@ class BranchGroup(Schema):
 
 class BranchGroupList(Schema):
     items = fields.List(fields.Nested(BranchGroup()), required=True)
-
-
-def save_group(channel: Channel, values: JsonDict, context: Context) -> None:
-    secrets = {"key": values.pop("key")}
-    configure_channel(channel, values, secrets, by=current().volunteer_id, context=context)
 
 
 def blueprint(context: Context) -> Blueprint:

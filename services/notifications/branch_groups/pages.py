@@ -2,11 +2,11 @@
 
 from flask import Response
 
-from services.notifications.branch_groups.api import save_group
 from services.notifications.branch_groups.views import describe_group
-from services.notifications.channels.api import GroupInput
+from services.notifications.branch_groups.web import save_group
 from services.notifications.channels.domain.channels import GROUP, group_of
 from services.notifications.channels.operations.configure import disable_channel, send_test
+from services.notifications.channels.schemas import GroupInput
 from services.notifications.context import Context
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.branches import choose_branch

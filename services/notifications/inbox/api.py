@@ -11,17 +11,14 @@ from services.notifications.channels.domain.channels import KINDS_WITHOUT_EVENT,
 from services.notifications.context import Context
 from services.notifications.inbox import views as inbox_views
 from services.notifications.inbox.operations import mark_all_read, mark_read, save_preferences
+from services.notifications.inbox.schemas import MessagesArgs
 from services.notifications.messages.domain.catalogue import KINDS
 from services.notifications.messages.domain.formatting import LANGUAGES
 from services.notifications.store import Store
 from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
-from shared.web.schemas import CursorArgs, Input, Instant, YesNo
-
-
-class MessagesArgs(CursorArgs):
-    unread = fields.Boolean(load_default=False)
+from shared.web.schemas import Input, Instant, YesNo
 
 
 class MessageAnswer(Schema):

@@ -9,37 +9,22 @@ from marshmallow import Schema, fields, validate
 
 from services.notifications.context import Context
 from services.notifications.webhooks import views
-from services.notifications.webhooks.domain.payloads import TOPICS, payload_schemas
+from services.notifications.webhooks.domain.payloads import payload_schemas
 from services.notifications.webhooks.domain.records import (
     Action,
     Delivery,
-    DeliveryState,
     Endpoint,
     Failure,
 )
 from services.notifications.webhooks.operations import manage
+from services.notifications.webhooks.schemas import STATES, WebhookDeliveryQuery, WebhookInput
 from services.notifications.webhooks.store import ENDPOINTS, secret_revision
 from shared.json_types import JsonDict
 from shared.storage.paging import CursorPage
 from shared.web import allow, current
 from shared.web.openapi import documents_if_match
 from shared.web.revisions import Tagged, etag, lock_for_edit
-from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, Text
-
-_STATES = validate.OneOf(get_args(DeliveryState))
-
-
-class WebhookInput(Input):
-    """A new endpoint."""
-
-    name = Prose(required=True, max=60)
-    url = Text(required=True, max=500)
-    organisation_id = Id(required=True)
-    topics = fields.List(
-        fields.String(validate=validate.OneOf(TOPICS)),
-        required=True,
-        validate=validate.Length(min=1, max=len(TOPICS)),
-    )
+from shared.web.schemas import CursorArgs, Instant
 
 
 class WebhookEndpoint(Schema):
@@ -103,13 +88,9 @@ class WebhookDelivery(Schema):
         required=True, attribute="_id", metadata={"description": "Sent as `webhook-id`."}
     )
     payload = fields.Dict(required=True)
-    state = fields.String(required=True, validate=_STATES)
+    state = fields.String(required=True, validate=STATES)
     due_at = Instant(required=True, allow_none=True)
     attempts = fields.List(fields.Nested(WebhookAttempt()), required=True)
-
-
-class WebhookDeliveryQuery(CursorArgs):
-    state = fields.String(load_default=None, validate=_STATES)
 
 
 class WebhookDeliveries(Schema):

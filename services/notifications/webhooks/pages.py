@@ -7,10 +7,10 @@ from flask import Response, request
 
 from services.notifications.context import Context
 from services.notifications.webhooks import views
-from services.notifications.webhooks.api import WebhookDeliveryQuery, WebhookInput
 from services.notifications.webhooks.domain.payloads import TOPICS, topic_of
 from services.notifications.webhooks.domain.records import Attempt, Delivery, Endpoint
 from services.notifications.webhooks.operations import manage
+from services.notifications.webhooks.schemas import WebhookDeliveryQuery, WebhookInput
 from services.notifications.webhooks.store import ENDPOINTS, secret_revision
 from services.notifications.webhooks.views import PAGE
 from shared.office.task_lists import Badge

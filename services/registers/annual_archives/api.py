@@ -9,8 +9,8 @@ from functools import partial
 from services.registers.annual_archives.views import table_section
 from services.registers.context import Context
 from services.registers.custom_registers.cases.exporting import archive_entries
-from services.registers.logbooks.api.catalogue import REGISTERS, register_rows
-from services.registers.logbooks.api.definition import MAX_ROWS, NUMBER
+from services.registers.logbooks.cases.catalogue import REGISTERS, register_rows
+from services.registers.logbooks.cases.definition import MAX_ROWS, NUMBER
 from services.registers.monitoring.views import monitoring_tables
 from services.registers.plans.cases.items import TASKS
 from services.registers.plans.domain.document import Span, full_text, has_text, paragraphs

@@ -7,7 +7,7 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.registers.case_forms.cases.form_settings import change_form
-from services.registers.case_forms.domain import TYPES
+from services.registers.case_forms.schemas import NewField
 from services.registers.context import Context
 from services.registers.replicas.views import resolve_organisation
 from shared.cases import CaseType
@@ -16,7 +16,7 @@ from shared.storage import repeats
 from shared.storage.mongo import Document
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
-from shared.web.schemas import Id, Input, Lines, Prose
+from shared.web.schemas import Id, Input
 
 
 class FormArgs(Input):
@@ -38,14 +38,6 @@ class FormAnswer(Schema):
 
     without = fields.List(fields.String(), required=True)
     own = fields.List(fields.Nested(OwnFieldAnswer()), required=True)
-
-
-class NewField(Input):
-    """A custom field; a "choice" needs at least two ``choices``."""
-
-    name = Prose(required=True, max=40)
-    kind = fields.String(required=True, validate=validate.OneOf([*TYPES]))
-    choices = Lines(Prose(max=50), load_default=list, validate=validate.Length(max=50))
 
 
 class FormInput(Input):

@@ -5,9 +5,9 @@ Each record type (``CaseType``), such as projects or venues, has its own form pe
 
 from flask import Response, request
 
-from services.registers.case_forms.api import NewField
 from services.registers.case_forms.cases.form_settings import add_field, hideable_fields
 from services.registers.case_forms.domain import TYPES
+from services.registers.case_forms.schemas import NewField
 from services.registers.context import Context
 from services.registers.replicas.pages import selected_organisation
 from shared.cases import (

@@ -3,60 +3,28 @@
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
-from services.registers.committee.cases import contacts, records, rosters
+from services.registers.committee.cases import contacts, rosters
 from services.registers.committee.cases.handover import hand_over
 from services.registers.committee.cases.importing import CommitteeImporter
 from services.registers.committee.cases.records import DUTIES, MEMBERS, TERMS
 from services.registers.committee.domain import MAX_CONTACTS
+from services.registers.committee.schemas import (
+    HANDOVER,
+    CommitteeArgs,
+    CommitteeRosterArgs,
+    CommitteeYearArgs,
+)
 from services.registers.context import Context
 from services.registers.replicas.views import resolve_organisation
 from shared.cases import CaseRepository, CaseView
 from shared.cases.routes import routes
-from shared.cases.schemas import input_schema, response_schema
+from shared.cases.schemas import response_schema
 from shared.imports.replicated import import_routes
 from shared.json_types import JsonDict
 from shared.web import allow, current
-from shared.web.schema_fields import Day, input_field, patch_field
-from shared.web.schemas import Id, Input, QueryNumber
+from shared.web.schemas import Id, Input
 
-MAX_MEMBERS = 1000
 _TERM, _MEMBER, _DUTY = (response_schema(kind) for kind in (TERMS, MEMBERS, DUTIES))
-_CONTINUING = Input.from_dict(
-    {
-        "member_id": Id(required=True),
-        **{field.name: patch_field(field) for field in records.SEAT_FIELDS},
-    },
-    name="ContinuingMember",
-)
-_NEWCOMER = input_schema("elected_member", (records.NAME, *records.SEAT_FIELDS, records.WORKPLACE))
-HANDOVER = Input.from_dict(
-    {
-        **{field.name: input_field(field) for field in records.TERM_FIELDS},
-        **{
-            name: fields.List(
-                fields.Nested(row), load_default=list, validate=validate.Length(max=MAX_MEMBERS)
-            )
-            for name, row in (("continuing", _CONTINUING), ("newcomers", _NEWCOMER))
-        },
-    },
-    name="CommitteeHandover",
-)()
-
-
-class CommitteeArgs(Input):
-    organisation_id = Id(
-        load_default=None, metadata={"description": "Defaults to your organisation."}
-    )
-
-
-class CommitteeRosterArgs(CommitteeArgs):
-    day = Day(load_default=None, metadata={"description": "Defaults to today."})
-
-
-class CommitteeYearArgs(Input):
-    year = QueryNumber(
-        load_default=None, min=1949, max=2099, metadata={"description": "Defaults to this year."}
-    )
 
 
 class CommitteeRoster(Schema):

@@ -7,18 +7,21 @@ from marshmallow import Schema, fields, validate
 from services.registers.context import Context
 from services.registers.families.cases.catalogue import CARE_TYPES
 from services.registers.families.cases.confirmation import (
-    BATCH_SIZE,
     PendingVisit,
     confirm_visits,
     pending_visits,
 )
 from services.registers.families.cases.duplicates import duplicate_pairs
 from services.registers.families.cases.families import FAMILIES, PAIRINGS, families_to_visit
-from services.registers.families.cases.sheets.exporting import export_families
 from services.registers.families.cases.team_members import list_members
-from services.registers.families.cases.visit_hours import TIMES
 from services.registers.families.cases.visits import VISITS, start_visit
-from shared.cases import Access, CaseField, CasePage, CaseRepository, CaseView, schemas
+from services.registers.families.schemas import (
+    START,
+    FamilyExportScope,
+    VisitConfirmation,
+)
+from services.registers.families.web import download_families
+from shared.cases import Access, CasePage, CaseRepository, CaseView, schemas
 from shared.cases.refusals import ActionNotAllowed
 from shared.cases.repository import PAGE_SIZE
 from shared.cases.routes import CaseRoutes, routes
@@ -26,22 +29,7 @@ from shared.json_types import JsonDict
 from shared.storage.paging import CursorPage
 from shared.web import allow, current, sends
 from shared.web.conditions import unmet_conditions_field
-from shared.web.files import FileName, serve_file
-from shared.web.problems import language
-from shared.web.schemas import Id, Input, Instant
-
-START = schemas.input_schema(
-    "visit_start", [CaseField(name="pairing_id", zh="结对", en="pairing", kind="id")]
-)
-_REVIEWED = schemas.input_schema(
-    "reviewed_visit", [CaseField(name="visit_id", zh="走访", en="visit", kind="id"), *TIMES]
-)
-
-
-class VisitConfirmation(Input):
-    visits = fields.List(
-        fields.Nested(_REVIEWED), required=True, validate=validate.Length(min=1, max=BATCH_SIZE)
-    )
+from shared.web.schemas import Instant
 
 
 class VisitsConfirmed(Schema):
@@ -117,18 +105,7 @@ class FamilyDuplicates(Schema):
     items = fields.List(fields.Nested(FamilyDuplicate))
 
 
-class FamilyExportScope(Input):
-    """The organisation to export, with those below it whose records you read."""
-
-    organisation_id = Id(required=True)
-
-
 EXPORT_REASON = schemas.input_schema("family_export", [schemas.REASON])
-
-
-def download_families(organisation_id: str, reason: str, context: Context) -> Response:
-    data = export_families(organisation_id, reason, language(), by=current(), context=context)
-    return serve_file(data, "application/zip", FileName("家庭档案", "families.zip"))
 
 
 def blueprints(context: Context) -> list[Blueprint]:

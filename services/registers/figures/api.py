@@ -3,76 +3,29 @@
 In the query, ``take`` selects the aggregate.
 """
 
-import re
-from datetime import date
-
 from flask_smorest import Blueprint
-from marshmallow import Schema, ValidationError, fields, validate
+from marshmallow import Schema, fields, validate
 
 from services.registers.context import Context
 from services.registers.figures.cases.reported import REPORTED
-from services.registers.figures.domain.figures import (
-    DENOMINATORS,
-    SCHEDULED_TYPES,
-    SUM_FIELDS,
-    Figure,
-    Period,
-    PeriodTurned,
-    period_of,
+from services.registers.figures.domain.indicators import KINDS
+from services.registers.figures.schemas import (
+    CaseStatisticsArgs,
+    FigureArgs,
+    IndicatorValuesArgs,
 )
-from services.registers.figures.domain.indicators import KINDS, RATIO, VALUE, Indicator
-from services.registers.figures.domain.privacy import UnknownCaseType
-from services.registers.figures.domain.rows import ROW_TYPES
 from services.registers.figures.views.case_statistics import (
-    SCOPES,
-    CaseStatistics,
     CaseTable,
     build_table,
 )
-from services.registers.figures.views.confidential_types import counted_types
-from services.registers.figures.views.figures import FigureScope
-from services.registers.figures.views.indicators import Reading
-from services.registers.replicas.views import resolve_organisation
-from shared.cases import CaseRepository
+from services.registers.figures.views.queries import (
+    parse_figure_query,
+    parse_statistics_query,
+    read_usable_indicators,
+)
 from shared.cases.schemas import response_schema
 from shared.json_types import JsonDict
-from shared.security.auth import Identity
 from shared.web import allow, current
-from shared.web.schemas import CursorArgs, Id, Input, QueryNumber, Text
-
-_DATE_RANGE = validate.Range(date(1950, 1, 1), date(2199, 12, 31))
-AGGREGATES = ("rows", *(f"sum:{name}" for name in SUM_FIELDS), "different:who", VALUE, RATIO)
-
-
-def _validate_aggregate(take: str) -> None:
-    """Accept a standard aggregate, or the sum of one type of goods."""
-    if take not in AGGREGATES and not re.fullmatch(r"sum:goods[.].{1,50}", take):
-        raise ValidationError(f"Must be one of: {', '.join(AGGREGATES)}, sum:goods.<word>.")
-
-
-class FigureArgs(CursorArgs):
-    """The figure, organisation and period to query. Dates are local and inclusive."""
-
-    organisation_id = Id(
-        load_default=None, metadata={"description": ("Defaults to your organisation.")}
-    )
-    first = fields.Date(required=True, validate=_DATE_RANGE)
-    last = fields.Date(required=True, validate=_DATE_RANGE)
-    take = fields.String(load_default="rows", validate=_validate_aggregate)
-    when = fields.String(
-        load_default="in",
-        validate=validate.OneOf(("in", "standing")),
-        metadata={"description": "standing: count what exists on the last day."},
-    )
-    what = fields.String(required=True, validate=validate.OneOf(ROW_TYPES))
-    kind = Text(max=50)
-    level = Text(max=20)
-    share = fields.String(
-        load_default="",
-        validate=validate.OneOf(("", *DENOMINATORS)),
-        metadata={"description": "Return a percentage of this total."},
-    )
-    ids = Id(metadata={"description": "An activity, team, plan item, project or venue."})
 
 
 class LineAnswer(Schema):
@@ -134,18 +87,6 @@ class FigureAnswer(Schema):
     )
 
 
-class IndicatorValuesArgs(Input):
-    organisation_id = Id(
-        load_default=None, metadata={"description": "Defaults to your organisation."}
-    )
-    year = QueryNumber(
-        load_default=None, min=2000, max=2099, metadata={"description": "Defaults to this year."}
-    )
-    half = QueryNumber(
-        load_default=None, min=1, max=2, metadata={"description": "Defaults to the whole year."}
-    )
-
-
 class IndicatorValue(Schema):
     """An indicator with its value for an organisation, including those below it."""
 
@@ -169,17 +110,6 @@ class IndicatorValue(Schema):
 
 class IndicatorValues(Schema):
     items = fields.List(fields.Nested(IndicatorValue()), required=True)
-
-
-def read_usable_indicators(
-    args: JsonDict, by: Identity, context: Context
-) -> tuple[FigureScope, list[tuple[Indicator, Reading]]]:
-    """Read an organisation's indicators, also retired ones. Raises NoOrganisation, OutOfScope."""
-    organisation = resolve_organisation(args["organisation_id"], by, context=context)
-    period = period_of(args["year"] or context.today.year, args["half"])
-    scope = FigureScope(organisation, period, by, context)
-    readings = scope.readings(scope.indicators)
-    return scope, [(indicator, readings[key]) for key, indicator in scope.indicators.items()]
 
 
 def reported_schema() -> Schema:
@@ -220,41 +150,6 @@ def figures_blueprint(context: Context) -> Blueprint:
     return routes
 
 
-def parse_figure_query(
-    args: JsonDict, by: Identity, context: Context
-) -> tuple[Figure, FigureScope]:
-    """Return the figure and its scope. Raises PeriodTurned, NoOrganisation, OutOfScope."""
-    if args["last"] < args["first"]:
-        raise PeriodTurned(field="last")
-    organisation = resolve_organisation(args["organisation_id"], by, context=context)
-    filters: JsonDict = {
-        name: args[name] for name in ("what", "kind", "level", "ids") if name in args
-    }
-    period = Period(args["first"].isoformat(), args["last"].isoformat())
-    if args["what"] in SCHEDULED_TYPES:
-        period = period.until(context.today.isoformat())
-    definition = Figure(args["take"], filters, args["when"], args["share"])
-    return definition, FigureScope(organisation, period, by, context)
-
-
-class CaseStatisticsArgs(Input):
-    type = Text(load_default=None, max=50, metadata={"description": "Defaults to help requests."})
-    organisation_id = Id(
-        load_default=None, metadata={"description": "Defaults to your desk or organisation."}
-    )
-    year = QueryNumber(
-        load_default=None, min=2000, max=2099, metadata={"description": "Defaults to this year."}
-    )
-    half = QueryNumber(
-        load_default=None, min=1, max=2, metadata={"description": "Defaults to the whole year."}
-    )
-    scope = fields.String(
-        load_default=None,
-        validate=validate.OneOf([*SCOPES]),
-        metadata={"description": "desk: your own cases, live. area: frozen county totals."},
-    )
-
-
 class CaseStatisticsRow(Schema):
     """``share`` of the total and ``change`` on the ``previous`` year are percentages."""
 
@@ -283,20 +178,6 @@ def case_statistics_blueprint(context: Context) -> Blueprint:
     @routes.response(200, CaseStatisticsTable())
     def get_case_statistics(args: JsonDict) -> CaseTable:
         """Get the totals and categories of help requests or incidents."""
-        return build_table(parse_statistics_query(args, context), args["scope"])
+        return build_table(parse_statistics_query(args, current(), context), args["scope"])
 
     return routes
-
-
-def parse_statistics_query(args: JsonDict, context: Context) -> CaseStatistics:
-    """Raises UnknownCaseType, NoOrganisation, OutOfScope."""
-    by = current()
-    types = counted_types()
-    entry = types.get(args["type"] or next(iter(types), ""))
-    if entry is None:
-        raise UnknownCaseType(field="type", types=", ".join(types))
-    desks = CaseRepository(entry.case_type, context).handled_organisations(by=by)
-    organisation_id = args["organisation_id"] or min(desks, default=None)
-    organisation = resolve_organisation(organisation_id, by, context=context)
-    period = period_of(args["year"] or context.today.year, args["half"])
-    return CaseStatistics(entry, organisation, period, by, context)

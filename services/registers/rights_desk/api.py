@@ -14,7 +14,6 @@ from services.registers.rights_desk.cases.help_requests.requests import (
     Referral,
     passed_on_by,
 )
-from services.registers.rights_desk.cases.incident_report import REPORT_INPUTS, write_report
 from services.registers.rights_desk.cases.incidents import (
     INCIDENTS,
     Progress,
@@ -22,7 +21,9 @@ from services.registers.rights_desk.cases.incidents import (
 )
 from services.registers.rights_desk.cases.members import DESK_MEMBERS
 from services.registers.rights_desk.domain.desks import DeliveryStatus, SmsReport
+from services.registers.rights_desk.schemas import REPORT_REQUEST
 from services.registers.rights_desk.views import Notification, alerts_with_delivery
+from services.registers.rights_desk.web import report_response
 from shared.cases import CaseType, schemas
 from shared.cases.repository import PAGE_SIZE
 from shared.cases.routes import routes
@@ -32,7 +33,6 @@ from shared.storage.paging import CursorPage
 from shared.web import allow, current, sends
 from shared.web.schemas import Instant
 
-REPORT_REQUEST = schemas.input_schema("incident_report_request", REPORT_INPUTS)
 _WORD = MIME_TYPES["docx"]
 
 
@@ -139,12 +139,6 @@ class ReportedIncident(Schema):
     number = fields.String()
     at = Instant()
     alerts = fields.List(fields.Nested(AlertedDesk))
-
-
-def report_response(case_id: str, values: JsonDict, context: Context) -> Response:
-    next_steps = values.get("next_steps") or ""
-    report = write_report(case_id, values["reason"], next_steps, by=current(), context=context)
-    return download(report, "report", "docx", "情况报告")
 
 
 def incidents_blueprint(context: Context) -> Blueprint:

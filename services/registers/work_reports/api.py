@@ -4,13 +4,10 @@ from collections.abc import Callable
 
 from flask import Response, request
 from flask_smorest import Blueprint
-from marshmallow import Schema, ValidationError, fields, validate, validates_schema
+from marshmallow import Schema, fields, validate
 
 from services.registers.context import Context
 from services.registers.monitoring.api import MonitoringResult
-from services.registers.replicas.views import resolve_organisation
-from services.registers.work_reports.domain.errors import NoSuchYear
-from services.registers.work_reports.domain.outline import ANNEXES
 from services.registers.work_reports.operations import (
     SectionEdit,
     SentenceEdit,
@@ -19,104 +16,32 @@ from services.registers.work_reports.operations import (
     edit_section,
     remove_photo,
     reword_sentence,
-    submit_report,
     withdraw_report,
+)
+from services.registers.work_reports.schemas import (
+    ReportArgs,
+    ReportLayoutInput,
+    ReportPhotoInput,
+    ReportSectionInput,
+    SentenceInput,
+    WhichArgs,
 )
 from services.registers.work_reports.views.document import (
     annexes_of,
-    build_breakdowns,
     monitoring_of,
     paper_of,
-    photo_of,
     photos_of,
-    title_of,
 )
 from services.registers.work_reports.views.exports import FILE_FORMATS
-from services.registers.work_reports.views.report import LANGUAGES, Report
-from shared.imports.http import File, Routes
+from services.registers.work_reports.views.report import Report
+from services.registers.work_reports.web import as_file, load_report, photo_response, submit
+from shared.imports.http import Routes
 from shared.json_types import JsonDict
-from shared.precedence import giving_way
-from shared.web import allow, current, sends
-from shared.web.files import FileName, serve_file
+from shared.web import allow, sends
 from shared.web.middleware import MAX_UPLOAD_BODY_BYTES
 from shared.web.problems import language
 from shared.web.revisions import Tagged, View, etag, if_match
-from shared.web.schema_fields import Day
-from shared.web.schemas import Id, Input, Instant, Prose, QueryNumber, Text, WholeNumber, YesNo
-
-_YEARS = range(2000, 2100)
-MAX_SENTENCE_LENGTH = 5_000
-
-
-class WhichArgs(Input):
-    """The query parameters that select a report's organisation and half-year."""
-
-    organisation_id = Id(
-        load_default=None, metadata={"description": ("Defaults to your organisation.")}
-    )
-    half = QueryNumber(
-        load_default=None, min=1, max=2, metadata={"description": "Defaults to the whole year."}
-    )
-
-
-class ReportArgs(WhichArgs):
-    format = fields.String(load_default="json", validate=validate.OneOf(("json", *FILE_FORMATS)))
-
-
-class SentenceInput(Input):
-    """An edit to a sentence and the paragraph of that name. Text is stored as typed; a live figure
-    is written {{name}}, or {{~name}} to round it. Empty text restores a generated sentence or
-    deletes an added one, unless the sentence is being moved.
-    """
-
-    name = fields.String(
-        load_default=None,
-        allow_none=True,
-        validate=validate.Length(max=60),
-        metadata={"description": "The sentence's or paragraph's name. Omit it to add a sentence."},
-    )
-    text = Prose(load_default="", min=0, max=MAX_SENTENCE_LENGTH)
-    rounded = YesNo(
-        load_default=False, metadata={"description": ("Round the live figures, as in 1300多.")}
-    )
-    left = YesNo(load_default=False, metadata={"description": "Exclude it from the report."})
-    section = Text(load_default=None, max=60, metadata={"description": "Move it to this section."})
-    position = WholeNumber(
-        load_default=None, min=1, max=10_000, metadata={"description": "Its place in its section."}
-    )
-
-
-class ReportSectionInput(Input):
-    """An edit to a section, or a new one if ``name`` is omitted. Omitted fields stay as they are.
-    An empty title restores a generated section's, or deletes an added section.
-    """
-
-    name = Text(max=60)
-    title = Prose(min=0, max=100)
-    left = YesNo(metadata={"description": "Exclude it from the report."})
-    position = WholeNumber(min=1, max=10_000, metadata={"description": "Its place in `sections`."})
-
-    @validates_schema
-    def require_title(self, data: JsonDict, **_: object) -> None:
-        if not (data.get("name") or data.get("title")):
-            raise ValidationError("Missing data for required field.", "title")
-
-
-class ReportLayoutInput(Input):
-    """The text around the sections, and the annexes. An empty text or date restores the default."""
-
-    title = Prose(min=0, max=100)
-    addressee = Prose(min=0, max=100)
-    signature = Prose(min=0, max=100)
-    date = Day(allow_none=True)
-    annexes = fields.List(
-        fields.String(validate=validate.OneOf(ANNEXES)), validate=validate.Length(max=len(ANNEXES))
-    )
-
-
-class ReportPhotoInput(Input):
-    photo = File(required=True)
-    caption = Prose(load_default="", min=0, max=200)
+from shared.web.schemas import Instant
 
 
 class FigureOfSentence(Schema):
@@ -331,30 +256,6 @@ def _apply_change(
     return serialise_report(report), etag(report.record)
 
 
-def load_report(
-    year: str, half: int | None, organisation_id: str | None, context: Context
-) -> Report:
-    """Load a report for the caller. Raises NoSuchYear, NoOrganisation, OutOfScope."""
-    if not (year.isascii() and year.isdigit() and int(year) in _YEARS):
-        raise NoSuchYear
-    organisation = resolve_organisation(organisation_id, current(), context=context)
-    return Report(organisation, int(year), half, current(), context)
-
-
-@giving_way()
-def as_file(report: Report, kind: str) -> Response:
-    """Return the report as an uncacheable download in the caller's language."""
-    half = f"-{report.half}" if report.half else ""
-    name = FileName(title_of(report, "zh"), f"report-{report.year}{half}.{kind}")
-    return serve_file(FILE_FORMATS[kind].write(report, language()), FILE_FORMATS[kind].mime, name)
-
-
-def photo_response(report: Report, photo_id: str) -> Response:
-    """Return an annex photo. Raises NoSuchReportPhoto."""
-    headers = {"Cache-Control": "no-store"}
-    return Response(photo_of(report, photo_id), mimetype="image/jpeg", headers=headers)
-
-
 def serialise_report(report: Report) -> JsonDict:
     """Serialise the report for the API."""
     sent = report.record["sent"]
@@ -374,14 +275,3 @@ def serialise_report(report: Report) -> JsonDict:
         "monitoring": monitoring_of(report),
         "photos": photos_of(report),
     }
-
-
-def submit(report: Report) -> None:
-    """Submit a snapshot of the tables and text in both languages. Raises ReportSent."""
-    snapshot = {
-        "sentences": {language: report.included_sentences(language) for language in LANGUAGES},
-        "paper": {language: paper_of(report, language) for language in LANGUAGES},
-        **build_breakdowns(report),
-        "monitoring": monitoring_of(report),
-    }
-    submit_report(report, snapshot)

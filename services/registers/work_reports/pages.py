@@ -13,18 +13,6 @@ from services.registers.figures.views.figures import figure_page_url
 from services.registers.figures.views.unclear_entries import UnclearYear, unclear_years
 from services.registers.monitoring.views import monitoring_tables
 from services.registers.replicas.views import resolve_organisation
-from services.registers.work_reports.api import (
-    ReportArgs,
-    ReportLayoutInput,
-    ReportPhotoInput,
-    ReportSectionInput,
-    SentenceInput,
-    WhichArgs,
-    as_file,
-    load_report,
-    photo_response,
-    submit,
-)
 from services.registers.work_reports.domain.outline import ANNEXES, Section
 from services.registers.work_reports.domain.pieces import PLACEHOLDER, Number
 from services.registers.work_reports.domain.precision import format_value
@@ -40,6 +28,14 @@ from services.registers.work_reports.operations import (
     reword_sentence,
     withdraw_report,
 )
+from services.registers.work_reports.schemas import (
+    ReportArgs,
+    ReportLayoutInput,
+    ReportPhotoInput,
+    ReportSectionInput,
+    SentenceInput,
+    WhichArgs,
+)
 from services.registers.work_reports.views.annex import breakdown_cell, imported_note
 from services.registers.work_reports.views.document import (
     COLUMNS,
@@ -51,6 +47,7 @@ from services.registers.work_reports.views.document import (
 )
 from services.registers.work_reports.views.month_chart import month_chart
 from services.registers.work_reports.views.report import Report
+from services.registers.work_reports.web import as_file, load_report, photo_response, submit
 from shared.documents.tables import format_full_date
 from shared.documents.titles import break_title
 from shared.json_types import JsonDict

@@ -11,21 +11,13 @@ from services.volunteers.account_invitations.operations.state import (
     InvitationState,
     describe_invitation,
 )
-from services.volunteers.accounts.api import Secret
+from services.volunteers.account_invitations.schemas import AccountInvitationInput
 from services.volunteers.context import Context
 from services.volunteers.people.operations import view_volunteer_again
 from services.volunteers.records.domain.types import Volunteer
 from shared.json_types import JsonDict
 from shared.web import allow, current
-from shared.web.schemas import Input, Instant, TypedCode
-
-
-class AccountInvitationInput(Input):
-    """The ``token`` parameter of an invitation's link, its PIN, and the password to set."""
-
-    token = Secret(required=True)
-    pin = TypedCode(required=True, max=12)
-    new_password = Secret(required=True)
+from shared.web.schemas import Instant
 
 
 class AccountInvitationLink(Schema):

@@ -6,19 +6,19 @@ import segno
 from flask import Response, request
 
 from services.volunteers.account_invitations import domain
-from services.volunteers.account_invitations.api import AccountInvitationInput
 from services.volunteers.account_invitations.operations import invitations
 from services.volunteers.account_invitations.operations.state import (
     describe_invitation,
     find_obstacle,
     has_open_claim,
 )
-from services.volunteers.accounts.api import Secret
+from services.volunteers.account_invitations.schemas import AccountInvitationInput
 from services.volunteers.accounts.pages import cookies
 from services.volunteers.accounts.pages.sign_in import (
     check_password_confirmation,
     sign_in_with_password,
 )
+from services.volunteers.accounts.schemas import Secret
 from services.volunteers.context import Context
 from services.volunteers.people.operations import view_volunteer_again
 from services.volunteers.records.domain.types import Volunteer

@@ -4,7 +4,7 @@ from dataclasses import asdict
 from typing import Any
 
 from flask_smorest import Blueprint
-from marshmallow import Schema, ValidationError, fields, validate, validates_schema
+from marshmallow import Schema, ValidationError, fields, validates_schema
 
 from services.volunteers.accounts.operations.limited_sessions import (
     Client,
@@ -25,7 +25,6 @@ from services.volunteers.accounts.operations.second_factors import (
     turn_off_second_factor,
 )
 from services.volunteers.accounts.operations.sessions import (
-    SignInRequest,
     end_session,
     refresh_session,
     sign_in,
@@ -34,18 +33,26 @@ from services.volunteers.accounts.operations.sessions import (
 )
 from services.volunteers.accounts.operations.sms_sign_in import request_sms_code, sign_in_with_sms
 from services.volunteers.accounts.operations.wechat import find_link, unlink_wechat
+from services.volunteers.accounts.schemas import (
+    FIRST_CODE,
+    ID_ENDING,
+    AskForCodeInput,
+    OneTimeCodeInput,
+    OwnCodeInput,
+    PasswordAgainInput,
+    PhoneCodeInput,
+    Secret,
+    SignInInput,
+    SmsCodeInput,
+    SmsCodeRequestInput,
+)
 from services.volunteers.accounts.views import list_sessions
+from services.volunteers.accounts.web import build_sign_in_request
 from services.volunteers.context import Context
 from shared.json_types import JsonDict
-from shared.web import allow, current, current_or_none
+from shared.web import allow, current
 from shared.web.caller import client_network, device
 from shared.web.schemas import Input, Instant, Text, TypedCode
-
-_ID_ENDING = "The last six characters of the ID number"
-_FIRST_CODE = (
-    "Without it, the first code for an account sets its password aside and ends its sessions. "
-    "Sending it with a later code restores the password."
-)
 
 
 class SignedAnswer(Schema):
@@ -79,92 +86,8 @@ class SecondFactorAnswer(Schema):
     )
 
 
-class Secret(fields.String):
-    """A UTF-8 string of up to 1,000 characters that is never trimmed or normalised."""
-
-    def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> str:
-        text = str(super()._deserialize(value, attr, data, **kwargs))
-        if len(text) > 1000:
-            raise ValidationError("Longer than maximum length 1000.")
-        try:
-            text.encode()
-        except UnicodeEncodeError:
-            raise ValidationError("Contains characters that cannot be saved.") from None
-        return text
-
-
-class Phone(fields.Field[Any]):
-    """A phone number, as text or as a numeric spreadsheet value."""
-
-    def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> Any:
-        if isinstance(value, bool) or not isinstance(value, str | int | float):
-            raise ValidationError("Not a valid string.")
-        return value[:60] if isinstance(value, str) else value
-
-
-class SignInInput(Input):
-    phone = Phone(required=True, metadata={"description": "Phone or volunteer number."})
-    password = Secret(required=True)
-    one_time_code = TypedCode(
-        max=12,
-        metadata={"description": ("Six-digit code, required if two-step verification is on.")},
-    )
-
-
 class RefreshInput(Input):
     refresh_token = Secret(required=True)
-
-
-class AskForCodeInput(Input):
-    """A request for a password reset code."""
-
-    phone = Phone(required=True, metadata={"description": "Phone or volunteer number."})
-
-
-class OwnCodeInput(AskForCodeInput):
-    """A password reset with a code received by SMS or email."""
-
-    code = TypedCode(required=True, max=12)
-    new_password = Secret(required=True)
-    id_ending = TypedCode(max=20, metadata={"description": f"{_ID_ENDING}, for a dormant account."})
-
-
-class CodeInput(Input):
-    """A new password, with the volunteer number and a coordinator's sign-in code."""
-
-    number = TypedCode(required=True, validate=validate.Regexp(r"\d{12}\Z"))
-    code = TypedCode(required=True, max=40)
-    new_password = Secret(required=True)
-
-
-class ConsentInput(Input):
-    """The version of the privacy notice being accepted."""
-
-    consent_version = Text(required=True, max=20)
-
-
-class PasswordInput(Input):
-    old_password = Secret(required=True)
-    new_password = Secret(required=True)
-
-
-class PasswordAgainInput(Input):
-    """Password confirmation, required unless the caller signed in within the last few minutes."""
-
-    password = Secret()
-
-
-class OneTimeCodeInput(Input):
-    one_time_code = TypedCode(required=True, max=12)
-
-
-def build_sign_in_request(credentials: JsonDict) -> SignInRequest:
-    """Add the current request's address, device and session to the submitted credentials."""
-    caller = current_or_none()
-    session_id = caller.session_id if caller else ""
-    return SignInRequest(
-        **credentials, address=client_network(), device=device(), session_id=session_id
-    )
 
 
 def sessions_blueprint(context: Context) -> Blueprint:
@@ -294,10 +217,6 @@ def recovery_blueprint(context: Context) -> Blueprint:
     return routes
 
 
-class PhoneCodeInput(Input):
-    code = TypedCode(required=True, max=12)
-
-
 class PhoneProofAnswer(Schema):
     proved = fields.Boolean(required=True)
 
@@ -359,26 +278,13 @@ def wechat_blueprint(context: Context) -> Blueprint:
     return routes
 
 
-class SmsCodeRequestInput(Input):
-    phone = Phone(required=True)
-
-
-class SmsCodeInput(SmsCodeRequestInput):
-    code = TypedCode(required=True, max=12)
-    password = Secret(metadata={"description": _FIRST_CODE})
-
-
-class IdEndingInput(Input):
-    id_ending = TypedCode(required=True, max=20)
-
-
 class ProfileChoiceInput(Input):
     """A choice of profile, by either ``volunteer_id`` or ``id_ending``."""
 
     choice_token = Secret(required=True)
     volunteer_id = Text(max=40)
-    id_ending = TypedCode(max=20, metadata={"description": f"{_ID_ENDING}."})
-    password = Secret(metadata={"description": _FIRST_CODE})
+    id_ending = TypedCode(max=20, metadata={"description": f"{ID_ENDING}."})
+    password = Secret(metadata={"description": FIRST_CODE})
 
     @validates_schema
     def _require_one(self, data: JsonDict, **_: Any) -> None:

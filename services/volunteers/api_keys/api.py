@@ -7,31 +7,16 @@ from marshmallow import Schema, fields, validate
 
 from services.volunteers.api_keys import operations, views
 from services.volunteers.api_keys.domain import Cause, Status
+from services.volunteers.api_keys.schemas import ApiKeyInput
 from services.volunteers.api_keys.store import COLLECTION
 from services.volunteers.context import Context
 from shared.contracts.volunteers_api_keys import Effect
 from shared.json_types import JsonDict
-from shared.security.api_keys import PERMISSIONS, READ_ONLY
 from shared.storage.mongo import Document
 from shared.storage.paging import CursorPage
 from shared.web import allow, current
 from shared.web.revisions import lock_for_edit
-from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose
-
-
-class ApiKeyInput(Input):
-    """A new key. Without ``permissions`` it has those that only read."""
-
-    name = Prose(required=True, max=40, metadata={"description": "The program that uses it."})
-    organisation_id = Id(required=True)
-    permissions = fields.List(
-        fields.String(validate=validate.OneOf(list(PERMISSIONS))),
-        load_default=list(READ_ONLY),
-        validate=validate.Length(1, len(PERMISSIONS)),
-    )
-    expires_on = fields.Date(
-        required=True, metadata={"description": "Its last day, at most a year ahead."}
-    )
+from shared.web.schemas import CursorArgs, Instant
 
 
 class ApiKeyResponse(Schema):

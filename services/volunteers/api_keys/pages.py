@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 from flask import Response, request
 
 from services.volunteers.api_keys import operations, views
-from services.volunteers.api_keys.api import ApiKeyInput
+from services.volunteers.api_keys.schemas import ApiKeyInput
 from services.volunteers.api_keys.store import COLLECTION
 from services.volunteers.api_keys.views import URL
 from services.volunteers.context import Context

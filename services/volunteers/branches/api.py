@@ -3,37 +3,17 @@
 import base64
 
 from flask_smorest import Blueprint
-from marshmallow import Schema, fields, validate
+from marshmallow import Schema, fields
 
 from services.volunteers.branches.operations import change_branch
+from services.volunteers.branches.schemas import BranchFields
 from services.volunteers.branches.views import BranchView, describe_branches
 from services.volunteers.context import Context
-from services.volunteers.sms_budget.domain import MAX_LIMIT
-from shared.contracts.volunteers import COLOURS
 from shared.json_types import JsonDict
-from shared.pages.menu import OPTIONAL_AREAS
 from shared.pictures import NotAPhoto
 from shared.replicas.branches import get_administered, list_administered
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
-from shared.web.schemas import Input, Prose, Text, WholeNumber
-
-
-class BranchFields(Input):
-    """A branch's own settings. Null inherits the top organisation's."""
-
-    name = Text(allow_none=True, min=0, max=40)
-    name_en = Text(allow_none=True, min=0, max=80)
-    colour = fields.String(allow_none=True, validate=validate.OneOf(COLOURS))
-    welcome = Prose(allow_none=True, min=0, max=200)
-    welcome_en = Prose(allow_none=True, min=0, max=300)
-    contact = Text(allow_none=True, min=0, max=100)
-    hidden_areas = fields.List(
-        fields.String(validate=validate.OneOf(OPTIONAL_AREAS)),
-        allow_none=True,
-        validate=validate.Length(max=len(OPTIONAL_AREAS)),
-    )
-    sms_code_limit = WholeNumber(allow_none=True, min=1, max=MAX_LIMIT)
 
 
 class BranchChange(BranchFields):

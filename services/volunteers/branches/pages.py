@@ -2,8 +2,8 @@
 
 from flask import Response, request
 
-from services.volunteers.branches.api import BranchFields
 from services.volunteers.branches.operations import can_set_shares, change_branch
+from services.volunteers.branches.schemas import BranchFields
 from services.volunteers.branches.views import describe_branches
 from services.volunteers.context import Context
 from services.volunteers.people.pages.labels import COLOURS

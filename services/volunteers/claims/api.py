@@ -6,49 +6,20 @@ from marshmallow import Schema, fields, validate
 from services.volunteers.claims import views
 from services.volunteers.claims.domain import EVIDENCE, STATUSES
 from services.volunteers.claims.operations import decisions, pairs, proof
+from services.volunteers.claims.schemas import AcceptClaimInput, ClaimCodeInput, PairCheckInput
 from services.volunteers.claims.views import ClaimDetails, ClaimSummary
 from services.volunteers.context import Context
-from services.volunteers.duplicates.api import UnmergeInput
+from services.volunteers.duplicates.schemas import UnmergeInput
 from services.volunteers.people.domain.numbers import get_own_number
 from services.volunteers.people.operations import log_list_access
-from services.volunteers.records.api import text_field, texts_field
-from services.volunteers.registration.api import RegistrationInput
+from services.volunteers.records.schemas import text_field, texts_field
 from services.volunteers.registration.operations.register import Registration
+from services.volunteers.registration.schemas import RegistrationInput
 from shared.json_types import JsonDict
 from shared.storage.paging import CursorPage
 from shared.web import allow, current
 from shared.web.caller import client_network
-from shared.web.schemas import CursorArgs, Input, Instant, TypedCode, YesNo
-
-
-class ClaimCodeInput(Input):
-    """The code that was sent to the record's phone."""
-
-    code = TypedCode(required=True, max=12)
-
-
-class AcceptClaimInput(Input):
-    documents_checked = YesNo(
-        load_default=False,
-        metadata={"description": "Must be true if the two have different ID documents."},
-    )
-
-
-class PairCheckInput(Input):
-    """The result of asking her in person. "unsure" withdraws your earlier answer."""
-
-    answer = fields.String(required=True, validate=validate.OneOf(pairs.ANSWERS))
-    number_tail = TypedCode(
-        load_default=None,
-        allow_none=True,
-        max=12,
-        metadata={
-            "description": (
-                "The last four digits of the volunteer number that her phone shows. "
-                'Needed with "same" if she is on the shift under the listed profile.'
-            )
-        },
-    )
+from shared.web.schemas import CursorArgs, Instant
 
 
 class PairCheckOutcome(Schema):

@@ -1,7 +1,5 @@
 """The directory's schemas, and API routes that act on a result of GET /volunteers."""
 
-from typing import Any
-
 from flask import Response, request
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
@@ -12,94 +10,27 @@ from services.volunteers.directory.operations import (
     export_directory,
     send_office_message,
 )
+from services.volunteers.directory.schemas import (
+    PAGING,
+    DirectoryArgs,
+    OfficeMessageInput,
+    SavedSearchInput,
+    described,
+)
 from services.volunteers.directory.store import OfficeMessage
 from services.volunteers.directory.views import build_search
-from services.volunteers.people.domain import search
-from services.volunteers.teams.api import VolunteersArgs
-from shared.contracts.volunteer_fields import WEEKDAYS, WEEKLY_SLOTS
 from shared.imports.http import file_response
 from shared.imports.sheets import XLSX
 from shared.json_types import JsonDict
 from shared.parsing.identity_numbers import redact
-from shared.parsing.numbers import HOURS, MONTHS, number_in
 from shared.storage.saved_views import SavedView
 from shared.web import allow, current, sends
 from shared.web.problems import language
-from shared.web.schema_fields import Day
-from shared.web.schemas import Id, Input, Instant, Prose, QueryNumber, Text, WholeNumber
-
-PAGING = ("cursor", "limit")
-MAX_TITLE_LENGTH = 40
-MAX_TEXT_LENGTH = 500
-
-
-class CalendarDay(Day):
-    """A date from 1900 to 2199."""
-
-    def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> Any:
-        day = super()._deserialize(value, attr, data, **kwargs)
-        if not "1900" < day < "2200":
-            raise self.make_error("invalid", input=value, obj_type=self.OBJ_TYPE)
-        return day
-
-
-class Hours(fields.Float):
-    """A duration such as 2.5 or 90分钟, loaded as whole minutes."""
-
-    unit = HOURS
-
-    def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> int:
-        hours = number_in(str(value), HOURS)
-        if hours is None:
-            raise self.make_error("invalid", input=value)
-        return round(hours * 60)
-
-
-def _about(description: str) -> dict[str, str]:
-    return {"description": description}
-
-
-class DirectoryArgs(VolunteersArgs):
-    """Directory filters. A person must match all of them."""
-
-    volunteer_ids = fields.List(Id(), validate=validate.Length(max=200))
-    skill = Text(
-        max=100, metadata=_about("Part of a skill or valid qualification. Commas separate several.")
-    )
-    qualification = Text(max=100, metadata=_about("The exact name; attested or earned."))
-    validity = fields.String(
-        validate=validate.OneOf(search.VALIDITIES),
-        metadata=_about("Of the qualification (valid by default), or of any if none is named."),
-    )
-    available = fields.String(validate=validate.OneOf((*WEEKDAYS, *WEEKLY_SLOTS)))
-    min_age = QueryNumber(min=0, max=150, unit="岁")
-    max_age = QueryNumber(min=0, max=150, unit="岁")
-    period = fields.String(
-        validate=validate.OneOf(search.PERIODS),
-        metadata=_about("Applies to served, min_hours, max_hours and sorting by hours."),
-    )
-    period_from = CalendarDay(metadata=_about("With period_to, instead of period."))
-    period_to = CalendarDay(metadata=_about("Inclusive."))
-    served = fields.Boolean(metadata=_about("Whether any hours are credited."))
-    min_hours = Hours()
-    max_hours = Hours()
-    last_service_from = CalendarDay()
-    last_service_before = CalendarDay()
-    inactive_months = QueryNumber(
-        min=1,
-        max=600,
-        unit=MONTHS,
-        metadata=_about("Counted from the last service, or from registration if there is none."),
-    )
-    sort = fields.String(load_default="name", validate=validate.OneOf(search.SORTS))
+from shared.web.schemas import Instant
 
 
 class DirectoryExportArgs(DirectoryArgs):
     format = fields.String(load_default="xlsx", validate=validate.OneOf(("csv", "xlsx")))
-
-
-class SavedSearchInput(Input):
-    name = Prose(required=True, max=40)
 
 
 class SavedSearchAnswer(Schema):
@@ -112,14 +43,6 @@ class SavedSearchesAnswer(Schema):
     items = fields.List(fields.Nested(SavedSearchAnswer()), required=True)
 
 
-class OfficeMessageInput(Input):
-    title = Prose(required=True, max=MAX_TITLE_LENGTH)
-    text = Prose(required=True, max=MAX_TEXT_LENGTH)
-    expected_recipients = WholeNumber(
-        min=0, metadata=_about("Refuse to send if the number of recipients differs.")
-    )
-
-
 class OfficeMessageAnswer(Schema):
     """A sent message. ``skipped`` counts people by not_active, opted_out and limit_reached."""
 
@@ -128,7 +51,7 @@ class OfficeMessageAnswer(Schema):
     text = fields.String(required=True)
     sent_at = Instant(required=True)
     recipients = fields.Integer(required=True)
-    unreachable = fields.Integer(metadata=_about("The recipients without an account or email."))
+    unreachable = fields.Integer(metadata=described("The recipients without an account or email."))
     skipped = fields.Dict(fields.String(), fields.Integer(), required=True)
 
 

@@ -12,17 +12,18 @@ from services.volunteers.duplicates.operations import (
     merge_volunteers,
     undo_merge,
 )
+from services.volunteers.duplicates.schemas import MergeInput, NotDuplicateInput, UnmergeInput
 from services.volunteers.duplicates.views import DuplicatePair, list_duplicates, listed_ids
 from services.volunteers.people.operations import log_list_access
 from services.volunteers.people.views import Profile, serialise_profile
-from services.volunteers.records.api import text_field, texts_field
+from services.volunteers.records.schemas import text_field, texts_field
 from services.volunteers.roles.api import RoleAnswer
 from shared.contracts.volunteer_fields import FIELDS
 from shared.json_types import JsonDict
 from shared.storage.paging import CountedPage
 from shared.web import allow, current
 from shared.web.schema_fields import response_field
-from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, YesNo
+from shared.web.schemas import CursorArgs, Instant
 
 
 class RoleStepAnswer(Schema):
@@ -143,30 +144,6 @@ class VolunteerAnswer(PersonFields):
     )
     created_at = Instant(required=True)
     revision = fields.Integer(required=True)
-
-
-class UnmergeInput(Input):
-    reason = Prose(required=True, max=500)
-
-
-class MergeInput(UnmergeInput):
-    into = Id(required=True, metadata={"description": "The volunteer whose profile is kept."})
-    documents_checked = YesNo(
-        load_default=False,
-        metadata={"description": "Must be true if both profiles have an ID document."},
-    )
-    phone_checked = YesNo(
-        metadata={
-            "description": (
-                "Whether the duplicate's owner confirmed that the kept profile's phone is hers. "
-                "If false, profiles with different phones are not merged."
-            )
-        },
-    )
-
-
-class NotDuplicateInput(Input):
-    other_id = Id(required=True)
 
 
 class DuplicatePairAnswer(Schema):

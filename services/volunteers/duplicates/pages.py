@@ -6,7 +6,6 @@ from typing import NamedTuple
 from flask import Response, request
 
 from services.volunteers.context import Context
-from services.volunteers.duplicates.api import MergeInput, NotDuplicateInput, UnmergeInput
 from services.volunteers.duplicates.domain import SameProfile, has_document, opens_to_another_phone
 from services.volunteers.duplicates.operations import (
     check_merge,
@@ -15,6 +14,7 @@ from services.volunteers.duplicates.operations import (
     merge_volunteers,
     undo_merge,
 )
+from services.volunteers.duplicates.schemas import MergeInput, NotDuplicateInput, UnmergeInput
 from services.volunteers.duplicates.views import list_duplicates, listed_ids
 from services.volunteers.organisations import views as organisations_views
 from services.volunteers.people.domain.numbers import predict_number

@@ -4,57 +4,31 @@ from typing import Any, get_args
 
 from flask import Response
 from flask_smorest import Blueprint
-from marshmallow import Schema, fields, post_load, validate
+from marshmallow import Schema, fields, validate
 
 from services.volunteers.context import Context
 from services.volunteers.earlier_hours.domain import HoursImport, Status
 from services.volunteers.earlier_hours.operations import decisions
-from services.volunteers.earlier_hours.operations.columns import MAX_SOURCE_LENGTH
 from services.volunteers.earlier_hours.operations.importer import HoursImporter
+from services.volunteers.earlier_hours.schemas import (
+    HoursImportReason,
+    HoursImportReversal,
+    HoursImportTerms,
+    HoursSource,
+)
 from services.volunteers.earlier_hours.views import list_imports, rows_as_csv
 from shared.impacts.domain import Consent, preview
-from shared.impacts.schemas import ConsentInput, ImpactResponse, serialise_impact, take_consent
+from shared.impacts.schemas import ImpactResponse, serialise_impact, take_consent
 from shared.imports import http, sheets
 from shared.json_types import JsonDict
-from shared.parsing.identity_numbers import redact
 from shared.web import allow, current, sends
 from shared.web.conditions import unmet_conditions_field
 from shared.web.problems import language
-from shared.web.schemas import Input, Instant, Prose, YesNo
-
-
-class HoursSource(Input):
-    """The system or register that the hours come from, as statements and certificates name it."""
-
-    source = Prose(required=True, min=1, max=MAX_SOURCE_LENGTH)
-
-    @post_load
-    def _clean_source(self, values: dict[str, Any], **_: Any) -> dict[str, Any]:
-        return values | {"source": " ".join(redact(values["source"]).split())}
+from shared.web.schemas import Instant
 
 
 class HoursList(http.List, HoursSource):
     """The file of earlier hours, its source and the import options."""
-
-
-class HoursImportTerms(Input):
-    """With ``time_credits``, each approved minute except honorary ones earns a time credit.
-
-    The rows of a time bank earn none: their balances open the wallets, unless ``without_balances``.
-    """
-
-    time_credits = YesNo(load_default=False)
-    without_balances = YesNo(load_default=False)
-
-
-class HoursImportReason(Input):
-    """The reason for a rejection or reversal. Volunteers see that of a reversal."""
-
-    reason = Prose(required=True, min=2, max=500)
-
-
-class HoursImportReversal(HoursImportReason, ConsentInput):
-    """The reason, which volunteers see, and optionally the ``fingerprint`` of the preview."""
 
 
 class HoursBankTotals(Schema):

@@ -5,15 +5,15 @@ from pathlib import PurePath
 from flask import Response, request
 
 from services.volunteers.context import Context
-from services.volunteers.earlier_hours.api import (
+from services.volunteers.earlier_hours.domain import HoursImport, can_reverse
+from services.volunteers.earlier_hours.operations import decisions
+from services.volunteers.earlier_hours.operations.columns import MAX_SOURCE_LENGTH
+from services.volunteers.earlier_hours.schemas import (
     HoursImportReason,
     HoursImportReversal,
     HoursImportTerms,
     HoursSource,
 )
-from services.volunteers.earlier_hours.domain import HoursImport, can_reverse
-from services.volunteers.earlier_hours.operations import decisions
-from services.volunteers.earlier_hours.operations.columns import MAX_SOURCE_LENGTH
 from services.volunteers.earlier_hours.views import (
     list_imports,
     read_left_out,

@@ -17,6 +17,7 @@ from services.volunteers.people.domain.documents import UNVERIFIED, normalise_nu
 from services.volunteers.people.operations import get_holder, log_list_access
 from services.volunteers.records.domain.types import Volunteer
 from shared.exports.exporter import check_reason, log_export
+from shared.json_types import JsonDict
 from shared.security.auth import Identity, OutOfScope, RoleMissing
 from shared.security.identity_tickets import IdentityNumber, Purpose, sign_ticket
 
@@ -134,3 +135,12 @@ def _sign(
 ) -> str:
     key = context.settings.token_private_key
     return sign_ticket(numbers, purpose=purpose, by=actor, private_key=key, at=context.clock())
+
+
+def request_ticket(body: JsonDict, *, actor: Identity, context: Context) -> Release:
+    """Take the volunteer's way if she typed a number for herself, and otherwise the office's."""
+    purpose = body["purpose"]
+    ids = body["volunteer_ids"]
+    if body["identity_number"] and is_own_certificate(purpose, ids, actor):
+        return confirm_own_number(body["identity_number"], actor=actor, context=context)
+    return release_numbers(purpose, ids, body["reason"], actor=actor, context=context)

@@ -4,7 +4,8 @@ from flask import Response, make_response, redirect, request
 
 from services.volunteers.context import Context
 from services.volunteers.identity_tickets import operations
-from services.volunteers.identity_tickets.api import IdentityTicketRequest, request_ticket
+from services.volunteers.identity_tickets.operations import request_ticket
+from services.volunteers.identity_tickets.schemas import IdentityTicketRequest
 from shared.pages import Form, Pages, show, t
 from shared.pages.return_urls import safe_local_url
 from shared.security.identity_tickets import RELEASE_URL, TICKET_MINUTES
@@ -34,7 +35,9 @@ def pages(context: Context) -> Pages:
         answer = request.form.get(answer_field, "").strip()
         release = None
         if answer and form.attempt(
-            lambda: request_ticket(schema.load(asked | {answer_field: answer}), context)
+            lambda: request_ticket(
+                schema.load(asked | {answer_field: answer}), actor=current(), context=context
+            )
         ):
             release = form.result
         return show(

@@ -3,32 +3,19 @@
 from functools import partial
 
 from flask_smorest import Blueprint
-from marshmallow import fields
 
 from services.volunteers.context import Context
 from services.volunteers.import_export.operations.exports import build_exporter
 from services.volunteers.import_export.operations.jobs import IMPORTERS
 from services.volunteers.import_export.operations.volunteers import VolunteerImporter
+from services.volunteers.import_export.schemas import AdultStatement
+from services.volunteers.import_export.views import active_path
 from shared.exports import routes as exports
 from shared.imports import http
-from shared.web.schemas import Input
-
-
-class AdultStatement(Input):
-    """The uploader's statement about the people of a list."""
-
-    adults = fields.Boolean(  # a multipart form sends text
-        load_default=False,
-        metadata={"description": "Record that the new people without a birth date are adults."},
-    )
 
 
 class PeopleList(http.List, AdultStatement):
     """The list of people and the import options."""
-
-
-def active_path(context: Context, organisation_id: str) -> str:
-    return context.store.organisations.get_active(organisation_id, field="organisation_id")["path"]
 
 
 def blueprints(context: Context) -> list[Blueprint]:

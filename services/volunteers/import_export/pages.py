@@ -10,7 +10,6 @@ from services.volunteers.context import Context
 from services.volunteers.earlier_hours import pages as earlier_hours_pages
 from services.volunteers.earlier_hours.operations.importer import HoursImporter
 from services.volunteers.earlier_hours.operations.reading.interpret import has_durations
-from services.volunteers.import_export.api import AdultStatement, active_path
 from services.volunteers.import_export.operations.exports import build_exporter
 from services.volunteers.import_export.operations.organisations import OrganisationImporter
 from services.volunteers.import_export.operations.qualifications import QualificationImporter
@@ -19,8 +18,9 @@ from services.volunteers.import_export.operations.volunteers import (
     CONSENT_DECLARED,
     VolunteerImporter,
 )
+from services.volunteers.import_export.schemas import AdultStatement
 from services.volunteers.import_export.store import count_records
-from services.volunteers.import_export.views import word_counts
+from services.volunteers.import_export.views import active_path, word_counts
 from services.volunteers.organisations import views as organisations_views
 from services.volunteers.organisations.pages import picker
 from shared.exports.routes import MoveOutPeopleArgs, download

@@ -2,6 +2,7 @@
 
 from typing import NamedTuple
 
+from services.volunteers.context import Context
 from services.volunteers.import_export.store import RecordCounts
 from shared.exports.counts import word_count
 from shared.pages import Bilingual, t
@@ -27,3 +28,7 @@ def word_counts(counts: RecordCounts) -> CountTexts:
         word_count(Bilingual("{:,}人持有", "{:,} holder[s]"), counts.qualified),
         t(f"累计{total}", f"{total} in all") if counts.minutes else "",
     )
+
+
+def active_path(context: Context, organisation_id: str) -> str:
+    return context.store.organisations.get_active(organisation_id, field="organisation_id")["path"]

@@ -1,20 +1,12 @@
 """API routes for a coordinator's statements about people without an ID document."""
 
 from flask_smorest import Blueprint
-from marshmallow import fields, validate
 
 from services.volunteers.context import Context
 from services.volunteers.listed_people import operations
-from services.volunteers.listed_people.domain import MAX_PEOPLE
+from services.volunteers.listed_people.schemas import ChosenPeople
 from shared.json_types import JsonDict
 from shared.web import allow, current
-from shared.web.schemas import Id, Input
-
-
-class ChosenPeople(Input):
-    """The people whom a statement is about. All are changed, or nobody."""
-
-    volunteer_ids = fields.List(Id(), required=True, validate=validate.Length(1, MAX_PEOPLE))
 
 
 def blueprint(context: Context) -> Blueprint:

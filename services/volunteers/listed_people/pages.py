@@ -7,8 +7,8 @@ from flask import Response, request
 
 from services.volunteers.context import Context
 from services.volunteers.listed_people import operations
-from services.volunteers.listed_people.api import ChosenPeople
 from services.volunteers.listed_people.domain import MAX_PEOPLE
+from services.volunteers.listed_people.schemas import ChosenPeople
 from services.volunteers.listed_people.views import Lack, list_people
 from services.volunteers.people.operations import log_list_access
 from shared.office.listed_people import ADULTS_URL, CONFIRM_URL, ID_NUMBERS_URL

@@ -5,18 +5,11 @@ from marshmallow import Schema, fields
 
 from services.volunteers.context import Context
 from services.volunteers.office_notes import operations
-from services.volunteers.office_notes.domain import MAX_LENGTH
+from services.volunteers.office_notes.schemas import OfficeNoteInput
 from services.volunteers.records.domain.types import Volunteer
 from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
-from shared.web.schemas import Input, Prose
-
-
-class OfficeNoteInput(Input):
-    """The whole note. An empty one removes it."""
-
-    note = Prose(min=0, max=MAX_LENGTH, required=True)
 
 
 class MergedOfficeNote(Schema):

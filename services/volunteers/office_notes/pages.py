@@ -4,7 +4,7 @@ from flask import Response, request
 
 from services.volunteers.context import Context
 from services.volunteers.office_notes import domain, operations
-from services.volunteers.office_notes.api import OfficeNoteInput
+from services.volunteers.office_notes.schemas import OfficeNoteInput
 from shared.imports.masking import mask_numbers
 from shared.office.notes import MAX_IDS, NOTES_PATH, supply_notes
 from shared.pages import EditForm, Pages, done, show, t

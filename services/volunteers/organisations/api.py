@@ -11,10 +11,11 @@ from services.volunteers.organisations.operations import (
     add_organisation,
     change_organisation,
 )
+from services.volunteers.organisations.schemas import NewOrganisationInput
 from services.volunteers.organisations.store.tree import OrganisationFilter
 from services.volunteers.organisations.views import OrganisationView
-from services.volunteers.records.api import PageFields, text_field
 from services.volunteers.records.domain.types import Organisation
+from services.volunteers.records.schemas import PageFields, text_field
 from shared.json_types import JsonDict
 from shared.security.auth import OutOfScope
 from shared.storage.paging import CursorPage
@@ -48,14 +49,6 @@ class OrganisationsArgs(CursorArgs):
     code = Text(load_default=None, validate=validate.Regexp(r"\d{4,12}\Z"))
     status = fields.String(load_default="active", validate=validate.OneOf(("active", "closed")))
     q = Text(load_default=None, max=100)
-
-
-class NewOrganisationInput(Input):
-    name = Text(required=True, max=100)
-    level = fields.String(required=True, validate=validate.OneOf(LEVELS))
-    parent_id = Id(required=True)
-    code = Text(load_default=None, allow_none=True, max=20)
-    founded_on = fields.Date(metadata={"description": "Defaults to today."})
 
 
 class OrganisationInput(Input):

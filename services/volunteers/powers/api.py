@@ -6,7 +6,7 @@ from marshmallow import Schema, fields
 from services.volunteers.context import Context
 from services.volunteers.powers.operations import authorise_power_list
 from services.volunteers.powers.views import PowerView, list_power_views
-from services.volunteers.records.api import text_field
+from services.volunteers.records.schemas import text_field
 from shared.web import allow, current
 from shared.web.problems import language
 

@@ -3,7 +3,6 @@
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
-from services.volunteers.accounts.api import Secret
 from services.volunteers.context import Context
 from services.volunteers.people.operations import view_volunteer
 from services.volunteers.privacy.operations import (
@@ -14,34 +13,12 @@ from services.volunteers.privacy.operations import (
     request_download,
     undo_death,
 )
+from services.volunteers.privacy.schemas import DeathInput, ErasureInput, OwnErasureInput
 from services.volunteers.privacy.views import Progress, minutes_after_death, progress
 from services.volunteers.records.domain.types import Volunteer
 from shared.json_types import JsonDict
 from shared.web import allow, current
-from shared.web.schema_fields import Day
-from shared.web.schemas import Input, Instant, Text
-
-RECEIVED = {
-    "in_person": ("本人当面提出", "In person"),
-    "in_writing": ("本人书面提出", "In writing"),
-    "by_phone": ("本人电话提出", "By phone"),
-    "by_relative": ("监护人或逝者近亲属提出", "From a guardian, or next of kin after a death"),
-}
-
-
-class OwnErasureInput(Input):
-    password = Secret(metadata={"description": "Not needed just after a sign-in by SMS code."})
-
-
-class ErasureInput(Input):
-    """The volunteer's number as confirmation, and how the request was received."""
-
-    number = Text(required=True, max=40)
-    received = fields.String(required=True, validate=validate.OneOf(tuple(RECEIVED)))
-
-
-class DeathInput(Input):
-    died_on = Day(load_default=None, allow_none=True)
+from shared.web.schemas import Instant
 
 
 class DeathResponse(Schema):

@@ -9,7 +9,6 @@ from services.volunteers.accounts.pages import cookies
 from services.volunteers.context import Context
 from services.volunteers.people.operations import view_volunteer
 from services.volunteers.privacy import views as privacy_views
-from services.volunteers.privacy.api import RECEIVED, DeathInput, ErasureInput, OwnErasureInput
 from services.volunteers.privacy.operations import (
     RETENTION,
     delete_on_request,
@@ -19,6 +18,7 @@ from services.volunteers.privacy.operations import (
     request_download,
     undo_death,
 )
+from services.volunteers.privacy.schemas import RECEIVED, DeathInput, ErasureInput, OwnErasureInput
 from shared.contracts.catalogue import SERVICES
 from shared.imports.sheets import XLSX
 from shared.pages import EditForm, Form, Pages, done, show, t

@@ -1,11 +1,8 @@
 """API routes for the caller's own profile, for managing volunteers, and for guardians' links."""
 
-from typing import ClassVar
-
 from flask_smorest import Blueprint
-from marshmallow import Schema, fields, validate
+from marshmallow import Schema, fields
 
-from services.volunteers.accounts.api import CodeInput, ConsentInput, PasswordInput, Phone, Secret
 from services.volunteers.accounts.operations.confirmation import vouch_for_password
 from services.volunteers.accounts.operations.consent import renew_consent
 from services.volunteers.accounts.operations.passwords import (
@@ -13,29 +10,34 @@ from services.volunteers.accounts.operations.passwords import (
     issue_sign_in_code,
     use_sign_in_code,
 )
+from services.volunteers.accounts.schemas import CodeInput, ConsentInput, PasswordInput
 from services.volunteers.accounts.views import Confirmation, describe_confirmation
 from services.volunteers.context import Context
-from services.volunteers.directory.api import CalendarDay, DirectoryArgs
 from services.volunteers.directory.operations import DirectoryRow, search_directory
+from services.volunteers.directory.schemas import DirectoryArgs
 from services.volunteers.directory.views import build_search
 from services.volunteers.duplicates.api import PersonFields, QualificationAnswer, VolunteerAnswer
 from services.volunteers.people import views as people_views
-from services.volunteers.people.domain import volunteers
 from services.volunteers.people.operations import change_status, view_volunteer
 from services.volunteers.people.views import Profile
 from services.volunteers.people.views import list_by_subject as list_accesses
 from services.volunteers.profiles.operations import change_details, link_guardian, unlink_guardian
+from services.volunteers.profiles.schemas import (
+    AllFields,
+    GuardianLinkInput,
+    OwnFields,
+    StandingInput,
+    SuspensionInput,
+    VouchInput,
+)
 from services.volunteers.profiles.views import LinkedGuardian, list_guardians
-from services.volunteers.records.api import MAX_LIST_LENGTH, PageFields, text_field
-from services.volunteers.registration.api import DocumentInput, GuardianInput
-from shared.contracts.volunteer_fields import FIELDS, WEEKLY_SLOTS
+from services.volunteers.records.schemas import PageFields, text_field
 from shared.json_types import JsonDict
 from shared.storage.paging import CountedPage
 from shared.web import allow, current
 from shared.web.caller import client_network
 from shared.web.revisions import Tagged, etag, if_match
-from shared.web.schema_fields import patch_field
-from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose, Text, TypedCode, YesNo
+from shared.web.schemas import CursorArgs, Instant
 
 
 class BriefAnswer(PersonFields):
@@ -80,75 +82,6 @@ class CodeAnswer(Schema):
 
     code = text_field()
     expires_at = Instant(required=True)
-
-
-class QualificationInput(Input):
-    """An attested qualification and its last valid day, which is null if it never expires."""
-
-    name = Text(required=True, max=40)
-    until = CalendarDay(load_default=None, allow_none=True)
-
-
-class OwnFields(Input):
-    """Profile fields that volunteers can edit themselves."""
-
-    class Meta(Input.Meta):
-        include: ClassVar = {field.name: patch_field(field) for field in FIELDS}
-
-    password = Secret(
-        metadata={
-            "description": (
-                "Required to change your own phone or email, unless you just signed in."
-            )
-        }
-    )
-    phone = Phone()
-    email = fields.Email(allow_none=True, validate=validate.Length(max=200))
-    wants_email = YesNo()
-    language = fields.String(validate=validate.OneOf(volunteers.LANGUAGES))
-    residence_code = Text(max=20)
-    organisation_id = Id()
-    availability = fields.List(
-        fields.String(validate=validate.OneOf(tuple(WEEKLY_SLOTS))), validate=MAX_LIST_LENGTH
-    )
-    accepts_invitations = YesNo()
-    accepts_messages = YesNo(metadata={"description": "Group messages from the office."})
-
-
-class AllFields(OwnFields):
-    """Profile fields that coordinators can edit."""
-
-    name = Text(max=60)
-    sex = fields.String(validate=validate.OneOf(volunteers.SEXES))
-    birth_date = Text(max=20)
-    identity = fields.Nested(DocumentInput())
-    guardian = fields.Nested(GuardianInput(), allow_none=True)
-    qualifications = fields.List(Text(max=40), validate=MAX_LIST_LENGTH)
-    qualification_expiry = fields.List(
-        fields.Nested(QualificationInput()), validate=MAX_LIST_LENGTH
-    )
-
-
-class StandingInput(Input):
-    """The optional reason for leaving or being reinstated."""
-
-    reason = Prose(load_default=None, allow_none=True, max=500)
-
-
-class SuspensionInput(Input):
-    reason = Prose(required=True, max=500)
-
-
-class VouchInput(Input):
-    """The evidence that a confirmation in person applies to."""
-
-    check_number = TypedCode(
-        max=12,
-        metadata={"description": "From the volunteer's own session, if `needs_check_number`."},
-    )
-    evidence_version = Text(
-        max=40, metadata={"description": "From the profile that you checked. Refused if outdated."}
-    )
 
 
 class ConfirmerAnswer(Schema):
@@ -336,10 +269,6 @@ def people_blueprint(context: Context) -> Blueprint:
         return apply_status_change(volunteer_id, "returned", fields)
 
     return routes
-
-
-class GuardianLinkInput(Input):
-    guardian_id = Id(required=True)
 
 
 class GuardianLinkAnswer(Schema):

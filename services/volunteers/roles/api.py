@@ -1,20 +1,20 @@
 """API routes for listing, granting and revoking roles."""
 
 from flask_smorest import Blueprint
-from marshmallow import Schema, fields, validate
+from marshmallow import Schema, fields
 
 from services.volunteers.context import Context
 from services.volunteers.people import views as people_views
-from services.volunteers.people.domain import roles
 from services.volunteers.people.operations import authorise_access_audit
-from services.volunteers.records.api import PageFields, text_field
+from services.volunteers.records.schemas import PageFields, text_field
 from services.volunteers.roles import views as roles_views
 from services.volunteers.roles.operations import RoleAssignment, grant_role, revoke_role
+from services.volunteers.roles.schemas import GrantInput, GrantsArgs
 from services.volunteers.roles.views import RoleHolder
 from shared.json_types import JsonDict
 from shared.storage.paging import CursorPage
 from shared.web import allow, current
-from shared.web.schemas import CursorArgs, Id, Input, Instant
+from shared.web.schemas import CursorArgs, Instant
 
 
 class RoleAnswer(Schema):
@@ -58,17 +58,6 @@ class RoleHolderAnswer(Schema):
 
 class GrantsAnswer(PageFields):
     items = fields.List(fields.Nested(RoleHolderAnswer()), required=True)
-
-
-class GrantsArgs(CursorArgs):
-    organisation_id = Id(load_default=None)
-    volunteer_id = Id(load_default=None)
-
-
-class GrantInput(Input):
-    volunteer_id = Id(required=True)
-    role = fields.String(required=True, validate=validate.OneOf(roles.ROLES))
-    organisation_id = Id(required=True)
 
 
 def blueprint(context: Context) -> Blueprint:

@@ -23,8 +23,8 @@ from services.volunteers.records.domain.types import Role, Volunteer
 from services.volunteers.records.pages import labels as labels_pages
 from services.volunteers.records.pages.queries import parse_query
 from services.volunteers.roles import views as roles_views
-from services.volunteers.roles.api import GrantInput, GrantsArgs
 from services.volunteers.roles.operations import RoleAssignment, grant_role, revoke_role
+from services.volunteers.roles.schemas import GrantInput, GrantsArgs
 from shared.office import sole_decision_routes
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.gathering import gather

@@ -3,21 +3,13 @@
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields
 
-from services.volunteers.accounts.api import Secret
 from services.volunteers.context import Context
 from services.volunteers.secrets_file.operations import download_secrets
+from services.volunteers.secrets_file.schemas import SecretsFileInput
 from shared.json_types import JsonDict
 from shared.pages.tour import is_example_session
 from shared.web import allow, current
 from shared.web.caller import client_network
-from shared.web.schemas import Input, TypedCode
-
-
-class SecretsFileInput(Input):
-    """The caller's password, and a six-digit code if two-step verification is on."""
-
-    password = Secret(required=True)
-    one_time_code = TypedCode(max=12)
 
 
 class SecretsFile(Schema):

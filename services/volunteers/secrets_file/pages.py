@@ -3,8 +3,8 @@
 from flask import Response, request
 
 from services.volunteers.context import Context
-from services.volunteers.secrets_file.api import SecretsFileInput
 from services.volunteers.secrets_file.operations import download_secrets, require_file
+from services.volunteers.secrets_file.schemas import SecretsFileInput
 from shared.office.checklist import SECRETS_URL, STEPS, URL
 from shared.pages import Form, Pages, show, t
 from shared.pages.downloads import is_wechat

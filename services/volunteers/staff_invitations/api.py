@@ -5,25 +5,20 @@ from typing import get_args
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
-from services.volunteers.accounts.api import Secret
+from services.volunteers.accounts.schemas import Secret
 from services.volunteers.context import Context
-from services.volunteers.people.domain import roles
 from services.volunteers.records.domain.types import Volunteer
-from services.volunteers.registration.api import StaffInput
 from services.volunteers.registration.operations.staff import StaffDetails
+from services.volunteers.registration.schemas import StaffInput
 from services.volunteers.roles.api import RoleAnswer
 from services.volunteers.staff_invitations import operations
 from services.volunteers.staff_invitations.domain import Status
+from services.volunteers.staff_invitations.schemas import StaffInvitationInput
 from services.volunteers.staff_invitations.views import InvitationRow, list_invitations
 from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.problems import language
-from shared.web.schemas import Id, Input, Instant
-
-
-class StaffInvitationInput(Input):
-    role = fields.String(required=True, validate=validate.OneOf(roles.ROLES))
-    organisation_id = Id(required=True)
+from shared.web.schemas import Input, Instant
 
 
 class StaffInvitationToken(Input):

@@ -18,8 +18,8 @@ from services.volunteers.registration.operations.staff import StaffDetails
 from services.volunteers.registration.pages.forms import StaffPage
 from services.volunteers.roles.pages import grantable_roles
 from services.volunteers.staff_invitations import operations
-from services.volunteers.staff_invitations.api import StaffInvitationInput
 from services.volunteers.staff_invitations.domain import InvitationInvalid
+from services.volunteers.staff_invitations.schemas import StaffInvitationInput
 from services.volunteers.staff_invitations.views import list_invitations
 from shared.pages import Bilingual, Form, Pages, cookies, done, show, t
 from shared.pages.error_pages import status_of

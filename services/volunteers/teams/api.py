@@ -4,9 +4,8 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.volunteers.context import Context
-from services.volunteers.people.domain import volunteers
-from services.volunteers.records.api import MAX_LIST_LENGTH, PageFields, text_field, texts_field
 from services.volunteers.records.domain.types import Team, TeamChanges
+from services.volunteers.records.schemas import MAX_LIST_LENGTH, PageFields, text_field, texts_field
 from services.volunteers.teams import views as teams_views
 from services.volunteers.teams.operations import (
     NewTeam,
@@ -16,13 +15,14 @@ from services.volunteers.teams.operations import (
     leave_team,
     step_down_and_leave,
 )
+from services.volunteers.teams.schemas import NewTeamInput, TeamsArgs
 from services.volunteers.teams.views import TeamView
 from shared.json_types import JsonDict
 from shared.security.auth import OutOfScope
 from shared.storage.paging import CursorPage
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match
-from shared.web.schemas import CursorArgs, Id, Input, Text
+from shared.web.schemas import Id, Input, Text
 
 
 class TeamAnswer(Schema):
@@ -37,40 +37,6 @@ class TeamAnswer(Schema):
 
 class TeamsAnswer(PageFields):
     items = fields.List(fields.Nested(TeamAnswer()), required=True)
-
-
-class VolunteersArgs(CursorArgs):
-    q = Text(load_default=None, max=50)
-    phone_tail = Text(load_default=None, validate=validate.Regexp(r"\d{3,15}\Z"))
-    number = Text(load_default=None, validate=validate.Regexp(r"\d{12}\Z"))
-    status = fields.String(load_default=None, validate=validate.OneOf(volunteers.STATUSES))
-    team_id = Id(load_default=None)
-    organisation_id = Id(load_default=None)
-    unverified = fields.Boolean(
-        load_default=False,
-        metadata={"description": "Only imported volunteers without an ID document."},
-    )
-    incomplete = fields.Boolean(
-        load_default=False,
-        metadata={"description": "Only volunteers who were entered or imported by name only."},
-    )
-    provisional = fields.Boolean(
-        load_default=False,
-        metadata={"description": "Only volunteers whose password, set by code, is unconfirmed."},
-    )
-    sort = fields.String(load_default="name", validate=validate.OneOf(("name", "newest")))
-
-
-class TeamsArgs(CursorArgs):
-    organisation_id = Id(load_default=None)
-    status = fields.String(load_default="active", validate=validate.OneOf(("active", "dissolved")))
-
-
-class NewTeamInput(Input):
-    name = Text(required=True, max=100)
-    organisation_id = Id(required=True)
-    leader_ids = fields.List(Id(), load_default=list, validate=MAX_LIST_LENGTH)
-    founded_on = fields.Date(metadata={"description": "Defaults to today."})
 
 
 class TeamInput(Input):

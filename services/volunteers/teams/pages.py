@@ -20,7 +20,6 @@ from services.volunteers.records.domain.types import Team, TeamChanges, Voluntee
 from services.volunteers.records.pages.queries import parse_query
 from services.volunteers.store import Store
 from services.volunteers.teams import views as teams_views
-from services.volunteers.teams.api import NewTeamInput, TeamsArgs, VolunteersArgs
 from services.volunteers.teams.domain import TeamDissolved
 from services.volunteers.teams.operations import (
     NewTeam,
@@ -31,6 +30,7 @@ from services.volunteers.teams.operations import (
     leave_team,
     step_down_and_leave,
 )
+from services.volunteers.teams.schemas import NewTeamInput, TeamsArgs, VolunteersArgs
 from shared.pages import EditForm, Form, Pages, Undo, done, show, t
 from shared.pages.navigation import Link
 from shared.storage.paging import CountedPage

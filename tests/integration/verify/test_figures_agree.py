@@ -41,7 +41,7 @@ from services.registers import consumers as registers_consumers
 from services.registers.case_catalogue.operations import follow_moves
 from services.registers.figures.domain.figures import Figure, Period, period_of
 from services.registers.figures.views.figures import FigureScope
-from services.registers.logbooks.api.catalogue import REGISTERS
+from services.registers.logbooks.cases.catalogue import REGISTERS
 from services.registers.overview.views import OverviewFigures
 from services.registers.plans.views.progress import progress_of
 from services.registers.settings import RegistersSettings

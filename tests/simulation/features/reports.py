@@ -9,7 +9,7 @@ from PIL import Image
 
 from services.registers.archiver import build
 from services.registers.figures.cases.reported import REPORTED
-from services.registers.logbooks.api.catalogue import REGISTERS
+from services.registers.logbooks.cases.catalogue import REGISTERS
 from tests.simulation.county import Refused
 from tests.simulation.feature import Feature
 from tests.simulation.features.field_values import today

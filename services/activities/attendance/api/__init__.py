@@ -1,1 +1,1 @@
-"""API routes and schemas for attendance."""
+"""API routes for attendance."""

@@ -6,18 +6,15 @@ from threading import Lock
 import segno
 from flask_smorest import Blueprint
 
-from services.activities.attendance.api import schemas
+from services.activities.attendance import schemas
 from services.activities.attendance.domain.corrections import Correction
 from services.activities.attendance.domain.records import CheckInView, CheckOutView
 from services.activities.attendance.domain.roll_call import RollCallEntry
-from services.activities.attendance.domain.scans import Action
 from services.activities.attendance.operations.codes import show_code
 from services.activities.attendance.operations.corrections import correct_attendance
-from services.activities.attendance.operations.proofs import PresenceClaim
 from services.activities.attendance.operations.roll_call import Roll, call_roll
-from services.activities.attendance.operations.scans import record_choice, record_explicit
+from services.activities.attendance.web import record_claim
 from services.activities.context import Context
-from services.activities.programme.domain.location import Point
 from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.problems import language
@@ -77,25 +74,6 @@ def blueprint(context: Context) -> Blueprint:
         return correct_attendance(attendance_id, Correction(**body), current(), context=context)
 
     return routes
-
-
-def record_claim(body: JsonDict, action: Action, context: Context) -> CheckInView:
-    """Record a ClaimInput: its ``choice``, or else ``action`` on the shift that it names."""
-    if choice := body.pop("choice", None):
-        return record_choice(build_claim(body), action, choice, context=context)
-    return record_explicit(build_claim(body), action, context=context)
-
-
-def build_claim(body: JsonDict) -> PresenceClaim:
-    """Build the caller's evidence of being on site (a code or location) from the request."""
-    coordinates = {name: body.pop(name, None) for name in ("latitude", "longitude")}
-    location = (
-        None
-        if coordinates["latitude"] is None
-        else Point(coordinates["latitude"], coordinates["longitude"])
-    )
-    caller = current()
-    return PresenceClaim(volunteer_id=caller.volunteer_id, phone=location, by=caller, **body)
 
 
 @lru_cache(maxsize=64)

@@ -10,8 +10,6 @@ from flask import Response, redirect, request
 from marshmallow import fields, validate
 
 from services.activities.attendance import views as attendance_views
-from services.activities.attendance.api.check_ins import record_claim
-from services.activities.attendance.api.schemas import ClaimInput, Digits
 from services.activities.attendance.domain import questions, scans
 from services.activities.attendance.domain.check_in_rules import check_in_refusal, own_code_refusal
 from services.activities.attendance.domain.codes import CodeExpired, CodeNotOurs
@@ -26,6 +24,8 @@ from services.activities.attendance.operations.scans import (
     record_digits,
     scan_shift_code,
 )
+from services.activities.attendance.schemas import ClaimInput, Digits
+from services.activities.attendance.web import record_claim
 from services.activities.context import Context
 from services.activities.programme.domain.records import required
 from services.activities.sign_ups import views as sign_ups_views

@@ -5,9 +5,9 @@ from typing import Any, Final
 from flask import Response, request
 
 from services.activities.attendance import views as attendance_views
-from services.activities.attendance.api.schemas import CorrectionInput, NothingCorrected
 from services.activities.attendance.domain.corrections import Correction
 from services.activities.attendance.operations.corrections import correct_attendance
+from services.activities.attendance.schemas import CorrectionInput, NothingCorrected
 from services.activities.context import Context
 from services.activities.sign_ups.domain.records import Interval, SignUp
 from services.activities.sign_ups.pages.labels import METHOD_LABELS

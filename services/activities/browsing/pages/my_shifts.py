@@ -13,7 +13,6 @@ from services.activities.programme.domain.case_links import to_coordinates
 from services.activities.programme.domain.role_credits import SERVICE, get_credit_type
 from services.activities.programme.views import describe_location
 from services.activities.sign_ups import views as sign_ups_views
-from services.activities.sign_ups.api.schemas import ChildrenAlongInput, MineArgs
 from services.activities.sign_ups.domain import companions
 from services.activities.sign_ups.domain.questions import has_form
 from services.activities.sign_ups.domain.records import SignUp
@@ -28,6 +27,7 @@ from services.activities.sign_ups.pages.labels import (
     has_attended,
     state,
 )
+from services.activities.sign_ups.schemas import ChildrenAlongInput, MineArgs
 from services.activities.stand_ins.operations import list_offers
 from services.activities.stand_ins.pages import describe_own_offer
 from shared.pages import Form, Pages, done, show, t

@@ -14,16 +14,15 @@ from services.activities.context import Context
 from services.activities.news import views as news_views
 from services.activities.news.domain import DEFAULT_ILLUSTRATION
 from services.activities.programme import views as programme_views
-from services.activities.programme.api import ActivitiesArgs
 from services.activities.programme.domain import courses, role_credits
 from services.activities.programme.domain.case_links import to_coordinates
 from services.activities.programme.domain.records import Activity, ActivityView
 from services.activities.programme.domain.staffing import count_staffing
 from services.activities.programme.operations.permissions import can_manage_activity
+from services.activities.programme.schemas import ActivitiesArgs
 from services.activities.programme.store.series import series_of
 from services.activities.programme.views import describe_location, get_visible_activity
 from services.activities.sign_ups import views as sign_ups_views
-from services.activities.sign_ups.api.schemas import SignUpInput
 from services.activities.sign_ups.domain.agreements import AgreementNotAccepted, get_agreement
 from services.activities.sign_ups.domain.questions import AnswerMissing, has_form
 from services.activities.sign_ups.domain.records import SignUp
@@ -37,6 +36,7 @@ from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_
 from services.activities.sign_ups.pages.labels import CONFIRMATIONS, can_check_in_or_out, state
 from services.activities.sign_ups.pages.next_step import NextStep, find_next_step
 from services.activities.sign_ups.pages.offers import Offers
+from services.activities.sign_ups.schemas import SignUpInput
 from services.activities.stand_ins.operations import list_offers
 from services.activities.store import Store
 from shared.contracts.activity_fields import is_withheld

@@ -5,12 +5,13 @@ from typing import NamedTuple
 from flask import Response, request
 
 from services.activities.bulletins import operations
-from services.activities.bulletins.api import BulletinNews, docx_response, load_view, save_changes
 from services.activities.bulletins.domain.records import news_id_of
 from services.activities.bulletins.pages.form import build_form, read_changes
 from services.activities.bulletins.pages.listing import LIST_URL
+from services.activities.bulletins.schemas import BulletinNews
 from services.activities.bulletins.views.bulletin import BulletinView, load_bulletin
 from services.activities.bulletins.views.notes import Note
+from services.activities.bulletins.web import docx_response, load_view, save_changes
 from services.activities.context import Context
 from services.activities.programme.domain.lifecycle import is_archive_editable
 from shared.pages import EditForm, Pages, Undo, done, show, t

@@ -6,7 +6,7 @@ from typing import Any
 from marshmallow import ValidationError
 from werkzeug.datastructures import MultiDict
 
-from services.activities.bulletins.api import TEXTS_BY_ID, BulletinChanges
+from services.activities.bulletins.schemas import TEXTS_BY_ID, BulletinChanges
 from services.activities.bulletins.views.bulletin import BulletinView
 from shared.json_types import JsonDict
 from shared.pages import EditForm, Form

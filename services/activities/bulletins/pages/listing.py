@@ -4,9 +4,9 @@ from datetime import date
 
 from flask import Response, make_response, redirect, request
 
-from services.activities.bulletins.api import NewBulletin
 from services.activities.bulletins.domain.records import MAX_ACTIVITIES
 from services.activities.bulletins.operations import start_bulletin
+from services.activities.bulletins.schemas import NewBulletin
 from services.activities.bulletins.views import listing
 from services.activities.context import Context
 from services.activities.publishing.pages.form import organisation_options

@@ -4,10 +4,9 @@ from typing import Any
 
 from flask import Response, request
 from flask_smorest import Blueprint
-from marshmallow import Schema, fields, validate
+from marshmallow import Schema, fields
 from werkzeug.datastructures import FileStorage
 
-from services.activities.closing.domain.archive import MAX_GOODS, MAX_QUANTITY
 from services.activities.closing.operations.archive import (
     AddPhoto,
     SaveSummary,
@@ -17,66 +16,26 @@ from services.activities.closing.operations.archive import (
     save_activity_summary,
 )
 from services.activities.closing.operations.co_hosts import save_co_hosts
+from services.activities.closing.schemas import CoHostsInput, PhotoForm, ResultsInput, SummaryInput
 from services.activities.closing.views import archive as closing_views
 from services.activities.context import Context
-from services.activities.programme.api import ActivityAnswer, CoHostNames, optional_revision
+from services.activities.programme.api import optional_revision
 from services.activities.programme.domain.records import Activity
+from services.activities.programme.schemas import ActivityAnswer
 from services.activities.programme.views import get_managed_activity, serialise_activity
-from shared.imports.http import File, Routes
+from shared.imports.http import Routes
 from shared.json_types import JsonDict
 from shared.pictures import MAX_BYTES
 from shared.web import allow, current, sends
 from shared.web.openapi import documents_if_match
 from shared.web.revisions import etag, if_match
-from shared.web.schemas import Input, Instant, Prose, Text, WholeNumber
-
-
-class SummaryInput(Input):
-    summary = Prose(required=True, max=5000, min=0)
-
-
-class CoHostsInput(Input):
-    co_hosts = CoHostNames(required=True)
-
-
-class ResultsInput(Input):
-    """An activity's results. Omitted values default to 0.
-
-    ``guests`` is the number of people reached and ``fen`` an amount in hundredths of a yuan.
-    """
-
-    guests = WholeNumber(
-        load_default=0,
-        min=0,
-        max=MAX_QUANTITY,
-        metadata={"description": ("People reached, without a sign-up.")},
-    )
-    goods = fields.Dict(
-        keys=Text(max=30),
-        values=WholeNumber(min=0, max=MAX_QUANTITY),
-        load_default=dict,
-        validate=validate.Length(max=MAX_GOODS),
-        metadata={"description": "Quantities of goods distributed, by name."},
-    )
-    fen = WholeNumber(
-        load_default=0,
-        min=0,
-        max=100 * MAX_QUANTITY,
-        metadata={"description": "Amount in fen (分)."},
-    )
+from shared.web.schemas import Instant
 
 
 class SummaryAnswer(Schema):
     activity_id = fields.String(required=True, attribute="_id")
     summary = fields.String(required=True)
     revision = fields.Integer(required=True)
-
-
-class PhotoForm(Input):
-    """A photo upload. ``about`` is its alternative text."""
-
-    photo = File(required=True)
-    about = Text(load_default="", min=0, max=200)
 
 
 class PhotoAnswer(Schema):

@@ -6,7 +6,6 @@ from typing import Any
 from flask_smorest import Blueprint
 from marshmallow import Schema, ValidationError, fields, validate, validates
 
-from services.activities.closing.api.archive import ResultsInput
 from services.activities.closing.domain.attendance import Times
 from services.activities.closing.operations.ending import (
     EndActivity,
@@ -14,9 +13,10 @@ from services.activities.closing.operations.ending import (
     plan_ending,
     undo_ending,
 )
+from services.activities.closing.schemas import ResultsInput
 from services.activities.closing.views.hours import load_hours
 from services.activities.context import Context
-from services.activities.programme.api import ActivityAnswer
+from services.activities.programme.schemas import ActivityAnswer
 from services.activities.programme.views import serialise_activity
 from shared.imports.http import Routes
 from shared.json_types import JsonDict

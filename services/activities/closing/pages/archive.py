@@ -4,7 +4,6 @@ from typing import Any
 
 from flask import Response, request
 
-from services.activities.closing.api.archive import PhotoForm
 from services.activities.closing.operations.archive import (
     AddPhoto,
     add_photo,
@@ -13,6 +12,7 @@ from services.activities.closing.operations.archive import (
 )
 from services.activities.closing.operations.closing import reopen_activity
 from services.activities.closing.pages import summary
+from services.activities.closing.schemas import PhotoForm
 from services.activities.closing.views import archive as closing_views
 from services.activities.context import Context
 from services.activities.programme.domain.lifecycle import is_archive_editable

@@ -8,10 +8,10 @@ from hashlib import blake2b
 from flask import request
 from marshmallow import ValidationError
 
-from services.activities.closing.api.archive import SummaryInput
 from services.activities.closing.domain.attendance import Times
 from services.activities.closing.operations.ending import EndActivity
 from services.activities.closing.pages.results_form import parse_results
+from services.activities.closing.schemas import SummaryInput
 from services.activities.programme.domain.records import Activity
 from shared.pages import Form, t
 from shared.pages.words import zone

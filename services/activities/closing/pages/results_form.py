@@ -5,8 +5,8 @@ from typing import Any
 
 from marshmallow import ValidationError, fields, validate
 
-from services.activities.closing.api.archive import ResultsInput
 from services.activities.closing.domain.archive import MAX_GOODS
+from services.activities.closing.schemas import ResultsInput
 from shared.json_types import JsonDict
 from shared.pages import Bilingual, Form
 from shared.parsing.numbers import COUNT, YUAN, number_in

@@ -4,7 +4,6 @@ from typing import Any
 
 from flask import Response, request
 
-from services.activities.closing.api.archive import CoHostsInput, SummaryInput
 from services.activities.closing.operations.archive import (
     SaveSummary,
     save_activity_results,
@@ -13,6 +12,7 @@ from services.activities.closing.operations.archive import (
 from services.activities.closing.operations.closing import CloseActivity, close_activity
 from services.activities.closing.operations.co_hosts import save_co_hosts
 from services.activities.closing.pages.results_form import parse_results, results_form_values
+from services.activities.closing.schemas import CoHostsInput, SummaryInput
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.records import Activity

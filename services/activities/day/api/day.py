@@ -16,6 +16,7 @@ from services.activities.day.operations.pasted_list import (
     EntryDecision,
     add_pasted_list,
 )
+from services.activities.day.schemas import UndoEveryoneInput
 from shared.json_types import JsonDict
 from shared.people.group_notes import MAX_TEXT_LENGTH
 from shared.refusal import Invalid
@@ -37,12 +38,6 @@ class ArrivalsAnswer(Schema):
         required=True, metadata={"description": "The caller is on the list and was left out."}
     )
     at = Instant(required=True, allow_none=True)
-
-
-class UndoEveryoneInput(Input):
-    """The check-ins to undo, by the time ``at`` that their response gave."""
-
-    at = Instant(required=True)
 
 
 class UndoEveryoneAnswer(Schema):

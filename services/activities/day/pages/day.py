@@ -10,13 +10,13 @@ from urllib.parse import urlencode
 
 from flask import Response, make_response, redirect, request
 
-from services.activities.attendance.api.schemas import CallInput
 from services.activities.attendance.domain.roll_call import RollCallEntry
 from services.activities.attendance.operations.roll_call import Roll, UndoCall, call_roll, undo_call
+from services.activities.attendance.schemas import CallInput
 from services.activities.context import Context
-from services.activities.day.api.day import UndoEveryoneInput
 from services.activities.day.operations.day_list import Day, Person, Search, get_day, read_list
 from services.activities.day.operations.everyone import Arrivals, check_in_everyone, undo_everyone
+from services.activities.day.schemas import UndoEveryoneInput
 from services.activities.sign_ups.domain.agreements import PENDING
 from services.activities.sign_ups.domain.intervals import UNANSWERED
 from services.activities.sign_ups.domain.roster_rows import FLAG_LABELS, UNMET_LABELS

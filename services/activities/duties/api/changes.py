@@ -3,23 +3,18 @@
 from flask_smorest import Blueprint
 
 from services.activities.context import Context
-from services.activities.duties.api import schemas
+from services.activities.duties import schemas
 from services.activities.duties.api.duties import PREFIX
 from services.activities.duties.domain.pattern import parse_month
 from services.activities.duties.domain.records import Closure
 from services.activities.duties.operations import closures, duties
 from services.activities.duties.operations.discarding import discard_draft
+from services.activities.duties.web import close_for_period
 from services.activities.impacts.api import respond_with_preview
 from shared.impacts.domain import Consent
 from shared.impacts.schemas import ConsentInput, ImpactResponse, take_consent
 from shared.json_types import JsonDict
 from shared.web import allow, current
-
-
-def close_for_period(duty_id: str, body: JsonDict, consent: Consent, context: Context) -> Closure:
-    """Close the caller's duty as a loaded DutyClosureInput says."""
-    period = (body["first_day"], body["last_day"] or body["first_day"])
-    return closures.close_duty(duty_id, period, body["reason"], current(), consent, context=context)
 
 
 def closure_blueprint(context: Context) -> Blueprint:

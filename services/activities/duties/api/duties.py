@@ -3,7 +3,7 @@
 from flask_smorest import Blueprint
 
 from services.activities.context import Context
-from services.activities.duties.api import schemas
+from services.activities.duties import schemas
 from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.records import Duty, Entry
 from services.activities.duties.operations import duties, members

@@ -1,18 +1,18 @@
 """API routes for a month of a duty or a weekly series. Each responds with the month."""
 
-from datetime import date
 from functools import partial
 
 from flask_smorest import Blueprint
 
 from services.activities.context import Context
-from services.activities.duties.api import schemas
+from services.activities.duties import schemas
 from services.activities.duties.api.duties import PREFIX
 from services.activities.duties.domain.filling import Gap
 from services.activities.duties.domain.month import Cell, Month
 from services.activities.duties.domain.pattern import parse_month
 from services.activities.duties.operations import confirmation, draft, exchanges, months
 from services.activities.duties.operations.discarding import discard_draft
+from services.activities.duties.web import swap
 from shared.impacts.schemas import ConsentInput, take_consent
 from shared.json_types import JsonDict
 from shared.web import allow, current
@@ -122,17 +122,6 @@ def exchange_blueprint(context: Context) -> Blueprint:
         return _read(context, duty_id, month)
 
     return routes
-
-
-def swap(duty_id: str, first: date, body: JsonDict, context: Context) -> None:
-    """Draft the caller's swap, given as a loaded DutySwapInput."""
-    seat = draft.SeatRequest(
-        duty_id, first, body["shift_id"], body["role_id"], body["volunteer_id"], current()
-    )
-    other = exchanges.OtherPlace(
-        body["other_shift_id"], body["other_role_id"], body["other_volunteer_id"]
-    )
-    exchanges.swap_places(seat, other, context=context)
 
 
 def _read(context: Context, duty_id: str, month: str) -> JsonDict:

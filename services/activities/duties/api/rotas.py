@@ -9,47 +9,23 @@ from werkzeug.datastructures import FileStorage
 
 from services.activities.context import Context
 from services.activities.duties.api.duties import PREFIX
-from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.pattern import parse_month
 from services.activities.duties.operations import rotas
-from services.activities.duties.operations.rota_names import NameSearch
 from services.activities.duties.operations.sheets import open_sheet
-from services.activities.duties.views.rotas import RotaView, RotaWording
+from services.activities.duties.schemas import DutyRotaAnswer, DutyRotaInput, DutyRotaText
+from services.activities.duties.web import list_rotas
 from shared.imports.http import File, Routes, raise_upload_limit
 from shared.json_types import JsonDict
-from shared.rotas.reading import MAX_CHARACTERS
 from shared.web import allow, current
-from shared.web.schemas import Id, Input, Instant, PastedText, Text
+from shared.web.schemas import Input, Instant
 
 _PREFIX = f"{PREFIX}/<string:duty_id>/months/<string:month>/rotas"
-
-
-class DutyRotaText(Input):
-    """A message, or cells that were copied from a table."""
-
-    text = PastedText(required=True, max=MAX_CHARACTERS)
 
 
 class DutyRotaFile(Input):
     """A workbook or a CSV file."""
 
     file = File(required=True)
-
-
-class DutyRotaInput(Input):
-    rota_id = Id(required=True)
-
-
-class DutyRotaAnswer(DutyRotaInput):
-    """The `value` of one of a question's options.
-
-    A question about a person also takes any volunteer's id, or her name or number as `person`.
-    With neither, a skipped question is asked again.
-    """
-
-    key = Id(required=True)
-    value = Text(load_default="", min=0, max=200)
-    person = Text(load_default="", min=0, max=200)
 
 
 class DutyRotaItem(Schema):
@@ -187,13 +163,6 @@ def review_blueprint(context: Context) -> Blueprint:
 
 def _name_rota(body: JsonDict, duty_id: str, month: str) -> rotas.RotaRequest:
     return rotas.RotaRequest(duty_id, parse_month(month), body["rota_id"], current())
-
-
-def list_rotas(month: Month, context: Context) -> list[RotaView]:
-    """Return the imports of a month that the caller has opened as its organiser."""
-    search = NameSearch(month, current(), context)
-    wording = RotaWording(month, search.suggest, context)
-    return [wording.build(row) for row in rotas.review_rotas(month, search, current(), context)]
 
 
 def _read(context: Context, duty_id: str, month: str) -> JsonDict:

@@ -1,7 +1,5 @@
 """API routes for the duty sheet of a month, and for its attendance."""
 
-from datetime import date
-
 from flask import Response
 from flask_smorest import Blueprint
 
@@ -10,26 +8,11 @@ from services.activities.context import Context
 from services.activities.duties.api.duties import PREFIX
 from services.activities.duties.domain.pattern import parse_month
 from services.activities.duties.operations.attendance import open_attendance
-from services.activities.duties.operations.sheets import open_sheet, set_named
-from services.activities.duties.views.sheet import build_sheet
-from services.activities.duties.views.sheet_picture import render_sheet
+from services.activities.duties.operations.sheets import set_named
+from services.activities.duties.schemas import DutySheetNameInput
+from services.activities.duties.web import picture_response
 from shared.json_types import JsonDict
 from shared.web import allow, current, sends
-from shared.web.files import FileName, serve_file
-from shared.web.schemas import Id, Input, YesNo
-
-
-class DutySheetNameInput(Input):
-    """Whether the duty's sheets name one of the month's people."""
-
-    volunteer_id = Id(required=True)
-    is_named = YesNo(required=True)
-
-
-def picture_response(duty_id: str, first: date, context: Context) -> Response:
-    month = open_sheet(duty_id, first, current(), context=context)
-    name = FileName(f"值班表-{month.key}", f"duty-sheet-{month.key}.png")
-    return serve_file(render_sheet(build_sheet(month, context)), "image/png", name, inline=True)
 
 
 def blueprint(context: Context) -> Blueprint:

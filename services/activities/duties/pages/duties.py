@@ -7,7 +7,7 @@ from flask import Response
 from werkzeug.datastructures import MultiDict
 
 from services.activities.context import Context
-from services.activities.duties.api import schemas
+from services.activities.duties import schemas
 from services.activities.duties.domain import pattern
 from services.activities.duties.domain.periods import settings_on
 from services.activities.duties.domain.records import Duty

@@ -6,7 +6,7 @@ from typing import Any
 
 from marshmallow import ValidationError, fields
 
-from services.activities.duties.api import schemas
+from services.activities.duties import schemas
 from services.activities.duties.domain import pattern
 from services.activities.duties.domain.records import Duty
 from shared.pages import t

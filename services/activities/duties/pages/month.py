@@ -8,9 +8,7 @@ from urllib.parse import quote
 from flask import Response, abort, make_response, redirect, request
 
 from services.activities.context import Context
-from services.activities.duties.api import schemas
-from services.activities.duties.api.months import swap
-from services.activities.duties.api.rotas import list_rotas
+from services.activities.duties import schemas
 from services.activities.duties.domain.filling import MAX_PEOPLE
 from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.pattern import MONTHS_AHEAD
@@ -19,9 +17,10 @@ from services.activities.duties.operations.discarding import discard_draft
 from services.activities.duties.pages import labels, rotas
 from services.activities.duties.pages.editor import EditorArgs, build_editor
 from services.activities.duties.pages.month_view import build_view
+from services.activities.duties.web import list_rotas, swap
 from services.activities.programme.operations.permissions import require_managed_activity
-from services.activities.sign_ups.api.schemas import ChildrenAlongInput
 from services.activities.sign_ups.operations.companions import set_children_along
+from services.activities.sign_ups.schemas import ChildrenAlongInput
 from shared.office.listed_people import ADULTS_URL
 from shared.pages import Form, Pages, done, fragment, show, t
 from shared.pages.form_data import form_to_json, load_query

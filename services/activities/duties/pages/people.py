@@ -5,7 +5,7 @@ from typing import NamedTuple, cast
 from flask import Response, request
 
 from services.activities.context import Context
-from services.activities.duties.api import schemas
+from services.activities.duties import schemas
 from services.activities.duties.domain.filling import MAX_PEOPLE
 from services.activities.duties.domain.records import Entry
 from services.activities.duties.operations import members

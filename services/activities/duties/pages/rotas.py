@@ -6,18 +6,14 @@ from datetime import date
 from flask import Response, request
 
 from services.activities.context import Context
-from services.activities.duties.api.rotas import (
-    DutyRotaAnswer,
-    DutyRotaInput,
-    DutyRotaText,
-    list_rotas,
-)
 from services.activities.duties.domain.month import Month
 from services.activities.duties.domain.rota_results import list_waiting
 from services.activities.duties.domain.rotas import RotaMissing
 from services.activities.duties.operations import rotas
 from services.activities.duties.operations.sheets import open_sheet
 from services.activities.duties.pages import labels
+from services.activities.duties.schemas import DutyRotaAnswer, DutyRotaInput, DutyRotaText
+from services.activities.duties.web import list_rotas
 from shared.imports.http import raise_upload_limit
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current

@@ -3,12 +3,13 @@
 from flask import Response
 
 from services.activities.context import Context
-from services.activities.duties.api.sheets import DutySheetNameInput, picture_response
 from services.activities.duties.domain.month import Month
 from services.activities.duties.operations.sheets import open_sheet, set_named
 from services.activities.duties.pages import labels
+from services.activities.duties.schemas import DutySheetNameInput
 from services.activities.duties.views.sheet import build_sheet
 from services.activities.duties.views.sheet_picture import SheetTooLongToDraw, check_length
+from services.activities.duties.web import picture_response
 from shared.pages import Form, Pages, done, show, t
 from shared.people.shared_names import is_left_off, may_be_named
 from shared.web import allow, current

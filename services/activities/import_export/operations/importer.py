@@ -34,7 +34,7 @@ from services.activities.programme.domain import validation
 from services.activities.programme.domain.held_dates import get_held_dates
 from services.activities.programme.domain.records import Activity, required
 from services.activities.programme.store.search import title_search_keys
-from services.activities.publishing.operations.drafts import as_point
+from services.activities.publishing.operations.drafts import UnknownOrganisation, as_point
 from shared.contracts.activity_fields import with_defaults
 from shared.ids import id_from, new_id
 from shared.imports.base import run_pending, undo_pending
@@ -256,3 +256,10 @@ def _describe(activity: Activity, zone: tzinfo) -> tuple[str, str]:
         for index in (0, 1)
     )
     return zh, en
+
+
+def active_path(context: Context, organisation_id: str) -> str:
+    organisation = context.store.copies.organisation(organisation_id)
+    if organisation is None or organisation["status"] != "active":
+        raise UnknownOrganisation(field="organisation_id")
+    return str(organisation["path"])

@@ -3,9 +3,9 @@
 from flask import Response, request
 
 from services.activities.context import Context
-from services.activities.kiosks.api import KioskInput
 from services.activities.kiosks.domain import group_digits
 from services.activities.kiosks.operations import devices
+from services.activities.kiosks.schemas import KioskInput
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.web import allow, current
 

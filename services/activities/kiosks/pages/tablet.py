@@ -10,10 +10,10 @@ from marshmallow import ValidationError
 from services.activities.attendance.domain import questions
 from services.activities.context import Context
 from services.activities.kiosks import domain
-from services.activities.kiosks.api import KioskCodeInput, KioskPairingInput
 from services.activities.kiosks.operations.devices import authenticate_kiosk, pair_kiosk
 from services.activities.kiosks.operations.questions import open_question, submit_input
 from services.activities.kiosks.operations.scans import Confirmation
+from services.activities.kiosks.schemas import KioskCodeInput, KioskPairingInput
 from shared.pages import Form, Pages, cookies, done, show, t
 from shared.pages.words import clock
 from shared.refusal import Refusal

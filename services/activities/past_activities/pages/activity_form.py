@@ -7,8 +7,9 @@ from marshmallow import ValidationError, fields
 
 from services.activities.closing.pages.results_form import parse_results
 from services.activities.context import Context
-from services.activities.past_activities.api import HeldInput, to_message
 from services.activities.past_activities.operations import LogPastActivity
+from services.activities.past_activities.schemas import HeldInput
+from services.activities.past_activities.web import to_message
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.views import list_recent
 from services.activities.publishing.pages.form import organisation_options

@@ -6,9 +6,9 @@ from typing import Any
 from flask import Response
 
 from services.activities.context import Context
-from services.activities.programme.api import ActivityFields
 from services.activities.programme.domain import lifecycle
 from services.activities.programme.domain.records import Activity
+from services.activities.programme.schemas import ActivityFields
 from services.activities.programme.views import get_managed_activity
 from services.activities.publishing.operations.edit_preview import preview_activity_edit
 from services.activities.publishing.operations.editing import (

@@ -12,7 +12,6 @@ from services.activities.programme.operations.permissions import get_activity_in
 from services.activities.programme.operations.series import list_later_weeks
 from services.activities.programme.pages import STATUS_BADGES
 from services.activities.programme.views import get_managed_activity
-from services.activities.publishing.api import RepeatInput
 from services.activities.publishing.operations.cancellation import CancelActivity
 from services.activities.publishing.operations.series import (
     RepeatWeekly,
@@ -23,6 +22,7 @@ from services.activities.publishing.operations.series import (
     weeks_ahead,
 )
 from services.activities.publishing.pages.actions import confirm_cancellation
+from services.activities.publishing.schemas import RepeatInput
 from shared.impacts.domain import Consent
 from shared.pages import Bilingual, Form, Pages, done, show, t
 from shared.web import allow, current

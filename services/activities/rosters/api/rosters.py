@@ -1,10 +1,8 @@
 """API routes and schemas for rosters, their exports, saved views and the access log."""
 
-from typing import Any
-
 from flask import Response
 from flask_smorest import Blueprint
-from marshmallow import Schema, fields, validate
+from marshmallow import Schema, fields
 
 from services.activities.context import Context
 from services.activities.rosters.operations.rosters import (
@@ -12,99 +10,21 @@ from services.activities.rosters.operations.rosters import (
     export_roster,
     read_roster_page,
 )
-from services.activities.rosters.store.rosters import SORTS
+from services.activities.rosters.schemas import (
+    ExportArgs,
+    LooksArgs,
+    RosterArgs,
+    ViewInput,
+)
 from services.activities.rosters.views import list_access_log, list_views
-from services.activities.sign_ups.api.schemas import RosterLine
-from services.activities.sign_ups.domain.roster_rows import STATUS_LABELS
+from services.activities.rosters.web import CONTENT_TYPES, download_response
 from services.activities.sign_ups.operations.roster_access import Criteria
-from services.activities.sign_ups.store.roster_query import PRESENCE
+from services.activities.sign_ups.schemas import RosterLine
 from shared.json_types import JsonDict
-from shared.refusal import Invalid
 from shared.storage.saved_views import SavedView
 from shared.web import allow, current, sends
-from shared.web.files import FileName, serve_file
 from shared.web.problems import language
-from shared.web.schemas import CursorArgs, Id, Input, Instant, Text
-
-_SORT_OPTIONS = [sign + key for key in SORTS for sign in ("", "-")]
-
-CONTENT_TYPES = {
-    "csv": "text/csv; charset=utf-8",
-    "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
-}
-
-
-class UnknownStatus(Invalid):
-    zh = "状态只能是：{words}，多个用逗号分开。"
-    en = "Status must be one of {words}. Separate multiple values with commas."
-
-
-class NotATail(Invalid):
-    """Raised when a phone search is not the last 2 to 11 digits of a number."""
-
-    zh = "请输入电话号码的最后2到11位数字。"
-    en = "Enter the last 2 to 11 digits of the phone number."
-
-
-class Statuses(Text):
-    """A comma-separated list of statuses, loaded as a tuple."""
-
-    def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> Any:
-        parts = super()._deserialize(value, attr, data, **kwargs).split(",")
-        statuses = tuple(dict.fromkeys(part.strip() for part in parts))
-        if not set(statuses) <= set(STATUS_LABELS):
-            raise UnknownStatus(field="status", words=", ".join(STATUS_LABELS))
-        return statuses
-
-
-class PhoneTail(Text):
-    """The last digits of a phone number, used as a search term."""
-
-    def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> str:
-        tail = super()._deserialize(value, attr, data, **kwargs)
-        if not (2 <= len(tail) <= 11 and tail.isascii() and tail.isdigit()):
-            raise NotATail(field="phone_tail")
-        return tail
-
-
-class CriteriaArgs(Input):
-    """Roster filters. ``from`` ≤ shift start < ``to``; ``organisation_id`` includes its subtree."""
-
-    activity_id = Id()
-    shift_id = Id()
-    team_id = Id()
-    organisation_id = Id()
-    since = Instant(data_key="from")
-    until = Instant(data_key="to")
-    statuses = Statuses(data_key="status", max=200)
-    presence = fields.String(
-        validate=validate.OneOf(list(PRESENCE)),
-        metadata={"description": "in: checked in now; came: attended; absent: never checked in."},
-    )
-    text = Text(
-        data_key="q",
-        max=40,
-        metadata={"description": "Part of a name: characters, pinyin, initials; or a number."},
-    )
-    phone_tail = PhoneTail(max=20)
-    sort = fields.String(load_default="name", validate=validate.OneOf(_SORT_OPTIONS))
-
-
-class RosterArgs(CriteriaArgs, CursorArgs):
-    pass
-
-
-class ExportArgs(CriteriaArgs):
-    format = fields.String(load_default="xlsx", validate=validate.OneOf(("csv", "xlsx")))
-
-
-class ViewInput(Input):
-    """A saved view. ``words`` holds the roster page's query parameters."""
-
-    name = Text(required=True, max=40)
-    words = fields.Dict(
-        keys=fields.String(), values=fields.String(validate=validate.Length(max=200)), required=True
-    )
+from shared.web.schemas import Instant
 
 
 class ViewAnswer(Schema):
@@ -136,16 +56,6 @@ class RosterAnswer(Schema):
         allow_none=True,
         metadata={"description": "False if counting stopped at the limit of 10,000 rows."},
     )
-
-
-class LooksArgs(CursorArgs):
-    """Filters for the access log. A "look" is one viewing or export of a roster."""
-
-    by = Id(load_default=None)
-    only_unmasked = fields.Boolean(
-        load_default=False, metadata={"description": "Only looks that showed whole phone numbers."}
-    )
-    since = Instant(data_key="from", load_default=None)
 
 
 class LookLine(Schema):
@@ -234,11 +144,3 @@ def blueprint(context: Context) -> Blueprint:
         context.store.roster_views.delete(current().volunteer_id, view_id)
 
     return routes
-
-
-def download_response(
-    table: bytes, file_format: str, stamp: str, names: tuple[str, str] = ("花名册", "roster")
-) -> Response:
-    """Build a spreadsheet download. ``names``: the Chinese file name and its ASCII fallback."""
-    name = FileName(f"{names[0]}-{stamp}", f"{names[1]}-{stamp}.{file_format}")
-    return serve_file(table, CONTENT_TYPES[file_format], name)

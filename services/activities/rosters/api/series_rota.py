@@ -5,12 +5,11 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.activities.context import Context
-from services.activities.rosters.api.rosters import CONTENT_TYPES, download_response
-from services.activities.rosters.operations.series_rota import Rota, export_rota, read_rota
+from services.activities.rosters.operations.series_rota import Rota, read_rota
+from services.activities.rosters.web import CONTENT_TYPES, rota_download
 from services.activities.sign_ups.api import series
 from shared.json_types import JsonDict
 from shared.web import allow, current, sends
-from shared.web.problems import language
 from shared.web.schemas import Input, Instant
 
 
@@ -68,9 +67,3 @@ def blueprint(context: Context) -> Blueprint:
         return rota_download(activity_id, args["format"], context)
 
     return routes
-
-
-def rota_download(activity_id: str, file_format: str, context: Context) -> Response:
-    table = export_rota(activity_id, current(), file_format, language(), context=context)
-    stamp = f"{context.clock().astimezone(context.zone):%Y%m%d-%H%M}"
-    return download_response(table, file_format, stamp, ("排班表", "rota"))

@@ -9,19 +9,13 @@ from werkzeug.datastructures import MultiDict
 
 from services.activities.context import Context
 from services.activities.programme.views import describe_start
-from services.activities.rosters.api.rosters import (
-    ExportArgs,
-    LooksArgs,
-    RosterArgs,
-    ViewInput,
-    download_response,
-)
 from services.activities.rosters.operations.rosters import (
     RosterPage,
     export_roster,
     read_own_people,
     read_roster_page,
 )
+from services.activities.rosters.schemas import ExportArgs, LooksArgs, RosterArgs, ViewInput
 from services.activities.rosters.views import (
     Choices,
     list_access_log,
@@ -29,6 +23,7 @@ from services.activities.rosters.views import (
     roster_choices,
     team_names,
 )
+from services.activities.rosters.web import download_response
 from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.domain.roster_rows import EXTRA_FIELDS, FLAG_LABELS, STATUS_LABELS
 from services.activities.sign_ups.operations.roster_access import Criteria

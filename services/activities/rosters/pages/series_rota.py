@@ -3,7 +3,7 @@
 from flask import Response
 
 from services.activities.context import Context
-from services.activities.rosters.api.series_rota import rota_download
+from services.activities.rosters.web import rota_download
 from shared.pages import Pages
 from shared.web import allow
 

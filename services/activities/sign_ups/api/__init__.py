@@ -1,1 +1,1 @@
-"""API routes and schemas for sign-ups."""
+"""API routes for sign-ups."""

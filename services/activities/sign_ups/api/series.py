@@ -7,9 +7,9 @@ from marshmallow import Schema, fields
 
 from services.activities.context import Context
 from services.activities.programme.domain.lifecycle import find_shift
-from services.activities.sign_ups.api.schemas import SeriesSignUpInput, to_request
 from services.activities.sign_ups.operations import series
 from services.activities.sign_ups.operations.sign_up import get_shift_activity
+from services.activities.sign_ups.schemas import SeriesSignUpInput, to_request
 from shared.json_types import JsonDict
 from shared.web import allow, current
 from shared.web.problems import language

@@ -6,19 +6,10 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields
 
 from services.activities.context import Context
-from services.activities.programme.api import OptionalReason
+from services.activities.programme.schemas import OptionalReason
 from services.activities.programme.views import get_managed_activity, get_visible_activity
+from services.activities.sign_ups import schemas
 from services.activities.sign_ups import views as sign_ups_views
-from services.activities.sign_ups.api import schemas
-from services.activities.sign_ups.api.schemas import (
-    DeclineInput,
-    MineArgs,
-    MoveInput,
-    SignUpAnswer,
-    SignUpInput,
-    SignUpsAnswer,
-    to_request,
-)
 from services.activities.sign_ups.domain.questions import get_form, get_responses
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.operations.companions import set_children_along
@@ -29,6 +20,15 @@ from services.activities.sign_ups.operations.moves import MoveSignUp, move_sign_
 from services.activities.sign_ups.operations.sign_up import sign_up
 from services.activities.sign_ups.operations.whereabouts import can_see_clash, get_visible_sign_up
 from services.activities.sign_ups.operations.withdrawal import Withdraw, withdraw
+from services.activities.sign_ups.schemas import (
+    DeclineInput,
+    MineArgs,
+    MoveInput,
+    SignUpAnswer,
+    SignUpInput,
+    SignUpsAnswer,
+    to_request,
+)
 from services.activities.sign_ups.views import get_own_sign_up
 from shared.json_types import JsonDict
 from shared.storage.paging import CursorPage

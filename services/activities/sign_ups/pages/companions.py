@@ -4,8 +4,8 @@ from flask import Response
 
 from services.activities.context import Context
 from services.activities.programme.operations.permissions import get_managed_activity_by_shift
-from services.activities.sign_ups.api.schemas import ChildrenAlongInput
 from services.activities.sign_ups.operations.companions import set_children_along
+from services.activities.sign_ups.schemas import ChildrenAlongInput
 from shared.pages import Form, Pages, done
 from shared.web import allow, current
 

@@ -10,7 +10,7 @@ from marshmallow import Schema, ValidationError
 from services.activities.context import Context
 from services.activities.programme.domain.lifecycle import find_shift
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
-from services.activities.sign_ups.api import schemas
+from services.activities.sign_ups import schemas
 from services.activities.sign_ups.domain import agreements, eligibility, originals, questions
 from services.activities.sign_ups.operations import series
 from services.activities.sign_ups.operations.form import (

@@ -8,9 +8,9 @@ from services.activities.context import Context
 from services.activities.programme.domain.not_found import NoSuchSignUp
 from services.activities.programme.operations.shift_overview import get_shift_overview
 from services.activities.programme.views import serialise_activity
-from services.activities.sign_ups.api.schemas import MoveInput
 from services.activities.sign_ups.domain.rules import ShiftFull
 from services.activities.sign_ups.operations.moves import MoveSignUp, move_sign_up
+from services.activities.sign_ups.schemas import MoveInput
 from shared.pages import Form, Pages, done, show, t
 from shared.web import allow, current
 

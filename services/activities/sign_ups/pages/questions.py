@@ -9,10 +9,10 @@ from services.activities.context import Context
 from services.activities.programme.domain.charge import charge_holder_id
 from services.activities.programme.pages import show_activity_tab
 from services.activities.programme.views import get_managed_activity
-from services.activities.sign_ups.api.schemas import QuestionInput, SignUpFormInput
 from services.activities.sign_ups.domain.questions import MAX_QUESTIONS, get_form
 from services.activities.sign_ups.operations.emergency_contacts import list_emergency_contacts
 from services.activities.sign_ups.operations.form import save_form
+from services.activities.sign_ups.schemas import QuestionInput, SignUpFormInput
 from shared.json_types import JsonDict
 from shared.pages import Form, Pages, done
 from shared.pages.edit_forms import EditForm

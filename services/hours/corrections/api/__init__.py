@@ -1,1 +1,1 @@
-"""API routes and schemas for back-entries, correction requests and reversals."""
+"""API routes for back-entries, correction requests and reversals."""

@@ -6,7 +6,7 @@ An organiser submits a back-entry with evidence, and a different person approves
 from typing import Any
 
 from services.hours.context import Context
-from services.hours.corrections.api import schemas
+from services.hours.corrections import schemas
 from services.hours.corrections.api.proofs import add_proof_routes
 from services.hours.corrections.domain.back_entries import Presence
 from services.hours.corrections.operations.back_entries import (

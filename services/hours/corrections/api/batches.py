@@ -7,28 +7,24 @@ from marshmallow import Schema, fields, validate
 from werkzeug.datastructures import FileStorage
 
 from services.hours.context import Context
-from services.hours.corrections.api import schemas
-from services.hours.corrections.api.proofs import as_download
-from services.hours.corrections.api.reversals import ReverseBody
+from services.hours.corrections import schemas
 from services.hours.corrections.domain.batches import proof_digest
-from services.hours.corrections.domain.submissions import MEDIA_TYPES, Upload
+from services.hours.corrections.domain.submissions import MEDIA_TYPES
 from services.hours.corrections.operations import batch_decisions, sheet_photos
-from services.hours.corrections.operations.batch_review import BatchReview, OpenLine
+from services.hours.corrections.schemas import BackEntryBatchApproval, ReverseBody
 from services.hours.corrections.views.batches import (
-    BatchView,
     list_batches,
     read_batch,
     read_batch_photo,
 )
+from services.hours.corrections.web import approve_from_input, as_download, as_upload, review_lines
 from shared.contracts.hours_batches import BATCH_STATUSES
 from shared.imports.http import Routes
 from shared.json_types import JsonDict
 from shared.web import allow, current, sends
 from shared.web.conditions import unmet_conditions_field
 from shared.web.middleware import MAX_UPLOAD_BODY_BYTES
-from shared.web.schemas import CursorArgs, Id, Input, Instant, Prose
-
-_MAX_STRUCK = 1_000
+from shared.web.schemas import CursorArgs, Id, Instant
 
 
 class BackEntryBatchArgs(CursorArgs):
@@ -36,19 +32,6 @@ class BackEntryBatchArgs(CursorArgs):
 
     organisation_id = Id(load_default=None)
     status = fields.String(load_default=None, validate=validate.OneOf(BATCH_STATUSES))
-
-
-class BackEntryBatchApproval(Input):
-    """An approval of all waiting lines but those to `strike`, which needs a `reason`.
-
-    `proof_sha256` is the batch's as you read it; the response is 412 if a photo was added since.
-    """
-
-    proof_sha256 = fields.String(
-        required=True, validate=validate.Regexp(r"[0-9a-f]{64}\Z", error="Enter 64 hex digits.")
-    )
-    strike = fields.List(Id(), load_default=list, validate=validate.Length(max=_MAX_STRUCK))
-    reason = Prose(load_default="", min=0, max=500)
 
 
 class BackEntryBatchSummary(Schema):
@@ -102,22 +85,6 @@ class UploadedSheetPhoto(Schema):
     """The id to put into a submission's `photo_ids` within a day."""
 
     photo_id = fields.String()
-
-
-def as_upload(file: FileStorage) -> Upload:
-    return Upload(file.read(), file.filename or "", file.mimetype or "")
-
-
-def approve_from_input(key: str, body: JsonDict, context: Context) -> None:
-    """Approve a batch from a loaded ``BackEntryBatchApproval``."""
-    approval = batch_decisions.Approval(body["strike"], body["reason"], body["proof_sha256"])
-    batch_decisions.approve_batch(key, approval, by=current(), context=context)
-
-
-def review_lines(view: BatchView, context: Context) -> dict[str, OpenLine]:
-    """Return what the caller can do about each waiting line, by its id."""
-    rows = BatchReview(current(), context).list_open([line.record for line in view.lines])
-    return {row.line["_id"]: row for row in rows}
 
 
 def _serialise(key: str, context: Context) -> JsonDict:

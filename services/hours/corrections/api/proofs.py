@@ -8,17 +8,17 @@ from werkzeug.datastructures import FileStorage
 from werkzeug.exceptions import RequestEntityTooLarge
 
 from services.hours.context import Context
-from services.hours.corrections.api import schemas
+from services.hours.corrections import schemas
 from services.hours.corrections.domain.refusals import ProofTooLarge
 from services.hours.corrections.domain.submissions import MAX_MEGABYTES, MEDIA_TYPES, Upload
 from services.hours.corrections.operations.submissions import attach_proof
 from services.hours.corrections.store.submissions import Submissions
-from services.hours.corrections.views.submissions import Download, read_proof, serialise_submission
+from services.hours.corrections.views.submissions import read_proof, serialise_submission
+from services.hours.corrections.web import as_download
 from shared.imports.http import Routes
 from shared.pictures import MAX_BYTES
 from shared.storage.mongo import Document
 from shared.web import allow, current, sends
-from shared.web.files import FileName, serve_file
 from shared.web.problems import on_http, on_refusal
 
 _MAX_BODY_BYTES = MAX_BYTES + 64 * 1024
@@ -57,13 +57,6 @@ def add_proof_routes(
         return as_download(
             read_proof(key, by=current(), repository=repository, store=context.store)
         )
-
-
-def as_download(proof: Download) -> Response:
-    """Serve an uploaded file as an attachment that browsers will not render, run or sniff."""
-    response = serve_file(proof.parts, proof.kind, FileName("证明材料", proof.name))
-    response.headers["Content-Security-Policy"] = "default-src 'none'; sandbox"
-    return response
 
 
 def _allow_large_body(routes: Routes) -> None:

@@ -5,7 +5,7 @@ person decides.
 from typing import Any
 
 from services.hours.context import Context
-from services.hours.corrections.api import schemas
+from services.hours.corrections import schemas
 from services.hours.corrections.api.proofs import add_proof_routes
 from services.hours.corrections.domain.refusals import EitherLineOrShift
 from services.hours.corrections.domain.requests import CorrectionInput, Verdict

@@ -5,18 +5,12 @@ from typing import Any
 from flask_smorest import Blueprint
 
 from services.hours.context import Context
+from services.hours.corrections.schemas import ReverseBody
 from services.hours.ledger import api as ledger_api
 from services.hours.ledger.operations.reversal import reverse_journal
 from services.hours.ledger.views.entries import StatementEntry, serialise_entry
 from shared.web import allow, current
 from shared.web.problems import language
-from shared.web.schemas import Input, Prose
-
-
-class ReverseBody(Input):
-    """The reason for reversing a credit, shown to the volunteer."""
-
-    reason = Prose(required=True, min=2, max=500)
 
 
 def blueprint(context: Context) -> Blueprint:

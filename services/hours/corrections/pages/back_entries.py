@@ -6,7 +6,6 @@ from urllib.parse import urlencode
 from flask import Response, make_response, redirect, request
 from marshmallow import fields, validate
 
-from services.hours.corrections.api.schemas import ApproveBody, DeclineBody
 from services.hours.corrections.operations.back_entries import (
     approve_back_entry,
     decline_back_entry,
@@ -14,6 +13,7 @@ from services.hours.corrections.operations.back_entries import (
 from services.hours.corrections.operations.conditions import must_be_uninvolved, with_conditions
 from services.hours.corrections.operations.submissions import withdraw_submission
 from services.hours.corrections.pages.proofs import add_proof_pages
+from services.hours.corrections.schemas import ApproveBody, DeclineBody
 from services.hours.corrections.views.batches import list_batches
 from services.hours.corrections.views.submissions import (
     SubmissionFilter,

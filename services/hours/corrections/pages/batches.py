@@ -8,19 +8,11 @@ from urllib.parse import urlencode
 from flask import Response, abort, make_response, redirect, request
 
 from services.hours.context import Context
-from services.hours.corrections.api.batches import (
-    BackEntryBatchApproval,
-    approve_from_input,
-    as_upload,
-    review_lines,
-)
-from services.hours.corrections.api.proofs import as_download
-from services.hours.corrections.api.reversals import ReverseBody
-from services.hours.corrections.api.schemas import DeclineBody
 from services.hours.corrections.domain.batches import proof_digest
 from services.hours.corrections.domain.refusals import ProofMissing
 from services.hours.corrections.domain.submissions import Upload
 from services.hours.corrections.operations import batch_decisions, sheet_photos
+from services.hours.corrections.schemas import BackEntryBatchApproval, DeclineBody, ReverseBody
 from services.hours.corrections.views.batches import (
     BatchView,
     LineView,
@@ -28,6 +20,7 @@ from services.hours.corrections.views.batches import (
     read_batch,
     read_batch_photo,
 )
+from services.hours.corrections.web import approve_from_input, as_download, as_upload, review_lines
 from services.hours.page_components.pages.statuses import BADGES
 from shared.office.back_entry_links import BATCHES_URL, LIST_URL, PHOTOS_URL, RECORDED_URL
 from shared.pages import Bilingual, Form, Pages, answer, done, show, t

@@ -8,7 +8,7 @@ from typing import Any
 
 from flask import Response
 
-from services.hours.corrections.api.reversals import ReverseBody
+from services.hours.corrections.schemas import ReverseBody
 from services.hours.corrections.views.submissions import read_credit
 from services.hours.ledger.operations.reversal import authorise_reversal, reverse_journal
 from services.hours.page_components.pages.office import OfficeContext, get_denial_message

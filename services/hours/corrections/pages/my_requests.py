@@ -5,8 +5,6 @@ from typing import Any
 from flask import Response, request
 
 from services.hours.context import Context
-from services.hours.corrections.api.proofs import as_download
-from services.hours.corrections.api.schemas import CorrectionBody
 from services.hours.corrections.domain.refusals import ProofMissing
 from services.hours.corrections.domain.requests import CorrectionInput
 from services.hours.corrections.domain.submissions import Upload
@@ -16,6 +14,7 @@ from services.hours.corrections.operations.submissions import (
     prepare_proof,
     withdraw_submission,
 )
+from services.hours.corrections.schemas import CorrectionBody
 from services.hours.corrections.views.submissions import (
     get_correction_subject,
     list_own_submissions,
@@ -23,6 +22,7 @@ from services.hours.corrections.views.submissions import (
     read_proof,
     read_submission,
 )
+from services.hours.corrections.web import as_download
 from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
 from services.hours.page_components.pages.office import get_denial_message
 from services.hours.store import Store

@@ -5,12 +5,12 @@ from typing import Any
 from flask import Response
 from marshmallow import fields, validate
 
-from services.hours.corrections.api.schemas import CheckBody, DecideBody
 from services.hours.corrections.domain.requests import Verdict
 from services.hours.corrections.operations.conditions import must_be_uninvolved, with_conditions
 from services.hours.corrections.operations.requests import check_correction, decide_correction
 from services.hours.corrections.pages.back_entries import ALL
 from services.hours.corrections.pages.proofs import add_proof_pages
+from services.hours.corrections.schemas import CheckBody, DecideBody
 from services.hours.corrections.views.submissions import (
     SubmissionFilter,
     entry_for_correction,

@@ -6,7 +6,7 @@ from urllib.parse import parse_qsl, urlencode
 
 from flask import Response, make_response, redirect, request
 
-from services.hours.handovers.api import conversion, schemas
+from services.hours.handovers import schemas, web
 from services.hours.handovers.domain.services import count_times, list_people, sum_minutes
 from services.hours.handovers.operations import handing_over
 from services.hours.handovers.operations.corrections import describe_corrections, mark_corrections
@@ -64,12 +64,12 @@ def template_pages(context: OfficeContext) -> Pages:
         if ticket := request.form.get(TICKET_FIELD):
             values[TICKET_FIELD] = ticket
         try:
-            wanted = conversion.to_request(schemas.NewHandover().load(values), context)
+            wanted = web.to_request(schemas.NewHandover().load(values), context)
             handover = handing_over.hand_over(template_id, wanted, by=current(), context=context)
         except (Conflict, Invalid) as error:
             return _refuse(template_url(template_id), error)
         if ticket:
-            return conversion.file_response(handover["_id"], ticket, context)
+            return web.file_response(handover["_id"], ticket, context)
         return done(
             handover_url(handover["_id"]),
             "这些时长已记为已报送，请下载文件并交给接收单位。",
@@ -141,7 +141,7 @@ def handover_pages(context: OfficeContext) -> Pages:
             handing_over.get_handover(handover_id, by=current(), context=context)
             return make_response(redirect(handover_url(handover_id), 303))
         try:
-            return conversion.file_response(handover_id, request.form.get(TICKET_FIELD), context)
+            return web.file_response(handover_id, request.form.get(TICKET_FIELD), context)
         except (Conflict, Invalid) as error:
             return _refuse(handover_url(handover_id), error)
 
@@ -192,7 +192,7 @@ def _render_template(template: Template, context: OfficeContext) -> Response:
 
 
 def _describe_pending(template: Template, pending: Pending) -> JsonDict:
-    view: JsonDict = {"waiting": conversion.list_waiting(pending)}
+    view: JsonDict = {"waiting": web.list_waiting(pending)}
     if not pending.ready:
         return view
     href = template_url(template["_id"])
@@ -219,7 +219,7 @@ def _through_release(button: Button, volunteer_ids: Iterable[str], back: str) ->
 
 
 def _has_formulas(template: Template) -> bool:
-    columns = conversion.list_columns(template)
+    columns = web.list_columns(template)
     return any(column["has_formula"] and column["holds"] == "empty" for column in columns)
 
 

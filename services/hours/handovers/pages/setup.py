@@ -5,7 +5,7 @@ from datetime import date
 from flask import Response, request
 from marshmallow import Schema
 
-from services.hours.handovers.api import conversion, schemas
+from services.hours.handovers import schemas, web
 from services.hours.handovers.domain.contents import CONTENTS, DATE_STYLES
 from services.hours.handovers.operations import templates
 from services.hours.handovers.pages.urls import TEMPLATES_URL, template_url
@@ -30,7 +30,7 @@ def upload_pages(context: OfficeContext) -> Pages:
 
         def submit() -> Template:
             body = _load_upload(schemas.NewHandoverTemplate())
-            upload = conversion.to_upload(body)
+            upload = web.to_upload(body)
             return templates.add_template(
                 body["organisation_id"], body["name"], upload, by=current(), context=context
             )
@@ -58,7 +58,7 @@ def upload_pages(context: OfficeContext) -> Pages:
         form = Form()
 
         def submit() -> Template:
-            upload = conversion.to_upload(_load_upload(schemas.HandoverTemplateUpload()))
+            upload = web.to_upload(_load_upload(schemas.HandoverTemplateUpload()))
             return templates.replace_file(template_id, upload, by=current(), context=context)
 
         if form.sent and form.attempt(submit):
@@ -87,7 +87,7 @@ def settings_pages(context: OfficeContext) -> Pages:
         form = EditForm({name: stored[name] for name in schema.fields}, record=template)
 
         def submit() -> None:
-            settings = conversion.to_settings(form.load(schema))
+            settings = web.to_settings(form.load(schema))
             templates.confirm_template(template_id, settings, by=current(), context=context)
 
         if form.sent and form.attempt(submit):
@@ -101,7 +101,7 @@ def settings_pages(context: OfficeContext) -> Pages:
             form=form,
             record=template,
             href=template_url(template_id),
-            columns=conversion.list_columns(template),
+            columns=web.list_columns(template),
             contents=[(name, t(content.zh, content.en)) for name, content in CONTENTS.items()],
             date_styles=[(name, _show_date_style(name, example)) for name in DATE_STYLES],
         )

@@ -7,11 +7,12 @@ from marshmallow import Schema, fields
 
 from services.hours.context import Context
 from services.hours.health.operations import confirm_clock
-from services.hours.working_days.api import require_root_administrator
+from services.hours.health.schemas import ClockConfirmation
+from services.hours.working_days.web import require_root_administrator
 from shared.health import clock, store
 from shared.time.clock import system_clock
 from shared.web import allow
-from shared.web.schemas import Input, Instant
+from shared.web.schemas import Instant
 
 
 class ClockStatus(Schema):
@@ -19,12 +20,6 @@ class ClockStatus(Schema):
 
     time = Instant()
     held = fields.Boolean()
-
-
-class ClockConfirmation(Input):
-    """The present time, from a clock other than the server's."""
-
-    time = Instant(required=True)
 
 
 def blueprint(context: Context) -> Blueprint:

@@ -4,7 +4,7 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.hours.context import Context
-from services.hours.working_days.api import require_root_administrator
+from services.hours.working_days.web import require_root_administrator
 from shared.health import stored_secrets
 from shared.health.checks import BADGES, worst_first
 from shared.health.services import check_service

@@ -4,9 +4,9 @@ from flask import Response, request
 from marshmallow import ValidationError
 
 from services.hours.context import Context
-from services.hours.health.api.clock import ClockConfirmation
 from services.hours.health.operations import ClockDiffers, confirm_clock
-from services.hours.working_days.api import require_root_administrator
+from services.hours.health.schemas import ClockConfirmation
+from services.hours.working_days.web import require_root_administrator
 from shared.health.clock import format_time
 from shared.health.pages import HEALTH, is_root_administrator
 from shared.pages import Pages, done, fragment

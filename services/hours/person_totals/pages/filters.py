@@ -9,9 +9,9 @@ from marshmallow import fields
 
 from services.hours.certificates.domain.period import DateRange
 from services.hours.page_components.pages.office import OfficeContext
-from services.hours.person_totals.api import TableChoices
 from services.hours.person_totals.domain.periods import parse_period, period_key
 from services.hours.person_totals.domain.table import Grouping, TableTooLong
+from services.hours.person_totals.schemas import TableChoices
 from services.hours.person_totals.views.labels import period_label
 from services.hours.person_totals.views.tables import Tables, read_tables
 from shared.pages import Form, t

@@ -6,8 +6,8 @@ from flask import Response, request
 
 from services.hours.certificates.domain.period import DateRange
 from services.hours.page_components.pages.office import OfficeContext, download
-from services.hours.reports.api import ExportArgs
 from services.hours.reports.operations import log_export, record_export_progress
+from services.hours.reports.schemas import ExportArgs
 from services.hours.reports.views import Export, as_csv, as_xlsx
 from shared.ids import new_id
 from shared.pages import Form, Pages, answer, show, t

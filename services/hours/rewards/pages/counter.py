@@ -11,8 +11,8 @@ from services.hours.page_components.pages.statuses import (
     BADGES,
     status_options,
 )
-from services.hours.rewards.api import GiveBackBody, HandOverBody
 from services.hours.rewards.operations import hand_over, refund_reservation, with_conditions
+from services.hours.rewards.schemas import GiveBackBody, HandOverBody
 from services.hours.rewards.views import (
     find_reservations_by_code,
     list_organisation_reservations,

@@ -5,9 +5,9 @@ from typing import Any
 from flask import Response, request
 
 from services.hours.page_components.pages.office import OfficeContext, OrganisationArgs
-from services.hours.rewards.api import OfferBody, OfferChanges
 from services.hours.rewards.operations import change_offer, create_offer
 from services.hours.rewards.pages.counter import HREF as SHOP
+from services.hours.rewards.schemas import OfferBody, OfferChanges
 from services.hours.rewards.views import list_organisation_offers, read_offer
 from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.form_data import load_query

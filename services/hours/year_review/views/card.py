@@ -9,7 +9,9 @@ from shared.pages.words import minutes, t
 from shared.pictures.canvas import GOLD, GREY, THEMES, WHITE, WIDTH, Canvas, Theme
 from shared.pictures.render_cache import PICTURES
 from shared.refusal import NotFound
+from shared.replicas.branches import viewer_branch_id
 from shared.replicas.site import Letterhead, letterhead, load_site
+from shared.security.auth import Identity
 from shared.web.problems import language
 
 _PIXELS = 900
@@ -132,3 +134,10 @@ def _draw_months(canvas: Canvas, card: Card, theme: Theme) -> None:
         colour = theme.main if amount > 0 else theme.soft
         canvas.box((middle - 20, top, middle + 20, _BARS_BOTTOM), colour, 8)
         canvas.text(middle, _BARS_BOTTOM + 30, card.month_names[number], 22, GREY, centred=True)
+
+
+def own_card(review: YearReview, by: Identity, context: Context, *, named: bool) -> Card:
+    person = context.store.copies.person(by.volunteer_id) if named else None
+    # A card without a name does not give away her county either.
+    name, branch_id = (person["name"], viewer_branch_id(by)) if person else ("", "")
+    return build_card(review, name, branch_id, context)

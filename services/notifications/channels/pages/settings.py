@@ -12,14 +12,6 @@ from urllib.parse import urlsplit
 from flask import Response, request
 from marshmallow import ValidationError, fields, validate
 
-from services.notifications.channels.api import (
-    WECHAT_SECRETS,
-    GroupInput,
-    LiveConfirmationInput,
-    WeChatInput,
-    app_id_field,
-    require_root_administrator,
-)
 from services.notifications.channels.domain.channels import (
     CHANNELS,
     EMAIL,
@@ -39,6 +31,14 @@ from services.notifications.channels.operations.configure import (
 )
 from services.notifications.channels.operations.confirm_live import confirm_live, get_live_status
 from services.notifications.channels.operations.wechat_calls import send_wechat_test
+from services.notifications.channels.schemas import (
+    WECHAT_SECRETS,
+    GroupInput,
+    LiveConfirmationInput,
+    WeChatInput,
+    app_id_field,
+)
+from services.notifications.channels.web import require_root_administrator
 from services.notifications.context import Context
 from shared.health.pages import is_root_administrator
 from shared.pages import EditForm, Form, Pages, done, fragment, show, t

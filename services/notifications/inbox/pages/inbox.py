@@ -8,9 +8,9 @@ from flask import Response, request
 from services.notifications.channels.domain.configuration import MessageNotFound
 from services.notifications.context import Context
 from services.notifications.inbox import views as inbox_views
-from services.notifications.inbox.api import MessagesArgs
 from services.notifications.inbox.operations import mark_all_read, mark_read
 from services.notifications.inbox.pages.kinds import SYMBOLS, related_link
+from services.notifications.inbox.schemas import MessagesArgs
 from shared.language.english import agree
 from shared.pages import Pages, done, fragment, show, t
 from shared.web import allow, current

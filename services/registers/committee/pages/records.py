@@ -8,7 +8,6 @@ from typing import Any
 from flask import Response, request
 
 from services.registers.committee import domain
-from services.registers.committee.api import CommitteeYearArgs
 from services.registers.committee.cases.contacts import list_contacts
 from services.registers.committee.cases.records import (
     DUTIES_URL,
@@ -19,6 +18,7 @@ from services.registers.committee.cases.records import (
 )
 from services.registers.committee.cases.rosters import list_members, yearly_record
 from services.registers.committee.pages import papers
+from services.registers.committee.schemas import CommitteeYearArgs
 from services.registers.committee.views import places_to_cover, village_names
 from services.registers.context import Context
 from shared.cases import (

@@ -9,7 +9,6 @@ from flask import Response, request
 from marshmallow import ValidationError
 
 from services.registers.committee import domain
-from services.registers.committee.api import HANDOVER, CommitteeRosterArgs
 from services.registers.committee.cases import records, rosters
 from services.registers.committee.cases.handover import hand_over
 from services.registers.committee.cases.importing import CommitteeImporter
@@ -24,6 +23,7 @@ from services.registers.committee.pages.records import (
     roster_url,
     selected_year,
 )
+from services.registers.committee.schemas import HANDOVER, CommitteeRosterArgs
 from services.registers.committee.views import village_names
 from services.registers.context import Context
 from services.registers.documents.pages import BackLink, table_response

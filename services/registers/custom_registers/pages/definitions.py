@@ -8,11 +8,6 @@ from marshmallow import Schema, ValidationError
 from werkzeug.datastructures import MultiDict
 
 from services.registers.context import Context
-from services.registers.custom_registers.api.routes import REGISTER
-from services.registers.custom_registers.api.schemas import (
-    CustomRegisterRequest,
-    CustomRegisterSettings,
-)
 from services.registers.custom_registers.cases.definitions import DEFINITIONS, get_own_register
 from services.registers.custom_registers.cases.from_file import (
     HeldFile,
@@ -32,6 +27,11 @@ from services.registers.custom_registers.domain.definitions import (
 )
 from services.registers.custom_registers.domain.errors import RegisterFileGone, RegisterRetired
 from services.registers.custom_registers.pages.preview import preview_columns
+from services.registers.custom_registers.schemas import (
+    CustomRegisterRequest,
+    CustomRegisterSettings,
+)
+from services.registers.custom_registers.web import REGISTER
 from services.registers.figures.domain.registers import REGISTERS_URL
 from services.registers.replicas.views import resolve_organisation
 from shared.cases import CaseRepository, Record

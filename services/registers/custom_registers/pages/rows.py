@@ -10,14 +10,6 @@ from flask import Response
 from marshmallow import Schema
 
 from services.registers.context import Context
-from services.registers.custom_registers.api.routes import (
-    REGISTER,
-    export_response,
-    for_requested_register,
-    open_rows,
-    take_register_from_url,
-)
-from services.registers.custom_registers.api.schemas import CustomRowSelection
 from services.registers.custom_registers.cases.definitions import indicator_ids
 from services.registers.custom_registers.cases.importing import RowImporter, open_importer
 from services.registers.custom_registers.cases.row_type import entry_paths, linked_people
@@ -28,6 +20,14 @@ from services.registers.custom_registers.domain.definitions import (
     ROW_COUNT,
     role_for,
     shown_columns,
+)
+from services.registers.custom_registers.schemas import CustomRowSelection
+from services.registers.custom_registers.web import (
+    REGISTER,
+    export_response,
+    for_requested_register,
+    open_rows,
+    take_register_from_url,
 )
 from services.registers.figures.domain.figures import period_of
 from services.registers.figures.domain.indicators import Indicator

@@ -6,7 +6,6 @@ from typing import Any
 from flask import Response, request
 
 from services.registers.context import Context
-from services.registers.families.api import FamilyExportScope, download_families
 from services.registers.families.cases.catalogue import CARE_TYPES
 from services.registers.families.cases.duplicates import DuplicatePair, duplicate_pairs
 from services.registers.families.cases.families import FAMILIES, VISITOR_FIELDS, family_helpers
@@ -27,7 +26,9 @@ from services.registers.families.cases.team_members import (
 )
 from services.registers.families.domain import children_of, is_age_given
 from services.registers.families.pages.timeline import care_events, describe_pairing
+from services.registers.families.schemas import FamilyExportScope
 from services.registers.families.store import given_since
+from services.registers.families.web import download_families
 from shared.cases import (
     SYSTEM,
     Access,

@@ -6,7 +6,6 @@ from typing import Any, NamedTuple
 from flask import Response, make_response, redirect, request
 
 from services.registers.context import Context
-from services.registers.families.api import START, VisitConfirmation
 from services.registers.families.cases.catalogue import CARE_TYPES
 from services.registers.families.cases.concerns import concern_of
 from services.registers.families.cases.confirmation import (
@@ -32,6 +31,7 @@ from services.registers.families.pages.records import (
     ScreeningPages,
     care_rows,
 )
+from services.registers.families.schemas import START, VisitConfirmation
 from services.registers.rights_desk.cases import incidents
 from shared.cases import CaseField, CasePage, CaseView, DetailRow, Transition
 from shared.cases.tables import build_table

@@ -7,8 +7,8 @@ from flask import Response
 
 from services.registers.context import Context
 from services.registers.documents.pages import BackLink, is_download, table_response
-from services.registers.figures.api import CaseStatisticsArgs, parse_statistics_query
 from services.registers.figures.domain.privacy import StatisticsWithheld
+from services.registers.figures.schemas import CaseStatisticsArgs
 from services.registers.figures.views.case_statistics import (
     SCOPES,
     CaseStatistics,
@@ -17,6 +17,7 @@ from services.registers.figures.views.case_statistics import (
     build_table,
 )
 from services.registers.figures.views.confidential_types import counted_types
+from services.registers.figures.views.queries import parse_statistics_query
 from shared.documents.tables import Table
 from shared.pages import Form, Pages, t
 from shared.pages.charts import Series
@@ -58,7 +59,7 @@ def pages(context: Context) -> Pages:
         """Show the table or, if it is withheld, the reason and the form to choose another."""
         args = load_query(CaseStatisticsArgs())
         args["year"] = args["year"] or year_in_review(context.today)
-        statistics = parse_statistics_query(args, context)
+        statistics = parse_statistics_query(args, current(), context)
         case_type = statistics.entry.case_type
         organisation = statistics.organisation
         year = statistics.period.first[:4]

@@ -7,16 +7,17 @@ from typing import Any, NamedTuple
 from flask import Response
 
 from services.registers.context import Context
-from services.registers.figures.api import IndicatorValuesArgs, read_usable_indicators
 from services.registers.figures.cases.indicators import INDICATOR, label_indicators
 from services.registers.figures.domain.figures import period_of
 from services.registers.figures.domain.indicators import INSTRUCTIONS, KINDS, Indicator
 from services.registers.figures.domain.registers import REGISTERS_URL
 from services.registers.figures.pages.reported import URL as REPORTED_URL
 from services.registers.figures.pages.rows import list_rows
+from services.registers.figures.schemas import IndicatorValuesArgs
 from services.registers.figures.views.entries import format_value
 from services.registers.figures.views.figures import FigureScope, figure_api_url, figure_page_url
 from services.registers.figures.views.indicators import Reading
+from services.registers.figures.views.queries import read_usable_indicators
 from services.registers.replicas.views import resolve_organisation
 from shared.cases import CaseField, CaseView, PageAction
 from shared.cases.display import CaseDisplay, FieldRow

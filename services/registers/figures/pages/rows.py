@@ -8,7 +8,6 @@ from flask import Response, make_response, redirect, request
 from marshmallow import ValidationError
 
 from services.registers.context import Context
-from services.registers.figures.api import FigureArgs, parse_figure_query
 from services.registers.figures.domain.entries import MEANINGS
 from services.registers.figures.domain.figures import Figure, NoSuchFigure
 from services.registers.figures.domain.indicators import (
@@ -17,8 +16,10 @@ from services.registers.figures.domain.indicators import (
     session_aggregate,
 )
 from services.registers.figures.domain.service_rows import IMPORTED
+from services.registers.figures.schemas import FigureArgs
 from services.registers.figures.views.entries import format_value
 from services.registers.figures.views.figures import FigureScope
+from services.registers.figures.views.queries import parse_figure_query
 from shared.cases.display import format_day
 from shared.documents.tables import format_number
 from shared.pages import Bilingual, Pages, show, t

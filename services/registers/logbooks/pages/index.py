@@ -13,7 +13,7 @@ from services.registers.custom_registers.domain.definitions import role_for
 from services.registers.figures.domain.figures import period_of
 from services.registers.figures.domain.registers import REGISTERS_URL
 from services.registers.figures.views.figures import FigureScope
-from services.registers.logbooks.api.catalogue import REGISTERS
+from services.registers.logbooks.cases.catalogue import REGISTERS
 from services.registers.replicas.pages import selected_organisation
 from shared.fields import Words
 from shared.language.english import agree

@@ -13,15 +13,12 @@ from services.registers.context import Context
 from services.registers.documents.cases import export_footer
 from services.registers.documents.pages import BackLink, is_download, table_response
 from services.registers.families.cases.families import FAMILIES
-from services.registers.logbooks.api.catalogue import (
-    RegisterExport,
-    register_of,
-    register_rows,
-)
-from services.registers.logbooks.api.definition import MAX_ROWS, NUMBER, Register, Row
+from services.registers.logbooks.cases.catalogue import register_of, register_rows
+from services.registers.logbooks.cases.definition import MAX_ROWS, NUMBER, Register, Row
 from services.registers.logbooks.domain import Column, NoHeadings, match_headings
 from services.registers.logbooks.operations import delete_layout
 from services.registers.logbooks.pages.index import HREF, entry_url, index_page
+from services.registers.logbooks.schemas import RegisterExport
 from services.registers.replicas.pages import selected_organisation
 from shared.documents.tables import SOURCES, Table
 from shared.imports.headings import normalise_heading
@@ -88,7 +85,7 @@ def _register_page(context: Context, name: str) -> Response:
     reason = ""
     if unmask.sent and unmask.attempt(lambda: unmask.load(RegisterExport())):
         reason = unmask.result["reason"]
-    rows = register_rows(definition, home, year, args["half"], context, reason)
+    rows = register_rows(definition, home, year, args["half"], context, reason, by=current())
     rows.reverse()  # they come newest first, also within a day
     rows.sort(key=lambda row: row.get("day", ""))
     layouts = context.store.layouts.available(home["path"], name)

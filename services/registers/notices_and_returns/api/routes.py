@@ -7,7 +7,7 @@ from flask_smorest import Blueprint
 
 from services.registers.context import Context
 from services.registers.documents.views.downloads import MIME_TYPES
-from services.registers.notices_and_returns.api import schemas
+from services.registers.notices_and_returns import schemas
 from services.registers.notices_and_returns.api.assignments import assignment_routes
 from services.registers.notices_and_returns.cases import answers, notices, papers, reading
 from services.registers.notices_and_returns.domain import status

@@ -8,7 +8,7 @@ from flask import request
 from marshmallow import Schema
 
 from services.registers.context import Context
-from services.registers.notices_and_returns.api import schemas
+from services.registers.notices_and_returns import schemas
 from services.registers.notices_and_returns.cases.answers import Entry
 from services.registers.notices_and_returns.cases.reading import OpenReturn
 from services.registers.notices_and_returns.domain.asks import CHILDREN, CHOSEN, LEVELS

@@ -7,7 +7,7 @@ from http import HTTPStatus
 from flask import Response, request
 
 from services.registers.context import Context
-from services.registers.notices_and_returns.api import schemas
+from services.registers.notices_and_returns import schemas
 from services.registers.notices_and_returns.cases import answers, notices, reading
 from services.registers.notices_and_returns.cases.reading import OpenReturn, Version
 from services.registers.notices_and_returns.domain import status

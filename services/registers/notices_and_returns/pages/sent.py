@@ -6,7 +6,7 @@ from flask import Response, request
 
 from services.registers.context import Context
 from services.registers.figures.views.indicators import usable_indicators
-from services.registers.notices_and_returns.api import schemas
+from services.registers.notices_and_returns import schemas
 from services.registers.notices_and_returns.cases import notices, reading
 from services.registers.notices_and_returns.domain.asks import CHILDREN
 from services.registers.notices_and_returns.domain.records import (

@@ -6,16 +6,17 @@ from flask import Response, request
 from flask_smorest import Blueprint
 
 from services.registers.context import Context
-from services.registers.documents.views.downloads import MIME_TYPES, download
-from services.registers.plans.api import schemas
-from services.registers.plans.api.schemas import PlanArgs, PlanDraft, PlanText
-from services.registers.plans.cases.document import BlockChange, ItemChoice, PlanEditor
+from services.registers.documents.views.downloads import MIME_TYPES
+from services.registers.plans import schemas
+from services.registers.plans.cases.document import BlockChange, ItemChoice, editor_of
 from services.registers.plans.cases.review import load_draft, read_plan, repair_draft
 from services.registers.plans.cases.saving import save_review
 from services.registers.plans.domain.document import Span, visible
 from services.registers.plans.domain.repairs import Repair
 from services.registers.plans.domain.review import Decisions, Draft, chosen
-from services.registers.plans.views.document import Plan, plan_as_docx
+from services.registers.plans.schemas import PlanArgs, PlanDraft, PlanText
+from services.registers.plans.views.document import Plan
+from services.registers.plans.web import word_response
 from services.registers.replicas.views import resolve_organisation
 from shared.json_types import JsonDict
 from shared.web import allow, current
@@ -36,16 +37,6 @@ def requested_plan(context: Context) -> Plan:
     home = resolve_organisation(args["organisation_id"], by, context=context, role="organiser")
     span = Span((request.view_args or {})["year"], args["end_year"])
     return Plan(home, span.validated(), by, context)
-
-
-def editor_of(plan: Plan) -> PlanEditor:
-    return PlanEditor(plan.home, plan.span, plan.by, plan.context)
-
-
-def word_response(plan: Plan) -> Response:
-    title = "".join(plan.title(language()).splitlines())
-    name = f"work-plan-{plan.span.label.replace('—', '-')}"
-    return download(plan_as_docx(plan, language()), name, "docx", title)
 
 
 def _text(plan: Plan) -> JsonDict:

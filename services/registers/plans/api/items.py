@@ -7,12 +7,12 @@ from marshmallow import Schema, fields, validate
 
 from services.registers.context import Context
 from services.registers.plans.api.document import requested_plan
-from services.registers.plans.api.schemas import PlanArgs, PlanItemTargets
 from services.registers.plans.cases.assignment import assign_item
 from services.registers.plans.cases.copying import copy_plan
 from services.registers.plans.cases.items import TASKS
 from services.registers.plans.cases.targets import set_targets
 from services.registers.plans.domain import TARGETS, Progress, suggested_points
+from services.registers.plans.schemas import PlanArgs, PlanItemTargets
 from shared.cases import CaseRepository
 from shared.web import allow, current
 from shared.web.revisions import Tagged, etag, if_match

@@ -20,6 +20,7 @@ from services.registers.plans.domain.document import (
 )
 from services.registers.plans.domain.targets import ItemNotInPlan
 from services.registers.plans.store import StoredPlan
+from services.registers.plans.views.document import Plan
 from shared.cases import CaseRepository
 from shared.cases.refusals import FieldMissing
 from shared.ids import command_id, id_from
@@ -211,3 +212,7 @@ def _apply(block: TextBlock, values: BlockChange) -> None:
     if not document.full_text(block):
         raise FieldMissing(field="text")
     document.restyle(block, values.get("style") or document.style_of(block))
+
+
+def editor_of(plan: Plan) -> PlanEditor:
+    return PlanEditor(plan.home, plan.span, plan.by, plan.context)

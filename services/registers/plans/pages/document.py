@@ -6,10 +6,9 @@ from typing import NamedTuple, cast
 from flask import Response, request
 
 from services.registers.context import Context
-from services.registers.plans.api import schemas
-from services.registers.plans.api.document import editor_of, word_response
+from services.registers.plans import schemas
 from services.registers.plans.cases.copying import copy_plan
-from services.registers.plans.cases.document import BlockChange, ItemChoice
+from services.registers.plans.cases.document import BlockChange, ItemChoice, editor_of
 from services.registers.plans.cases.items import TASKS
 from services.registers.plans.domain import document
 from services.registers.plans.domain.document import ITEM, NoSuchBlock, Span, TextBlock
@@ -27,6 +26,7 @@ from services.registers.plans.pages.rows import (
     target_name,
 )
 from services.registers.plans.views.document import Plan, item_sentence, month_options, plan_url
+from services.registers.plans.web import word_response
 from services.registers.replicas.pages import selected_organisation
 from shared.cases.display import format_state
 from shared.documents.titles import break_title

@@ -7,7 +7,6 @@ from flask import Response
 from services.registers.context import Context
 from services.registers.figures.cases.indicators import label_indicators
 from services.registers.figures.domain.indicators import Indicator, parse_value
-from services.registers.plans.api.schemas import PlanItemTargets
 from services.registers.plans.cases.assignment import (
     allocations_of,
     assign_item,
@@ -19,6 +18,7 @@ from services.registers.plans.domain.document import Span
 from services.registers.plans.domain.shares import Allocation
 from services.registers.plans.domain.targets import indicator_targets
 from services.registers.plans.pages.document import HREF
+from services.registers.plans.schemas import PlanItemTargets
 from services.registers.plans.views.measures import usable_measures
 from shared.cases import CaseRepository, CaseView
 from shared.language.english import agree

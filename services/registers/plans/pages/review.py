@@ -13,7 +13,7 @@ from werkzeug.datastructures import ImmutableMultiDict, MultiDict
 from services.registers.context import Context
 from services.registers.figures.cases.indicators import label_indicators
 from services.registers.figures.domain.indicators import KINDS
-from services.registers.plans.api import schemas
+from services.registers.plans import schemas
 from services.registers.plans.cases.review import load_draft, read_plan, repair_draft
 from services.registers.plans.cases.saving import save_review
 from services.registers.plans.domain import TARGETS, document, review

@@ -9,7 +9,7 @@ from marshmallow import Schema, ValidationError
 from werkzeug.datastructures import MultiDict
 
 from services.registers.figures.domain.indicators import Indicator, parse_value
-from services.registers.plans.api import schemas
+from services.registers.plans import schemas
 from services.registers.plans.domain.document import Span
 from services.registers.plans.domain.repairs import Outcome, Repair
 from services.registers.plans.domain.review import Decisions, Draft, EntryChange

@@ -7,7 +7,6 @@ from flask import Response, request
 
 from services.registers.context import Context
 from services.registers.documents.cases import check_can_export
-from services.registers.rights_desk.api import REPORT_REQUEST, report_response
 from services.registers.rights_desk.cases.alerts import awaiting_user, delivery_lines
 from services.registers.rights_desk.cases.incident_report import REPORT_INPUTS
 from services.registers.rights_desk.cases.incidents import INCIDENTS, URL, reported_by
@@ -15,6 +14,8 @@ from services.registers.rights_desk.cases.policy import own_desks
 from services.registers.rights_desk.domain.desks import up_to_county, waiting_desk_ids
 from services.registers.rights_desk.domain.help_requests import needs_police_report
 from services.registers.rights_desk.pages.transitions import rare_transitions
+from services.registers.rights_desk.schemas import REPORT_REQUEST
+from services.registers.rights_desk.web import report_response
 from shared.cases import CaseView, PageAction, schemas
 from shared.cases.forms import fold_controls
 from shared.cases.pages import CasePages

@@ -4,7 +4,6 @@ from datetime import timedelta
 
 from flask import Response, make_response, redirect, request
 
-from services.volunteers.accounts.api import IdEndingInput
 from services.volunteers.accounts.operations.limited_sessions import (
     Client,
     ProfileChoice,
@@ -16,6 +15,7 @@ from services.volunteers.accounts.operations.limited_sessions import (
 from services.volunteers.accounts.operations.sessions import SessionOver, SessionTokens
 from services.volunteers.accounts.pages.consent import with_consent_prompt
 from services.volunteers.accounts.pages.cookies import put_pending, start_session
+from services.volunteers.accounts.schemas import IdEndingInput
 from services.volunteers.context import Context
 from shared.pages import Form, Pages, cookies, done, show, t
 from shared.web import allow

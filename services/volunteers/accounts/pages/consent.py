@@ -7,8 +7,8 @@ meanwhile, because service records must be kept by law.
 
 from flask import Response, request
 
-from services.volunteers.accounts.api import ConsentInput
 from services.volunteers.accounts.operations.consent import renew_consent
+from services.volunteers.accounts.schemas import ConsentInput
 from services.volunteers.context import Context
 from services.volunteers.people.domain.volunteers import has_consented
 from services.volunteers.records.domain.types import Volunteer

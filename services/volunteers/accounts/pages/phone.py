@@ -4,9 +4,9 @@ from functools import partial
 
 from flask import Response, make_response, redirect, request
 
-from services.volunteers.accounts.api import PhoneCodeInput
 from services.volunteers.accounts.operations import phone_proofs
 from services.volunteers.accounts.pages.consent import is_uninterruptible
+from services.volunteers.accounts.schemas import PhoneCodeInput
 from services.volunteers.context import Context
 from services.volunteers.records.domain.types import Volunteer
 from shared.pages import Form, Pages, done, show, t

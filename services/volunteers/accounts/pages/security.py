@@ -7,12 +7,6 @@ import segno
 from flask import Response, make_response, redirect, request
 from markupsafe import Markup
 
-from services.volunteers.accounts.api import (
-    OneTimeCodeInput,
-    PasswordAgainInput,
-    PasswordInput,
-    Secret,
-)
 from services.volunteers.accounts.operations.passwords import change_password
 from services.volunteers.accounts.operations.phone_owners import can_prove_by_code
 from services.volunteers.accounts.operations.second_factors import (
@@ -32,6 +26,12 @@ from services.volunteers.accounts.pages.sign_in import (
     sign_in_with_password,
 )
 from services.volunteers.accounts.pages.wechat_offers import with_link_offer
+from services.volunteers.accounts.schemas import (
+    OneTimeCodeInput,
+    PasswordAgainInput,
+    PasswordInput,
+    Secret,
+)
 from services.volunteers.context import Context
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.return_urls import quote_local_url, safe_local_url

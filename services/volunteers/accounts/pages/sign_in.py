@@ -7,14 +7,6 @@ from urllib.parse import urlsplit
 
 from flask import Response, g, make_response, redirect, request
 
-from services.volunteers.accounts.api import (
-    AskForCodeInput,
-    CodeInput,
-    OwnCodeInput,
-    Secret,
-    SignInInput,
-    build_sign_in_request,
-)
 from services.volunteers.accounts.operations import sessions
 from services.volunteers.accounts.operations.codes import available_channels
 from services.volunteers.accounts.operations.passwords import use_sign_in_code
@@ -36,6 +28,14 @@ from services.volunteers.accounts.operations.sessions import (
 )
 from services.volunteers.accounts.operations.staff_sessions import is_under_baseline
 from services.volunteers.accounts.pages import arrival, consent, cookies, sms, wechat_offers
+from services.volunteers.accounts.schemas import (
+    AskForCodeInput,
+    CodeInput,
+    OwnCodeInput,
+    Secret,
+    SignInInput,
+)
+from services.volunteers.accounts.web import build_sign_in_request
 from services.volunteers.context import Context
 from services.volunteers.people.views import has_closed_powers
 from shared.baseline import Purpose

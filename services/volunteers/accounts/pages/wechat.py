@@ -2,7 +2,6 @@
 
 from flask import Response, make_response, redirect, request
 
-from services.volunteers.accounts.api import PasswordAgainInput
 from services.volunteers.accounts.operations.limited_sessions import Proof
 from services.volunteers.accounts.operations.wechat import (
     Authorisation,
@@ -16,6 +15,7 @@ from services.volunteers.accounts.operations.wechat import (
 from services.volunteers.accounts.pages.choose import continue_with
 from services.volunteers.accounts.pages.cookies import pause_wechat, put_pending
 from services.volunteers.accounts.pages.wechat_offers import can_use_wechat, is_in_wechat
+from services.volunteers.accounts.schemas import PasswordAgainInput
 from services.volunteers.accounts.store.pending import PendingSignIn
 from services.volunteers.accounts.store.sessions import WECHAT
 from services.volunteers.context import Context

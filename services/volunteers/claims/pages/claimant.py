@@ -4,8 +4,8 @@ from functools import partial
 
 from flask import Response, make_response, redirect, request
 
-from services.volunteers.claims.api import ClaimCodeInput
 from services.volunteers.claims.operations import proof
+from services.volunteers.claims.schemas import ClaimCodeInput
 from services.volunteers.claims.views import name_deciding_office
 from services.volunteers.context import Context
 from services.volunteers.registration.operations.register import Registration

@@ -7,11 +7,11 @@ from typing import NamedTuple
 from flask import Response, request
 
 from services.volunteers.claims import views
-from services.volunteers.claims.api import AcceptClaimInput
 from services.volunteers.claims.operations import decisions
+from services.volunteers.claims.schemas import AcceptClaimInput
 from services.volunteers.claims.views import EVIDENCE_LABELS, HREF, ClaimDetails, Side
 from services.volunteers.context import Context
-from services.volunteers.duplicates.api import UnmergeInput
+from services.volunteers.duplicates.schemas import UnmergeInput
 from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.people.operations import log_list_access
 from services.volunteers.people.pages.labels import document_label, sex_label

@@ -4,9 +4,9 @@ from urllib.parse import quote
 
 from flask import Response, request
 
-from services.volunteers.claims.api import PairCheckInput
 from services.volunteers.claims.domain import CheckNotOpen
 from services.volunteers.claims.operations import pairs
+from services.volunteers.claims.schemas import PairCheckInput
 from services.volunteers.context import Context
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.notices import Undo

@@ -8,7 +8,7 @@ from marshmallow import ValidationError
 from werkzeug.datastructures import MultiDict
 
 from services.volunteers.context import Context
-from services.volunteers.directory.api import PAGING, DirectoryArgs
+from services.volunteers.directory.schemas import PAGING, DirectoryArgs
 from services.volunteers.directory.views import build_search, parse_search_term
 from services.volunteers.people.domain.search import EXPIRING_DAYS
 from services.volunteers.people.pages import labels

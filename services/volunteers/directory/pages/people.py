@@ -7,8 +7,6 @@ from urllib.parse import urlencode
 from flask import Response, make_response, redirect, request
 
 from services.volunteers.context import Context
-from services.volunteers.directory import api as directory_api
-from services.volunteers.directory.api import SavedSearchInput
 from services.volunteers.directory.operations import (
     DirectoryRow,
     MessageDraft,
@@ -24,6 +22,11 @@ from services.volunteers.directory.pages.filters import (
     build_filter_bar,
     read_search,
     results_url,
+)
+from services.volunteers.directory.schemas import (
+    MAX_TITLE_LENGTH,
+    OfficeMessageInput,
+    SavedSearchInput,
 )
 from services.volunteers.directory.store import OfficeMessage
 from services.volunteers.organisations.domain.tree import final_successor
@@ -200,7 +203,7 @@ def action_pages(context: Context) -> Pages:
         filters = read_search(context)
 
         def submit() -> OfficeMessage:
-            draft = MessageDraft(**form.load(directory_api.OfficeMessageInput()))
+            draft = MessageDraft(**form.load(OfficeMessageInput()))
             return send_office_message(filters, draft, actor=current(), context=context)
 
         if form.sent and form.attempt(submit):
@@ -217,7 +220,7 @@ def action_pages(context: Context) -> Pages:
             form=form,
             audience=find_audience(filters, context),
             reasons=_SKIP_REASONS,
-            max_title=directory_api.MAX_TITLE_LENGTH,
+            max_title=MAX_TITLE_LENGTH,
             sent=context.store.office_messages.list_sent_by(current().volunteer_id),
         )
 

@@ -8,7 +8,6 @@ from marshmallow import fields
 
 from services.volunteers.context import Context
 from services.volunteers.organisations import views as organisations_views
-from services.volunteers.organisations.api import NewOrganisationInput
 from services.volunteers.organisations.domain.tree import LEVELS, check_placement
 from services.volunteers.organisations.operations import (
     NewOrganisation,
@@ -17,6 +16,7 @@ from services.volunteers.organisations.operations import (
     change_organisation,
 )
 from services.volunteers.organisations.pages import picker
+from services.volunteers.organisations.schemas import NewOrganisationInput
 from services.volunteers.organisations.views import OrganisationView
 from services.volunteers.records.domain.types import Organisation
 from services.volunteers.records.pages import labels

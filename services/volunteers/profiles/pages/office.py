@@ -6,9 +6,9 @@ from typing import Any
 from flask import Response, request
 from marshmallow import fields, validate
 
-from services.volunteers.accounts.api import Phone
 from services.volunteers.accounts.operations.confirmation import vouch_for_password
 from services.volunteers.accounts.operations.passwords import issue_sign_in_code
+from services.volunteers.accounts.schemas import Phone
 from services.volunteers.context import Context
 from services.volunteers.organisations.pages import picker
 from services.volunteers.people import views as people_views
@@ -24,7 +24,10 @@ from services.volunteers.people.pages import labels as labels_pages
 from services.volunteers.people.pages.badges import qualification_badge
 from services.volunteers.people.pages.lookup import find_volunteer_id
 from services.volunteers.people.views import Profile, VolunteerSummary, serialise_summary
-from services.volunteers.profiles.api import (
+from services.volunteers.profiles.operations import change_details, link_guardian, unlink_guardian
+from services.volunteers.profiles.pages.own import to_form_values
+from services.volunteers.profiles.pages.record import build_record
+from services.volunteers.profiles.schemas import (
     AllFields,
     GuardianLinkInput,
     QualificationInput,
@@ -32,9 +35,6 @@ from services.volunteers.profiles.api import (
     SuspensionInput,
     VouchInput,
 )
-from services.volunteers.profiles.operations import change_details, link_guardian, unlink_guardian
-from services.volunteers.profiles.pages.own import to_form_values
-from services.volunteers.profiles.pages.record import build_record
 from services.volunteers.profiles.views import list_guardians
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.records.pages import labels

@@ -6,11 +6,11 @@ from typing import Any, NamedTuple
 
 from flask import Response, request
 
-from services.volunteers.accounts.api import Phone
 from services.volunteers.accounts.operations.phone_proofs import should_prove_phone
 from services.volunteers.accounts.operations.sessions import is_newly_confirmed
 from services.volunteers.accounts.pages import cookies
 from services.volunteers.accounts.pages.phone import with_phone_proof
+from services.volunteers.accounts.schemas import Phone
 from services.volunteers.accounts.views import Confirmation, describe_confirmation
 from services.volunteers.context import Context
 from services.volunteers.organisations.pages import picker
@@ -20,8 +20,8 @@ from services.volunteers.people.operations import change_status, view_volunteer
 from services.volunteers.people.pages import labels
 from services.volunteers.people.pages.profile import profile_context
 from services.volunteers.people.views import Profile, has_closed_powers, serialise_profile
-from services.volunteers.profiles.api import OwnFields, StandingInput
 from services.volunteers.profiles.operations import change_details
+from services.volunteers.profiles.schemas import OwnFields, StandingInput
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.records.pages import labels as labels_pages
 from shared.contracts.volunteer_fields import DAY_PARTS, FIELDS, WEEKDAYS

@@ -6,7 +6,6 @@ from typing import Any
 from flask import Response, request
 from marshmallow import fields, validate
 
-from services.volunteers.accounts.api import Secret
 from services.volunteers.accounts.pages import cookies
 from services.volunteers.accounts.pages.phone import with_phone_proof
 from services.volunteers.accounts.pages.sign_in import (
@@ -14,6 +13,7 @@ from services.volunteers.accounts.pages.sign_in import (
     sign_in_with_password,
 )
 from services.volunteers.accounts.pages.wechat_offers import with_link_offer
+from services.volunteers.accounts.schemas import Secret
 from services.volunteers.context import Context
 from services.volunteers.organisations.pages import picker
 from services.volunteers.organisations.views import OrganisationView
@@ -21,7 +21,6 @@ from services.volunteers.people.domain import documents, volunteers
 from services.volunteers.people.pages import labels as labels_pages
 from services.volunteers.records.domain.types import Volunteer
 from services.volunteers.records.pages import labels
-from services.volunteers.registration.api import Entry, RegistrationInput, StaffInput
 from services.volunteers.registration.operations.applicants import build_own_registration
 from services.volunteers.registration.operations.register import (
     Registration,
@@ -31,6 +30,7 @@ from services.volunteers.registration.operations.register import (
 )
 from services.volunteers.registration.pages.hosts import find_linked_id, suggest_organisation
 from services.volunteers.registration.pages.steps import Steps
+from services.volunteers.registration.schemas import Entry, RegistrationInput, StaffInput
 from shared.contracts.volunteer_fields import FIELDS
 from shared.pages import Form, Pages, done, show, t
 from shared.pages.return_urls import quote_local_url, safe_local_url

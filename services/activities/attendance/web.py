@@ -1,0 +1,29 @@
+"""Record the caller's check-in or check-out, for the pages and the API."""
+
+from services.activities.attendance.domain.records import CheckInView
+from services.activities.attendance.domain.scans import Action
+from services.activities.attendance.operations.proofs import PresenceClaim
+from services.activities.attendance.operations.scans import record_choice, record_explicit
+from services.activities.context import Context
+from services.activities.programme.domain.location import Point
+from shared.json_types import JsonDict
+from shared.web import current
+
+
+def record_claim(body: JsonDict, action: Action, context: Context) -> CheckInView:
+    """Record a ClaimInput: its ``choice``, or else ``action`` on the shift that it names."""
+    if choice := body.pop("choice", None):
+        return record_choice(build_claim(body), action, choice, context=context)
+    return record_explicit(build_claim(body), action, context=context)
+
+
+def build_claim(body: JsonDict) -> PresenceClaim:
+    """Build the caller's evidence of being on site (a code or location) from the request."""
+    coordinates = {name: body.pop(name, None) for name in ("latitude", "longitude")}
+    location = (
+        None
+        if coordinates["latitude"] is None
+        else Point(coordinates["latitude"], coordinates["longitude"])
+    )
+    caller = current()
+    return PresenceClaim(volunteer_id=caller.volunteer_id, phone=location, by=caller, **body)

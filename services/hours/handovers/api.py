@@ -1,0 +1,231 @@
+"""API routes under /api/v1/records for templates, hand-overs and corrections."""
+
+from flask import Response, request
+
+from services.hours.context import Context
+from services.hours.handovers import schemas, web
+from services.hours.handovers.domain.services import count_times, list_people, sum_minutes
+from services.hours.handovers.operations import handing_over, templates
+from services.hours.handovers.operations.corrections import describe_corrections, mark_corrections
+from services.hours.handovers.operations.pending import compare, needs_ticket, preview
+from services.hours.handovers.store import Handover, Template
+from shared.imports.http import Routes
+from shared.json_types import JsonDict
+from shared.spreadsheets.sheets import MAX_UPLOAD_BYTES
+from shared.storage.paging import page_by_position
+from shared.web import allow, current, sends
+from shared.web.revisions import Tagged, etag, if_match, lock_for_edit
+from shared.web.schemas import CursorArgs
+
+_TEMPLATES = "/api/v1/records/templates"
+
+
+def _serialise(template: Template) -> JsonDict:
+    return {**template, "columns": web.list_columns(template)}
+
+
+def template_blueprint(context: Context) -> Routes:
+    """Build the routes that set up a template."""
+    routes = Routes(
+        "handover_templates",
+        __name__,
+        url_prefix=_TEMPLATES,
+        description="Other platforms' templates",
+    )
+
+    def load(template_id: str) -> Template:
+        return templates.get_template(template_id, by=current(), context=context)
+
+    @routes.before_request
+    def raise_size_limit() -> None:
+        if request.mimetype == "multipart/form-data":
+            request.max_content_length = MAX_UPLOAD_BYTES
+
+    @routes.post("")
+    @allow("coordinator", secret=True)
+    @routes.arguments(schemas.NewHandoverTemplate(), location="files", unknown=None)
+    @routes.response(201, schemas.HandoverTemplate())
+    def post_template(body: JsonDict) -> JsonDict:
+        """Upload another platform's empty template, and get a proposal for its columns.
+
+        Its example rows are removed before it is stored.
+        """
+        upload = web.to_upload(body)
+        template = templates.add_template(
+            body["organisation_id"], body["name"], upload, by=current(), context=context
+        )
+        return _serialise(template)
+
+    @routes.get("")
+    @allow("coordinator")
+    @routes.response(200, schemas.HandoverTemplates())
+    def get_templates() -> JsonDict:
+        """List the templates of your organisations."""
+        rows = templates.list_templates(by=current(), context=context)
+        return {"items": [_serialise(template) for template in rows]}
+
+    @routes.get("/<string:template_id>")
+    @allow("coordinator")
+    @routes.response(200, schemas.HandoverTemplate())
+    def get_template(template_id: str) -> Tagged:
+        """Get a template."""
+        template = load(template_id)
+        return _serialise(template), etag(template)
+
+    @routes.put("/<string:template_id>")
+    @allow("coordinator")
+    @routes.arguments(schemas.HandoverTemplateSettings())
+    @routes.response(200, schemas.HandoverTemplate())
+    @if_match(load)
+    def put_template(body: JsonDict, template_id: str) -> Tagged:
+        """Confirm or change what each column holds, and the template's other settings."""
+        settings = web.to_settings(body)
+        template = templates.confirm_template(template_id, settings, by=current(), context=context)
+        return _serialise(template), etag(template)
+
+    @routes.post("/<string:template_id>/file")
+    @allow("coordinator", secret=True)
+    @routes.arguments(schemas.HandoverTemplateUpload(), location="files", unknown=None)
+    @routes.response(200, schemas.HandoverTemplate())
+    def post_template_file(body: JsonDict, template_id: str) -> JsonDict:
+        """Replace the template's file and keep its history. Confirm its columns again."""
+        lock_for_edit(template_id)
+        upload = web.to_upload(body)
+        return _serialise(
+            templates.replace_file(template_id, upload, by=current(), context=context)
+        )
+
+    @routes.delete("/<string:template_id>")
+    @allow("coordinator")
+    @routes.response(204)
+    def delete_template(template_id: str) -> None:
+        """Delete a template and the record of what was handed over with it."""
+        templates.delete_template(template_id, by=current(), context=context)
+
+    return routes
+
+
+def handover_blueprint(context: Context) -> Routes:
+    """Build the routes that preview, record, download and undo a hand-over."""
+    routes = Routes(
+        "handovers",
+        __name__,
+        url_prefix="/api/v1/records",
+        description="Hours handed over to other platforms",
+    )
+
+    @routes.get("/templates/<string:template_id>/pending")
+    @allow("coordinator")
+    @routes.arguments(schemas.PendingHoursArgs(), location="query")
+    @routes.response(200, schemas.PendingHours())
+    def get_pending(args: JsonDict, template_id: str) -> JsonDict:
+        """Preview the next hand-over, with the people whose hours must wait."""
+        template = templates.get_template(template_id, by=current(), context=context)
+        comparison = compare(template, context)
+        pending = preview(template, comparison, args["last"], by=current(), context=context)
+        return {
+            "last": pending.last,
+            "volunteer_ids": list_people(pending.ready),
+            "services": count_times(pending.ready),
+            "minutes": sum_minutes(pending.ready),
+            "needs_identity_ticket": pending.needs_ticket,
+            "fingerprint": pending.fingerprint,
+            "waiting": web.list_waiting(pending),
+        }
+
+    @routes.post("/templates/<string:template_id>/handovers")
+    @allow("coordinator", secret=True)
+    @routes.arguments(schemas.NewHandover())
+    @routes.response(201, schemas.HandoverRecord())
+    def post_handover(body: JsonDict, template_id: str) -> Handover:
+        """Record the new services as handed over. Then download the file.
+
+        The hours of people whom the ticket lacks stay new, unless the template includes them.
+        """
+        wanted = web.to_request(body, context)
+        return handing_over.hand_over(template_id, wanted, by=current(), context=context)
+
+    @routes.get("/templates/<string:template_id>/handovers")
+    @allow("coordinator")
+    @routes.arguments(CursorArgs(), location="query")
+    @routes.response(200, schemas.HandoverPage())
+    def get_handovers(args: JsonDict, template_id: str) -> JsonDict:
+        """List a template's hand-overs."""
+        templates.get_template(template_id, by=current(), context=context)
+        rows, next_cursor = context.store.handovers.page(template_id, args["cursor"], args["limit"])
+        return {"items": rows, "next_cursor": next_cursor}
+
+    @routes.get("/handovers/<string:handover_id>")
+    @allow("coordinator")
+    @routes.response(200, schemas.HandoverDetails())
+    def get_handover(handover_id: str) -> JsonDict:
+        """Get a hand-over."""
+        contents = handing_over.get_contents(handover_id, by=current(), context=context)
+        people = contents.people
+        return {
+            **contents.handover,
+            "volunteer_ids": sorted(people),
+            "needs_identity_ticket": needs_ticket(contents.template, people.values(), current()),
+        }
+
+    @routes.post("/handovers/<string:handover_id>/file")
+    @allow("coordinator", secret=True)
+    @routes.arguments(schemas.HandoverFileRequest())
+    @sends(routes, *web.MEDIA_TYPES.values())
+    def post_handover_file(body: JsonDict, handover_id: str) -> Response:
+        """Download the filled template, as often as you need. Each download is logged.
+
+        This is a POST, because the ticket must stay out of URLs.
+        """
+        return web.file_response(handover_id, body["identity_ticket"], context)
+
+    @routes.post("/handovers/<string:handover_id>/undo")
+    @allow("coordinator")
+    @routes.response(200, schemas.HandoverRecord())
+    def post_undo(handover_id: str) -> Handover:
+        """Undo a hand-over that the platform rejected. Its services become new again."""
+        return handing_over.undo_handover(handover_id, by=current(), context=context)
+
+    return routes
+
+
+def correction_blueprint(context: Context) -> Routes:
+    """Build the routes for the corrections to what was handed over."""
+    routes = Routes(
+        "handover_corrections",
+        __name__,
+        url_prefix=_TEMPLATES,
+        description="Corrections to hours that were handed over",
+    )
+
+    @routes.get("/<string:template_id>/corrections")
+    @allow("coordinator")
+    @routes.arguments(schemas.HandoverCorrectionArgs(), location="query")
+    @routes.response(200, schemas.HandoverCorrectionPage())
+    def get_corrections(args: JsonDict, template_id: str) -> JsonDict:
+        """List the services that were reversed, changed or merged after their hand-over."""
+        template = templates.get_template(template_id, by=current(), context=context)
+        comparison = compare(template, context)
+        corrections = comparison.corrections if args["state"] == "open" else comparison.settled
+        rows, next_cursor = page_by_position(corrections, args["cursor"], args["limit"])
+        return {"items": describe_corrections(rows, context), "next_cursor": next_cursor}
+
+    @routes.post("/<string:template_id>/corrections/settle")
+    @allow("coordinator")
+    @routes.arguments(schemas.HandoverCorrectionIds())
+    @routes.response(204)
+    def post_settle(body: JsonDict, template_id: str) -> None:
+        """Mark corrections as dealt with on the other platform."""
+        keys = body["correction_ids"]
+        mark_corrections(template_id, keys, is_settled=True, by=current(), context=context)
+
+    @routes.post("/<string:template_id>/corrections/reopen")
+    @allow("coordinator")
+    @routes.arguments(schemas.HandoverCorrectionIds())
+    @routes.response(204)
+    def post_reopen(body: JsonDict, template_id: str) -> None:
+        """Reopen corrections that were marked as dealt with."""
+        keys = body["correction_ids"]
+        mark_corrections(template_id, keys, is_settled=False, by=current(), context=context)
+
+    return routes

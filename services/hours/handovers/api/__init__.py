@@ -1,1 +1,0 @@
-"""API routes and schemas for templates and hand-overs."""

@@ -1,0 +1,282 @@
+"""The routes at /api/v1/custom-registers, and those of a register's imports."""
+
+from functools import partial
+
+from flask import Response, request
+from flask_smorest import Blueprint
+from marshmallow import Schema
+
+from services.registers.context import Context
+from services.registers.custom_registers import schemas
+from services.registers.custom_registers.cases.definitions import (
+    DEFINITIONS,
+    get_own_register,
+    get_register,
+    list_registers,
+)
+from services.registers.custom_registers.cases.from_file import define_register, hold_file
+from services.registers.custom_registers.cases.importing import open_importer
+from services.registers.custom_registers.cases.presets import list_presets
+from services.registers.custom_registers.cases.row_type import END_DAY
+from services.registers.custom_registers.cases.rows import RegisterRows, Selection, log_read
+from services.registers.custom_registers.domain.definitions import Register, shown_columns
+from services.registers.custom_registers.web import (
+    REGISTER,
+    export_response,
+    for_requested_register,
+    open_rows,
+    take_register_from_url,
+)
+from shared.cases import CaseRepository, Record
+from shared.cases.routes import HISTORY_PAGE, allow_uploads, attachment_response, dump_history
+from shared.cases.schemas import create_schema, input_schema, page_schema
+from shared.imports import http, sheets
+from shared.imports.replicated import ImportDecision
+from shared.json_types import JsonDict
+from shared.web import allow, current, sends
+from shared.web.revisions import Tagged, etag, if_match
+from shared.web.schemas import CursorArgs
+
+_ROWS = f"{REGISTER}/rows"
+_ROW = f"{_ROWS}/<string:custom_row_id>"
+
+
+def blueprints(context: Context) -> list[Blueprint]:
+    routes = Blueprint("custom_registers", __name__, url_prefix="/api/v1/custom-registers")
+    routes.before_request(allow_uploads)
+    for add in (_add_definitions, _add_lists, _add_rows):
+        add(routes, context)
+    for name, summary, body in (
+        ("end", "Stop counting a row of a stock from a day.", input_schema("row_end", [END_DAY])),
+        ("void", "Void a row, so that it counts in no period.", None),
+        ("reopen", "Restore a void or ended row.", None),
+        ("erase", "Erase values of a row, with their history.", schemas.CustomRowErasure()),
+    ):
+        _add_transition(routes, name, summary, body, context)
+    importer = for_requested_register(lambda key: open_importer(key, current(), context))
+    imports = http.blueprint(
+        importer,
+        lambda organisation_id: importer.check_scope(organisation_id, current()),
+        database=context.store.database,
+        clock=context.clock,
+        decision_schema=ImportDecision,
+        rule=f"custom-registers{REGISTER}",
+    )
+    take_register_from_url(imports)
+    return [routes, _build_uploads(context), imports]
+
+
+def _build_uploads(context: Context) -> Blueprint:
+    routes = http.Routes(
+        "custom_registers_uploads", __name__, url_prefix="/api/v1/custom-registers"
+    )
+    routes.before_request(http.raise_upload_limit)
+
+    @routes.post("/uploads")
+    @allow("coordinator")
+    @routes.arguments(schemas.CustomRegisterUpload(), location="files", unknown=None)
+    @routes.response(201, schemas.CustomRegisterSuggestion())
+    def post_upload(args: JsonDict) -> JsonDict:
+        """Suggest a register's definition from a spreadsheet, which is kept for a day."""
+        file = args["file"].filename or "table", args["file"].read()
+        held = hold_file(file, args["organisation_id"], current(), context)
+        left_out = held.suggestion.left_out
+        return {
+            "definition": held.definition,
+            "row_count": held.suggestion.row_count,
+            "left_out": [{"heading": name, "zh": zh, "en": en} for name, (zh, en) in left_out],
+        }
+
+    return routes
+
+
+def _add_definitions(routes: Blueprint, context: Context) -> None:
+    cases = CaseRepository(DEFINITIONS, context)
+    response = schemas.CustomRegister()
+
+    def own(register_id: str) -> Register:
+        return get_own_register(register_id, current(), context)
+
+    @routes.get("")
+    @allow("organiser")
+    @routes.response(200, schemas.CustomRegisterList())
+    def get_registers() -> JsonDict:
+        """List the custom registers that you may open."""
+        return {"items": list_registers(current(), context)}
+
+    @routes.get("/presets")
+    @allow("coordinator")
+    @routes.response(200, schemas.CustomRegisterPresets())
+    def get_presets() -> JsonDict:
+        """List definitions to start from."""
+        return {"items": [*list_presets().values()]}
+
+    @routes.post("")
+    @allow("coordinator")
+    @routes.arguments(schemas.CustomRegisterRequest())
+    @routes.response(201, schemas.CreatedCustomRegister())
+    def post_register(body: JsonDict) -> Record:
+        """Define a register, and with it the indicators of its count and sums."""
+        return define_register(body, current(), context)
+
+    @routes.get(REGISTER)
+    @allow("organiser")
+    @routes.response(200, response)
+    def get_definition(custom_register_id: str) -> Tagged:
+        """Get a register's definition, with its ETag."""
+        register = get_register(custom_register_id, current(), context)
+        return register, etag(register)
+
+    @routes.put(REGISTER)
+    @allow("coordinator")
+    @routes.arguments(schemas.CustomRegisterSettings())
+    @routes.response(200, response)
+    @if_match(own)
+    def put_definition(body: JsonDict, custom_register_id: str) -> Tagged:
+        """Change a register's settings, and add, rename, hide or restore columns."""
+        register = cases.edit(own(custom_register_id)["_id"], body, by=current())
+        return register, etag(register)
+
+    @routes.post(f"{REGISTER}/retire")
+    @allow("coordinator")
+    @routes.response(200, response)
+    def retire_register(custom_register_id: str) -> Record:
+        """Make a register read-only. Existing targets and returns keep its figures."""
+        return cases.apply(own(custom_register_id)["_id"], "retire", by=current())
+
+    @routes.post(f"{REGISTER}/reopen")
+    @allow("coordinator")
+    @routes.response(200, response)
+    def reopen_register(custom_register_id: str) -> Record:
+        """Restore a retired register."""
+        return cases.apply(own(custom_register_id)["_id"], "reopen", by=current())
+
+    @routes.delete(f"{REGISTER}/columns/<string:column_key>")
+    @allow("coordinator")
+    @routes.response(200, response)
+    def delete_column(custom_register_id: str, column_key: str) -> Record:
+        """Delete a hidden column and its values for good."""
+        key = own(custom_register_id)["_id"]
+        return cases.apply(key, "delete_column", {"column": column_key}, by=current())
+
+
+def _add_lists(routes: Blueprint, context: Context) -> None:
+    @routes.get(_ROWS)
+    @allow("organiser")
+    @routes.arguments(schemas.CustomRowArgs(), location="query")
+    @routes.response(200, page_schema(schemas.CustomRow()))
+    def get_rows(args: JsonDict, custom_register_id: str) -> JsonDict:
+        """List or search the rows that you may see, newest first."""
+        rows = open_rows(custom_register_id, context)
+        by = current()
+        where = rows.filter_for(Selection(*map(args.pop, Selection._fields)), by)
+        page = rows.page(by=by, where=where, **args)
+        log_read(rows.register, "list", by, context)
+        return {**page, "items": [*map(partial(_with_values, rows), page["items"])]}
+
+    @routes.get(f"{REGISTER}/export")
+    @allow("organiser")
+    @routes.arguments(schemas.CustomRowExport(), location="query")
+    @sends(routes, sheets.CSV, sheets.XLSX)
+    def get_export(args: JsonDict, custom_register_id: str) -> Response:
+        """Download the rows, except void ones."""
+        kind = args.pop("format")
+        return export_response(open_rows(custom_register_id, context), Selection(**args), kind)
+
+    @routes.get(f"{REGISTER}/accesses")
+    @allow("coordinator")
+    @routes.arguments(CursorArgs(), location="query")
+    @routes.response(200, page_schema(schemas.CustomRegisterRead()))
+    def get_accesses(args: JsonDict, custom_register_id: str) -> JsonDict:
+        """List who has read a register that names people, newest first."""
+        own = {"register_id": get_own_register(custom_register_id, current(), context)["_id"]}
+        items, next_cursor = context.store.custom_registers.reads.newest(own, **args)
+        return {"items": items, "next_cursor": next_cursor}
+
+
+def _add_rows(routes: Blueprint, context: Context) -> None:
+    @routes.post(_ROWS)
+    @allow("organiser", secret=True)
+    @routes.arguments(schemas.NewCustomRow())
+    @routes.response(201, schemas.CustomRow())
+    def post_row(body: JsonDict, custom_register_id: str) -> Tagged:
+        """Add a row."""
+        rows = open_rows(custom_register_id, context)
+        return _read(rows, rows.create(_load(rows, body, is_edit=False), by=current())["_id"])
+
+    @routes.get(_ROW)
+    @allow("organiser")
+    @routes.response(200, schemas.CustomRow())
+    def get_row(custom_register_id: str, custom_row_id: str) -> Tagged:
+        """Get a row, with its ETag."""
+        return _read(open_rows(custom_register_id, context), custom_row_id)
+
+    @routes.patch(_ROW)
+    @allow("organiser", secret=True)
+    @routes.arguments(schemas.ChangedCustomRow())
+    @routes.response(200, schemas.CustomRow())
+    @if_match(
+        lambda register_id, row_id: open_rows(register_id, context).get(row_id, by=current()),
+        key=lambda: request.path.rpartition("/")[2],  # the lock that the row's edit page takes
+    )
+    def patch_row(body: JsonDict, custom_register_id: str, custom_row_id: str) -> Tagged:
+        """Change the given values of a row. Null empties one."""
+        rows = open_rows(custom_register_id, context)
+        rows.edit(custom_row_id, _load(rows, body, is_edit=True), by=current())
+        return _read(rows, custom_row_id)
+
+    @routes.get(f"{_ROW}/history")
+    @allow("organiser")
+    @routes.arguments(CursorArgs(), location="query")
+    @routes.response(200, HISTORY_PAGE)
+    def get_history(args: JsonDict, custom_register_id: str, custom_row_id: str) -> JsonDict:
+        """List a row's changes, newest first."""
+        rows = open_rows(custom_register_id, context)
+        page = rows.history(custom_row_id, by=current(), **args)
+        log_read(rows.register, "view", current(), context, custom_row_id)
+        return dump_history(rows.case_type, page)
+
+    @routes.get(f"{_ROW}/attachments/<string:attachment_id>")
+    @allow("organiser")
+    @sends(routes, "application/octet-stream")
+    def get_file(custom_register_id: str, custom_row_id: str, attachment_id: str) -> Response:
+        """Download a row's file."""
+        rows = open_rows(custom_register_id, context)
+        file = rows.attachment(custom_row_id, attachment_id, by=current())
+        return attachment_response(file, attachment_id, confidential=False)
+
+
+def _add_transition(
+    routes: Blueprint, name: str, summary: str, schema: Schema | None, context: Context
+) -> None:
+    def apply(body: JsonDict | None = None, **path: str) -> Tagged:
+        rows = open_rows(path["custom_register_id"], context)
+        row_id = path["custom_row_id"]
+        values = input_schema(name, rows.case_type.transition(name).inputs).load(body or {})
+        rows.apply(row_id, name, values, by=current())
+        return _read(rows, row_id)
+
+    apply.__name__ = f"{name}_row"
+    apply.__doc__ = summary
+    view = routes.response(200, schemas.CustomRow())(apply)
+    view = routes.arguments(schema)(view) if schema else view
+    routes.post(f"{_ROW}/{name}")(allow("organiser", secret=True)(view))
+
+
+def _load(rows: RegisterRows, body: JsonDict, *, is_edit: bool) -> JsonDict:
+    values = {
+        key: str(value) if type(value) in (int, float) else value
+        for key, value in body.pop("values").items()
+    }
+    optional = [field.name for field in rows.case_type.fields] if is_edit else []
+    return dict(create_schema(rows.case_type).load(values | body, partial=optional))
+
+
+def _read(rows: RegisterRows, row_id: str) -> Tagged:
+    row = rows.get(row_id, by=current())
+    return _with_values(rows, row), etag(row)
+
+
+def _with_values(rows: RegisterRows, row: Record) -> JsonDict:
+    keys = (column["key"] for column in shown_columns(rows.register))
+    return {**row, "values": {key: row.get(key) or None for key in keys}}

@@ -1,1 +1,0 @@
-"""The definition of each register, and the API that serves them."""

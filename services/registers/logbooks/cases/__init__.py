@@ -1,0 +1,1 @@
+"""The columns of each register, and how its rows are read from cases and figures."""

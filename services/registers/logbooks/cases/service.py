@@ -1,0 +1,191 @@
+"""The registers of activities, courses, volunteer teams and honours."""
+
+from collections import Counter
+
+from services.registers.figures.domain.figures import Figure
+from services.registers.figures.domain.rows import day_of
+from services.registers.figures.views.figures import FigureScope
+from services.registers.logbooks.cases.definition import DAY, MAX_ROWS, UNIT, Register, Row
+from services.registers.logbooks.domain import Column
+from shared.pages import t
+
+_SESSIONS = Figure(filters={"what": "session"})
+_COURSES = Figure(filters={"what": "course"})
+_TEAMS = Figure(filters={"what": "team"}, timing="standing")
+_HONOURS = Figure(filters={"what": "honour"})
+_TITLE = Column("title", "活动名称", "Activity", ("名称", "主题", "活动主题", "活动内容"))
+
+_LEVELS = {
+    "village": ("村级", "Village"),
+    "town": ("镇级", "Town"),
+    "county": ("县级", "County"),
+    "city": ("市级", "City"),
+    "province": ("省级", "Province"),
+    "nation": ("国家级", "National"),
+}
+
+
+def _yuan(fen: int) -> float:
+    """Convert fen (0.01 yuan) to yuan, as an integer if the amount is whole."""
+    return fen / 100 if fen % 100 else fen // 100
+
+
+def _activity_rows(scope: FigureScope) -> list[Row]:
+    """Return one row per activity and day, merging that day's sessions."""
+    rows: dict[tuple[str, str], dict[str, object]] = {}
+    items = scope.page(_SESSIONS, None, MAX_ROWS)["items"]
+    attendances = scope.context.store.lines.attendance_by_day(
+        "presence", {item["activity_id"] for item in items if "activity_id" in item}
+    )
+    imported = _imported_head_counts({item.get("activity_id", item["id"]) for item in items}, scope)
+    for item in items:
+        key = (item.get("activity_id", item["id"]), item["day"])
+        row = rows.setdefault(key, {**item, "sessions": 0, "people": 0, "yuan": 0, "goods": ""})
+        row["volunteers"] = max(attendances.get(key, 0), imported[key])  # the same people
+        row["sessions"] = row["merged"] = int(str(row["sessions"])) + 1
+        if item.get("people") or item.get("fen") or item.get("goods"):
+            row |= {"people": item.get("people", 0), "yuan": _yuan(item.get("fen", 0))}
+            goods = (f"{name}{number}" for name, number in item.get("goods", {}).items())
+            row["goods"] = t("、", ", ").join(goods)
+            spaced = (f"{name} {number}" for name, number in item.get("goods", {}).items())
+            row["goods_on_page"] = t("、", ", ").join(spaced)
+    return [*rows.values()]
+
+
+def _imported_head_counts(activity_ids: set[str], scope: FigureScope) -> Counter[tuple[str, str]]:
+    """Sum the volunteers that imported registers give, by activity and day."""
+    counts: Counter[tuple[str, str]] = Counter()
+    for activity_id, activity in scope.context.store.activities.get_many(activity_ids).items():
+        for session in activity.get("head_counts", ()):
+            day = activity.get("held_in") or day_of(session["start"], scope.context.zone)
+            counts[activity_id, day] += session["count"]
+    return counts
+
+
+def _course_rows(scope: FigureScope) -> list[Row]:
+    items = scope.page(_COURSES, None, MAX_ROWS)["items"]
+    learners: dict[str, int] = {}
+    for (key, _), number in scope.context.store.lines.attendance_by_day(
+        "learner", {item.get("activity_id", item["id"]) for item in items}
+    ).items():
+        learners[key] = learners.get(key, 0) + number
+    return [
+        {**item, "learners": learners.get(item.get("activity_id", item["id"]), 0)} for item in items
+    ]
+
+
+ACTIVITIES = Register(
+    ("活动台账", "Activities held"),
+    (
+        DAY,
+        _TITLE,
+        Column("kind", "类别", "Category", ("活动类别", "类型", "活动类型"), exported="Kind"),
+        UNIT,
+        Column("sessions", "场次", "Sessions"),
+        Column(
+            "volunteers", "志愿者人次", "Volunteers", ("志愿者人数", "参与志愿者"), "checked_in"
+        ),
+        Column(
+            "people",
+            "受益人次",
+            "People reached",
+            ("参加人数", "参与人数", "人数", "服务人次"),
+            "counted",
+        ),
+        Column(
+            "goods",
+            "发放物资",
+            "Goods distributed",
+            ("物资", "发放资料"),
+            "counted",
+            exported="Handed out",
+        ),
+        Column(
+            "yuan",
+            "发放金额（元）",
+            "Aid distributed (yuan)",
+            ("金额", "资金", "款物"),
+            "counted",
+            exported="Given (yuan)",
+        ),
+    ),
+    _activity_rows,
+    summed=("sessions", "volunteers", "people", "yuan"),
+    count_records=lambda scope: scope.compute(_SESSIONS),
+)
+COURSES = Register(
+    ("培训台账", "Courses"),
+    (
+        DAY,
+        _TITLE._replace(zh="培训名称", en="Course", synonyms=("名称", "培训内容", "培训主题")),
+        UNIT,
+        Column("learners", "参训人次", "Learners", ("参训人数", "培训人数", "人数"), "attended"),
+    ),
+    _course_rows,
+    summed=("learners",),
+    count_records=lambda scope: scope.compute(_COURSES),
+)
+
+
+def _team_rows(scope: FigureScope) -> list[Row]:
+    """Return the teams that exist on the last day of the period."""
+    rows = scope.page(_TEAMS, None, MAX_ROWS)["items"]
+    copies = scope.context.store.copies
+    teams = copies.teams(row["id"] for row in rows)
+    people = copies.people({key for team in teams.values() for key in team["leader_ids"]})
+    return [
+        {
+            **row,
+            "title": teams[row["id"]]["name"],
+            "leaders": t("、", ", ").join(
+                people[key]["name"] for key in teams[row["id"]]["leader_ids"] if key in people
+            ),
+        }
+        for row in rows
+        if row["id"] in teams
+    ]
+
+
+def _honour_rows(scope: FigureScope) -> list[Row]:
+    rows = scope.page(_HONOURS, None, MAX_ROWS)["items"]
+    people = scope.context.store.copies.people({row["volunteer_id"] for row in rows})
+    honours = scope.context.store.honours.get_many(row["id"] for row in rows)
+    return [
+        {
+            **row,
+            **honours.get(row["id"], {}),
+            "name": people.get(row["volunteer_id"], {}).get("name", ""),
+            "level": t(*_LEVELS[row["level"]]) if row.get("level") else "",
+        }
+        for row in rows
+    ]
+
+
+TEAMS = Register(
+    ("志愿服务队台账", "Volunteer teams"),
+    (
+        Column("title", "队伍名称", "Team", ("名称", "服务队", "服务队名称")),
+        UNIT,
+        Column("leaders", "负责人", "Leaders", ("队长", "联系人")),
+        DAY._replace(
+            zh="成立日期", en="Date founded", exported="Since", synonyms=("成立时间", "日期")
+        ),
+    ),
+    _team_rows,
+    count_records=lambda scope: scope.compute(_TEAMS),
+)
+HONOURS = Register(
+    ("荣誉台账", "Honours"),
+    (
+        DAY._replace(
+            zh="授予日期", en="Date awarded", synonyms=("日期", "时间", "获奖时间", "表彰时间")
+        ),
+        Column("name", "姓名", "Name", ("获奖人", "志愿者")),
+        Column("title", "荣誉名称", "Honour", ("荣誉", "名称", "奖项")),
+        Column("level", "级别", "Level"),
+        Column("unit", "授予单位", "Awarded by", ("颁奖单位", "表彰单位"), exported="Given by"),
+        UNIT,
+    ),
+    _honour_rows,
+    count_records=lambda scope: scope.compute(_HONOURS),
+)
