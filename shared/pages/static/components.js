@@ -46,13 +46,26 @@
     update();
   });
 
-  /* A row that scrolls sideways shows its current entry, and marks the sides that have more. */
-  all(".tabs > ul, .views > ul, .chip-row").forEach(function (row) {
+  /* A row that scrolls sideways shows its current entry, and marks the sides that have more.
+     Until it is scrolled, it shows only whole entries. */
+  all(".tabs > ul, .views > ul, .chip-row, .chips").forEach(function (row) {
     var ARROW_WIDTH = 36, SLACK = 6;
-    var current = row.querySelector("[aria-current], .chip.on");
+    var current = row.querySelector("[aria-current], .chip.on"), restingAt = 0;
+    function hideCutEntries() {
+      var frame = row.getBoundingClientRect(), isResting = row.scrollLeft === restingAt;
+      var hasLeft = row.classList.contains("scrolls-left"), hasRight = row.classList.contains("scrolls-right");
+      Array.prototype.forEach.call(row.children, function (entry) {
+        var box = entry.getBoundingClientRect();
+        var isCutLeft = hasLeft && box.left < frame.left + ARROW_WIDTH / 2;
+        var isCutRight = hasRight && box.right > frame.right - ARROW_WIDTH / 2;
+        var isNeeded = entry.contains(current) || entry.matches(".on") || box.width > frame.width / 2;
+        entry.classList.toggle("cut-off", isResting && !isNeeded && (isCutLeft || isCutRight));
+      });
+    }
     function markSides() {
       row.classList.toggle("scrolls-left", row.scrollLeft > SLACK);
       row.classList.toggle("scrolls-right", row.scrollWidth - row.clientWidth - row.scrollLeft > SLACK);
+      hideCutEntries();
     }
     function showCurrent() {
       row.classList.remove("scrolls-left", "scrolls-right");
@@ -60,6 +73,7 @@
         var isInSightAtStart = current.offsetLeft + current.offsetWidth <= row.clientWidth - ARROW_WIDTH;
         row.scrollLeft = isInSightAtStart ? 0 : current.offsetLeft - (row.clientWidth - current.offsetWidth) / 2;
       }
+      restingAt = row.scrollLeft;
       markSides();
     }
     row.addEventListener("scroll", markSides);
