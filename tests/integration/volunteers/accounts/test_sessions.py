@@ -3,7 +3,7 @@
 from typing import Any
 
 from tests.integration.volunteers.accounts.test_sign_in_pages import phone_of, submit_sign_in
-from tests.integration.volunteers.browsing import form_posting_to
+from tests.integration.volunteers.browsing import browser_as, form_posting_to
 from tests.integration.volunteers.conftest import VolunteersService
 from tests.unit.volunteers.samples import PASSWORD
 
@@ -82,3 +82,14 @@ def test_idle_session_expires_for_a_coordinator_but_not_for_a_volunteer(
         ("coordinator", 13): 401,
         ("volunteer", 13): 200,
     }
+
+
+def test_page_counts_every_device_and_folds_all_but_four(service: VolunteersService) -> None:
+    browser = browser_as(service, "volunteer", "en")
+    for _ in range(4):
+        start_session(service, "volunteer")
+    devices = browser.get("/me/sessions").html.select_one("#devices")
+    assert "5 in all" in devices.text
+    assert len(devices.select(".item")) == 5
+    assert len(devices.select(".older-items .item")) == 1
+    assert "This device" in devices.select_one(".item").text

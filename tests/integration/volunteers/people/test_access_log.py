@@ -37,3 +37,13 @@ def test_look_up_for_a_shift_names_the_person_who_looked(service):
     [entry] = service.call("GET", "/volunteers/me/accesses", "volunteer").json["items"]
     assert (entry["what"], entry["by"]) == ("look_up", "赵倩")
     assert "Looked you up" in browser_as(service, "volunteer", "en").get("/me/accesses").text
+
+
+def test_repeated_reads_by_one_person_share_a_row_that_lists_the_earlier_times(service):
+    owner = service.person("volunteer")["_id"]
+    for _ in range(3):
+        service.call("GET", f"/volunteers/{owner}", "coordinator")
+    page = browser_as(service, "volunteer", "en").get("/me/accesses")
+    [row] = page.html.select("main .item")
+    assert row.summary.text == "2 earlier times"
+    assert len(row.select("details > div")) == 2
