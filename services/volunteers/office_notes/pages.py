@@ -37,6 +37,7 @@ def pages(context: Context) -> Pages:
             status=form.status,
             back=(record_url, person["name"]),
             form=form,
+            person=person,
             organisation=context.store.organisations.get(person["organisation_id"])["name"],
         )
 

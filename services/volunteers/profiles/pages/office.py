@@ -193,7 +193,8 @@ def person_change_pages(context: Context) -> Pages:
         """Edit all profile fields except the ID document."""
         lock_for_edit(volunteer_id)
         person = _load_profile(volunteer_id, context)
-        form = EditForm(to_form_values(person), record=context.store.people.get(volunteer_id))
+        values = to_form_values(person, context.settings.phone_region)
+        form = EditForm(values, record=context.store.people.get(volunteer_id))
         optional = tuple(name for name in ("phone", "sex", "birth_date") if not dict(person)[name])
         schema = PersonPage(partial=optional)
         if picker.submit_unless_search(
@@ -240,6 +241,7 @@ def person_change_pages(context: Context) -> Pages:
             status=form.status,
             back=(f"/office/people/{volunteer_id}", person["name"]),
             form=form,
+            person=person,
             missing=missing,
             sexes=labels.options(labels_pages.SEXES),
             kinds=labels.options(labels_pages.DOCUMENTS),

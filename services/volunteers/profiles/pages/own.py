@@ -157,10 +157,7 @@ def _add_contact_route(
     def edit_contact_details() -> Response:
         """Edit phone, email, language, skills, service types and area of residence."""
         lock_for_edit(current().volunteer_id)
-        values = to_form_values(load_profile())
-        # Without its +86, a number would be read as one of the installation's region.
-        if values.get("phone") and context.settings.phone_region == "CN":
-            values["phone"] = readable_phone(values["phone"])
+        values = to_form_values(load_profile(), context.settings.phone_region)
         form = EditForm(values, record=context.store.people.get(current().volunteer_id))
         phone_before = context.store.people.get(current().volunteer_id)["phone"]
         schema = ContactPage(partial=() if "phone" in form.first else ("phone",))
@@ -187,7 +184,8 @@ def _add_move_route(routes: Pages, load_profile: Callable[[], Profile], context:
     def organisation() -> Response:
         """Move the caller, with their hours, to another organisation."""
         lock_for_edit(current().volunteer_id)
-        form = EditForm(load_profile())
+        person = load_profile()
+        form = EditForm(person)
         if picker.submit_unless_search(
             form, lambda: _save_profile(form, OrganisationPage(), context)
         ):
@@ -198,6 +196,7 @@ def _add_move_route(routes: Pages, load_profile: Callable[[], Profile], context:
             status=form.status,
             back=("/me", t("我的资料", "My profile")),
             form=form,
+            organisation=context.store.organisations.get(person["organisation_id"])["name"],
             choice=picker.build_picker(context.store, form),
         )
 
@@ -237,9 +236,12 @@ def _add_leave_route(routes: Pages, context: Context) -> None:
         )
 
 
-def to_form_values(person: Profile) -> dict[str, Any]:
+def to_form_values(person: Profile, phone_region: str) -> dict[str, Any]:
     """Convert a profile to initial form values, joining each list into one text."""
     values: JsonDict = dict(person)
+    # Without its +86, a number would be read as one of the installation's region.
+    if values.get("phone") and phone_region == "CN":
+        values["phone"] = readable_phone(values["phone"])
     return values | {name: join_list(values[name]) for name in _LIST_FIELDS}
 
 
