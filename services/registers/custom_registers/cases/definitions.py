@@ -204,7 +204,7 @@ DEFINITIONS = CaseType(
     REGISTERS,
     fields=(
         ORGANISATION_FIELD,
-        *(  # api/schemas.py has their schema
+        *(  # schemas.py has their schema
             CaseField(name=name, zh=name, en=name, kind="other")
             for name in ("title", "unit", "counting", "levels", "names_people", "columns")
         ),
