@@ -11,6 +11,7 @@ from shared.pages import show, t
 
 _WRITERS: dict[str, Callable[[Table], bytes]] = {"docx": sheet_as_docx, "xlsx": sheet_as_xlsx}
 _ROW_NUMBER_HEADS = ("序号", "No.")
+_MAX_COLUMN_BYTES = 21  # seven Chinese characters fit into one of a phone's columns
 
 
 class BackLink(NamedTuple):
@@ -45,6 +46,7 @@ def sheet_cells(
             style = "quantities"
         elif 0 < len(text) <= 4:  # a name or a state
             style = "short"
+        style += _width_style(text)
         is_labelled = not is_total or (text and (style == "number" or position > 1))
         if position == (0 if is_total else title_column) and style != "number":
             style = f"{style} sheet-title"
@@ -55,6 +57,12 @@ def sheet_cells(
             style += " zero"
         cells.append(SheetCell(text, head if is_labelled else "", style))
     return cells
+
+
+def _width_style(text: str) -> str:
+    if "\n" in text:
+        return " lines"
+    return " long" if len(text.encode()) > _MAX_COLUMN_BYTES else ""
 
 
 def is_download() -> bool:

@@ -3,6 +3,7 @@
 A layout is a saved selection of columns; its ``heads`` pair each heading with a column.
 """
 
+import re
 from collections.abc import Sequence
 
 from flask import Response, request
@@ -118,14 +119,14 @@ def _register_page(context: Context, name: str) -> Response:
     summed = [index for index, head in enumerate(heads) if head["column"] in definition.summed]
     if not definition.is_truncated(rows):
         table = table.with_total(summed, language())
-    subject = zh_title.removesuffix("台账").removesuffix("记录").removesuffix("表")
+    subject = re.sub(r"(台账|记录|表)$", "", zh_title)  # 执委代表台账 keeps its 表
     return table_response(
         table.with_signatures(home["name"], language()),
         f"{name}-{year}",
         BackLink(HREF, t("台账", "Registers")),
         "logbooks/register.html",
         register=name,
-        empty_title=t(f"{when}还没有{subject}记录", f"No records for{when}"),
+        empty_title=t(f"{when}还没有{subject}记录", f"{en_title}: no records for{when}"),
         blank_columns=[] if selected else _blank_columns(table),
         entry_url=entry_url(name),
         title_column=next(
