@@ -72,7 +72,8 @@ def pages(path: str, kind: CaseType, context: Context) -> Pages:
             units=context.store.copies.choices(by.paths("organiser")),
             may_change=by.reaches("coordinator", home["path"]),
             optional=[(field.name, t(*field.words)) for field in optional],
-            types=[(key, t(*labels)) for key, labels in TYPES.items()],
+            fixed=[t(*field.words) for field in kind.input_fields if field.required],
+            types=[(key, t(*labels).capitalize()) for key, labels in TYPES.items()],
             own=[(field, t(*TYPES[field.kind])) for field in office_form.custom],
             mine={field["name"] for field in custom},
         )
