@@ -29,6 +29,7 @@ from shared.web import current
 
 URL = "/desk/indicators"
 _YEARS = 8
+_NO_VALUE = "–"
 _LATEST_ENTRIES = 5
 
 
@@ -40,6 +41,11 @@ class IndicatorRow(NamedTuple):
     earlier: str
     entries_href: str
     enter_href: str
+
+    @property
+    def is_blank(self) -> bool:
+        """Whether it has no value for this period or the year before."""
+        return self.value == _NO_VALUE and not self.earlier
 
 
 class IndicatorPages(CasePages):
@@ -190,4 +196,4 @@ def _describe(reading: Reading, indicator: Indicator) -> str:
             "算不出下半年的数，请核对上半年的填报",
             "Cannot be calculated: check the first half-year's entries",
         )
-    return "–" if reading.value is None else format_value(reading.value, indicator)
+    return _NO_VALUE if reading.value is None else format_value(reading.value, indicator)
