@@ -46,23 +46,26 @@ class VenuePages(CasePages):
         key = case["_id"]
         today = self.context.today
         usage = venue_usage([key], period_of(today.year), context=self.context)[key]
+        last = self.context.store.lines.last_days([key]).get(key)
         figures = [
             DetailRow(
                 t(f"{today.year}年{target.zh}", f"{target.en} in {today.year}".capitalize()),
                 f"{usage[name]:,}",
             )
             for name, target in USAGE_FIGURES.items()
-            if usage[name]
+            if usage[name] or last
         ]
-        if last := self.context.store.lines.last_days([key]).get(key):
+        if last:
             is_ahead = last > today.isoformat()
             label = (
-                t("已安排到", "Scheduled until") if is_ahead else t("最近一次活动", "Last activity")
+                t("活动已安排到", "Activities scheduled until")
+                if is_ahead
+                else t("最近一次活动", "Last activity")
             )
             figures.append(DetailRow(label, format_day(last)))
         met = [t(zh, en.capitalize()) for name, (zh, en) in STANDARD.items() if case.get(name)]
         return {
-            "timeline_title": t("经过", "History"),
+            "timeline_title": t("活动和变动记录", "Activities and changes"),
             "figures": figures,
             "criteria_met": met,
             "is_shelter": is_withheld(case),
@@ -139,7 +142,7 @@ def sign_pages(context: Context) -> Pages:
         code = segno.make(f"{context.url}/places/{key}", error="m", micro=False)
         return show(
             "venues/entrance_sign.html",
-            title=venue["title"],
+            title=t("门口二维码", "Entrance sign"),
             place=venue,
             code=code.svg_data_uri(scale=10),
             back=(f"/desk/places/{key}", venue["title"]),

@@ -43,7 +43,7 @@ VENUE_TYPES = CaseType(
     "venue_type",
     ("阵地类型", "Venue types"),
     store.TYPES,
-    noun=("阵地类型", "venue type"),
+    noun=("自定类型", "custom venue type"),
     fields=(
         CaseField(name="title", zh="名称", en="name", kind="text", minimum=2, maximum=30),
         replace(
@@ -83,7 +83,7 @@ VENUE_TYPES = CaseType(
     editable=True,
     on_save=_save_type,
     description=(
-        f"已有{'、'.join(row.zh for row in domain.PRESETS.values())}。本地的其他类型在此添加。",
-        f"Built in: {', '.join(row.en for row in domain.PRESETS.values())}. Add your own here.",
+        "妇女之家、儿童之家等类型系统已自带，这里添加本地特有的类型。",
+        "Women's centres and other common types are built in. Add those of your own area here.",
     ),
 )

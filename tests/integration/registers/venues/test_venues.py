@@ -71,7 +71,7 @@ def test_venue_counts_sessions_held_there_by_any_organisation(
     for path, count in ((TOWN_PATH, 1), (VILLAGE_PATH, 0)):  # only the town may open its activity
         page = visitor(app, USER_ID, [("coordinator", path)]).get(f"/desk/places/{key}").html
         assert len(page.select("#history a[href^='/organise/']")) == count
-    assert "Scheduled until" in browser.get(f"/desk/places/{key}").text
+    assert "Activities scheduled until" in browser.get(f"/desk/places/{key}").text
     [row] = api("GET", "registers/places").json["items"]
     assert (row["sessions"], row["people"]) == (1, 120)
 
