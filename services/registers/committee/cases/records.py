@@ -170,7 +170,18 @@ TERMS = CaseType(
             "结束任期（不换届）",
             "End without a new term",
             target="done",
-            inputs=(CaseField(name="day", zh="结束日期", en="end date", kind="date"),),
+            inputs=(
+                CaseField(
+                    name="day",
+                    zh="结束日期",
+                    en="end date",
+                    kind="date",
+                    hint=(
+                        "本届执委和代表从这一天起离任，名册仍可查阅。",
+                        "Its members and delegates leave office on this day. The roster is kept.",
+                    ),
+                ),
+            ),
             description=(
                 "本届任期结束，且没有新一届的，请填写结束日期。",
                 "If this term ends and no new one follows, enter its last day.",
@@ -437,7 +448,10 @@ MEMBERS = CaseType(
             "since",
             "status",
         ),
-        summary=("各级、各届的执委和代表。", "The members and delegates of every level and term."),
+        summary=(
+            "各级、各届的执委和代表，可逐个新增或导入名单。",
+            "Add the members and delegates of each term one by one, or import their list.",
+        ),
         rank=lambda member: (
             member["organisation_path"],
             bool(member["until"]),
@@ -458,7 +472,7 @@ MEMBERS = CaseType(
                 ),
             ),
             FormGroup(("届中增替补", "Mid-term entry"), ("entry", "joined_on", "entry_reason")),
-            FormGroup(("联系村（社区）", "Contact villages"), ("village_ids",)),
+            FormGroup(("负责联系的范围", "Area of responsibility"), ("village_ids",)),
         ),
     ),
     transitions=(
@@ -469,7 +483,14 @@ MEMBERS = CaseType(
             target="left",
             inputs=(
                 CaseField(name="day", zh="卸免日期", en="date of leaving", kind="date"),
-                CaseField(name="reason", zh="原因", en="reason", minimum=2, maximum=200),
+                CaseField(
+                    name="reason",
+                    zh="原因",
+                    en="reason",
+                    minimum=2,
+                    maximum=200,
+                    hint=("例如：工作调动。", "For example, moved to another job."),
+                ),
             ),
             description=(
                 "记下她不再担任执委或代表的日期和原因。",

@@ -102,6 +102,15 @@ class TermPages(CasePages):
             actions.append(PageAction(label, href, is_destructive=True, post={}))
         return actions
 
+    def show_form(
+        self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any
+    ) -> Response:
+        """Name the term, which has no title of its own."""
+        if key:
+            term = self.cases.get(key, by=current())
+            title += t("：", ": ") + t(*domain.term_label(term["ordinal"]))
+        return super().show_form(form, title, fields, key, **variables)
+
     def prompted_transitions(self, case: CaseView) -> Collection[str]:
         """Restoring voids the next term for good, so ``detail_actions`` has it ask first."""
         return ("reopen",)
@@ -246,4 +255,8 @@ class DutyPages(CasePages):
                 for row in sorted(members, key=lambda row: (row["organisation_path"], row["title"]))
             ]
             fields = _offer(fields, "member_id", options)
+        else:
+            duty = self.cases.get(key, by=current())
+            member = CaseRepository(MEMBERS, self.context).get(duty["member_id"], by=current())
+            title += t("：", ": ") + member["title"]
         return super().show_form(form, title, fields, key, **variables)

@@ -94,7 +94,14 @@ def blueprints(context: Context) -> list[Pages]:
         member = CaseRepository(records.MEMBERS, context).get(key, by=current())
         record = rosters.yearly_record(key, selected_year(member, context), current(), context)
         back = BackLink(f"{MEMBERS_URL}/{key}", member["title"])
-        return table_response(papers.yearly_table(record, context), f"duties-{record.year}", back)
+        year = record.year
+        return table_response(
+            papers.yearly_table(record, context),
+            f"duties-{year}",
+            back,
+            empty_title=t(f"{year}年还没有履职记录", f"No duties recorded in {year}"),
+            entry_url=f"{records.DUTIES_URL}/new?member_id={key}",
+        )
 
     @routes.route("/committee-members/<string:key>/volunteers", methods=["GET", "POST"])
     @allow("coordinator")

@@ -167,6 +167,10 @@ def build_row_type(register: Register) -> CaseType:
         timeline=True,
         discriminator={"register_id": register["_id"]},
         on_save=partial(_save, register),
+        description=(
+            f"保存后列入“{register['title']}”台账，并自动统计。",
+            f"The row is added to {register['title']} and counted in its totals.",
+        ),
     )
 
 
@@ -215,14 +219,6 @@ def _build_transitions(register: Register) -> tuple[Transition, ...]:
             for column in register["columns"]
             if column["kind"] not in COUNTED
         },
-        hint=(
-            "勾选的内容将从这条记录中永久删除，连同修改历史和文件。统计数字不受影响。",
-            (
-                "The ticked values are deleted from this row for good, with their history and "
-                "files. "
-                "Totals do not change."
-            ),
-        ),
     )
     return (
         Transition(
@@ -234,6 +230,10 @@ def _build_transitions(register: Register) -> tuple[Transition, ...]:
             when=lambda _: register["counting"] == "stock",
             inputs=(END_DAY,),
             logs_inputs=False,
+            description=(
+                "已停办或退出的，请填写日期。此后不再计入现有数，记录仍然保留。",
+                "Enter the day on which it ended. The row is kept, but leaves the current total.",
+            ),
         ),
         Transition("void", "作废", "Void this row", target="void", role=role),
         reopen_transition(sources=("ended", "void"), role=role),
@@ -244,6 +244,14 @@ def _build_transitions(register: Register) -> tuple[Transition, ...]:
             sources=(*STATES,),
             inputs=(erasable,),
             logs_inputs=False,
+            description=(
+                "当事人要求删除的，请勾选含有其信息的列。统计数字不受影响。",
+                "If someone asks to be erased, tick the columns about her. Totals do not change.",
+            ),
+            warning=(
+                "勾选的内容将从这条记录中永久删除，连同修改历史和文件。",
+                "The ticked values are deleted for good, with their history and files.",
+            ),
         ),
     )
 
