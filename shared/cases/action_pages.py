@@ -39,9 +39,10 @@ def summarise(
     state = Cell(format_state(case_type, case, context), stage_tone(case_type, case, context))
     cautions = display.cautions()
     lead = [row for row in display.lead() if row not in cautions]
-    details = [row for row in display.details() if row not in cautions]
+    heading = display.heading() or format_title(case_type, case)
+    details = [row for row in display.details() if row not in cautions and row.text != heading]
     return CaseSummary(
-        heading=display.heading() or format_title(case_type, case),
+        heading=heading,
         badges=[state, *display.badges()],
         subtitle=display.subtitle(),
         lead=_excerpts(lead)[:_LEAD_ROWS],
@@ -58,7 +59,12 @@ def describe_effect(case_type: CaseType, transition: Transition) -> Effect | Non
     if target and case_type.is_final(target):
         state = t(*case_type.states[target])
         if any(step.reopens and target in step.sources for step in case_type.transitions):
-            return Effect(t(f"提交后，状态变为“{state}”。", f"The status becomes “{state}”."))
+            return Effect(
+                t(
+                    f"提交后，状态变为“{state}”。记录会保留，必要时可以恢复。",
+                    f"The status becomes “{state}”. The record is kept, and can be reopened.",
+                )
+            )
         return Effect(
             t(
                 f"提交后，状态变为“{state}”，不能撤销。",

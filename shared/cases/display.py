@@ -31,7 +31,7 @@ _SIDE_LENGTH = 60  # a longer text follows the lead, where there is room
 _SOON_DAYS = 7
 _MASK = "***"
 _LABEL_WITH_UNIT = re.compile(
-    r"(.+?) ?[（(](%|元|天|岁|小时|分钟|平方米|yuan|days|hours|minutes|m²)[）)]"
+    r"(.+?) ?[（(](%|元|天|岁|小时|分钟|平方米|工作日|yuan|days|working days|hours|minutes|m²)[）)]"
 )
 _ACTORS = {"public": ("群众", "Member of the public"), "system": ("系统", "System")}
 _ACTIONS: dict[str, Words] = {
@@ -60,7 +60,6 @@ _FORMATTERS: dict[str, Callable[[Any], str]] = {
     "moment": words.when,
     "yes": lambda yes: t("是", "yes") if yes else t("否", "no"),
     "money": lambda fen: words.amount(fen / 100) + t("元", " yuan"),
-    "phone": lambda phone: national_digits(phone) if phone.startswith("+86") else phone,
     "texts": lambda texts: t("、", ", ").join(texts),
     "file": lambda file: file["name"],
     "case": lambda _: t("查看", "View"),
@@ -153,6 +152,10 @@ class AccessRow(NamedTuple):
     def day(self) -> date:
         return _local_day(self.at)
 
+    @property
+    def clock(self) -> str:
+        return words.clock(self.at)
+
 
 class TimelineItem(NamedTuple):
     """A line of a timeline. Those from the case's own history have an ``entry``."""
@@ -190,6 +193,28 @@ def format_day(value: date | str) -> str:
     return words.short_date(day, _local_day(words.now()))
 
 
+def day_formatter(values: Iterable[date | str | None]) -> Callable[[date | str], str]:
+    """Return one format for dates that are shown together: with the year, if any one needs it."""
+    this_year = str(_local_day(words.now()).year)
+    days = (_local_day(value) if isinstance(value, datetime) else value for value in values)
+    if all(str(day).startswith(this_year) for day in days if day):
+        return format_day
+    return _format_full_day
+
+
+def _format_full_day(value: date | str) -> str:
+    return words.full_date(_local_day(value) if isinstance(value, datetime) else value)
+
+
+def format_moment(at: datetime) -> str:
+    return f"{format_day(at)} {words.clock(at)}"
+
+
+def format_phone(phone: str) -> str:
+    """Format a stored number as it is dialled in China."""
+    return national_digits(phone) if phone.startswith("+86") else phone
+
+
 def due_cell(due: datetime) -> Cell:
     """State a deadline as the days left or overdue or, if it is distant, as its date."""
     days = (_local_day(due) - _local_day(words.now())).days
@@ -224,6 +249,8 @@ def format_value(field: CaseField, value: Any, names: Names) -> str:
             return names.person(value)
         case "organisation":
             return names.organisation(value)
+        case "phone":
+            return format_phone(value)
         case "members":
             return "\n".join(" · ".join(_summary(field.members, row, names)) for row in value)
         case "date" if field.name in _BIRTH_DATES:
@@ -344,12 +371,12 @@ def retention_rows(
     destroy_at = status["destroy_at"]
     closed_on = status["closed_on"]
     keep_until = status["keep_until"]
-    not_closed = t(
-        "尚未办结，保管期限自办结后起算", "Not closed yet. The retention period starts then."
-    )
+    not_closed = t("尚未办结", "Not closed yet")
+    not_started = "" if closed_on else t("自办结后起算", "Counted from the closing date")
     values = {
         t("编号", "Number"): status["number"],
         t("办结日期", "Closed on"): words.full_date(closed_on) if closed_on else not_closed,
+        t("保管期限", "Retention period"): not_started,
         t("至少保管至", "Keep at least until"): keep_until and words.full_date(keep_until),
         **{label: names.person(person_id) for label, person_id in people.items() if person_id},
         t("销毁时间", "Destruction"): destroy_at and words.when(destroy_at),
@@ -381,6 +408,12 @@ class CaseDisplay:
         self.names = PageNames(case_type, [case, *values], context, actors)
         path = case.get(case_type.organisation.path) or ""
         self._settings: FormSettings = case_type.form_settings(path, context)
+        dates = [
+            value_at(case, field.stored_name)
+            for field in case_type.fields
+            if field.kind == "date" and field.name not in _BIRTH_DATES
+        ]
+        self._format_day = day_formatter([*dates, case.get("at"), case.get("next_due")])
 
     def heading(self) -> str:
         return next((row.text for row in self._pick(self._layout.heading)), "")
@@ -435,7 +468,7 @@ class CaseDisplay:
             organisation = self.names.organisation(organisation_id)
             rows.append(FieldRow(t("组织", "Organisation"), organisation))
         if not case.has_content:
-            rows.append(FieldRow(t("登记日期", "Recorded"), format_day(case["at"])))
+            rows.append(FieldRow(t("登记日期", "Recorded"), self._format_day(case["at"])))
         return rows
 
     def attachments(self, entries: Iterable[HistoryEntry]) -> list[FieldRow]:
@@ -474,9 +507,9 @@ class CaseDisplay:
                     note = t("已逾期", "Overdue") if is_late else t("待办", "Pending")
                 tone = "danger" if is_late else "success" if state["met_at"] else "warning"
                 label = t(deadline.zh, deadline.en)
-                rows.append(FieldRow(label, _format_due(state["due"]), badge=Cell(note, tone)))
+                rows.append(FieldRow(label, self._format_due(state["due"]), badge=Cell(note, tone)))
         if self._type.deadlines and not rows and (due := self._case.get("next_due")):
-            rows.append(FieldRow(t("办理期限", "Due"), _format_due(due)))
+            rows.append(FieldRow(t("办理期限", "Due"), self._format_due(due)))
         return rows
 
     def timeline(
@@ -522,7 +555,7 @@ class CaseDisplay:
                 rows[field.name] = FieldRow(t(*field.words), value or _MASK, reveals=field.name)
             elif value or (is_asked and field.name not in self._settings.hidden):
                 row = self._row(field, value)
-                rows[field.name] = _move_unit(row) if field.kind in ("number", "measure") else row
+                rows[field.name] = move_unit(row) if field.kind in ("number", "measure") else row
         return {name: row for name, row in rows.items() if row.text}
 
     def _pick(self, names: Iterable[str]) -> list[FieldRow]:
@@ -587,9 +620,12 @@ class CaseDisplay:
             text = self._links.get(value, text)
         elif text and field.kind == "date":
             is_birthday = field.name in _BIRTH_DATES and is_day(str(value))
-            text = words.full_date(value) if is_birthday else format_day(value)
+            text = words.full_date(value) if is_birthday else self._format_day(value)
         href = self._href(field, value) if text else ""
         return FieldRow(t(*field.words), text.capitalize() if field.kind == "yes" else text, href)
+
+    def _format_due(self, due: datetime) -> str:
+        return f"{self._format_day(due)} {words.clock(due)}".removesuffix(" 23:59")
 
     def _href(self, field: CaseField, value: Any) -> str:
         match field.kind:
@@ -606,17 +642,14 @@ class CaseDisplay:
                 return ""
 
 
-def _move_unit(row: FieldRow) -> FieldRow:
+def move_unit(row: FieldRow) -> FieldRow:
     """Move the unit from a form's label to the value."""
     if not (row.text and (match := _LABEL_WITH_UNIT.fullmatch(row.label))):
         return row
     label, unit = match.groups()
+    unit = "个工作日" if unit == "工作日" else unit
     unit = unit.removesuffix("s") if row.text == "1" else unit
     return row._replace(label=label, text=row.text + (unit if unit == "%" else t(unit, f" {unit}")))
-
-
-def _format_due(due: datetime) -> str:
-    return f"{format_day(due)} {words.clock(due)}".removesuffix(" 23:59")
 
 
 def _summary(fields: Iterable[CaseField], values: Record, names: Names) -> list[str]:

@@ -38,6 +38,8 @@ class CaseField(Field):
     """Set by a hook; forms and requests do not have it."""
     has_default: bool = False
     """Filled in by a hook if the user leaves it empty."""
+    has_alternative: bool = False
+    """Optional only because another field can be given instead, so forms do not call it that."""
     missing_error: type[Invalid] = FieldMissing
     options: Callable[[Identity, Any], Options] | None = None
     """Returns the options that a form offers the caller. A hook must validate the choice."""

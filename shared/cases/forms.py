@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from typing import Any, NamedTuple
 
 from flask import request
@@ -10,7 +11,7 @@ from werkzeug.datastructures import MultiDict
 
 from shared.cases.case_type import CaseType
 from shared.cases.context import CaseContext, Record, is_empty
-from shared.cases.display import PageNames, list_row
+from shared.cases.display import PageNames, format_phone, list_row
 from shared.cases.fields import CaseField, Options, walk_values
 from shared.cases.layout import FormGroup
 from shared.cases.policy import Caller
@@ -36,8 +37,6 @@ class Control(NamedTuple):
     field: CaseField
     options: Options
     members: Sequence[Any]
-    has_alternative: bool = False
-    """Whether it is optional only because a folded group can replace it."""
 
     @property
     def is_short(self) -> bool:
@@ -71,7 +70,9 @@ def fold_controls(
     folded = set[str]()
     for group in groups:
         if group.replaces in optional:
-            optional[group.replaces] = optional[group.replaces]._replace(has_alternative=True)
+            usual = optional[group.replaces]
+            field = replace(usual.field, has_alternative=True)
+            optional[group.replaces] = usual._replace(field=field)
         elif group.replaces:
             continue
         if names := [name for name in group.fields if name in optional]:
@@ -108,6 +109,8 @@ class CaseForms:
                 value = (self._context.store.copies.person(value) or {}).get("number")
             elif value and field.kind == "money":
                 value = f"{value / 100:.2f}"
+            elif value and field.kind == "phone":
+                value = format_phone(value)
             elif value and field.members:
                 value = [self.initial_values(field.members, row) for row in value]
             values[field.name] = value

@@ -101,6 +101,8 @@ class Layout:
     timeline: Callable[[Record, Identity, Any], Sequence[TimelineEvent]] | None = None
     """Returns events to merge with the case's history."""
     form_groups: tuple[FormGroup, ...] = ()
+    form_notes: tuple[Words, ...] = ()
+    """The rules and effects to know before adding a case, listed beside the form."""
     cautions: tuple[str, ...] = ()
     """The fields to know before acting. An action's page shows them on every screen size."""
 

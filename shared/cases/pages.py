@@ -301,8 +301,7 @@ class CasePages:
             for verdict, transition in allowed.items()
             if not is_blocked(unmet.get(transition.name, ()))
         }
-        # Only a queue preselects its usual verdict, and not if that is blocked.
-        form = Form({"verdict": next(iter(allowed), None) if case_type.review_queue else None})
+        form = Form()
         if form.sent and case_type.has_timeline:
             case = self._with_revealed_field(key, case, form.value("field"))
         elif form.sent and form.attempt(lambda: self._decide(key, form)):
@@ -373,6 +372,7 @@ class CasePages:
             t(*case_type.label(*_ADD)),
             fields,
             description=t(*case_type.description),
+            notes=[t(*note) for note in case_type.layout.form_notes],
             form_groups=case_type.layout.form_groups,
         )
 
@@ -524,14 +524,18 @@ class CasePages:
         groups: Sequence[FormGroup] = variables.pop("form_groups", ())
         has_summary = variables.pop("has_summary", bool(key))
         controls, folds = fold_controls(form, self.forms.controls(fields), groups)
+        back_url, back_label = self._back_link(key)
+        summary = self._read_summary(key) if has_summary else None
+        if summary and not self.case_type.confidential:
+            back_label = summary.heading
         return show(
             self.form_template,
             title=title,
             status=form.status,
-            back=self._back_link(key),
+            back=(back_url, back_label),
             case_type=self.case_type,
             is_new=not key,
-            record_summary=self._read_summary(key) if has_summary else None,
+            record_summary=summary,
             form=form,
             controls=controls,
             folds=folds,

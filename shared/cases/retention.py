@@ -27,8 +27,8 @@ LOCK_PERIOD = timedelta(days=35)
 
 Stage = Literal["kept", "held", "proposed", "locked", "destroyed"]
 STAGES: dict[str, Words] = {
-    "due": ("保管期满，待审定是否销毁", "Due for review"),
-    "proposed": ("待第二人批准销毁", "Awaiting a second approval"),
+    "due": ("保管期满", "Due for review"),
+    "proposed": ("待批准销毁", "Awaiting a second approval"),
     "locked": ("已封存，待销毁", "Locked, to be destroyed"),
     "held": ("依法保全", "On legal hold"),
     "destroyed": ("已销毁", "Destroyed"),

@@ -13,6 +13,7 @@ from shared.cases.case_type import CaseType
 from shared.cases.context import CaseContext, value_at
 from shared.cases.display import (
     PageNames,
+    day_formatter,
     due_cell,
     format_day,
     format_heading,
@@ -188,6 +189,10 @@ class _Cells:
             target = self._type.links[name].case_type
             labels = link_labels(target, [*filter(None, ids)], self._by, self._context)
             return [Cell(labels.get(case_id, "")) for case_id in ids]
+        if field.kind == "date":
+            days = [value_at(case, field.stored_name) for case in self._cases]
+            format_date = day_formatter(days)
+            return [Cell(format_date(day), order=str(day)) if day else Cell() for day in days]
         return [self._field(field, case) for case in self._cases]
 
     def _field(self, field: CaseField, case: CaseView) -> Cell:
@@ -195,8 +200,6 @@ class _Cells:
         text = translate_lines(format_value(field, value, self.names))
         if not text or value is False:
             return Cell()
-        if field.kind == "date":
-            return Cell(format_day(value), order=str(value))
         if isinstance(value, datetime):
             return Cell(text, order=value.timestamp())
         if field.kind in _NUMBERS:

@@ -36,7 +36,8 @@ def test_coordinator_accepts_a_transfer(office_site: OfficeSite) -> None:
     page = office_site.open().get("/office/transfers").click(href=path)
     assert "外县" in page.text
     assert "镇" in page.text
-    page = submit(find_form(page, "verdict"), reason="")
+    assert not page.html.select("[name=verdict][checked]")
+    page = submit(find_form(page, "verdict"), verdict="accepted", reason="")
     assert page.html.select_one("#e-reason")
     page = submit(find_form(page, "verdict"), verdict="accepted", reason="欢迎")
     assert flash_message(page) == "Decision saved. There are no more pending items."

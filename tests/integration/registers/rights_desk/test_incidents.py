@@ -239,6 +239,8 @@ def test_an_action_page_shows_only_what_the_record_shows_and_logs_the_read(app, 
     page = member.get(f"{url}/history/{note.sequence}")
     assert "内部意见" in page.html.find(id="corrected").text
     assert (logged() - before)["history"] == 1
+    counts = member.get(f"{url}/accesses").html.select(".access-actions .badge")
+    assert sum(int(count.text.removesuffix("次")) for count in counts) == logged().total()
     # A refused POST shows the form again, even to someone who may not read the record.
     for outsider in (city.director, city.city):
         browser = visitor(app, *credentials(outsider))
