@@ -208,7 +208,7 @@ LAYOUT = Layout(
     heading=("name",),
     subtitle=("honour", "organisation_id"),
     lead=("deeds", "minutes", "reviews"),
-    omitted=("nominee_type",),
+    omitted=("nominee_type", "notice_from"),
     form_groups=(
         FormGroup(
             ("推荐集体或未注册的人员", "A group, or someone without an account"),

@@ -558,8 +558,11 @@ NOMINATIONS: CaseType = CaseType(
             inputs=(replace(REASON, required=False, minimum=0),),
             on_apply=_withdraw_consent,
             description=(
-                "被推荐对象不再同意公开姓名和事迹的，在此撤回。",
-                "Use this if the nominee withdraws consent to publishing her name and deeds.",
+                "被推荐对象不再同意公开姓名和事迹的，在此撤回。正在进行的公示随即撤下。",
+                (
+                    "Use this if the nominee withdraws consent to publishing her name and deeds. "
+                    "A running notice is taken down at once."
+                ),
             ),
         ),
         Transition(

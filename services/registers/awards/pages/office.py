@@ -35,7 +35,7 @@ from shared.cases import (
     DetailRow,
     PageAction,
 )
-from shared.cases.display import format_day
+from shared.cases.display import day_formatter
 from shared.cases.pages import CasePages
 from shared.cases.repository import Permissions
 from shared.cases.tables import build_table
@@ -45,6 +45,8 @@ from shared.web import allow, current
 from shared.web.problems import language
 
 _LISTS = {"/desk/nominations": NOMINATIONS, "/desk/award-objections": OBJECTIONS}
+_STEPS = {"nominated": 1, "reviewed": 2, "vetted": 3, "on_notice": 3, "awarded": 4}
+"""The step of a nomination's progress bar, by state."""
 
 
 class _AwardPages(CasePages):
@@ -80,7 +82,8 @@ class RoundPages(_AwardPages):
         @allow("coordinator")
         def show_summary(key: str) -> Response:
             table = documents.summary_table(key, current(), self.context)
-            return table_response(table, "nominations", BackLink(*self._back_link(key)))
+            back = BackLink(*self._back_link(key))
+            return table_response(table, "nominations", back, "awards/summary.html")
 
         return routes
 
@@ -120,6 +123,8 @@ class RoundPages(_AwardPages):
 
 
 class NominationPages(_AwardPages):
+    detail_template = "awards/nomination.html"
+
     def blueprint(self) -> Pages:
         routes = super().blueprint()
 
@@ -192,9 +197,13 @@ class NominationPages(_AwardPages):
         award = context.store.awards.get_round(case["award_id"])
         if case["notice_from"]:
             last = last_notice_day(case, award, context)
-            rows.append(DetailRow(t("公示截止日期", "Last day of notice"), format_day(last)))
+            format_date = day_formatter([case["at"], case["notice_from"], last])
+            first = format_date(case["notice_from"])
+            rows.append(DetailRow(t("公示开始日期", "First day of notice"), first))
+            rows.append(DetailRow(t("公示截止日期", "Last day of notice"), format_date(last)))
+        step = _STEPS.get(case["status"])
         if not case.has_content:
-            return {"extra_rows": rows}
+            return {"extra_rows": rows, "step": step}
         if honours := documents.describe_honours(case, context):
             rows.append(DetailRow(t("曾获荣誉", "Honours held"), honours))
         if case["status"] == "nominated":
@@ -213,6 +222,7 @@ class NominationPages(_AwardPages):
             ),
             "back": (f"/desk/awards/{award['_id']}", award["title"]),
             "extra_rows": rows,
+            "step": step,
         }
 
     def detail_actions(self, case: CaseView, permissions: Permissions) -> Sequence[PageAction]:

@@ -13,8 +13,8 @@ from services.registers.awards.cases.notices import (
 from services.registers.awards.cases.rounds import ROUNDS, list_started_rounds
 from services.registers.awards.domain import NOMINEE_TYPES, accepts_nominations
 from services.registers.context import Context
-from shared.cases import ANONYMOUS, SYSTEM, CaseRepository, DetailRow, schemas
-from shared.cases.display import Names, format_value
+from shared.cases import ANONYMOUS, SYSTEM, CaseRepository, schemas
+from shared.cases.display import FieldRow, Names, format_value, move_unit
 from shared.cases.forms import CaseForms
 from shared.cases.refusals import NoSuchCase
 from shared.pages import Form, Pages, done, show, t
@@ -36,6 +36,8 @@ def pages(context: Context) -> Pages:
             "awards/public_list.html",
             title=_back()[1],
             notices=list_notices(context),
+            today=context.today.isoformat(),
+            accepts_nominations=accepts_nominations,
             rounds=list_started_rounds(context, _MAX_ROUNDS),
         )
 
@@ -50,10 +52,11 @@ def pages(context: Context) -> Pages:
             back=_back(),
             award=award,
             details=[
-                DetailRow(t(*field.words), text)
+                move_unit(FieldRow(t(*field.words), text))
                 for field in ROUNDS.fields
                 if field.name not in _IN_SUMMARY and award[field.name] is not False
                 if (text := format_value(field, award[field.name], names))
+                if text != award["awarded_by"]
             ],
             open_to=t(*NOMINEE_TYPES[award["nominee_type"]]),
             is_accepting=accepts_nominations(award, context.today.isoformat()),
