@@ -367,14 +367,8 @@ PAIRINGS = CaseType(
     ("结对", "Pairings"),
     "pairings",
     description=(
-        (
-            "一名志愿者或一支服务队，与一户家庭或一个村（社区）结对。"
-            "与村（社区）结对的志愿者不能查看村里的家庭档案。"
-        ),
-        (
-            "Pair a volunteer or a team with a family or a village. A pairing with a village does "
-            "not open any family's record."
-        ),
+        "为一户家庭或一个村（社区）安排志愿者或服务队。",
+        "Pair a volunteer or a team with a family or a village.",
     ),
     confidential=True,
     number_prefix="结",
@@ -469,8 +463,20 @@ PAIRINGS = CaseType(
             FormGroup(
                 ("改由服务队结对", "Pair a team instead"), ("team_id", "visitors"), "volunteer_id"
             ),
-            FormGroup(("与村（社区）结对", "Pair with a village instead"), ("village_id",)),
+            FormGroup(
+                ("与村（社区）结对", "Pair with a village instead"), ("village_id",), "family_id"
+            ),
             FormGroup(("走访安排", "Visiting schedule"), ("every_days",)),
+        ),
+        form_notes=(
+            (
+                "家庭和村（社区）任选其一，志愿者和服务队任选其一。",
+                "Choose a family or a village, and a volunteer or a team.",
+            ),
+            (
+                "与村（社区）结对的志愿者不能查看村里的家庭档案。",
+                "A pairing with a village does not open any family's record.",
+            ),
         ),
     ),
     states={"open": ("结对中", "Active"), "ended": ("已结束", "Ended")},

@@ -233,8 +233,15 @@ GIFTS = CaseType(
                 "once": ("其他一次性救助", "Other once-only grant"),
             },
         ),
-        _MONEY,
-        CaseField(name="goods", zh="物品", en="goods", required=False),
+        replace(
+            _MONEY,
+            has_alternative=True,
+            hint=(
+                "慰问金和物品至少填一项。母亲邮包请填物品数量。",
+                "Enter cash, goods or both. For parcels, enter the quantity.",
+            ),
+        ),
+        CaseField(name="goods", zh="物品", en="goods", required=False, has_alternative=True),
         CaseField(
             name="quantity",
             zh="物品数量",
@@ -306,7 +313,7 @@ GIFTS = CaseType(
             "status",
         ),
         heading=("recipient", "family_id"),
-        lead=("goods", "cash", "occasion"),
+        lead=("goods", "cash", "occasion", "kind", "quantity"),
         omitted=("planned",),
         form_groups=(
             FormGroup(("由其他家庭成员领取", "Another family member receives it"), ("recipient",)),

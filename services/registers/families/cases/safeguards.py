@@ -126,15 +126,8 @@ SCREENINGS = CaseType(
     "screenings",
     noun=("查询记录", "record check"),
     description=(
-        (
-            "走访儿童的志愿者，每年须查询一次有无违法犯罪记录。登记即表示您已核实："
-            "该志愿者没有性侵害、虐待、拐卖、暴力伤害等违法犯罪记录。不能为自己登记。"
-        ),
-        (
-            "Volunteers who visit children need a criminal record check every year. By recording "
-            "one, you confirm that it showed no sexual offence, abuse, trafficking or violence. "
-            "You cannot record your own."
-        ),
+        "走访儿童的志愿者，每年须查询一次有无违法犯罪记录。",
+        "Volunteers who visit children need a criminal record check every year.",
     ),
     confidential=True,
     number_prefix="查",
@@ -156,11 +149,18 @@ SCREENINGS = CaseType(
             ListColumn("expiry", ("有效期至", "Valid until"), value=screening_expiry),
             "status",
         ),
-        summary=(
-            "走访儿童的志愿者，每年须查询一次有无违法犯罪记录。",
-            "Volunteers who visit children need a criminal record check every year.",
-        ),
         heading=("volunteer_id",),
+        form_notes=(
+            (
+                "登记即表示您已核实：该志愿者没有性侵害、虐待、拐卖、暴力伤害等违法犯罪记录。",
+                (
+                    "By recording a check, you confirm that it showed no sexual offence, abuse, "
+                    "trafficking or violence."
+                ),
+            ),
+            ("查询结果一年内有效。", "A check is valid for one year."),
+            ("不能为自己登记。", "You cannot record your own."),
+        ),
     ),
     states={"recorded": ("已登记", "Recorded"), "void": ("已作废", "Void")},
     transitions=(VOID,),
@@ -318,15 +318,8 @@ PAUSES = CaseType(
     ("暂停走访", "Paused volunteers"),
     collections.PAUSES,
     description=(
-        (
-            "收到对志愿者的举报后，权益岗可暂停其全部结对："
-            "该志愿者立即不能查看家庭档案或记录走访。暂停理由只有本权益岗中不必回避的成员能看到。"
-        ),
-        (
-            "After an allegation, a desk can pause all of a volunteer's pairings. The volunteer "
-            "immediately loses access to families and visits. Only this desk sees the reason, "
-            "apart from members who are excluded."
-        ),
+        "收到对志愿者的举报后，权益岗可暂停其全部结对。",
+        "After an allegation, a desk can pause all of a volunteer's pairings.",
     ),
     confidential=True,
     number_prefix="停",
@@ -360,10 +353,6 @@ PAUSES = CaseType(
     links=_LINKS,
     list_fields=("volunteer_id", "organisation_id"),
     layout=Layout(
-        summary=(
-            "志愿者被举报后，权益岗可在此暂停其走访。",
-            "After an allegation, the rights desk can pause a volunteer's visits here.",
-        ),
         columns=("volunteer_id", "organisation_id", "at", "status"),
         heading=("volunteer_id",),
         lead=("reason",),
@@ -371,6 +360,16 @@ PAUSES = CaseType(
             FormGroup(
                 ("需要回避的人员和组织", "People and organisations to exclude"),
                 tuple(EXCLUSION_LISTS),
+            ),
+        ),
+        form_notes=(
+            (
+                "保存后，该志愿者立即不能查看家庭档案或记录走访。",
+                "The volunteer immediately loses access to families and visits.",
+            ),
+            (
+                "暂停理由只有本权益岗中不必回避的成员能看到。",
+                "Only this desk sees the reason, apart from members who are excluded.",
             ),
         ),
     ),

@@ -46,12 +46,13 @@ from shared.cases import (
     minutes,
 )
 from shared.cases.deadlines import update_deadlines
+from shared.cases.display import format_moment
 from shared.cases.policy import Caller
 from shared.cases.principals import actor_id
 from shared.cases.refusals import ActionNotAllowed
 from shared.cases.views import CasePage
 from shared.contracts.registers import AlertEnded, AlertUnanswered, DangerReported, UrgentAlert
-from shared.pages import t, words
+from shared.pages import t
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
@@ -286,7 +287,10 @@ def alert_rows(case: Record, context: Context) -> list[DetailRow]:
     rows = []
     for status in alert_statuses(case, context):
         alert = alerts[status["desk_id"]]
-        lines = [t("通知：", "Alerted: ") + words.when(status["sent_at"]), *delivery_lines(status)]
+        lines = [
+            t("通知：", "Alerted: ") + format_moment(status["sent_at"]),
+            *delivery_lines(status),
+        ]
         results = results_of(alert, "sms", deliveries)
         overdue = {key for key, row in results.items() if row.get("report") == "overdue"}
         missed = {key for key, row in results.items() if row["outcome"] == "failed"} - overdue
@@ -298,7 +302,7 @@ def alert_rows(case: Record, context: Context) -> list[DetailRow]:
                 lines.append(label + t("、", ", ").join(sorted(map(name_of, member_ids))))
         if moment := status["acknowledged_at"]:
             name = name_of(alert["acknowledged_by"])
-            lines.append(t("已知悉：", "Acknowledged: ") + f"{words.when(moment)} {name}")
+            lines.append(t("已知悉：", "Acknowledged: ") + f"{format_moment(moment)} {name}")
         else:
             lines.append(t("尚未确认", "Not yet acknowledged") + f" {status['phone']}")
         rows.append(DetailRow(status["desk"], "\n".join(lines).strip()))

@@ -168,15 +168,8 @@ DESK_MEMBERS = CaseType(
     collections.DESK_MEMBERS,
     noun=("权益岗成员", "desk member"),
     description=(
-        (
-            "只有权益岗成员能查看求助。成员须是妇联干部，由他人提名、在岗成员确认；"
-            "首位成员由提名人以外的另一位妇联干部确认。"
-        ),
-        (
-            "Only desk members can read help requests. Propose another coordinator, and a current "
-            "member confirms them. If the desk has no members yet, a coordinator other than "
-            "you or the nominee confirms."
-        ),
+        "只有权益岗成员能查看求助。",
+        "Only desk members can read help requests.",
     ),
     policy=RolePolicy(),
     timeline=True,
@@ -193,7 +186,17 @@ DESK_MEMBERS = CaseType(
         ),
         heading=("volunteer_id",),
         subtitle=("organisation_id",),
-        summary=("只有权益岗成员能查看求助。", "Only desk members can read help requests."),
+        form_notes=(
+            ("成员须是妇联干部，由他人提名。", "Propose a coordinator other than yourself."),
+            (
+                "在岗成员确认后，提名才生效。",
+                "The appointment starts once a current member confirms it.",
+            ),
+            (
+                "首位成员由提名人以外的另一位妇联干部确认。",
+                "A first member is confirmed by a coordinator other than you or the nominee.",
+            ),
+        ),
     ),
     states={
         "open": ("待确认", "Awaiting confirmation"),

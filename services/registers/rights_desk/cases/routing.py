@@ -438,8 +438,8 @@ def desk_transitions(states: Iterable[str]) -> tuple[Transition, ...]:
             "Exclude someone",
             sources=always,
             inputs=(
-                replace(_EXCLUDED_PERSON, required=False, blank=None),
-                replace(_EXCLUDED_ORGANISATION, required=False, blank=None),
+                replace(_EXCLUDED_PERSON, required=False, blank=None, has_alternative=True),
+                replace(_EXCLUDED_ORGANISATION, required=False, blank=None, has_alternative=True),
                 REASON,
             ),
             warning=(
@@ -448,7 +448,7 @@ def desk_transitions(states: Iterable[str]) -> tuple[Transition, ...]:
             ),
             on_apply=_exclude,
             description=(
-                "填写不应知道此事的人员或组织，并写明理由。",
+                "填写不应知道此事的人员或组织（至少填一项），并写明理由。",
                 "Name the person or organisation that must not know of this, and say why.",
             ),
         ),

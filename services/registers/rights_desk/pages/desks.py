@@ -1,6 +1,6 @@
 """The pages for appointing desk members, and the menu entries and reminders that only they see."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from typing import Any
 
 from flask import Response, redirect, request
@@ -8,10 +8,10 @@ from flask import Response, redirect, request
 from services.registers.context import Context
 from services.registers.rights_desk.cases.members import DESK_MEMBERS, URL
 from services.registers.rights_desk.cases.policy import own_desks
-from shared.cases import DetailRow
+from shared.cases import CaseField, DetailRow
 from shared.cases.pages import CasePages
 from shared.cases.views import CasePage, CaseView
-from shared.pages import Pages, done, fragment, t
+from shared.pages import Form, Pages, done, fragment, t
 from shared.pages.menu import RIGHTS_DESK
 from shared.pages.rendering import empty_fragment
 from shared.security.auth import Identity
@@ -41,6 +41,16 @@ class DeskMemberPages(CasePages):
         if case["status"] != "open":  # no decision is pending, so none is being refused
             variables["obstacle"] = ""
         return variables
+
+    def show_form(
+        self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any
+    ) -> Response:
+        """Start from the desk's phone and hours, because saving replaces both."""
+        if fields is DESK_MEMBERS.transition("set_contact").inputs and not form.sent:
+            organisation_id = self.cases.get(key, by=current())["organisation_id"]
+            if desk := self.context.store.desks.tree().by_id.get(organisation_id):
+                form = Form({"phone": desk.phone, "hours": desk.hours})
+        return super().show_form(form, title, fields, key, **variables)
 
     def after_write(self, case: CaseView) -> Response:
         if case["status"] != "open":

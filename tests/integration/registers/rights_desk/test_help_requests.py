@@ -227,6 +227,8 @@ def test_a_desks_first_member_is_proposed_and_confirmed_by_two_other_people(offi
     office.ok(first, f"{seat}/set_contact", {"hours": "Weekdays 9-17"})
     page = office.browser(first).get("/desk/members")
     page.mustcontain("Feng (head)", "Weekdays 9-17", no="Zhao")
+    page = office.browser(first).get(f"/desk/members/{created.json['desk_member_id']}/set_contact")
+    assert page.html.find(id="f-hours")["value"] == "Weekdays 9-17"
 
 
 @pytest.mark.parametrize("departure", [None, {"status": "suspended"}, {"roles": []}])

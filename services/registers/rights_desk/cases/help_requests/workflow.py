@@ -456,6 +456,13 @@ _CORRECTIONS = (
         when=lambda record: not record.get("police_required"),
         inputs=(REASON,),
         on_apply=lambda change: change.record.update(police_required=True),
+        warning=(
+            "提交后，须登记报案才能办结。如属误选，须由另一位成员确认无需报案。",
+            (
+                "The record cannot be closed until a police report is recorded. Only another "
+                "member can lift this."
+            ),
+        ),
         description=(
             "请写明此事必须向公安机关报案的理由。",
             "Say why this must be reported to the police.",
