@@ -141,3 +141,10 @@ def test_a_series_rota_leads_to_its_month(service):
 
     assert redirect.location.endswith(f"{address}/{first['activity_id']}?month=2026-11")
     assert len(redirect.follow().html.select(".duty-cell")) == 2
+
+
+def test_the_page_that_closes_a_duty_states_the_effect_and_offers_a_way_back(service):
+    duty = DutyOffice(service)
+    page = organiser_browser(service).get(f"{duty.url.partition('?')[0]}/close")
+    assert "所选日期内的班次将取消" in page.html.select_one("#closure .item").text
+    assert "/office/schedule/duties/" in page.html.select_one("#closure .form-footer a")["href"]
