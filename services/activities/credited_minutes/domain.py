@@ -7,7 +7,7 @@ attendance.
 from dataclasses import dataclass
 from datetime import datetime
 
-from services.activities.sign_ups.domain.intervals import first_check_in_time
+from services.activities.sign_ups.domain.intervals import first_check_in_time, record_back_entry
 from services.activities.sign_ups.domain.records import BACK_ENTRY, Interval, SignUp, SignUpChanges
 
 
@@ -33,19 +33,10 @@ class Credit:
 
 def back_entry_interval(credit: Credit) -> Interval:
     """Build the attendance interval for a back-entry."""
-    interval: Interval = {
-        "attendance_id": credit.attendance_id,
-        "check_in_at": credit.check_in_at,
-        "check_out_at": credit.check_out_at,
-        "checked_in_by": BACK_ENTRY,
-        "checked_out_by": BACK_ENTRY,
-        "recorded_by": None,
-        "reason": None,
-        "revision": 1,
-        "void": not credit.stands,
-        "credited": credit.minutes,
-        "journal_id": credit.journal_id,
-    }
+    interval = record_back_entry(credit.attendance_id, credit.check_in_at, credit.check_out_at)
+    interval["void"] = not credit.stands
+    interval["credited"] = credit.minutes
+    interval["journal_id"] = credit.journal_id
     if credit.explanation:
         interval["explanation"] = credit.explanation
     return interval

@@ -17,6 +17,7 @@ from services.activities.programme.domain.records import (
     required,
 )
 from services.activities.sign_ups.domain.intervals import (
+    close_interval_early,
     first_check_in_time,
     is_reversed,
     journal_number,
@@ -29,7 +30,6 @@ from services.activities.sign_ups.domain.records import (
     SignUpChanges,
     VoidedSignUp,
 )
-from services.activities.sign_ups.domain.terminations import close_interval_early
 from shared.refusal import Conflict, Forbidden
 
 _ENDED_STATUSES = ("declined", "withdrawn", "cancelled")

@@ -12,7 +12,11 @@ from typing import Final
 from zoneinfo import ZoneInfo
 
 from services.activities.sign_ups.domain.eligibility import format_local_time
-from services.activities.sign_ups.domain.intervals import check_not_own_attendance, key_used
+from services.activities.sign_ups.domain.intervals import (
+    check_not_own_attendance,
+    key_used,
+    with_times,
+)
 from services.activities.sign_ups.domain.records import BACK_ENTRY, Interval, SignUp
 from services.activities.sign_ups.domain.witnesses import (
     arrival_recorders,
@@ -136,7 +140,7 @@ def apply_correction(
         raise EnteredAfterwards()
     begin = correction.check_in_at or interval["check_in_at"]
     end = correction.check_out_at or interval["check_out_at"]
-    new: Interval = {**interval, "check_in_at": begin, "check_out_at": end, "void": correction.void}
+    new: Interval = {**with_times(interval, begin, end), "void": correction.void}
     if new == interval:
         return None
     if correction.revision not in (None, interval["revision"]):

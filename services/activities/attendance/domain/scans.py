@@ -12,8 +12,13 @@ from typing import Literal, NamedTuple
 
 from services.activities.attendance.domain.check_in_rules import CheckInRules, check_in_refusal
 from services.activities.programme.domain.records import required
-from services.activities.sign_ups.domain.intervals import auto_close_interval, is_closed_by_ending
-from services.activities.sign_ups.domain.records import Interval, SignUp
+from services.activities.sign_ups.domain.intervals import (
+    close_lapsed,
+    is_closed_by_ending,
+    list_arrivals,
+    list_valid_intervals,
+)
+from services.activities.sign_ups.domain.records import SignUp
 from shared.refusal import Conflict, Refusal
 
 REPEAT_WINDOW = timedelta(minutes=2)
@@ -172,23 +177,6 @@ def is_same_site(first: SignUp, second: SignUp) -> bool:
     return first["activity_id"] == second["activity_id"] or (is_same_host and is_same_address)
 
 
-def close_lapsed(row: SignUp, others: Iterable[SignUp]) -> Interval:
-    """Close a check-in at the end of its shift, or when her other sign-ups show that she left."""
-    opened = required(row["open"])
-    interval = auto_close_interval(row)
-    departures: list[datetime] = []
-    for other in others:
-        if opened.get("is_bridge"):
-            departures += [past["check_out_at"] for past in _list_valid(other)]
-        if other["activity_id"] != row["activity_id"] and other["address"] != row["address"]:
-            departures += _list_arrivals(other)
-    later = [at for at in departures if at > opened.get("held_at", opened["at"])]
-    interval["check_out_at"] = min([interval["check_out_at"], *later])
-    if opened.get("is_bridge"):
-        interval["checked_out_by"] = opened.get("held_by", opened["by"])
-    return interval
-
-
 def _read_afresh(scan: Scan) -> list[ScanReading]:
     if readings := _read_unscanned_stay(scan) or _read_overdue(scan):
         return readings
@@ -224,7 +212,9 @@ def _read_arrival(scan: Scan) -> list[ScanReading]:
         return [_enter("in", row, now) for row in (running, coming) if row]
     back = _enter("in", running, now)
     early = _enter("next", coming, now)
-    is_return = any(past["check_out_at"] > running["start"] for past in _list_valid(running))
+    is_return = any(
+        past["check_out_at"] > running["start"] for past in list_valid_intervals(running)
+    )
     if is_return and (bridge := _bridge(running, coming, now)):
         back = ScanReading("in", coming, now, (*bridge, Move("unsure", coming, now)))
     elif scan.shift_id == running["shift_id"]:
@@ -260,7 +250,7 @@ def _read_after_check_out(scan: Scan) -> list[ScanReading]:
     ends = [
         (row, valid[-1])
         for row in scan.rows
-        if (valid := _list_valid(row)) and valid[-1]["check_out_at"] <= scan.now
+        if (valid := list_valid_intervals(row)) and valid[-1]["check_out_at"] <= scan.now
     ]
     if not ends:
         return []
@@ -286,7 +276,7 @@ def _go_on(scan: Scan, left: Sequence[SignUp], at: datetime) -> ScanReading | No
             move = Move("resume", row, at)
         elif _can_enter(row, scan) and row["opens_at"] <= at and _is_next(first, row, at):
             boundary = max(first["end"], row["start"])
-            is_seamless = boundary <= at <= first["end"] + MARGIN and not _list_valid(row)
+            is_seamless = boundary <= at <= first["end"] + MARGIN and not list_valid_intervals(row)
             move = Move("in", row, boundary if is_seamless else at)
         else:
             continue
@@ -313,13 +303,13 @@ def _was_waiting(row: SignUp, scan: Scan, at: datetime) -> bool:
     """Return whether she was here well before the shift, so that a scan may mark its start."""
     if row["status"] != "accepted" or abs(at - row["start"]) > MARGIN or scan.now >= row["end"]:
         return False
-    if any(each["shift_id"] == scan.shift_id and not _list_arrivals(each) for each in scan.rows):
+    if any(each["shift_id"] == scan.shift_id and not list_arrivals(each) for each in scan.rows):
         return False  # she came for the shift whose code she scans
     return any(
         arrival < row["start"] - MARGIN
         for other in scan.rows
         if other["end"] >= row["start"] - MARGIN
-        for arrival in _list_arrivals(other)
+        for arrival in list_arrivals(other)
     )
 
 
@@ -365,9 +355,9 @@ def _read_unscanned_stay(scan: Scan) -> list[ScanReading]:
 
 def _list_unscanned(last: SignUp, scan: Scan) -> list[SignUp]:
     """Return the shifts that have followed ``last`` closely, unless she is known to have left."""
-    came_at = max(_list_arrivals(last))
+    came_at = max(list_arrivals(last))
     end = last["end"]
-    was_elsewhere = any(at > came_at for row in scan.elsewhere for at in _list_arrivals(row))
+    was_elsewhere = any(at > came_at for row in scan.elsewhere for at in list_arrivals(row))
     if was_elsewhere or _left_at(last, scan) < end - MARGIN:
         return []
     gap = _LONGEST_GAP if _is_unfinished(last) else MARGIN
@@ -421,7 +411,7 @@ def _has_starting(scan: Scan) -> bool:
 
 
 def _find_last_attended(scan: Scan) -> SignUp | None:
-    attended = [row for row in scan.rows if _list_arrivals(row)]
+    attended = [row for row in scan.rows if list_arrivals(row)]
     return max(attended, key=lambda row: row["end"], default=None)
 
 
@@ -429,26 +419,19 @@ def _list_present(scan: Scan) -> list[SignUp]:
     return [row for row in scan.rows if row["open"] and scan.now <= row["closes_at"]]
 
 
-def _list_valid(row: SignUp) -> list[Interval]:
-    return [interval for interval in row["intervals"] if not interval["void"]]
-
-
-def _list_arrivals(row: SignUp) -> list[datetime]:
-    arrivals = [interval["check_in_at"] for interval in _list_valid(row)]
-    return [*arrivals, row["open"]["at"]] if row["open"] else arrivals
-
-
 def _is_unfinished(row: SignUp) -> bool:
     """Return whether nobody saw her leave a shift that she attended."""
     if row["open"]:
         return True
-    last = _list_valid(row)[-1]
+    last = list_valid_intervals(row)[-1]
     return last["checked_out_by"] == "system" or is_closed_by_ending(last)
 
 
 def _left_at(row: SignUp, scan: Scan) -> datetime:
     others = [*scan.rows, *scan.elsewhere]
-    return (close_lapsed(row, others) if row["open"] else _list_valid(row)[-1])["check_out_at"]
+    return (close_lapsed(row, others) if row["open"] else list_valid_intervals(row)[-1])[
+        "check_out_at"
+    ]
 
 
 def _scanned_at(row: SignUp) -> datetime:

@@ -3,11 +3,10 @@
 from collections.abc import Iterable
 from datetime import datetime, timedelta
 
-from services.activities.attendance.domain.scans import close_lapsed
 from services.activities.attendance.operations.check_out import build_check_out
 from services.activities.attendance.store.updates import CheckOutUpdate
 from services.activities.context import Context
-from services.activities.sign_ups.domain.intervals import FORGOTTEN
+from services.activities.sign_ups.domain.intervals import FORGOTTEN, close_lapsed
 from services.activities.sign_ups.domain.records import BACK_ENTRY, SignUp
 from services.activities.sign_ups.store.changes import Change, Notice
 from shared.contracts.activities_sign_ups import NoShowMarked

@@ -23,9 +23,8 @@ from services.activities.attendance.operations.proofs import (
 )
 from services.activities.attendance.store.updates import CheckOutUpdate
 from services.activities.context import Context
-from services.activities.programme.domain.records import required
 from services.activities.sign_ups.domain.intervals import (
-    close_interval,
+    check_out_of,
     may_check_out,
 )
 from services.activities.sign_ups.domain.records import Interval, SignUp
@@ -124,7 +123,7 @@ def _find_closed(write: CheckOutUpdate, row: SignUp | None) -> CheckOutView | No
 def _build_self_check_out(row: SignUp, proof: Proof, now: datetime) -> CheckOutUpdate:
     if proof.by_code and (error := own_code_refusal(row)):
         raise error
-    interval = close_interval(required(row["open"]), now, proof.method, None)
+    interval = check_out_of(row, now, proof.method, None)
     return build_check_out(row, interval, now, *(proof.marks if proof.at_kiosk else ()))
 
 

@@ -48,10 +48,10 @@ from services.activities.programme.operations.permissions import (
 )
 from services.activities.sign_ups.domain import rules
 from services.activities.sign_ups.domain.intervals import (
-    check_in_from_interval,
     check_not_own_attendance,
-    close_interval,
+    check_out_of,
     new_check_in,
+    reopen_check_in,
 )
 from services.activities.sign_ups.domain.records import SignUp
 from services.activities.sign_ups.operations.sign_up import SignUpRequest, sign_up
@@ -193,7 +193,7 @@ class _RollCallProcessor:
     def _build_write(self, call: RollCallEntry, row: SignUp) -> CheckInUpdate | CheckOutUpdate:
         recorder = (self.by.volunteer_id, self.by.key_name)
         if call.action == "out":
-            interval = close_interval(required(row["open"]), self.now, call.method, *recorder)
+            interval = check_out_of(row, self.now, call.method, *recorder)
             return build_check_out(row, interval, self.now)
         opened = new_check_in(new_id(), self.now, call.method, *recorder)
         marks = ("walk_in",) if call.walk_in else ()
@@ -326,8 +326,7 @@ def undo_call(message: UndoCall, *, context: Context) -> SignUp:
 def _reopen(row: SignUp, recorder: str, now: datetime, store: Store) -> bool:
     last = row["intervals"][-1]
     voided = void_interval(last, recorder, now)
-    opened = check_in_from_interval({**last, "attendance_id": new_id()})
-    opened["until"] = last["check_out_at"]
+    opened = reopen_check_in(last, new_id())
     return store.on_site.undo_check_out(row, voided, opened, now)
 
 

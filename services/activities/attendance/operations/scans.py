@@ -41,7 +41,12 @@ from services.activities.attendance.operations.proofs import (
 from services.activities.attendance.store.updates import CheckInUpdate, HoldUpdate
 from services.activities.context import Context
 from services.activities.programme.domain.records import required
-from services.activities.sign_ups.domain.intervals import close_interval, new_check_in
+from services.activities.sign_ups.domain.intervals import (
+    check_out_of,
+    new_check_in,
+    with_counted_start,
+    with_latest_end,
+)
 from services.activities.sign_ups.domain.records import SignUp
 from shared.ids import id_from, new_id
 from shared.refusal import Conflict
@@ -90,7 +95,7 @@ def record_reading(
 
 def _check_out_as_read(reading: ScanReading, proof: Proof, context: Context) -> bool:
     """Check out without reading the sign-up again. Return False if it has changed."""
-    interval = close_interval(required(reading.row["open"]), reading.at, proof.method, None)
+    interval = check_out_of(reading.row, reading.at, proof.method, None)
     update = build_check_out(reading.row, interval, reading.at, *proof.marks)
     return context.store.attendance.write([update])
 
@@ -127,7 +132,7 @@ class _Recorder:
         if move.kind == "hold":
             return store.attendance.write([HoldUpdate(row, move.at, self.proof.method)], session)
         if move.kind == "out":
-            interval = close_interval(required(row["open"]), move.at, self.proof.method, None)
+            interval = check_out_of(row, move.at, self.proof.method, None)
             update = build_check_out(row, interval, scan.now, *self.proof.marks)
             return store.attendance.write([update], session)
         entry = self._build_check_in(move)
@@ -145,11 +150,11 @@ class _Recorder:
         if move.kind == "bridge":
             opened["is_bridge"] = True
         elif self.bridge_end and move.kind != "stayed":
-            opened["counts_from"] = self.bridge_end
+            opened = with_counted_start(opened, self.bridge_end)
         if self.is_presumed:
             opened["is_presumed"] = True
         if move.kind == "unsure" and (self.is_presumed or self.bridge_end):
-            opened["until"] = move.at
+            opened = with_latest_end(opened, move.at)
         return CheckInUpdate(
             move.row["_id"],
             opened,

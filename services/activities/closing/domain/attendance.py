@@ -18,12 +18,15 @@ from services.activities.attendance.domain.roll_call import ORGANISER_METHODS
 from services.activities.programme.domain.records import Ending, required
 from services.activities.sign_ups.domain.intervals import (
     check_not_own_attendance,
-    close_interval,
+    check_out_of,
+    close_interval_early,
     first_check_in_time,
     is_reversed,
     journal_number,
-    new_check_in,
     origins_after_reopening,
+    record_whole_interval,
+    with_latest_end,
+    with_times,
 )
 from services.activities.sign_ups.domain.records import (
     BACK_ENTRY,
@@ -32,7 +35,6 @@ from services.activities.sign_ups.domain.records import (
     SignUp,
     SignUpChanges,
 )
-from services.activities.sign_ups.domain.terminations import close_interval_early
 from services.activities.sign_ups.domain.witnesses import (
     arrival_recorders,
     departure_recorders,
@@ -178,7 +180,7 @@ def _check_out(row: SignUp, terms: Terms) -> Interval | None:
         return None
     if row["volunteer_id"] == terms.by:
         return close_interval_early(row, terms.at, ACTIVITY_ENDED)
-    return close_interval(row["open"], min(terms.at, row["end"]), "roll_call", terms.by)
+    return check_out_of(row, min(terms.at, row["end"]), "roll_call", terms.by)
 
 
 def _add_missing(row: SignUp, times: Times | None, terms: Terms) -> Interval | None:
@@ -190,8 +192,7 @@ def _add_missing(row: SignUp, times: Times | None, terms: Terms) -> Interval | N
     if terms.now > row["closes_at"]:
         raise TooLateToAdd(field="check_in_at")
     end = min(terms.at, row["end"])
-    opened = new_check_in(terms.new_id(), end, "roll_call", terms.by)
-    return close_interval(opened, end, "roll_call", terms.by)
+    return record_whole_interval(terms.new_id(), end, end, "roll_call", terms.by)
 
 
 def _edit(row: SignUp, times: Times, terms: Terms) -> dict[str, Interval]:
@@ -328,8 +329,7 @@ def _restore(interval: Interval, by: str, now: datetime, *, void: bool) -> Inter
     del restored["ending"]
     restored["void"] = void
     if not void:
-        restored["check_in_at"] = before["check_in_at"]
-        restored["check_out_at"] = before["check_out_at"]
+        restored = with_times(restored, before["check_in_at"], before["check_out_at"])
         restored["checked_in_by"] = before["checked_in_by"]
         restored["checked_out_by"] = before["checked_out_by"]
         restored["recorded_by"] = before["recorded_by"]
@@ -348,7 +348,6 @@ def _reopen(row: SignUp, interval: Interval, ending: Ending, terms: Terms) -> Op
     if ending["by"] == terms.by:
         return opened
     if row["volunteer_id"] == terms.by:
-        opened["until"] = interval["check_out_at"]
-    else:
-        opened["reopened_by"] = terms.by
+        return with_latest_end(opened, interval["check_out_at"])
+    opened["reopened_by"] = terms.by
     return opened

@@ -23,8 +23,7 @@ from services.activities.sign_ups.domain import (
 )
 from services.activities.sign_ups.domain.intervals import (
     check_not_own_attendance,
-    close_interval,
-    new_check_in,
+    record_whole_interval,
 )
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.domain.terminations import Termination, termination_fields
@@ -189,8 +188,9 @@ def mark_learner_present(sign_up_id: str, by: Identity, *, context: Context) -> 
     if is_retry(row):
         return row
     check_within_lifetime(row, row["start"], context.store, context.zone)
-    opened = new_check_in(command_id(), row["start"], _CHECK_IN_METHOD, recorder)
-    interval = close_interval(opened, row["end"], _CHECK_IN_METHOD, recorder)
+    interval = record_whole_interval(
+        command_id(), row["start"], row["end"], _CHECK_IN_METHOD, recorder
+    )
     fields: SignUpChanges = {"status": "accepted", "first_in_at": row["start"]}
     change = Change(row, fields, context.clock(), closed_interval=interval)
     return context.store.sign_ups.apply(change)

@@ -27,6 +27,7 @@ from services.activities.offline_roll_call.domain.taps import LaterRecord, Tap, 
 from services.activities.programme.domain.records import required
 from services.activities.sign_ups.domain.intervals import (
     check_not_own_attendance,
+    check_out_of,
     close_interval,
     is_closed_by_ending,
     may_check_out,
@@ -96,7 +97,7 @@ def apply_offline_check_out(
         return _correct_auto_check_out(tap, at, row, last, sync, session)
     if not may_check_out(row, at):
         return Outcome("repeated", serialise_interval(row, required(last)))
-    interval = close_interval(required(row["open"]), at, OFFLINE, sync.recorder)
+    interval = check_out_of(row, at, OFFLINE, sync.recorder)
     save_tap(build_check_out(row, interval, sync.now, OFFLINE), tap, sync, session)
     return Outcome("done", serialise_interval(row, interval))
 

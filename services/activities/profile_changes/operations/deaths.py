@@ -4,8 +4,7 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.replicas.domain import VolunteerReplica
-from services.activities.sign_ups.domain.intervals import first_check_in_time
-from services.activities.sign_ups.domain.terminations import close_interval_early
+from services.activities.sign_ups.domain.intervals import close_interval_early, first_check_in_time
 from services.activities.sign_ups.store.changes import Change
 from shared.conditions import DatedAfterDeath, lifetime_conditions
 from shared.language import stored_texts

@@ -21,8 +21,8 @@ from services.activities.programme.domain.lifecycle import is_over
 from services.activities.programme.domain.records import Activity, required
 from services.activities.programme.domain.role_credits import TRAINING
 from services.activities.sign_ups.domain import originals, payloads, questions, rules, terminations
+from services.activities.sign_ups.domain.intervals import close_interval_early, with_closed_interval
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
-from services.activities.sign_ups.domain.terminations import close_interval_early
 from services.activities.sign_ups.operations.rescheduling import reschedule_sign_ups
 from services.activities.sign_ups.operations.transaction import TransactionContext
 from services.activities.sign_ups.operations.waitlist import promote_next, return_to_waitlist
@@ -168,7 +168,7 @@ def _move_sign_up(move: _Move, context: Context, transaction: TransactionContext
 
 def _check_out_if_both_in(part: SignUp, target: SignUp | None, now: datetime) -> SignUp:
     if target and target["open"] and (interval := close_interval_early(part, now, MERGED)):
-        return part | {"open": None, "intervals": [*part["intervals"], interval]}
+        return with_closed_interval(part, interval)
     return part
 
 

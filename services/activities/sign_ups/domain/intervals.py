@@ -1,4 +1,23 @@
-"""Attendance intervals, which open at check-in and close at check-out by the server's clock."""
+"""Open and close attendance intervals. No other module sets an interval's start or end.
+
+A volunteer who checks in at 9:02 has an ``OpenCheckIn`` in her sign-up's ``open`` field. When she
+checks out at 11:30, it becomes an ``Interval`` in ``intervals``, and the hours service credits it.
+
+========================================  ==========================
+She checks in, or is checked in           ``new_check_in``
+Her check-out is undone                   ``reopen_check_in``
+She checks out, or is checked out         ``check_out_of``
+She forgets to check out                  ``close_lapsed``
+Her sign-up ends while she is checked in  ``close_interval_early``
+An organiser records both times at once   ``record_whole_interval``
+The hours service approves a back-entry   ``record_back_entry``
+Her times are corrected or restored       ``with_times``
+========================================  ==========================
+
+These functions only build records. The caller stores a record together with its event, in one
+conditional write: a ``Change`` (sign_ups/store/changes.py), or one of the faster updates of
+attendance/store/updates.py.
+"""
 
 from collections.abc import Iterable
 from datetime import datetime
@@ -8,6 +27,7 @@ from services.activities.programme.domain.payloads import format_timestamp
 from services.activities.programme.domain.records import required
 from services.activities.programme.domain.role_credits import get_credit_type
 from services.activities.sign_ups.domain.records import (
+    BACK_ENTRY,
     Interval,
     KeyUsed,
     OpenCheckIn,
@@ -97,6 +117,33 @@ def check_in_from_interval(interval: Interval) -> OpenCheckIn:
     return new_check_in(interval["attendance_id"], at, by, recorder, key_name)
 
 
+def with_counted_start(opened: OpenCheckIn, counts_from: datetime) -> OpenCheckIn:
+    """Return a copy of the check-in whose interval will start at ``counts_from``.
+
+    A volunteer stays on from a shift that ends at 12:00, and scans at 11:55. Her first shift counts
+    until 12:00, so the second must count from 12:00, and not from her scan.
+    """
+    return {**opened, "counts_from": counts_from}
+
+
+def with_latest_end(opened: OpenCheckIn, until: datetime) -> OpenCheckIn:
+    """Return a copy of the check-in that the system will close no later than ``until``.
+
+    The limit applies only if nobody checks her out; see ``auto_close_interval``.
+    """
+    return {**opened, "until": until}
+
+
+def reopen_check_in(interval: Interval, attendance_id: str) -> OpenCheckIn:
+    """Reopen a closed interval under a new id, because its check-out was a mistake.
+
+    If the check-out at 10:00 is undone and none follows, the attendance still ends at 10:00.
+    Otherwise an undo would add the rest of the shift to her hours.
+    """
+    opened = check_in_from_interval({**interval, "attendance_id": attendance_id})
+    return with_latest_end(opened, interval["check_out_at"])
+
+
 def origins_after_reopening(row: SignUp, old_id: str, new_id: str) -> SignUpChanges:
     """Return the change that keeps a reopened check-in with the profile that it was made for."""
     origins = row.get("attendance_origins", {})
@@ -134,7 +181,9 @@ def close_interval(
 ) -> Interval:
     """Close an open check-in at ``at``, or at its check-in time if that is later.
 
-    It leaves out the minutes of a bridge, which the ledger might otherwise credit and reverse.
+    It leaves out the minutes of a bridge, which the ledger might otherwise credit and reverse: a
+    check-in at 11:55 that counts from 12:00 gives 12:00 to 14:00 if it is closed at 14:00, and
+    11:58 to 11:58 if it is closed at 11:58.
     """
     at = max(at, opened["at"])
     interval: Interval = {
@@ -148,11 +197,24 @@ def close_interval(
         "revision": 1,
         "void": False,
     }
-    if name := key_name if recorder else opened.get("api_key"):
-        interval["api_key"] = name
+    # The key belongs to the organiser in ``recorded_by``.
+    recorders_key = key_name if recorder else opened.get("api_key")
+    if recorders_key:
+        interval["api_key"] = recorders_key
     # Whoever undid the ending is the reason why the system closes it this late.
     departure_recorder = opened.get("reopened_by") if by == "system" else recorder
     return with_recorders(interval, [opened["recorded_by"]], [departure_recorder])
+
+
+def check_out_of(
+    row: SignUp, at: datetime, by: str, recorder: str | None, key_name: str | None = None
+) -> Interval:
+    """Close the open check-in of a sign-up, which must have one.
+
+    ``by`` is the check-out method. ``recorder`` is the organiser who recorded it, or None if the
+    volunteer checked herself out.
+    """
+    return close_interval(required(row["open"]), at, by, recorder, key_name)
 
 
 def auto_close_interval(row: SignUp) -> Interval:
@@ -164,6 +226,84 @@ def auto_close_interval(row: SignUp) -> Interval:
     opened = required(row["open"])
     end = min(row["end"], opened.get("until", row["end"]))
     return close_interval(opened, end, "system", None)
+
+
+def close_lapsed(row: SignUp, others: Iterable[SignUp]) -> Interval:
+    """Close a check-in at the end of its shift, or when her other sign-ups show that she left.
+
+    A volunteer forgets to check out of a shift that ends at 12:00. If she checked in to another
+    activity at another address at 11:00, the interval ends at 11:00. A bridge also ends at her next
+    check-out from any shift.
+    """
+    opened = required(row["open"])
+    interval = auto_close_interval(row)
+    departures: list[datetime] = []
+    for other in others:
+        if opened.get("is_bridge"):
+            departures += [past["check_out_at"] for past in list_valid_intervals(other)]
+        if other["activity_id"] != row["activity_id"] and other["address"] != row["address"]:
+            departures += list_arrivals(other)
+    last_seen_at = opened.get("held_at", opened["at"])
+    later = [at for at in departures if at > last_seen_at]
+    interval["check_out_at"] = min([interval["check_out_at"], *later])
+    if opened.get("is_bridge"):  # she scanned to stay on, so she has forgotten nothing
+        interval["checked_out_by"] = opened.get("held_by", opened["by"])
+    return interval
+
+
+def close_interval_early(row: SignUp, at: datetime, reason: str | None) -> Interval | None:
+    """Close the open check-in at ``at``, or return None if the volunteer is not checked in.
+
+    The interval is never longer than a forgotten check-out's would be. If a shift ends at 12:00,
+    cancelling her sign-up at 10:00 closes it at 10:00, and cancelling at 15:00 closes it at 12:00.
+    """
+    if not row["open"]:
+        return None
+    end = min(at, auto_close_interval(row)["check_out_at"])
+    return check_out_of(row, end, "system", None) | {"reason": reason}
+
+
+def record_whole_interval(
+    attendance_id: str, start: datetime, end: datetime, by: str, recorder: str
+) -> Interval:
+    """Build the interval of somebody who never checked in, on the word of ``recorder``."""
+    opened = new_check_in(attendance_id, start, by, recorder)
+    return close_interval(opened, end, by, recorder)
+
+
+def record_back_entry(attendance_id: str, start: datetime, end: datetime) -> Interval:
+    """Build the interval of a back-entry. The hours service knows who submitted and approved it."""
+    return {
+        "attendance_id": attendance_id,
+        "check_in_at": start,
+        "check_out_at": end,
+        "checked_in_by": BACK_ENTRY,
+        "checked_out_by": BACK_ENTRY,
+        "recorded_by": None,
+        "reason": None,
+        "revision": 1,
+        "void": False,
+    }
+
+
+def with_times(interval: Interval, start: datetime, end: datetime) -> Interval:
+    """Return a copy with these times. The caller checks them and raises the revision."""
+    return {**interval, "check_in_at": start, "check_out_at": end}
+
+
+def with_closed_interval(row: SignUp, interval: Interval) -> SignUp:
+    """Return a copy of the sign-up in which ``interval`` has replaced any open check-in."""
+    return {**row, "open": None, "intervals": [*row["intervals"], interval]}
+
+
+def list_valid_intervals(row: SignUp) -> list[Interval]:
+    return [interval for interval in row["intervals"] if not interval["void"]]
+
+
+def list_arrivals(row: SignUp) -> list[datetime]:
+    """Return the start of each valid interval, and of the open check-in."""
+    arrivals = [interval["check_in_at"] for interval in list_valid_intervals(row)]
+    return [*arrivals, row["open"]["at"]] if row["open"] else arrivals
 
 
 def is_closed_by_ending(interval: Interval) -> bool:

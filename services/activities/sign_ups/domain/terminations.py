@@ -1,12 +1,10 @@
 """End a sign-up early, recording who did it, why, and the state needed to restore it."""
 
 from dataclasses import dataclass
-from datetime import datetime
 from typing import Any
 
 from services.activities.programme.domain.payloads import format_timestamp
 from services.activities.programme.domain.records import required
-from services.activities.sign_ups.domain.intervals import auto_close_interval, close_interval
 from services.activities.sign_ups.domain.records import (
     EndingCause,
     Interval,
@@ -127,17 +125,6 @@ def was_removed(row: SignUp) -> bool:
     ended = row.get("ended")
     previous_status = ended["was"] if ended else None
     return row["status"] == "declined" and previous_status in ("accepted", "waitlisted")
-
-
-def close_interval_early(row: SignUp, at: datetime, reason: str | None) -> Interval | None:
-    """Close the open check-in at ``at``, or return None if the volunteer is not checked in.
-
-    The interval is never longer than a forgotten check-out's would be.
-    """
-    if not row["open"]:
-        return None
-    end = min(at, auto_close_interval(row)["check_out_at"])
-    return close_interval(row["open"], end, "system", None) | {"reason": reason}
 
 
 def termination_event_data(

@@ -21,7 +21,7 @@ from services.activities.programme.operations.permissions import (
 from services.activities.sign_ups.domain import eligibility, families, originals, rules
 from services.activities.sign_ups.domain.intervals import (
     check_not_own_attendance,
-    close_interval,
+    check_out_of,
     new_check_in,
 )
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
@@ -212,7 +212,7 @@ def _move_to_shift(
     interval = None
     if row["open"]:
         check_not_own_attendance(organiser_id, row["volunteer_id"])
-        interval = close_interval(row["open"], now, _CHECK_IN_METHOD, organiser_id)
+        interval = check_out_of(row, now, _CHECK_IN_METHOD, organiser_id)
         if transaction.settings.window_of(shift)[0] <= now:
             new |= {
                 "open": new_check_in(new_id(), now, _CHECK_IN_METHOD, organiser_id),

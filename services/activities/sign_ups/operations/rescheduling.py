@@ -18,6 +18,7 @@ from services.activities.programme.store.series import series_of
 from services.activities.replicas.domain import VolunteerReplica
 from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.domain import edit_effects, enrolment, families, payloads, rules
+from services.activities.sign_ups.domain.intervals import close_interval_early
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.domain.stand_ins import renewed_offer
 from services.activities.sign_ups.domain.terminations import (
@@ -25,7 +26,6 @@ from services.activities.sign_ups.domain.terminations import (
     FAMILY,
     LEAVING,
     Termination,
-    close_interval_early,
     final_fields,
     restored_fields,
 )

@@ -21,13 +21,13 @@ from services.activities.programme.operations.permissions import (
     organiser_attribution,
 )
 from services.activities.sign_ups.domain import enrolment, rules
+from services.activities.sign_ups.domain.intervals import close_interval_early
 from services.activities.sign_ups.domain.records import SignUp, SignUpChanges
 from services.activities.sign_ups.domain.terminations import (
     FAMILY,
     SUSPENSION,
     VOLUNTEER,
     Termination,
-    close_interval_early,
     final_fields,
     is_restorable,
     termination_event_data,

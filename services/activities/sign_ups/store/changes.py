@@ -11,7 +11,12 @@ from functools import cached_property
 from typing import cast
 
 from services.activities.replicas.domain import VolunteerReplica
-from services.activities.sign_ups.domain.intervals import attendance_data, get_device_data
+from services.activities.sign_ups.domain.intervals import (
+    attendance_data,
+    get_device_data,
+    with_closed_interval,
+    with_latest_end,
+)
 from services.activities.sign_ups.domain.payloads import reference_data, sign_up_data
 from services.activities.sign_ups.domain.records import BACK_ENTRY, Interval, SignUp, SignUpChanges
 from shared.contracts.activities import AttendanceReassigned, AttendanceRecorded
@@ -71,9 +76,9 @@ class Change:
         after = cast(SignUp, kept) | self.fields
         after["revision"] = self.row["revision"] + bool(self.notice or self.changed_names)
         if self.open_until and after["open"]:
-            after["open"] = {**after["open"], "until": self.open_until}
+            after["open"] = with_latest_end(after["open"], self.open_until)
         if self.closed_interval:
-            after |= {"open": None, "intervals": [*after["intervals"], self.closed_interval]}
+            after = with_closed_interval(after, self.closed_interval)
         if revised := self.revised_interval:
             after["intervals"] = [
                 revised if interval["attendance_id"] == revised["attendance_id"] else interval

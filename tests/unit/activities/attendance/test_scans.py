@@ -9,7 +9,7 @@ import pytest
 
 from services.activities.attendance.domain import scans
 from services.activities.attendance.domain.check_in_rules import CheckInRules, check_in_refusal
-from services.activities.sign_ups.domain.intervals import close_interval, new_check_in
+from services.activities.sign_ups.domain.intervals import close_interval, close_lapsed, new_check_in
 
 RULES = CheckInRules(ZoneInfo("Asia/Shanghai"), 3, 5, timedelta(minutes=10))
 EVENING, MINUTE = datetime(2026, 11, 23, 13, tzinfo=UTC), timedelta(minutes=1)
@@ -57,7 +57,7 @@ class Day:
                 assert row["open"]["at"] <= time <= row["closes_at"]
                 self._close(row, close_interval(row["open"], time, "qr", None))
             elif kind == "lapse":
-                self._close(row, scans.close_lapsed(row, self.rows.values()))
+                self._close(row, close_lapsed(row, self.rows.values()))
             elif kind == "hold":
                 row["open"] = row["open"] | {"is_bridge": True, "held_at": time}
             elif kind == "retract":
@@ -80,7 +80,7 @@ class Day:
     def run_job(self, minute: float) -> None:
         for row in self.rows.values():
             if row["open"] and at(minute) > row["end" if row["open"]["is_bridge"] else "closes_at"]:
-                self._close(row, scans.close_lapsed(row, self.rows.values()))
+                self._close(row, close_lapsed(row, self.rows.values()))
 
     def scan(self, minute: int, meant: list[str], *, at_kiosk: bool) -> None:
         """Scan, and give the first of the ``meant`` answers that is offered."""
