@@ -8,12 +8,11 @@ reminder has been handled. ``revoked`` and ``decision``, where present, replicat
 decision on the training record.
 """
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any, cast
 
 from pymongo import ASCENDING, IndexModel
-from pymongo.client_session import ClientSession
 
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.domain.role_credits import TRAINING
@@ -41,18 +40,6 @@ class Learners:
         self._rows = database["sign_ups"]
         self._people = database["people"]
         self._activities = database["activities"]
-
-    def list_sign_ups(
-        self,
-        activity_id: str,
-        volunteer_ids: Collection[str] = (),
-        session: ClientSession | None = None,
-    ) -> list[SignUp]:
-        """Return a course's lesson sign-ups, optionally only for some learners."""
-        learner_filter = {"volunteer_id": {"$in": [*volunteer_ids]}} if volunteer_ids else {}
-        query = {"activity_id": activity_id, "gives": TRAINING, **learner_filter}
-        rows = self._rows.find(query, {"outbox": 0}, session=session)
-        return cast(list[SignUp], list(rows.sort([("name_key", 1), ("start", 1)])))
 
     def list_for_person(self, volunteer_id: str, since: datetime) -> list[SignUp]:
         """Return a learner's sign-ups for lessons starting after ``since``."""

@@ -114,7 +114,9 @@ def attendance_sheet(activity: Activity, *, context: Context, now: datetime) -> 
     lessons = courses.lessons(activity)
     min_percent = context.settings.lesson_percent
     learners = []
-    by_volunteer = _group_by(context.store.learners.list_sign_ups(activity["_id"]), "volunteer_id")
+    by_volunteer = _group_by(
+        context.store.sign_ups.list_for_course(activity["_id"]), "volunteer_id"
+    )
     revoked = {
         volunteer_id
         for volunteer_id, person in context.store.people.get_many(by_volunteer).items()

@@ -7,8 +7,6 @@ from collections.abc import Iterable
 from datetime import datetime, timedelta
 from typing import NamedTuple, cast
 
-from pymongo import ASCENDING, DESCENDING
-
 from services.activities.back_entries.domain.lines import MAX_AGE_DAYS
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.domain.role_credits import SERVICE
@@ -43,24 +41,6 @@ class Overview:
     def __init__(self, database: Db) -> None:
         self._rows = database[COLLECTION]
         self._database = database
-
-    def list_around_now(
-        self, paths: Iterable[str], now: datetime, back: timedelta, ahead: timedelta, limit: int
-    ) -> list[Activity]:
-        """Return activities of any status starting from ``now - back`` to ``now + ahead``.
-
-        The latest comes first. Beyond ``limit``, those furthest from now are left out.
-        """
-        inside = in_subtrees("organisation_path", paths)
-
-        def fetch(span: Document, order: int, count: int) -> list[Activity]:
-            projection = {"title": 1, "starts_at": 1, "shifts": 1, "organisation_path": 1}
-            rows = self._rows.find({"starts_at": span, **inside}, projection, limit=count)
-            return cast(list[Activity], list(rows.sort("starts_at", order)))
-
-        upcoming = fetch({"$gte": now, "$lt": now + ahead}, ASCENDING, limit // 2)
-        started = fetch({"$gte": now - back, "$lt": now}, DESCENDING, limit - len(upcoming))
-        return [*reversed(upcoming), *started]
 
     def list_awaiting(self, paths: Iterable[str], now: datetime, limit: int) -> Awaiting:
         """Return the sign-ups that await an organiser, the earliest shift first."""

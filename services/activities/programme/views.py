@@ -1,11 +1,8 @@
-"""Look up, search and serialise activities, and list an organiser's activities by stage.
-
-``all_units`` widens a list from the caller's own activities to all those of their organisations.
-"""
+"""Look up, search and serialise activities."""
 
 from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime, timedelta
-from typing import Any, TypedDict
+from typing import Any
 
 from services.activities.programme.domain import courses
 from services.activities.programme.domain.case_links import join_location, to_coordinates
@@ -25,7 +22,6 @@ from services.activities.programme.domain.records import (
     counter_id,
     fill_defaults,
 )
-from services.activities.programme.domain.staffing import Staffing, count_staffing
 from services.activities.programme.store.search import ActivityQuery
 from services.activities.store import Store
 from shared.pages.example_texts import stored_phrases
@@ -34,8 +30,6 @@ from shared.refusal import Invalid
 from shared.security.auth import Identity, OutOfScope
 from shared.storage import paging
 from shared.storage.mongo import Document
-
-_MAX_RECENT = 3
 
 
 class HalfAPoint(Invalid):
@@ -202,60 +196,10 @@ def get_managed_activity(activity_id: str, identity: Identity, *, store: Store) 
     return activity
 
 
-class ActivityCounts(TypedDict):
-    staffing: Staffing
-    shifts: int  # not cancelled
-    waiting: int  # waitlisted
-    applied: int  # pending approval
-    missing: int  # people still needed in the coming shifts
-    still_in: int  # not checked out of a finished shift
-    forgotten: int  # automatic check-outs to review
-
-
-class CountedActivity(ActivityView):
-    numbers: ActivityCounts
-
-
-def list_recent(identity: Identity, *, store: Store) -> list[Activity]:
-    """Return the caller's latest activities, offered as templates to copy."""
-    owner_filter = _owner_filter(identity, False, store)
-    return store.organiser_queries.list_recent(owner_filter, _MAX_RECENT)
-
-
 def find_current_shift(activity: Activity, now: datetime, early: timedelta) -> Shift | None:
     """Return the first shift that is running or starts within ``early``."""
     active = [shift for shift in activity["shifts"] if shift["cancelled"] is None]
     return next((s for s in active if s["start"] - early <= now < s["end"]), None)
-
-
-def _owner_filter(identity: Identity, all_units: bool, store: Store) -> Document:
-    paths = identity.paths("organiser") if all_units else None
-    return store.organiser_queries.owner_filter(identity.holder_id, paths or None)
-
-
-def add_counts(rows: Sequence[Activity], store: Store, now: datetime) -> dict[str, CountedActivity]:
-    """Serialise activities with their totals, keyed by id."""
-    ids = [row["_id"] for row in rows]
-    ended_ids = [row["_id"] for row in rows if row["ends_at"] and row["ends_at"] <= now]
-    still_in = store.organiser_queries.count_still_checked_in(ids, now)
-    forgotten = store.organiser_queries.count_forgotten_check_outs(ended_ids)
-    by_id: dict[str, CountedActivity] = {}
-    for activity in serialise_activities(rows, store):
-        key = activity["activity_id"]
-        shifts = [shift for shift in activity["shifts"] if shift["cancelled"] is None]
-        staffing = count_staffing(role for shift in shifts for role in shift["roles"])
-        coming = (role for shift in shifts if shift["start"] > now for role in shift["roles"])
-        numbers: ActivityCounts = {
-            "staffing": staffing,
-            "shifts": len(shifts),
-            "waiting": staffing.waiting,
-            "applied": staffing.applied,
-            "missing": count_staffing(coming).missing,
-            "still_in": still_in.get(key, 0),
-            "forgotten": forgotten.get(key, 0),
-        }
-        by_id[key] = {**activity, "numbers": numbers}
-    return by_id
 
 
 def describe_held_dates(activity: ActivityBase) -> str:

@@ -1,9 +1,13 @@
-"""Types of a volunteer's replica and the times that the volunteer is booked."""
+"""Types of a volunteer's replica and her booked times, and the year of a replicated plan item."""
 
+from collections.abc import Mapping
 from datetime import datetime
 from typing import Any, TypedDict
 
 from shared.time.births import StatedAge
+
+TASK = "task"
+"""The kind of a replicated case that is a plan item."""
 
 
 class BusyTime(TypedDict):
@@ -76,3 +80,19 @@ class VolunteerReplica(TypedDict, total=False):
     calendar_command: str  # the command that last rotated it
     calendar_fetch: CalendarFetch
     earned: list[dict[str, Any]]  # course results; see courses/store.py
+
+
+class ChargedActivity(TypedDict, total=False):
+    """The keys of an activity that say who is in charge, and how to reach her."""
+
+    _id: str
+    person_in_charge_id: str
+    contact: str | None
+    charge_ended: bool
+
+
+def with_year(case: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Fill in the ``year`` of a plan item whose event gave it only as a prefix of the title."""
+    if case["kind"] != TASK or "year" in case:
+        return case
+    return {**case, "year": int(case["title"][:4]), "title": case["title"][5:]}

@@ -4,9 +4,9 @@ from typing import Any
 
 from marshmallow import fields, validate
 
-from services.activities.rosters.store.rosters import SORTS
 from services.activities.sign_ups.domain.roster_rows import STATUS_LABELS
 from services.activities.sign_ups.store.roster_query import PRESENCE
+from services.activities.sign_ups.store.rosters import SORTS
 from shared.refusal import Invalid
 from shared.web.schemas import CursorArgs, Id, Input, Instant, Text
 

@@ -44,7 +44,7 @@ def roster_choices(
     organisation = store.copies.organisation(organisation_id) if organisation_id else None
     narrow = organisation and identity.reaches("organiser", organisation["path"])
     activity_paths = [organisation["path"]] if organisation and narrow else paths
-    activities = store.overview.list_around_now(
+    activities = store.activities.list_around_now(
         activity_paths, now, LOOK_BACK, LOOK_AHEAD, MAX_CHOICES
     )
     chosen = next((activity for activity in activities if activity["_id"] == activity_id), None)

@@ -8,8 +8,8 @@ from flask import redirect
 from marshmallow import ValidationError
 
 from services.activities.context import Context
-from services.activities.programme.views import list_recent
 from services.activities.publishing.pages.form import organisation_options
+from services.activities.publishing.views import list_recent
 from services.activities.start_now.operations import MAX_HOURS_AGO
 from services.activities.start_now.schemas import StartNowInput
 from services.activities.start_now.web import start_from_input

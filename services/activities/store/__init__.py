@@ -10,7 +10,6 @@ from pymongo.client_session import ClientSession
 from services.activities.attendance.store.attendance import Attendance
 from services.activities.attendance.store.on_site import OnSite
 from services.activities.back_entries.store import BATCHES, BackEntries
-from services.activities.browsing.store import Programme
 from services.activities.bulletins.store import Bulletins, BulletinSources
 from services.activities.closing.store.endings import Endings
 from services.activities.closing.store.photos import Photos
@@ -28,6 +27,7 @@ from services.activities.profile_changes.store import MergedSignUps
 from services.activities.programme.store import activities
 from services.activities.programme.store.activities import Activities
 from services.activities.programme.store.places import Places
+from services.activities.programme.store.public import Programme
 from services.activities.programme.store.series import SeriesQueries
 from services.activities.remembered_names.store import RememberedNames
 from services.activities.replicas.store import people
@@ -35,16 +35,15 @@ from services.activities.replicas.store.generations import Generations
 from services.activities.replicas.store.left_off_names import PublishedLeftOffNames
 from services.activities.replicas.store.organisations import Replicas
 from services.activities.replicas.store.people import People
-from services.activities.rosters.store import access_log
-from services.activities.rosters.store.access_log import AccessLog
-from services.activities.rosters.store.rosters import Rosters
 from services.activities.schedule.store import Schedule
-from services.activities.sign_ups.store import sign_ups
+from services.activities.sign_ups.store import access_log, sign_ups
+from services.activities.sign_ups.store.access_log import AccessLog
 from services.activities.sign_ups.store.agreements import Agreements
 from services.activities.sign_ups.store.families import Families
 from services.activities.sign_ups.store.organiser_queries import OrganiserQueries
 from services.activities.sign_ups.store.propagation import SignUpSync
 from services.activities.sign_ups.store.reminders import Reminders
+from services.activities.sign_ups.store.rosters import Rosters
 from services.activities.sign_ups.store.sign_ups import OwnSignUps, SignUps
 from services.activities.store.format import FORMAT
 from services.activities.store.inventory import INVENTORY

@@ -19,18 +19,24 @@ from services.activities.invitations import store as invitations_store
 from services.activities.kiosks import store as kiosks_store
 from services.activities.messages import store as messages_store
 from services.activities.news import store as news_store
-from services.activities.programme.domain.case_links import TASK, with_year
 from services.activities.programme.domain.payloads import activity_data
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.store import activities, places, search_index, series
 from services.activities.programme.store.search_renewal import renew_redacted
 from services.activities.remembered_names import store as remembered_names_store
+from services.activities.replicas.domain import TASK, with_year
 from services.activities.replicas.store import organisations, people
 from services.activities.replicas.store.left_off_names import PublishedLeftOffNames
-from services.activities.rosters.store import access_log, rosters
 from services.activities.shelters import store as shelters_store
 from services.activities.sign_ups.domain.payloads import organisation_fields
-from services.activities.sign_ups.store import agreements, organiser_queries, reminders, sign_ups
+from services.activities.sign_ups.store import (
+    access_log,
+    agreements,
+    organiser_queries,
+    reminders,
+    rosters,
+    sign_ups,
+)
 from services.activities.store.duty_migration import note_back_entered_days, record_causes
 from services.activities.store.inventory import INVENTORY
 from services.activities.store.migrations import repair_sign_ups, skip_reused_revisions

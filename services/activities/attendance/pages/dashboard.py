@@ -11,11 +11,11 @@ import segno
 from flask import Response
 
 from services.activities.attendance.operations.codes import DisplayedCode, show_code
-from services.activities.context import Context
-from services.activities.programme.operations.shift_overview import (
+from services.activities.attendance.operations.shift_overview import (
     ShiftOverview,
     get_shift_overview,
 )
+from services.activities.context import Context
 from services.activities.settings import ActivitySettings
 from shared.json_types import JsonDict
 from shared.pages import Pages, answer, show, t

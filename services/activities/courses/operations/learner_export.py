@@ -35,7 +35,7 @@ def export_learners(activity_id: str, by: Identity, language: str, *, context: C
     access = authorise_roster(criteria, by, context=context)
     label_index = int(language == "en")
     rows: dict[str, SignUp] = {}
-    for row in context.store.learners.list_sign_ups(activity_id):
+    for row in context.store.sign_ups.list_for_course(activity_id):
         if row["status"] in _ENROLLED_STATUSES:
             rows.setdefault(row["volunteer_id"], row)
     people = context.store.people.get_many(rows)

@@ -71,7 +71,7 @@ def learners_to_enrol(activity: Activity, *, context: Context) -> list[str]:
     if not courses.upcoming_lesson_ids(activity, now):
         return []
     learners: defaultdict[str, list[SignUp]] = defaultdict(list)
-    for row in context.store.learners.list_sign_ups(activity["_id"]):
+    for row in context.store.sign_ups.list_for_course(activity["_id"]):
         learners[row["volunteer_id"]].append(row)
     ranked = [
         (

@@ -78,7 +78,7 @@ def record_course_results(
     if courses.get_course_terms(activity) is None:
         return
     rows: defaultdict[str, list[SignUp]] = defaultdict(list)
-    for row in context.store.learners.list_sign_ups(activity["_id"], volunteer_ids):
+    for row in context.store.sign_ups.list_for_course(activity["_id"], volunteer_ids):
         rows[row["volunteer_id"]].append(row)
     people = context.store.people.get_many({*rows, *volunteer_ids})
     for volunteer_id, person in people.items():

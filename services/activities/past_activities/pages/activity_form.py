@@ -11,8 +11,8 @@ from services.activities.past_activities.operations import LogPastActivity
 from services.activities.past_activities.schemas import HeldInput
 from services.activities.past_activities.web import to_message
 from services.activities.programme.domain.records import Activity
-from services.activities.programme.views import list_recent
 from services.activities.publishing.pages.form import organisation_options
+from services.activities.publishing.views import list_recent
 from shared.ids import command_id
 from shared.json_types import JsonDict
 from shared.pages import Form, t, zone

@@ -4,10 +4,10 @@ from collections.abc import Iterable
 from typing import Any
 
 from services.activities.programme.domain.records import Activity, ActivityChanges, GeoPoint, Record
+from services.activities.replicas.domain import TASK
 from shared.contracts.activity_fields import WITHHELD_ADDRESS, is_withheld
 from shared.refusal import Invalid
 
-TASK = "task"
 PROJECT = "project"
 PLACE = "place"
 
@@ -20,13 +20,6 @@ class UnknownCase(Invalid):
         "This plan item, project or venue does not exist, is closed or belongs to another "
         "organisation."
     )
-
-
-def with_year(case: Record) -> Record:
-    """Fill in the ``year`` of a plan item whose event gave it only as a prefix of the title."""
-    if case["kind"] != TASK or "year" in case:
-        return case
-    return {**case, "year": int(case["title"][:4]), "title": case["title"][5:]}
 
 
 def case_label(case: Record) -> str:

@@ -1,10 +1,10 @@
 """The ``activities`` collection: each ``Activity`` with its shifts, roles and outbox."""
 
 from collections.abc import Iterable, Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import cast
 
-from pymongo import ASCENDING, GEOSPHERE, IndexModel
+from pymongo import ASCENDING, DESCENDING, GEOSPHERE, IndexModel
 from pymongo.client_session import ClientSession
 
 from services.activities.programme.domain.charge import IN_FORCE, led_by
@@ -229,3 +229,21 @@ class Activities(ActivityWriter):
             "reopened_at": {"$not": {"$gt": moment}},
         }
         return cast(Iterable[Activity], scan(self.rows, query, {"outbox": 0}))
+
+    def list_around_now(
+        self, paths: Iterable[str], now: datetime, back: timedelta, ahead: timedelta, limit: int
+    ) -> list[Activity]:
+        """Return activities of any status starting from ``now - back`` to ``now + ahead``.
+
+        The latest comes first. Beyond ``limit``, those furthest from now are left out.
+        """
+        inside = in_subtrees("organisation_path", paths)
+
+        def fetch(span: Document, order: int, count: int) -> list[Activity]:
+            projection = {"title": 1, "starts_at": 1, "shifts": 1, "organisation_path": 1}
+            rows = self.rows.find({"starts_at": span, **inside}, projection, limit=count)
+            return cast(list[Activity], list(rows.sort("starts_at", order)))
+
+        upcoming = fetch({"$gte": now, "$lt": now + ahead}, ASCENDING, limit // 2)
+        started = fetch({"$gte": now - back, "$lt": now}, DESCENDING, limit - len(upcoming))
+        return [*reversed(upcoming), *started]

@@ -18,6 +18,7 @@ from services.activities.programme.domain.records import Activity, GeoPoint
 from services.activities.programme.operations.permissions import get_activity_in_scope
 from services.activities.programme.store.search import title_search_keys
 from services.activities.publishing.operations.pictures import read_picture, store_picture
+from services.activities.replicas.domain import TASK
 from services.activities.sign_ups.domain.agreements import get_agreement
 from services.activities.store import Store
 from shared.context import command_key
@@ -243,7 +244,7 @@ def _check_cases(fields: Mapping[str, Any], by: Identity, store: Store, before: 
     paths = by.paths("organiser")
     lineage = store.copies.lineage(paths) if cases else []
     for field, case_id in ids_by_field.items():
-        kinds = [case_links.PLACE] if field == "place_id" else [case_links.TASK, case_links.PROJECT]
+        kinds = [case_links.PLACE] if field == "place_id" else [TASK, case_links.PROJECT]
         if case_id not in existing_ids:
             case_links.check_case(cases.get(case_id), kinds, paths, lineage, field)
 

@@ -119,7 +119,7 @@ def _effects_on(
             yield {**row, **target}, newly_unmet, _new_overlap(row, target, new, people)
     if learners := learners_to_enrol(new, context=context):
         yield from (
-            (row, [], None) for row in context.store.learners.list_sign_ups(new["_id"], learners)
+            (row, [], None) for row in context.store.sign_ups.list_for_course(new["_id"], learners)
         )
 
 

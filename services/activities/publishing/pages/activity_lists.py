@@ -8,7 +8,8 @@ from flask import Response, request
 from services.activities.context import Context
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.pages import Action, badge_of, stage_of
-from services.activities.programme.views import CountedActivity, add_counts, describe_held_dates
+from services.activities.programme.views import describe_held_dates
+from services.activities.publishing.views import CountedActivity, add_counts
 from services.activities.sign_ups.store.organiser_queries import Stage, StageQuery
 from shared.language.english import agree
 from shared.pages import Bilingual, Form, Pages, show, t

@@ -16,12 +16,13 @@ from flask import request
 from marshmallow import Schema, ValidationError
 from werkzeug.datastructures import MultiDict
 
-from services.activities.programme.domain.case_links import PLACE, PROJECT, TASK, case_label
+from services.activities.programme.domain.case_links import PLACE, PROJECT, case_label
 from services.activities.programme.domain.role_credits import get_credit_type
 from services.activities.programme.domain.validation import EndBeforeStart
-from services.activities.programme.views import list_recent
 from services.activities.publishing.operations.edit_preview import Effects
 from services.activities.publishing.operations.pictures import prepare_picture
+from services.activities.publishing.views import list_recent
+from services.activities.replicas.domain import TASK
 from services.activities.store import Store
 from shared.contracts.activity_fields import FIELDS
 from shared.pages import Bilingual, EditForm, Form, now, t, zone

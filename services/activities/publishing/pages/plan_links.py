@@ -5,12 +5,12 @@ from typing import Any
 from flask import Response
 
 from services.activities.context import Context
-from services.activities.programme.domain.case_links import TASK
 from services.activities.programme.views import get_managed_activity
 from services.activities.publishing.operations.plan_links import AssignActivity, assign_activity
 from services.activities.publishing.pages.form import case_options
 from services.activities.publishing.schemas import BelongsTo
 from services.activities.publishing.views import MAX_UNASSIGNED, list_unassigned
+from services.activities.replicas.domain import TASK
 from shared.pages import Form, Pages, done, fragment, show, t
 from shared.pages.form_data import load_query
 from shared.web import allow, current

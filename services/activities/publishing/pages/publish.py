@@ -7,7 +7,6 @@ from typing import Any
 from flask import Response, request
 
 from services.activities.context import Context
-from services.activities.programme import views as programme_views
 from services.activities.programme.domain import lifecycle, validation, weekly_series
 from services.activities.programme.domain.records import Activity
 from services.activities.programme.operations.series import list_later_weeks
@@ -27,6 +26,7 @@ from services.activities.publishing.pages.form import (
     default_shift,
     map_errors_to_rows,
 )
+from services.activities.publishing.views import list_recent
 from services.activities.settings import ActivitySettings
 from services.activities.sign_ups.domain.roster_rows import UNMET_LABELS
 from shared.contracts.activity_fields import CREDIT_TYPES, FIELDS_BY_NAME
@@ -187,7 +187,7 @@ def render_form(
     store = context.store
     title = t("修改活动", "Edit activity") if activity else t("发布活动", "New activity")
     back = (f"/organise/{activity['_id']}", activity["title"]) if activity else None
-    latest = [] if activity or copied else programme_views.list_recent(caller, store=store)
+    latest = [] if activity or copied else list_recent(caller, store=store)
     return show(
         "publishing/form.html",
         title=title,

@@ -12,7 +12,7 @@ from collections.abc import Iterable
 
 from pymongo import ASCENDING, IndexModel
 
-from services.activities.programme.domain.case_links import TASK, with_year
+from services.activities.replicas.domain import TASK, with_year
 from shared.replicas import volunteers
 from shared.replicas.moves import with_current_paths
 from shared.replicas.volunteers import Replica, State

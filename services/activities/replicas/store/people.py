@@ -11,8 +11,12 @@ from typing import Any, cast
 from pymongo import ASCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
-from services.activities.programme.domain.records import Activity
-from services.activities.replicas.domain import BusyTime, CalendarFetch, VolunteerReplica
+from services.activities.replicas.domain import (
+    BusyTime,
+    CalendarFetch,
+    ChargedActivity,
+    VolunteerReplica,
+)
 from shared.context import command_key
 from shared.contracts.volunteer_fields import MERGE_FIELDS, ON_ROSTER
 from shared.people.profiles import merged_profile_ids
@@ -178,7 +182,9 @@ class People(TypedReplica[VolunteerReplica]):
         fields = ["qualifications", "qualification_expiry", "earned"]
         return cast(list[VolunteerReplica], list(self.rows.find(query, fields, limit=limit)))
 
-    def contacts_by_activity(self, activities: Iterable[Activity]) -> dict[str, dict[str, str]]:
+    def contacts_by_activity(
+        self, activities: Iterable[ChargedActivity]
+    ) -> dict[str, dict[str, str]]:
         """Return the name and phone of each activity's person in charge, by activity id.
 
         The name and personal phone are withheld if she has left, is suspended, is in charge no

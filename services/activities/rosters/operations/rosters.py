@@ -7,7 +7,6 @@ from typing import NamedTuple
 from services.activities.agreements.operations.acceptance import flag_pending
 from services.activities.context import Context
 from services.activities.programme.operations.permissions import can_manage_activity
-from services.activities.rosters.store.rosters import RosterPerson
 from services.activities.sign_ups.domain.roster_rows import (
     COLUMNS,
     RosterRow,
@@ -20,6 +19,7 @@ from services.activities.sign_ups.operations.roster_access import (
     authorise_roster,
     log_roster_access,
 )
+from services.activities.sign_ups.store.rosters import RosterPerson
 from shared.refusal import Conflict
 from shared.security.auth import Identity
 from shared.spreadsheets import write_csv, write_xlsx

@@ -143,7 +143,7 @@ def _accept_other_lessons(
         except Refusal as refusal:  # this lesson stays an application
             refusals.append(refusal)
     if refusals and (terms := courses.get_course_terms(activity)):
-        rows = transaction.store.learners.list_sign_ups(
+        rows = transaction.store.sign_ups.list_for_course(
             activity["_id"], [row["volunteer_id"]], transaction.session
         )
         if 1 + enrolment.count_accepted_lessons(rows) < enrolment.required_lesson_count(

@@ -142,7 +142,7 @@ def _candidates(
     while batch := list(islice(rows, size)):
         by_volunteer: dict[str, list[SignUp]] = {row["volunteer_id"]: [] for row in batch}
         if get_credit_type(batch[0]) == TRAINING:
-            batch = store.learners.list_sign_ups(counter["activity_id"], by_volunteer, session)
+            batch = store.sign_ups.list_for_course(counter["activity_id"], by_volunteer, session)
         for row in batch:
             by_volunteer[row["volunteer_id"]].append(row)
         people = store.people.get_many(by_volunteer, session)

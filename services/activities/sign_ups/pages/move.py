@@ -6,7 +6,7 @@ from flask import Response
 
 from services.activities.context import Context
 from services.activities.programme.domain.not_found import NoSuchSignUp
-from services.activities.programme.operations.shift_overview import get_shift_overview
+from services.activities.programme.operations.permissions import get_managed_activity_by_shift
 from services.activities.programme.views import serialise_activity
 from services.activities.sign_ups.domain.rules import ShiftFull
 from services.activities.sign_ups.operations.moves import MoveSignUp, move_sign_up
@@ -25,7 +25,7 @@ def pages(context: Context) -> Pages:
     @routes.route("/<string:shift_id>/move/<string:sign_up_id>", methods=["GET", "POST"])
     @allow("volunteer")
     def move_volunteer(shift_id: str, sign_up_id: str) -> Response:
-        shift = get_shift_overview(shift_id, current(), context=context)
+        get_managed_activity_by_shift(shift_id, current(), context.store)
         row = context.store.sign_ups.get(sign_up_id)
         if row is None or row["shift_id"] != shift_id:
             raise NoSuchSignUp()
@@ -50,7 +50,6 @@ def pages(context: Context) -> Pages:
             title=t("调岗", "Move volunteer"),
             status=form.status,
             back=(f"/onsite/{shift_id}", t("现场", "On site")),
-            shift=shift,
             row=row,
             shifts=open_shifts,
             form=form,

@@ -12,6 +12,7 @@ from typing import cast
 from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
+from services.activities.programme.domain.role_credits import TRAINING
 from services.activities.sign_ups.domain.records import BACK_ENTRY, Decision, SignUp
 from services.activities.sign_ups.domain.terminations import SUSPENSION
 from services.activities.sign_ups.store.writer import COLLECTION as COLLECTION
@@ -211,6 +212,18 @@ class SignUps(SignUpWriter):
             "queue": {"$lt": row["queue"]},
         }
         return self.rows.count_documents(ahead, limit=MAX_WAITLIST_COUNT) + 1
+
+    def list_for_course(
+        self,
+        activity_id: str,
+        volunteer_ids: Collection[str] = (),
+        session: ClientSession | None = None,
+    ) -> list[SignUp]:
+        """Return a course's lesson sign-ups, optionally only for some learners."""
+        learner_filter = {"volunteer_id": {"$in": [*volunteer_ids]}} if volunteer_ids else {}
+        query = {"activity_id": activity_id, "gives": TRAINING, **learner_filter}
+        rows = self.rows.find(query, {"outbox": 0}, session=session)
+        return cast(list[SignUp], list(rows.sort([("name_key", 1), ("start", 1)])))
 
     def list_unfinished(self, volunteer_id: str, now: datetime) -> list[SignUp]:
         """Return a volunteer's live sign-ups for unfinished shifts, with only their id fields."""

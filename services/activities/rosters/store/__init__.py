@@ -1,1 +1,0 @@
-"""Database access for rosters."""
