@@ -17,7 +17,7 @@ def count_wrong_guess(limit: RateLimit, caller: str, *, store: Store, at: dateti
 
 
 def _count(limit: RateLimit, caller: str, weight: int, store: Store, at: datetime) -> None:
-    count, seconds_left = store.certificates.attempts.hit_aligned(
+    count, seconds_left = store.attempts.hit_aligned(
         limit.name, caller, weight=weight, seconds=limit.seconds, at=at
     )
     if count > limit.most:

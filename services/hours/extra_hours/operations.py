@@ -12,13 +12,13 @@ from services.hours.extra_hours.domain import (
     NothingWaits,
     OwnRecord,
 )
-from services.hours.extra_hours.store import approver_paths, day_key
 from services.hours.ledger.domain.allocation import REACH
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journals import unreversed_claims
 from services.hours.ledger.domain.refusals import OwnHours
 from services.hours.ledger.domain.time_claims import TimeClaim
 from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
+from services.hours.ledger.store.approvals import approver_paths, day_key
 from services.hours.rules.domain.refusals import SamePersonTwice
 from shared.conditions import hours_conditions, require
 from shared.context import request_id
@@ -154,7 +154,7 @@ def _recount_day(
     reach = timedelta(minutes=2 * REACH)
     first = midnight - reach
     last = midnight + timedelta(days=1) + reach
-    journals = context.store.recounts.between([volunteer_id], first, last, session)
+    journals = context.store.journals.list_between([volunteer_id], first, last, session)
     claims: dict[str, TimeClaim] = {
         claim.attendance_id: claim for claim in unreversed_claims(journals)
     }

@@ -6,7 +6,7 @@ from typing import Any
 from services.hours.access.views import COORDINATOR, log_read
 from services.hours.context import Context
 from services.hours.extra_hours.domain import NoSuchLongDay
-from services.hours.extra_hours.store import approver_paths, day_key
+from services.hours.ledger.store.approvals import approver_paths, day_key
 from services.hours.replicas.views import with_organisations, with_people
 from services.hours.store import Store
 from shared.conditions import hours_conditions

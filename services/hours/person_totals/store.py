@@ -6,11 +6,11 @@ from typing import Literal, NamedTuple
 
 from services.hours.certificates.domain.period import DateRange
 from services.hours.corrections.store.submissions import BACK_ENTRIES
-from services.hours.crediting.store import COLLECTION as HELD_ATTENDANCES
-from services.hours.extra_hours.store import COLLECTION as APPROVALS
+from services.hours.held_hours.store import COLLECTION as HELD_ATTENDANCES
 from services.hours.ledger.domain.imported import IMPORTED_VOLUME
 from services.hours.ledger.domain.times import to_epoch_minute
 from services.hours.ledger.store.accounts import COLLECTION as ACCOUNTS
+from services.hours.ledger.store.approvals import COLLECTION as APPROVALS
 from services.hours.ledger.store.journals import COLLECTION as JOURNALS
 from services.hours.person_totals.domain.periods import bounds
 from services.hours.person_totals.domain.places import host_of

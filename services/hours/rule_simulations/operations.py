@@ -338,6 +338,8 @@ def _load_claims(
     first = datetime.combine(scope.first, datetime.min.time(), context.zone) - reach
     last = datetime.combine(scope.last, datetime.min.time(), context.zone) + reach
     claims_by_person: defaultdict[str, dict[str, TimeClaim]] = defaultdict(dict)
-    for claim in unreversed_claims(context.store.recounts.between(people, first, last, session)):
+    for claim in unreversed_claims(
+        context.store.journals.list_between(people, first, last, session)
+    ):
         claims_by_person[claim.volunteer_id][claim.attendance_id] = claim
     return claims_by_person

@@ -1,4 +1,4 @@
-"""The ``trials`` and ``trial_lines`` collections, and batch reads of the journals to recount.
+"""The ``trials`` and ``trial_lines`` collections, and batch reads of the volunteers to recount.
 
 trials
   _id, organisation_id, path, values, from, to   the simulated rule change (as in rules/store.py)
@@ -21,16 +21,13 @@ trial_lines
 """
 
 from collections.abc import Iterable
-from datetime import datetime, timedelta
+from datetime import datetime
 
 from pymongo import ASCENDING, DESCENDING, IndexModel, ReplaceOne, ReturnDocument
 from pymongo.client_session import ClientSession
 
-from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import volunteer_account
-from services.hours.ledger.domain.times import to_epoch_minute, volume_of
 from services.hours.ledger.store.chains import RECORD
-from services.hours.ledger.store.journals import journal_collection
 from shared.storage import paging
 from shared.storage.expiry import ExpiryIndex
 from shared.storage.mongo import Db, Document
@@ -44,8 +41,6 @@ APPLIED = "applied"
 
 _ID_PREFIX = volunteer_account("")
 _ID_UPPER_BOUND = _ID_PREFIX[:-1] + ";"
-_MONTH = timedelta(days=28)
-_BATCH_SIZE = 100_000
 _MAX_PEOPLE = 200
 INDEXES = {
     COLLECTION: [
@@ -161,7 +156,6 @@ class RecountQueries:
     """Read-only queries for recounts. Each method is one round trip."""
 
     def __init__(self, database: Db) -> None:
-        self._rows = journal_collection(database)
         self._accounts = database[RECORD.accounts]
 
     def count(self) -> int:
@@ -184,23 +178,3 @@ class RecountQueries:
                 break
             volunteer_ids.append(row["_id"].removeprefix(_ID_PREFIX))
         return volunteer_ids
-
-    def between(
-        self,
-        people: Iterable[str],
-        first: datetime,
-        last: datetime,
-        session: ClientSession | None = None,
-    ) -> list[Journal]:
-        """Return the volunteers' journals with a check-in from ``first`` until before ``last``."""
-        volumes = {volume_of(to_epoch_minute(last))}
-        moment = first
-        while moment < last:
-            volumes.add(volume_of(to_epoch_minute(moment)))
-            moment += _MONTH
-        query = {
-            "volume": {"$in": sorted(volumes)},
-            "volunteer_id": {"$in": list(people)},
-            "check_in_at": {"$gte": first, "$lt": last},
-        }
-        return list(self._rows.find(query, batch_size=_BATCH_SIZE, session=session))

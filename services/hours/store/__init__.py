@@ -6,6 +6,7 @@ from typing import TypeVar
 from pymongo.client_session import ClientSession
 
 from services.hours.access.store import access_log
+from services.hours.access.store.attempts import Attempts
 from services.hours.anomalies.store import DetectorQueries, Findings, Traces
 from services.hours.certificate_printing import store as printing_store
 from services.hours.certificates.store import certificates
@@ -15,15 +16,15 @@ from services.hours.corrections.store.batch_lines import BatchLines
 from services.hours.corrections.store.batches import BATCHES, Batches
 from services.hours.corrections.store.proofs import Proofs
 from services.hours.corrections.store.submissions import BACK_ENTRIES, CORRECTIONS, Submissions
-from services.hours.crediting.store import PublishedIdentityRule, Unidentified
 from services.hours.deadlines import store as deadlines_store
 from services.hours.deadlines.store import PendingTasks
 from services.hours.earlier_hours.store import ImportedJournals
-from services.hours.extra_hours.store import Approvals
 from services.hours.handovers.store import Handovers, Templates
 from services.hours.health import store as health_store
+from services.hours.held_hours.store import PublishedIdentityRule, Unidentified
 from services.hours.ledger.store import journals
 from services.hours.ledger.store.accounts import Accounts
+from services.hours.ledger.store.approvals import Approvals
 from services.hours.ledger.store.chains import RECORD, TIME_CREDITS, Chain
 from services.hours.ledger.store.journals import Journals
 from services.hours.ledger.store.totals import VolunteerTotals
@@ -138,6 +139,7 @@ class Store:
         self.unidentified = Unidentified(database)
         self.left_off_names = LeftOffNames(database)
         self.identity_rule = PublishedIdentityRule(database)
+        self.attempts = Attempts(database)
         self.reads = access_log.Reads(database)
         self.pending_tasks = PendingTasks(database)
         self.back_entries = Submissions(database, BACK_ENTRIES)

@@ -11,12 +11,11 @@ from services.hours.anomalies import store as anomalies_store
 from services.hours.certificate_printing import store as printing_store
 from services.hours.certificates.store import certificates, keys
 from services.hours.corrections.store import batches, proofs, submissions
-from services.hours.crediting import store as crediting_store
 from services.hours.deadlines import store as deadlines_store
-from services.hours.extra_hours import store as extra_hours_store
 from services.hours.handovers import store as handovers_store
 from services.hours.health import store as health_store
-from services.hours.ledger.store import accounts, journals
+from services.hours.held_hours import store as held_hours_store
+from services.hours.ledger.store import accounts, approvals, journals
 from services.hours.ledger_audit.store import seals
 from services.hours.organisation_transfers import store as transfers_store
 from services.hours.public_notices import store as notices_store
@@ -89,7 +88,7 @@ FORMAT = Format(
             rules_store.COLLECTION: rules_store.INDEXES,
             journals.COLLECTION: journals.INDEXES,
             accounts.COLLECTION: accounts.INDEXES,
-            extra_hours_store.COLLECTION: extra_hours_store.INDEXES,
+            approvals.COLLECTION: approvals.INDEXES,
             time_credits_store.JOURNALS: time_credits_store.JOURNAL_INDEXES,
             time_credits_store.FREEZES: time_credits_store.FREEZE_INDEXES,
             seals.COLLECTION: seals.INDEXES,
@@ -103,7 +102,7 @@ FORMAT = Format(
             recognition_store.STAR_APPLICATIONS: recognition_store.STAR_APPLICATION_INDEXES,
             anomalies_store.FINDINGS: anomalies_store.FINDING_INDEXES,
             anomalies_store.TRACES: anomalies_store.TRACE_INDEXES,
-            crediting_store.COLLECTION: crediting_store.INDEXES,
+            held_hours_store.COLLECTION: held_hours_store.INDEXES,
             health_store.COLLECTION: health_store.INDEXES,
             PUBLISHED: [outbox_index()],
             counting_rules.COLLECTION: [outbox_index()],

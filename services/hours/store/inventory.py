@@ -2,8 +2,8 @@
 
 from collections.abc import Sequence
 
-from services.hours.extra_hours.store import reassign_approvals
 from services.hours.handovers.store import describe_line
+from services.hours.ledger.store.approvals import reassign_approvals
 from services.hours.statistics.store.counts import LedgerCounts
 from shared.storage.inventory import Inventory, Located, Personal, derived, located
 from shared.storage.mongo import Db

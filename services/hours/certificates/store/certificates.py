@@ -17,7 +17,6 @@ from datetime import datetime
 from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
-from services.hours.access.store.attempts import Attempts
 from services.hours.certificates.domain.certificate import Certificate, certified_journal_ids
 from services.hours.certificates.store.contents import Credits, Names
 from services.hours.ledger.store.journals import journal_collection
@@ -138,7 +137,6 @@ class Certificates:
         self.issued = IssuedCertificates(database)
         self.credits = Credits(database)
         self.issuers = Issuers(database)
-        self.attempts = Attempts(database)
         self.names = Names(database)
 
 

@@ -5,7 +5,7 @@ The ``outbox`` of a block carries the events of its journals until they are publ
 """
 
 from collections.abc import Iterable, Mapping, Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any, cast
 
 from pymongo import ASCENDING, DESCENDING, IndexModel
@@ -56,6 +56,7 @@ _SUMMARY_PROJECTION = dict.fromkeys(
     1,
 )
 _BATCH_SIZE = 100_000
+_MONTH = timedelta(days=28)
 _CHECK_IN = paging.checked(datetime, lambda moment: 1990 <= moment.year < 2200)
 _STATEMENT_ORDER = paging.Keyset(
     DESCENDING,
@@ -107,6 +108,26 @@ class Journals:
         """Return all attendance journals of these volunteers."""
         query = {"volume": {"$gt": 0}, "volunteer_id": {"$in": list(volunteer_ids)}}
         return self._find(query, None, session)
+
+    def list_between(
+        self,
+        people: Iterable[str],
+        first: datetime,
+        last: datetime,
+        session: ClientSession | None = None,
+    ) -> list[Journal]:
+        """Return the volunteers' journals with a check-in from ``first`` until before ``last``."""
+        volumes = {volume_of(to_epoch_minute(last))}
+        moment = first
+        while moment < last:
+            volumes.add(volume_of(to_epoch_minute(moment)))
+            moment += _MONTH
+        query = {
+            "volume": {"$in": sorted(volumes)},
+            "volunteer_id": {"$in": list(people)},
+            "check_in_at": {"$gte": first, "$lt": last},
+        }
+        return list(self._rows.find(query, batch_size=_BATCH_SIZE, session=session))
 
     def list_witnessed_by(self, witness_id: str, volunteer_ids: Iterable[str]) -> list[Journal]:
         """Return those of the volunteers' journals that this person recorded or approved."""

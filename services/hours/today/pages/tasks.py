@@ -7,10 +7,10 @@ from typing import NamedTuple
 from services.hours.anomalies.pages import ANOMALY_LABELS
 from services.hours.anomalies.store import FindingFilter
 from services.hours.context import Context
-from services.hours.crediting.store import COLLECTION as HELD_ATTENDANCES
-from services.hours.crediting.store import OWN_WITNESS
 from services.hours.deadlines.domain import CLOSE, Deadline
 from services.hours.deadlines.views import MAX_PER_KIND, calendar_warning, load_deadlines
+from services.hours.held_hours.store import COLLECTION as HELD_ATTENDANCES
+from services.hours.held_hours.store import OWN_WITNESS
 from services.hours.organisation_transfers.cases import TRANSFERS
 from services.hours.recognition.cases.stars import STARS
 from services.hours.rules.views import find_undecided_upgrade, rules_to_confirm

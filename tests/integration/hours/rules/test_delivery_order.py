@@ -14,11 +14,11 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from services.hours.extra_hours.store import day_key
 from services.hours.ledger.domain.allocation import count_all
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journals import unreversed_claims
 from services.hours.ledger.domain.time_claims import Count, build_claim
+from services.hours.ledger.store.approvals import day_key
 from services.hours.rules.domain.book import Row, RuleBook
 from services.hours.rules.domain.values import Rules
 from services.hours.settings import HoursSettings
