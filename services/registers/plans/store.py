@@ -7,7 +7,8 @@ Besides its case fields, a plan item may have ``position``, ``line`` (its place 
 ``end_year`` (in a plan of several years), ``part_of`` (its item there) and ``indicator_targets``.
 """
 
-from collections.abc import Iterable, Mapping
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import Any, TypedDict, cast
 
@@ -25,6 +26,8 @@ from shared.storage.indexes import Indexes
 from shared.storage.mongo import Db, Document
 from shared.storage.names import contains_any
 from shared.storage.outbox import FIELD
+from shared.storage.read_cache import cacheable
+from shared.storage.repeats import push_command_id
 
 PLANS = "plans"
 DRAFTS = "plan_drafts"
@@ -221,3 +224,58 @@ class Plans:
         commands = [*filter(None, [command_key.get()])]
         change = {"is_saved": True, **span._asdict(), "commands": commands}
         self._drafts.update_one({"_id": key}, {"$set": change}, session=session)
+
+
+class PlanItems:
+    """The items of annual plans, and their assignments to lower organisations."""
+
+    def __init__(self, database: Db) -> None:
+        self._tasks = database[TASKS]
+
+    @cacheable
+    def plan(
+        self, organisation_id: str, year: int, *, session: ClientSession | None = None
+    ) -> list[Document]:
+        """List the items of an organisation's own annual plan, in the plan's order."""
+        query = {"organisation_id": organisation_id, "year": year, "end_year": None}
+        items = self._tasks.find(query | {"status": {"$ne": "void"}}, {FIELD: 0}, session=session)
+        return in_plan_order(items)
+
+    def links_within(self, above: Sequence[str], path: str) -> list[str]:
+        """Return those plan item ids in ``above`` whose organisation is at or above ``path``."""
+        query = {"_id": {"$in": [*above]}, "organisation_id": {"$in": path.split("/")}}
+        on_path = self._tasks.distinct("_id", query) if above else []
+        return [key for key in above if key in on_path]
+
+    def is_cancelled_item(self, key: str, session: ClientSession) -> bool:
+        return self._tasks.find_one({"_id": key, "status": "void"}, session=session) is not None
+
+    def link_assignment(self, key: str, above: Sequence[str], session: ClientSession) -> None:
+        """Link the plan item ``key`` and its assignments to the higher-level items ``above``."""
+        query = {"$or": [{"_id": key}, {"above": key}]}
+        change = {"$addToSet": {"above": {"$each": [*above]}}}
+        if commands := push_command_id():
+            change["$push"] = commands
+        self._tasks.update_many(query, change, session=session)
+
+    def direct_assignments(self, key: str) -> list[Document]:
+        """List the items assigned directly from this one."""
+        rows = self._tasks.find({"above": key, "status": {"$ne": "void"}}, {"outbox": 0})
+        return [row for row in rows if row["above"][0] == key]
+
+    def latest_assignments(self, key: str) -> list[Document]:
+        """List the direct assignments, and the last cancelled one of each assignee without any."""
+        below = self._tasks.find({"above": key}, {"outbox": 0})
+        rows = sorted(
+            (row for row in below if row["above"][0] == key),
+            key=lambda row: (row["status"] != "void", row["at"]),
+        )
+        latest = {row["organisation_id"]: row for row in rows}
+        return [
+            row for row in rows if row["status"] != "void" or row is latest[row["organisation_id"]]
+        ]
+
+    def count_cancelled_assignments(self, key: str, session: ClientSession) -> Counter[str]:
+        """Count each organisation's cancelled assignments of this item."""
+        rows = self._tasks.find({"above": key, "status": "void"}, session=session)
+        return Counter(row["organisation_id"] for row in rows if row["above"][0] == key)

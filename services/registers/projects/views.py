@@ -53,7 +53,7 @@ def budget_usage(
     if not lines:
         return []
     last = min(project["ends"], context.today.isoformat())
-    spent = context.store.cases.spending_by_line(project["_id"], project["starts"], last)
+    spent = context.store.projects.spending_by_line(project["_id"], project["starts"], last)
     labels = line_labels(lines)
     usage = [BudgetUsage(labels[name], yuan, spent.get(name, 0)) for name, yuan in lines.items()]
     *_, aid, paid = numbers

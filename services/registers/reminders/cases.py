@@ -58,7 +58,7 @@ def _unscheduled_tasks(context: Context) -> DueRecords:
     records: DueRecords = defaultdict(list)
     for year, month in months_ending_soon(context.today):
         items = _find(TASKS, case_store.unreminded_tasks(year, month), context)
-        assigned = context.store.cases.assigned_ids([item["_id"] for item in items])
+        assigned = context.store.plan_links.assigned_ids([item["_id"] for item in items])
         for item in items:
             if not context.store.lines.last_days([item["_id"], *assigned.get(item["_id"], ())]):
                 day = last_day(item).isoformat()

@@ -19,12 +19,14 @@ from services.registers.families.store import Pauses
 from services.registers.figures.store.histories import Histories
 from services.registers.figures.store.indicators import Indicators
 from services.registers.figures.store.moves import Moves
+from services.registers.figures.store.plan_links import PlanLinks
 from services.registers.figures.store.releases import Releases
 from services.registers.figures.store.rows import Lines
 from services.registers.figures.store.subjects import Activities, Honours
 from services.registers.logbooks.store import Layouts
 from services.registers.notices_and_returns.store import NOTICES, RETURNS, Returns
-from services.registers.plans.store import Plans
+from services.registers.plans.store import PlanItems, Plans
+from services.registers.projects.store import Projects
 from services.registers.replicas.store import Replicas
 from services.registers.rights_desk.store.alert_deliveries import AlertDeliveries
 from services.registers.rights_desk.store.desks import Desks
@@ -90,6 +92,9 @@ class Store:
         self.items = Items(database)
         self.releases = Releases(database)
         self.plans = Plans(database)
+        self.plan_items = PlanItems(database)
+        self.plan_links = PlanLinks(database)
+        self.projects = Projects(database)
         self.reports = Reports(database)
         self.returns = Returns(database)
 

@@ -301,7 +301,9 @@ class FigureScope:
 
     def _expand(self, figure: Figure, among: set[str] | None = None) -> LinkedIds:
         keys = sorted(self.item_ids.union(figure.filters["ids"]))  # the same query for each batch
-        return _expand_ids(figure, self.context.store.cases.assigned_ids(keys), among, self.context)
+        return _expand_ids(
+            figure, self.context.store.plan_links.assigned_ids(keys), among, self.context
+        )
 
     def _linked_to_learners(self, figure: Figure) -> LinkedIds:
         """Expand the ids to the few activities that have learners, instead of to all."""
@@ -357,7 +359,9 @@ class FigureScope:
         for key, part in self._definitions(keys).items():
             timing = "standing" if part.kind == "stock" else "in"
             matches.append(self._readable(Figure("rows", part.figure.filters, timing)))
-            records = recorded_figures(key, tuple(self.context.store.cases.childrens_item_ids()))
+            records = recorded_figures(
+                key, tuple(self.context.store.plan_links.childrens_item_ids())
+            )
             matches += map(self.row_filter, records)
         return any_of(*matches) if matches else self._readable(figure)
 
@@ -511,7 +515,9 @@ class FigureScope:
 def expand_linked_ids(figure: Figure, context: Context) -> LinkedIds:
     keys = _as_tuple(figure.filters.get("ids", ()))
     return (
-        _expand_ids(figure, context.store.cases.assigned_ids(keys), None, context) if keys else {}
+        _expand_ids(figure, context.store.plan_links.assigned_ids(keys), None, context)
+        if keys
+        else {}
     )
 
 

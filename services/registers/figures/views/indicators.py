@@ -420,8 +420,8 @@ class _Year:
         now = format_instant(self.context.clock())
         item_ids: tuple[str, ...] = ()
         if any(session_aggregate(indicator.figure) for indicator in self.indicators):
-            item_ids = tuple(store.cases.childrens_item_ids())
-        linked = {"": [*item_ids], **(store.cases.assigned_ids(item_ids) if item_ids else {})}
+            item_ids = tuple(store.plan_links.childrens_item_ids())
+        linked = {"": [*item_ids], **(store.plan_links.assigned_ids(item_ids) if item_ids else {})}
         records: dict[tuple[str, str], list[_Record]] = defaultdict(list)
         figures = [
             (indicator.key, figure)

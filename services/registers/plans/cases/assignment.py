@@ -77,7 +77,7 @@ def assign_item(
         }
         values |= {"above": [key, *item.get("above", ())], "position": position_of(item)}
         for unlinked in stored:  # copied by an earlier release, which dropped the links
-            context.store.cases.link_assignment(unlinked, values["above"], session)
+            context.store.plan_items.link_assignment(unlinked, values["above"], session)
         assigned = [
             stored.get(new)
             or tasks.create(
@@ -99,7 +99,7 @@ def assign_item(
 def allocations_of(item: Record, context: Context) -> list[Allocation]:
     """Return an item's targets with the amounts that are already assigned."""
     indicators = get_measures(indicator_targets(item), context)
-    return allocations(item, context.store.cases.direct_assignments(item["_id"]), indicators)
+    return allocations(item, context.store.plan_items.direct_assignments(item["_id"]), indicators)
 
 
 def _assignment_ids(
@@ -110,19 +110,19 @@ def _assignment_ids(
     An item that was also assigned last year gets the id of that assignment's copy, so that
     assigning and copying cannot both create it.
     """
-    cases = context.store.cases
+    plan_items = context.store.plan_items
     key = item["_id"]
-    cancellations = cases.count_cancelled_assignments(key, session)
+    cancellations = plan_items.count_cancelled_assignments(key, session)
     ids = {
         assignee: id_from("handed", key, assignee, *["again"] * cancellations[assignee])
         for assignee in organisation_ids
     }
-    for original in cases.plan(item["organisation_id"], item["year"] - 1, session=session):
+    for original in plan_items.plan(item["organisation_id"], item["year"] - 1, session=session):
         if copy_id(original["_id"]) == key:
-            for row in cases.direct_assignments(original["_id"]):
-                if not cases.is_cancelled_item(copy_id(row["_id"]), session):
+            for row in plan_items.direct_assignments(original["_id"]):
+                if not plan_items.is_cancelled_item(copy_id(row["_id"]), session):
                     ids[row["organisation_id"]] = copy_id(row["_id"])
-    ids |= {row["organisation_id"]: row["_id"] for row in cases.direct_assignments(key)}
+    ids |= {row["organisation_id"]: row["_id"] for row in plan_items.direct_assignments(key)}
     return {ids[assignee]: assignee for assignee in organisation_ids}
 
 
@@ -130,7 +130,7 @@ def assignable_children(item: Record, context: Context) -> list[tuple[str, str]]
     """Return (id, name) of the active child organisations not yet assigned this item."""
     path = TASKS.organisation.current_path(item, context)
     assigned = {
-        copy["organisation_id"] for copy in context.store.cases.direct_assignments(item["_id"])
+        copy["organisation_id"] for copy in context.store.plan_items.direct_assignments(item["_id"])
     }
     organisations = context.store.copies.within([path])
     return [

@@ -40,7 +40,7 @@ def _copy(home: Document, year: int, by: Identity, context: Context) -> list[Cas
     store = context.store
     tasks = CaseRepository(TASKS, context)
     with one_snapshot(store.database):
-        items, planned = (store.cases.plan(home["_id"], at) for at in (year - 1, year))
+        items, planned = (store.plan_items.plan(home["_id"], at) for at in (year - 1, year))
         earlier, plan = (store.plans.get(home, Span(at)) for at in (year - 1, year))
         existing = tasks.find_by_ids([copy_id(item["_id"]) for item in items], by=by)
     if (replayed := [*filter(is_retry, existing)]) or is_retry(plan):
@@ -58,12 +58,14 @@ def _copy(home: Document, year: int, by: Identity, context: Context) -> list[Cas
     def commit(session: ClientSession) -> None:
         latest = store.plans.get(home, Span(year), session)
         is_moved = store.copies.known_organisation(home["_id"])["path"] != home["path"]
-        stored = store.cases.plan(home["_id"], year, session=session)
+        stored = store.plan_items.plan(home["_id"], year, session=session)
         if is_moved or latest != plan or stored != planned:
             raise BatchOutdatedError
         batch.commit(session)
         if copies_text:
-            successors = _successors(items, store.cases.plan(home["_id"], year, session=session))
+            successors = _successors(
+                items, store.plan_items.plan(home["_id"], year, session=session)
+            )
             latest["blocks"] = copied_text(earlier["blocks"], year, successors)
             store.plans.save(latest, session)
 
@@ -83,7 +85,7 @@ def _copies(
     for key, item in keys.items():
         if item["title"] in entered and not _is_linked(item, context):
             continue
-        links = context.store.cases.links_within(item.get("above", ()), home["path"])
+        links = context.store.plan_items.links_within(item.get("above", ()), home["path"])
         above = [*map(copy_id, links)]
         if assigned.isdisjoint(above[:1]):
             kept = {"above": above, "position": position_of(item)}
@@ -107,4 +109,4 @@ def _successors(originals: list[Document], planned: list[Document]) -> dict[str,
 
 def _is_linked(item: Record, context: Context) -> bool:
     """Check whether the item was assigned from a parent or to a lower organisation."""
-    return bool(item.get("above") or any(context.store.cases.direct_assignments(item["_id"])))
+    return bool(item.get("above") or any(context.store.plan_items.direct_assignments(item["_id"])))

@@ -32,9 +32,9 @@ def plan_of(
     organisation: Document, year: int, *, by: Identity, context: Context
 ) -> list[tuple[Document, list[Progress]]]:
     """List an organisation's plan items for a year, with progress and last year's results."""
-    items = context.store.cases.plan(organisation["_id"], year)
+    items = context.store.plan_items.plan(organisation["_id"], year)
     progress = _progress(items, organisation, Span(year), by, context)
-    originals = context.store.cases.plan(organisation["_id"], year - 1)
+    originals = context.store.plan_items.plan(organisation["_id"], year - 1)
     by_copy = {copy_id(original["_id"]): original["_id"] for original in originals}
     titles = Counter(original["title"] for original in originals)
     by_title = {row["title"]: row["_id"] for row in originals if titles[row["title"]] == 1}
@@ -59,7 +59,7 @@ def current_plan_of(
 ) -> list[tuple[Document, list[Progress]]]:
     """List this year's plan items with their progress, without last year's results."""
     year = context.today.year
-    items = context.store.cases.plan(organisation["_id"], year)
+    items = context.store.plan_items.plan(organisation["_id"], year)
     progress = _progress(items, organisation, Span(year), by, context)
     return [(item, progress[item["_id"]]) for item in items]
 
@@ -94,7 +94,7 @@ def progress_below(
     item: Document, *, by: Identity, context: Context
 ) -> list[tuple[Document, list[Progress]]]:
     """List the items assigned directly from this one with their progress, in tree order."""
-    items = context.store.cases.latest_assignments(item["_id"])
+    items = context.store.plan_items.latest_assignments(item["_id"])
     if not items:
         return []
     organisation = context.store.copies.known_organisation(item["organisation_id"])

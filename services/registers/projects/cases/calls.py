@@ -100,7 +100,7 @@ def _validate(change: CaseChange) -> None:
     record["yuan"] = budget_total(record)
     if not record["yuan"]:
         raise NoBudget(field="yuan")
-    call = change.context.store.cases.get_call(record["call_id"], change.session)
+    call = change.context.store.projects.get_call(record["call_id"], change.session)
     copies = change.context.store.copies
     if record["status"] == APPLICATIONS.initial_state:
         must_accept_applications(call, change.today.isoformat())
@@ -112,7 +112,7 @@ def _validate(change: CaseChange) -> None:
 
 def _require_call_coordinator(record: Record, by: Identity, context: Context) -> None:
     """Require a coordinator of the organisation that issued the call. Raises OutOfScope."""
-    call = context.store.cases.get_call(record["call_id"])
+    call = context.store.projects.get_call(record["call_id"])
     by.must_reach("coordinator", context.store.copies.path_of(call))
 
 
@@ -122,7 +122,7 @@ class ApplicationPolicy(RolePolicy):
     def rules(self, caller: Caller) -> AccessRules:
         store = caller.context.store
         hosts = store.copies.outline(caller.paths("coordinator"))
-        call_ids = store.cases.call_ids(row["_id"] for row in hosts)
+        call_ids = store.projects.call_ids(row["_id"] for row in hosts)
         return AccessRules(
             content=[*super().rules(caller).content, *id_filters("call_id", call_ids)]
         )
@@ -138,7 +138,7 @@ class ApplicationPolicy(RolePolicy):
 
 def _coordinates_call(caller: Caller, application: Record) -> bool:
     store = caller.context.store
-    path: str = store.copies.path_of(store.cases.get_call(application["call_id"]))
+    path: str = store.copies.path_of(store.projects.get_call(application["call_id"]))
     return path.startswith(tuple(caller.paths("coordinator")))
 
 
@@ -147,7 +147,7 @@ def _grant_conditions(
 ) -> Iterator[Unmet]:
     """Require a valid call, an eligible applicant and, for signing, enough funding."""
     copies = context.store.copies
-    call = context.store.cases.get_call(application["call_id"], session)
+    call = context.store.projects.get_call(application["call_id"], session)
     if call["status"] == "void":
         yield Unmet(CallCancelled())
     yield from organisation_conditions(copies, application["organisation_id"])
@@ -165,9 +165,9 @@ def _start_project(change: CaseChange) -> None:
     Updating the call's granted total serialises concurrent signings. Raises MoreThanGiven.
     """
     record = change.record
-    cases = change.context.store.cases
-    call = cases.get_call(record["call_id"], change.session)
-    cases.set_granted(record["call_id"], granted_with(call, record), change.session)
+    projects = change.context.store.projects
+    call = projects.get_call(record["call_id"], change.session)
+    projects.set_granted(record["call_id"], granted_with(call, record), change.session)
     values = {
         field.stored_name: record.get(field.stored_name, field.blank)
         for field in PROJECTS.input_fields
@@ -186,7 +186,7 @@ def _open_calls(by: Identity, context: Context) -> list[tuple[str, str]]:
     organisation_ids |= {*context.store.copies.lineage(paths)}
     return [
         (call["_id"], t(f"{call['title']}（{last}截止）", f"{call['title']} (closes {last})"))
-        for call in context.store.cases.calls_accepting_applications(organisation_ids, today)
+        for call in context.store.projects.calls_accepting_applications(organisation_ids, today)
         for last in [on_day(call["apply_by"])]
     ]
 
@@ -200,7 +200,7 @@ def describe_own_share(record: Record, call: Mapping[str, Any]) -> str:
 
 def _application_details(record: Record, context: Context) -> list[DetailRow]:
     """Return detail rows for the call and the resulting project."""
-    call = context.store.cases.get_call(record["call_id"])
+    call = context.store.projects.get_call(record["call_id"])
     by = current()
     can_view = by.reaches("organiser", context.store.copies.path_of(call))
     href = f"/desk/calls/{call['_id']}" if can_view else ""

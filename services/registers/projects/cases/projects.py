@@ -65,7 +65,7 @@ def _detail_rows(record: Record, context: Context) -> list[DetailRow]:
 def _spending_cells(projects: Sequence[Record], by: Identity, context: Context) -> dict[str, Cell]:
     today = context.today.isoformat()
     periods = {row["_id"]: (row["starts"], min(row["ends"], today)) for row in projects}
-    spent = dict.fromkeys(periods, 0.0) | context.store.cases.spending_by_project(periods)
+    spent = dict.fromkeys(periods, 0.0) | context.store.projects.spending_by_project(periods)
     return {key: Cell(amount(yuan), order=yuan) for key, yuan in spent.items()}
 
 

@@ -78,7 +78,7 @@ class ProposalPages(CasePages):
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         lines = {} if budget_error(case) else budget_lines(case)
-        call = self.context.store.cases.get_call(case["call_id"])
+        call = self.context.store.projects.get_call(case["call_id"])
         return {
             "grant": grant_of(case),
             "own_share": describe_own_share(case, call),

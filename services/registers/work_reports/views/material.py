@@ -70,7 +70,9 @@ class MaterialLoader:
         if self.half == 1:
             next_plan = [item for item in plan if not item.is_due]
         else:
-            next_plan = self._plan_items(self._store.cases.plan(home["_id"], self.year + 1), None)
+            next_plan = self._plan_items(
+                self._store.plan_items.plan(home["_id"], self.year + 1), None
+            )
         return Material(
             organisation=home["name"],
             year=self.year,
@@ -136,7 +138,7 @@ class MaterialLoader:
         current = {row["_id"] for row in (*self.plan, *self.projects)}
         goal_ids = {*self.goal_ids}
         if goal_ids - current:
-            next_plan = self._store.cases.plan(self.scope.organisation["_id"], self.year + 1)
+            next_plan = self._store.plan_items.plan(self.scope.organisation["_id"], self.year + 1)
             goal_ids -= {item["_id"] for item in next_plan}
         return self._store.items.former({*self.quoted_ids, *goal_ids} - current)
 
@@ -305,7 +307,7 @@ class MaterialLoader:
     def _linked_ids(self) -> dict[str, set[str]]:
         """Map each plan item and project to the ids whose activities count towards it."""
         keys = [row["_id"] for row in (*self.plan, *self.projects)]
-        assigned = self._store.cases.assigned_ids(keys)
+        assigned = self._store.plan_links.assigned_ids(keys)
         return {key: {key, *assigned.get(key, ())} for key in keys}
 
     @cached_property

@@ -116,7 +116,7 @@ class Report:
         )
         typed = self.record["texts"].keys() - {*TOPIC_LABELS, *self.record["own"]}
         quoted_ids |= {name for name in typed if not topics_in(name)}
-        plan = store.cases.plan(home, self.year)
+        plan = store.plan_items.plan(home, self.year)
         projects = [*store.items.projects(home, self.scope.period)]
         return MaterialLoader(
             self.scope, self.year, self.half, plan, projects, quoted_ids, goal_ids
@@ -371,7 +371,7 @@ class Report:
         A plan item has those of the item that it was copied from, if any. An indicator without an
         answer is left out.
         """
-        earlier_plan = self.context.store.cases.plan(self.organisation["_id"], self.year - 1)
+        earlier_plan = self.context.store.plan_items.plan(self.organisation["_id"], self.year - 1)
         originals = {copy_id(item["_id"]): item["_id"] for item in earlier_plan}
         item_ids = {item["_id"] for item in self._plan}
         definitions = {}
