@@ -24,7 +24,7 @@ from deploy.verify.readers import (
 )
 from deploy.verify.scope import among
 from services.notifications.channels.domain.channels import KINDS_WITHOUT_EVENT
-from services.notifications.inbox.store import Inbox
+from services.notifications.messages.store import Inbox
 from services.volunteers.people.store.past_states import TRANSIENT_TYPES
 from shared.contracts.activities_sign_ups import SignUpChanged
 from shared.contracts.catalogue import SUBSCRIPTIONS

@@ -12,7 +12,7 @@ from services.notifications.channels.store.recipients import People, Phones
 from services.notifications.channels.store.sms_reports import SmsReports
 from services.notifications.channels.store.wechat import WeChatDeliveries, WeChatLinks
 from services.notifications.channels.store.wechat_pushes import WeChatPushes
-from services.notifications.inbox.store import Inbox
+from services.notifications.messages.store import Inbox
 from services.notifications.settings import NotificationSettings
 from services.notifications.store.format import FORMAT
 from services.notifications.store.inventory import INVENTORY

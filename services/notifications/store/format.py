@@ -13,7 +13,7 @@ from services.notifications.channels.store import (
     wechat,
     wechat_pushes,
 )
-from services.notifications.inbox import store as inbox_store
+from services.notifications.messages import store as messages_store
 from services.notifications.webhooks import store as webhook_store
 from shared.health import bus_store
 from shared.storage import kernel
@@ -26,7 +26,7 @@ FORMAT = Format(
         kernel.INDEXES,
         bus_store.INDEXES,
         {
-            inbox_store.COLLECTION: inbox_store.INDEXES,
+            messages_store.COLLECTION: messages_store.INDEXES,
             configuration.COLLECTION: configuration.INDEXES,
             webhook_store.DELIVERIES: webhook_store.INDEXES,
         },

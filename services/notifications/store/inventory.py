@@ -1,6 +1,6 @@
 """The collections of the notifications service, by the people and organisations they name."""
 
-from services.notifications.inbox.store import OWN_MATTERS
+from services.notifications.messages.store import OWN_MATTERS
 from shared.storage.inventory import Inventory, Personal, derived, located
 
 INVENTORY = Inventory(

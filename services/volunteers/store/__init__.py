@@ -17,7 +17,6 @@ from services.volunteers.api_keys import store as api_keys_store
 from services.volunteers.claims.store import Claims
 from services.volunteers.directory import store as directory_store
 from services.volunteers.earlier_hours import store as earlier_hours_store
-from services.volunteers.import_export.store import ImportLookups
 from services.volunteers.import_undo.store import UndoLookups
 from services.volunteers.organisations.store import tree
 from services.volunteers.organisations.store.tree import Organisations
@@ -30,6 +29,7 @@ from services.volunteers.people.store.powers import Powers
 from services.volunteers.people.store.service_records import ServiceRecords
 from services.volunteers.people.store.staff import ProfileStaff
 from services.volunteers.privacy.store import DataRequests
+from services.volunteers.registration.store import ImportLookups
 from services.volunteers.settings import VolunteerSettings
 from services.volunteers.site.store import Setup, SiteSettings
 from services.volunteers.sms_budget.store import SmsCounts

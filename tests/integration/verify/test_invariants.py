@@ -15,7 +15,7 @@ import pytest
 
 from deploy.verify import attendance, bus, ledger, messages
 from deploy.verify.findings import MAX_FINDINGS, Finding
-from services.notifications.inbox.store import Inbox
+from services.notifications.messages.store import Inbox
 from shared.contracts.envelope import decode_body
 from shared.storage import outbox
 from tests.integration.verify.dataset import ORGANISATION, PEOPLE, START, Dataset
