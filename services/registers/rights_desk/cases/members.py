@@ -29,6 +29,7 @@ from shared.cases import (
     CaseField,
     CaseRepository,
     CaseType,
+    CaseView,
     Layout,
     ListColumn,
     Record,
@@ -80,6 +81,13 @@ def _confirm(change: CaseChange) -> None:
             exclude_where_named(change, case_type)
 
 
+def waive_self_appointment(by: Identity, path: str, context: Context) -> Waiver:
+    """Return a waiver if no level has another coordinator. Raises SelfAppointment."""
+    # A seat opens confidential cases, so a coordinator of a lower level must be asked first.
+    refusal = errors.SelfAppointment(field="volunteer_id")
+    return waive(refusal, by, path, context, counting_below=True)
+
+
 def _propose(change: CaseChange) -> None:
     record = change.record
     store = change.context.store
@@ -88,10 +96,7 @@ def _propose(change: CaseChange) -> None:
     if not store.data_keys.available:
         raise EncryptionNotConfigured
     if record["volunteer_id"] == change.by.volunteer_id:
-        # A seat opens confidential cases, so a coordinator of a lower level must be asked first.
-        refusal = errors.SelfAppointment(field="volunteer_id")
-        path = record["organisation_path"]
-        waiver = waive(refusal, change.by, path, change.context, counting_below=True)
+        waiver = waive_self_appointment(change.by, record["organisation_path"], change.context)
         record |= decide_alone(waiver, "desk_members", record["_id"], change.session)
     _check_can_serve(change)
     if store.desks.is_appointed(record["volunteer_id"], record["organisation_id"], change.session):
@@ -283,6 +288,22 @@ DESK_MEMBERS = CaseType(
     on_create=_propose,
     on_save=_notify_desk,
 )
+
+
+def take_own_seat(organisation_id: str, by: Identity, context: Context) -> CaseView:
+    """Propose and confirm the caller in one write, as two decisions that the caller takes alone.
+
+    An earlier proposal of the caller is confirmed instead. Raises the refusals of either step.
+    """
+    values = {"volunteer_id": by.volunteer_id, "organisation_id": organisation_id}
+
+    def propose_and_confirm(session: ClientSession) -> CaseView:
+        seats = CaseRepository(DESK_MEMBERS, context, session)
+        seat = seats.find_one({**values, "status": {"$in": ["open", "active"]}}, by=by)
+        seat = seat or seats.create(values, by=by)
+        return seat if seat["status"] == "active" else seats.apply(seat["_id"], "confirm", by=by)
+
+    return context.store.transaction(propose_and_confirm)
 
 
 def end_lapsed_seats(*, context: Context) -> None:

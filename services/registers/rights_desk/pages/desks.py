@@ -6,12 +6,18 @@ from typing import Any
 from flask import Response, redirect, request
 
 from services.registers.context import Context
-from services.registers.rights_desk.cases.members import DESK_MEMBERS, URL
+from services.registers.rights_desk.cases.members import (
+    DESK_MEMBERS,
+    URL,
+    take_own_seat,
+    waive_self_appointment,
+)
 from services.registers.rights_desk.cases.policy import own_desks
+from services.registers.rights_desk.domain.errors import SelfAppointment
 from shared.cases import CaseField, DetailRow
 from shared.cases.pages import CasePages
 from shared.cases.views import CasePage, CaseView
-from shared.pages import Form, Pages, done, fragment, t
+from shared.pages import Form, Pages, done, fragment, show, t
 from shared.pages.menu import RIGHTS_DESK
 from shared.pages.rendering import empty_fragment
 from shared.security.auth import Identity
@@ -32,6 +38,35 @@ class DeskMemberPages(CasePages):
             "desks": [desk for desk in desks if user.reaches("coordinator", desk.path)],
             "has_key": store.data_keys.available,
         }
+
+    def new_page(self) -> Response:
+        return self._own_seat_page() if "own" in request.args else super().new_page()
+
+    def _own_seat_page(self) -> Response:
+        """Let an office's only coordinator staff its desk by giving one reason."""
+        user = current()
+        path = min(user.paths("coordinator"), key=len)
+        try:
+            organisation_id = waive_self_appointment(user, path, self.context).organisation_id
+        except SelfAppointment as refusal:
+            zh = "本级、上级或下级还有其他妇联干部，请由她提名您，或由您提名她。"
+            en = "There is another coordinator, so one of you must propose the other."
+            note_zh, note_en = refusal.note
+            return done(f"{URL}/new", zh + note_zh, en + note_en, is_refusal=True)
+        form = Form()
+        if form.sent and form.attempt(lambda: take_own_seat(organisation_id, user, self.context)):
+            return done(
+                "/desk/requests/new",
+                "权益岗已设立，由您负责，可以登记求助了。",
+                "You are in charge of the rights desk and can record requests.",
+            )
+        return show(
+            "rights_desk/own_seat.html",
+            title=t("由我负责权益岗", "Take charge of the rights desk"),
+            status=form.status,
+            back=(URL, t("权益岗", "Rights desk")),
+            form=form,
+        )
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:
         """Add the nominee's number, so that nobody confirms a namesake by mistake."""

@@ -16,3 +16,22 @@ def test_she_takes_a_seat_only_when_no_coordinator_below_could(office):
     assert office.call(her, confirm, {}).status_code == 403
     assert office.ok(her, confirm, ALONE)["status"] == "active"
     assert len(office.ok(her, "sole-decisions/registers")["items"]) == 2
+
+
+def test_she_takes_charge_from_the_request_form_with_one_reason(office):
+    her = office.administrator
+    office.database.desk_members.delete_many({})
+    browser = office.browser(her)
+    offer = browser.get("/desk/members/new?own=1")
+    assert offer.location == "/desk/members/new"  # she still has colleagues
+    office.database.people.update_many({"_id": {"$ne": her.volunteer_id}}, {"$set": {"roles": []}})
+    browser.get("/desk/members").mustcontain("/desk/members/new?own=1")
+    form = browser.get("/desk/requests/new").click(href="own=1").forms["own-seat"]
+    form["alone_reason"] = "?"
+    form.submit(status=422)
+    assert office.database.desk_members.count_documents({}) == 0
+    form["alone_reason"] = ALONE["alone_reason"]
+    form.submit(status=303)
+    assert form.submit(status=303).follow().html.select("[name=story]")
+    assert [seat["status"] for seat in office.database.desk_members.find()] == ["active"]
+    assert len(office.ok(her, "sole-decisions/registers")["items"]) == 2
