@@ -165,5 +165,5 @@ def test_today_lists_an_overdue_visit_once(village):
 def test_an_administrator_learns_before_saving_that_she_cannot_read_families(village):
     administrator = desks.add_person(village.database, "管理", COUNTY, "administrator")
     for url in (f"{FAMILIES}/new", "/desk/visits/due"):
-        village.browser(administrator).get(url).mustcontain("不能查看")
+        village.browser(administrator).get(url).mustcontain("不能查看", "不能给自己授予")
         village.browser().get(url).mustcontain(no="不能查看")
