@@ -1,5 +1,6 @@
 """The import pages: upload, review, confirmation and progress."""
 
+import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import cached_property
@@ -31,6 +32,8 @@ from shared.web.schemas import Id, Input
 
 _FORMATS = ("xlsx", "csv")
 _MAX_SHORT_ROWS = 1_000
+_HAS_COLUMNS = re.compile(r"\S\t+\S|姓\s*名|名字|\bname\b", re.I)
+"""Tells a pasted table or heading from bare names, which get the heading that they lack."""
 _COMPLETED = Bilingual("已完成", "Completed")
 MOVE_IN = ("/office/move-in", Bilingual("数据迁入", "Move in"))
 
@@ -77,7 +80,7 @@ class ImportPageConfig:
     declarations: Callable[[Document], Sequence[Declaration]] = lambda _: ()
     """Lists what the user can declare when she confirms a preview."""
     lists_people: bool = False
-    """Whether each row is a person, whose cells say all that is stored about her."""
+    """Whether each row is a person, whose cells say all that is stored. Lists can be pasted."""
 
     @cached_property
     def importer(self) -> Importer:
@@ -117,11 +120,10 @@ class ImportPageConfig:
         path = self.scope_of(values["organisation_id"])
         caller = current()
         caller.must_reach("coordinator", path)
-        upload = request.files.get("file")
         mapping = request.files.get("mapping")
         return jobs.start(
             self.importer,
-            ((upload and upload.filename) or "table", upload.read() if upload else b""),
+            _read_table(self.lists_people),
             (mapping.read() or None) if mapping else None,
             {**values, "organisation_path": path, "by": caller.volunteer_id}
             | {"dry_run": True, "accept_valid": False, "preview": True, "confirms_names": True},
@@ -147,8 +149,8 @@ def pages(config: ImportPageConfig, rule: str = "") -> Pages:
         organisations = config.organisations()
         linked = [item for item in organisations if item[0] == request.args.get("organisation_id")]
         form = Form({"organisation_id": (linked or organisations)[0][0]} if organisations else {})
-        if form.sent and not (request.files.get("file") and request.files["file"].filename):
-            form.wrong("file", t("请选择要导入的表格。", "Choose a file to import."))
+        if form.sent and (problem := _find_source_problem(config.lists_people)):
+            form.wrong("file", problem)
         elif form.sent and form.attempt(lambda: config.start_preview(form)):
             return _redirect(config.url_of(config.check_if_short(form.result)))
         latest = jobs.list_recent(
@@ -163,6 +165,7 @@ def pages(config: ImportPageConfig, rule: str = "") -> Pages:
             status=form.status,
             form=form,
             units=organisations,
+            accepts_paste=config.lists_people,
             jobs=[(job, config.status(job), display.count_imported(job)) for job in latest],
             href=config.href,
             back=_back_link(config.back),
@@ -202,6 +205,34 @@ def pages(config: ImportPageConfig, rule: str = "") -> Pages:
 
     undo_pages.add_pages(routes, config)
     return routes
+
+
+def _read_pasted(accepts_paste: bool) -> str:
+    text = request.form.get("pasted", "")
+    return text if accepts_paste and text.strip() else ""
+
+
+def _find_source_problem(accepts_paste: bool) -> str:
+    """Return a message unless the request has exactly one of a file and a pasted list."""
+    has_file = bool(request.files.get("file"))
+    has_text = bool(_read_pasted(accepts_paste))
+    if has_file and has_text:
+        return t("文件和粘贴的名单请只保留一种。", "Use either a file or a pasted list, not both.")
+    if has_file or has_text:
+        return ""
+    if accepts_paste:
+        return t("请选择要导入的表格，或粘贴名单。", "Choose a file to import, or paste a list.")
+    return t("请选择要导入的表格。", "Choose a file to import.")
+
+
+def _read_table(accepts_paste: bool) -> tuple[str, bytes]:
+    """Return the name and content of the uploaded file, or of the pasted list as a text file."""
+    if upload := request.files.get("file"):
+        return upload.filename or "table", upload.read()
+    text = _read_pasted(accepts_paste)
+    if not _HAS_COLUMNS.search(text):
+        text = f"{t('姓名', 'Name')}\n{text}"
+    return t("粘贴的名单.csv", "Pasted list.csv"), text.encode()
 
 
 def _confirm(config: ImportPageConfig, job: Document) -> Response:

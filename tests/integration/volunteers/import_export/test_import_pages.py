@@ -13,6 +13,7 @@ import csv
 import io
 from typing import Any
 
+import pytest
 from webtest import Upload
 
 from services.volunteers.earlier_hours.operations.decisions import import_hours
@@ -78,6 +79,18 @@ def test_list_is_previewed_confirmed_and_imported(service: VolunteersService) ->
     assert result.html.select_one(".notice .btn-primary")["href"] == "/office/people?sort=newest"
     assert service.store.people.collection.count_documents({"name": "李春花"}) == 1
     assert service.store.people.collection.count_documents({"name": "李秋月"}) == 0
+
+
+@pytest.mark.parametrize(
+    "text", ["姓名\t手机号\r\n李春花\t13812340011\r\n王秋月\t\r\n", "李春花\r\n王秋月"]
+)
+def test_pasted_list_is_previewed_like_a_file(service: VolunteersService, text: str) -> None:
+    form = form_with(browser_as(service, "coordinator").get(IMPORT_PAGE), "file")
+    form["pasted"] = text
+    form.submit(status=303).follow().mustcontain("粘贴的名单", "李春花", "王秋月")
+    assert service.store.database["imports"].find_one()["total"] == 2
+    form["file"] = Upload("名单.csv", table(row("李春花", "13812340011")))
+    form.submit(status=422).mustcontain("只保留一种")
 
 
 def test_missing_file_shows_a_field_error(shared_service: VolunteersService) -> None:
