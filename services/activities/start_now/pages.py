@@ -8,6 +8,7 @@ from flask import redirect
 from marshmallow import ValidationError
 
 from services.activities.context import Context
+from services.activities.programme.domain.general_kind import suggest_kind
 from services.activities.publishing.pages.form import organisation_options
 from services.activities.publishing.views import list_recent
 from services.activities.start_now.operations import MAX_HOURS_AGO
@@ -34,7 +35,9 @@ def pages(context: Context, propose: Callable[[], JsonDict] = dict) -> Pages:
         caller = current()
         store = context.store
         organisations = organisation_options(caller, store)
-        form = Form(_default_values([option[0] for option in organisations], context) | propose())
+        kinds = store.organiser_queries.kinds(caller.paths("organiser"))
+        organisation_ids = [option[0] for option in organisations]
+        form = Form(_default_values(organisation_ids, kinds, context) | propose())
         if form.sent and _is_over_or_long_begun(form, context):
             return redirect(f"{RECORD_URL}?from=now", 307)  # the browser posts her input there
         if form.sent and form.attempt(lambda: start_from_input(_read_form(form, context), context)):
@@ -50,7 +53,7 @@ def pages(context: Context, propose: Callable[[], JsonDict] = dict) -> Pages:
             max_hours_ago=MAX_HOURS_AGO,
             field_definitions=FIELDS_BY_NAME,
             organisations=organisations,
-            kinds=store.organiser_queries.kinds(caller.paths("organiser")),
+            kinds=kinds,
             back=("/organise", t("活动", "Activities")),
         )
 
@@ -82,14 +85,14 @@ def _read_form(form: Form, context: Context) -> JsonDict:
     return body
 
 
-def _default_values(organisation_ids: list[str], context: Context) -> JsonDict:
+def _default_values(organisation_ids: list[str], kinds: list[str], context: Context) -> JsonDict:
     """Suggest the caller's last used organisation, or else her own, and the general category."""
     recent = [row["organisation_id"] for row in list_recent(current(), store=context.store)]
     own = [path.strip("/").rpartition("/")[2] for path in current().paths("organiser")]
     end = (context.clock() + _USUAL_LENGTH).astimezone(zone())
     return {
         "organisation_id": next((key for key in recent + own if key in organisation_ids), ""),
-        "kind": t("志愿服务", "Volunteer service"),
+        "kind": suggest_kind(kinds, t),
         "end": f"{end:%Y-%m-%dT%H:00}",
         "places": _USUAL_PLACES,
     }

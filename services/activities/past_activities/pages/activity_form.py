@@ -10,6 +10,7 @@ from services.activities.context import Context
 from services.activities.past_activities.operations import LogPastActivity
 from services.activities.past_activities.schemas import HeldInput
 from services.activities.past_activities.web import to_message
+from services.activities.programme.domain.general_kind import suggest_kind
 from services.activities.programme.domain.records import Activity
 from services.activities.publishing.pages.form import organisation_options
 from services.activities.publishing.views import list_recent
@@ -36,7 +37,7 @@ def default_values(context: Context) -> JsonDict:
     own = [path.strip("/").rpartition("/")[2] for path in by.paths("organiser")]
     return {
         "organisation_id": next((key for key in recent + own if key in ids), ""),
-        "kind": t("志愿服务", "Volunteer service"),
+        "kind": suggest_kind(context.store.organiser_queries.kinds(by.paths("organiser")), t),
         "day": context.today.isoformat(),
     }
 

@@ -24,6 +24,9 @@ def test_two_fields_start_one_activity_that_recruits_nobody(service: ActivitiesS
     assert [url.rpartition("/")[2] for url in locations] == [shift["shift_id"]]
     assert (activity["status"], shift["start"]) == ("published", service.clock.now)
     assert activity["kind"] == "志愿服务"
+    for path in ("/organise/now", "/organise/held"):
+        page = organiser_browser(service, "en").get(path)
+        assert page.html.find(id="f-kind")["value"] == "志愿服务"
     assert [event["type"] for event in service.publish_events()] == ["activities.activity_changed"]
     assert service.sign_up(shift["shift_id"], service.put_volunteer()).status_code == 409
 
