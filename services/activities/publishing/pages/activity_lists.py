@@ -135,6 +135,11 @@ def _render(tab: _Tab, context: Context) -> Response:
         owner = queries.office_filter(paths, caller.holder_id if elsewhere else None)
     listing = _load(owner, query, leading, page, context)
     counted = add_counts(listing.rows, context.store, now).values()
+    unstaffed_ids = [
+        activity["activity_id"]
+        for activity in counted
+        if activity["numbers"]["shifts"] and not activity["numbers"]["staffing"].places
+    ]
     unclosed = query._replace(stage="to_close")
     return show(
         "publishing/activities.html",
@@ -144,6 +149,7 @@ def _render(tab: _Tab, context: Context) -> Response:
             Link(item.href, str(item.label), item is tab) for item in (_UPCOMING, _TO_CLOSE, _PAST)
         ],
         rows=[_build_row(activity, now, starts_by) for activity in counted],
+        attended=queries.count_attended(unstaffed_ids) if unstaffed_ids else {},
         form=Form({"q": text, "kind": kind, "status": chosen, "all": int(shows_all)}),
         scope=str(int(shows_all)),
         is_organiser=bool(paths),

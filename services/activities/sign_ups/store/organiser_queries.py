@@ -225,6 +225,15 @@ class OrganiserQueries:
             {**_FORGOTTEN, "activity_id": {"$in": list(activity_ids)}}, "forgotten"
         )
 
+    def count_attended(self, activity_ids: Iterable[str]) -> dict[str, int]:
+        """Count, per activity, the sign-ups with a check-in or a back-entry."""
+        attended = {"status": {"$in": list(EXPECTED_STATUSES)}, "first_in_at": {"$ne": None}}
+        pipeline: list[Document] = [
+            {"$match": {"activity_id": {"$in": list(activity_ids)}, **attended}},
+            {"$group": {"_id": "$activity_id", "rows": {"$sum": 1}}},
+        ]
+        return {row["_id"]: row["rows"] for row in aggregate_in_memory(self._rows, pipeline)}
+
     def _count_by_activity(self, match: Document, hint: str) -> dict[str, int]:
         pipeline: list[Document] = [
             {"$match": match},

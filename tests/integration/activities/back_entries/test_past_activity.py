@@ -63,6 +63,7 @@ def test_pasted_names_are_shown_before_they_are_recorded(town):
     assert town.county.db.activities["people"].count_documents({"name": "钱小红"}) == 0
     shown.forms["sheet-form"].submit(status=303)
     assert town.county.db.activities["people"].count_documents({"name": "钱小红"}) == 1
+    town.browser().get("/organise/past").mustcontain("1 attended", no="No volunteers recruited")
 
 
 def test_the_retired_address_adds_one_person_to_a_past_shift(town):
