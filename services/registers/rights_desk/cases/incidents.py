@@ -318,7 +318,7 @@ INCIDENTS = CaseType(
         *(deadline for deadline in HELP_REQUESTS.deadlines if deadline.name in _SAFETY),
         Deadline(
             "acknowledgement",
-            "各级知悉（工作目标）",
+            "各级知悉（内部期限）",
             "Acknowledgement by each level (target)",
             within=_ONE_DAY,
             applies=lambda record: bool(waiting_desk_ids(record)),
@@ -326,13 +326,13 @@ INCIDENTS = CaseType(
         ),
         Deadline(
             "position",
-            "表明态度（工作目标）",
+            "表明态度（内部期限）",
             "Position (target)",
             within=_ONE_DAY,
             met_by=("state_position",),
         ),
         Deadline(
-            "action", "采取行动（工作目标）", "Action (target)", within=_ONE_DAY, met_by=("act",)
+            "action", "采取行动（内部期限）", "Action (target)", within=_ONE_DAY, met_by=("act",)
         ),
     ),
     retention=Retention(

@@ -37,13 +37,13 @@ FIELDS = (
         en="safe way to make contact",
         kind="choice",
         choices={
-            "none": ("不要联系", "Do not make contact"),
+            "none": ("没有或未问明，不要联系", "None, or not asked. Do not make contact"),
             "call": ("可以打电话", "Phone calls are safe"),
             "sms": ("可以发短信", "Text messages are safe"),
             "any": ("电话、短信、信件均可", "Calls, texts and letters are safe"),
         },
         hint=(
-            "请问明求助人怎样联系才安全。不选则视为“不要联系”。",
+            "请问明求助人怎样联系才安全。不选则不会联系。",
             (
                 "Ask the person which way is safe. If you leave this empty, nobody will make "
                 "contact."
@@ -133,7 +133,7 @@ LAYOUT = Layout(
             ("name", "phone", "safe_contact", "contact_note", "address", "sex", "age", "wants"),
         ),
         FormGroup(
-            ("禁止查看本记录的账号和组织", "Accounts and organisations to exclude"),
+            ("从系统中选出需回避的账号或组织", "Pick accounts or organisations to exclude"),
             ("excluded_people", "excluded_organisations"),
         ),
         FormGroup(

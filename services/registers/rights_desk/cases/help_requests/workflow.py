@@ -563,7 +563,7 @@ DEADLINES = (
     ),
     Deadline(
         "target",
-        "答复（工作目标）",
+        "答复（内部期限）",
         "Answer (target)",
         within=calendar_days(60),
         counted_from="received_on",
