@@ -115,6 +115,9 @@ def test_established_office_sees_the_checklist_only_on_request(service):
 
 
 def test_identity_number_supplies_birth_date_and_sex(service, link):
+    page = filled_form(service, link).response.html
+    for name in ("identity.number", "birth_date", "sex"):
+        assert not page.select(f"label[for='f-{name}'] .optional")
     filled_form(service, link, birth_date="", sex="", **{"identity.number": IDENTITY}).submit(
         status=303
     )
