@@ -15,6 +15,7 @@ from typing import NamedTuple
 
 from services.volunteers.organisations.domain.tree import LEVELS
 from shared.parsing.cells import PastedRow, read_pasted, strip_list_marker
+from shared.people.details import HAN
 from shared.refusal import Invalid, Refusal
 
 MAX_LINES = 500
@@ -30,6 +31,7 @@ _HEADING = re.compile(
 )
 _PARTS = re.compile(r"[,，]|\s+(?=单位$)|(?<!\d)[\s:：(（]{0,4}(\d{6,})[)）]?")
 _SEVERAL_NAMES = re.compile(r"[;；|\n]|[镇乡道村区联会][、/\s]+(?!妇)\w")
+_STRAY_SPACE = re.compile(f"(?<=[{HAN}]) (?=[{HAN}])")  # as in 南 湾社区
 _LEVEL_SUFFIXES = {"town": "镇|乡|街道", "village": "村|社区", "grid": "网格", "county": "县|区"}
 
 
@@ -143,7 +145,7 @@ def _read_row(row: PastedRow) -> list[tuple[int, Line]]:
         elif part.lower() in _UNIT and lines:
             lines[last] = lines[last]._replace(unit=True)
         elif column not in lines and _is_name(part):
-            lines[column] = Line(0, part, None, False, row.number)
+            lines[column] = Line(0, _STRAY_SPACE.sub("", part), None, False, row.number)
         else:
             raise NameUnclear
     # Extra columns may hold contacts or remarks, so each must be recognisable as an organisation.

@@ -1,5 +1,6 @@
 """The ``organisations`` collection, a tree with stored paths, and GB/T 2260 district codes."""
 
+import re
 import sys
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -130,8 +131,9 @@ class Organisations:
         return next((node for node in above if node["level"] == "county"), None)
 
     def find_child(self, parent_id: str, name: str, session: ClientSession) -> Organisation | None:
-        """Return the active direct child with this name, or None."""
-        query = {"parent_id": parent_id, "name": name, "status": "active"}
+        """Return the active direct child with this name, even if stored with stray spaces."""
+        spaced = {"$regex": f"^{' ?'.join(map(re.escape, name))}$"}
+        query = {"parent_id": parent_id, "name": spaced, "status": "active"}
         return self.collection.find_one(query, WITHOUT_OUTBOX, session=session)
 
     def has_several(self) -> bool:

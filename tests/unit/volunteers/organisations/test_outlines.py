@@ -35,6 +35,11 @@ def test_indentation_gives_the_depth() -> None:
     ]
 
 
+def test_only_spaces_between_chinese_characters_are_dropped() -> None:
+    lines = parse_outline("南 湾社区妇联\n东\u3000河村妇联\nEast River")
+    assert [line.name for line in lines] == ["南湾社区妇联", "东河村妇联", "East River"]
+
+
 def test_too_many_lines_are_refused() -> None:
     with pytest.raises(TooManyLines):
         parse_outline("村\n" * (MAX_LINES + 1))
