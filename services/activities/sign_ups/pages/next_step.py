@@ -6,6 +6,7 @@ from typing import Literal, NamedTuple
 
 from services.activities.programme.domain.role_credits import SERVICE, TRAINING, get_credit_type
 from services.activities.sign_ups.domain.records import SignUp
+from services.activities.sign_ups.domain.roster_rows import valid_intervals
 from services.activities.sign_ups.pages.labels import can_check_in_or_out, has_attended, state
 from shared.pages.words import clock, day, minutes, t, when, zone
 
@@ -56,8 +57,12 @@ def _has_left_today(row: SignUp, now: datetime) -> bool:
 
 
 def _time(row: SignUp, now: datetime) -> str:
+    """Word the shift's time or, once the volunteer has left, the time that she was there."""
     start = row["start"]
     end = row["end"]
+    if has_attended(row) and not row["open"] and (intervals := valid_intervals(row)):
+        start = min(interval["check_in_at"] for interval in intervals)
+        end = max(interval["check_out_at"] for interval in intervals)
     names = {0: t("今天", "Today"), 1: t("明天", "Tomorrow")}
     until = when(end) if _days_until(end, start) else clock(end)
     return f"{names.get(_days_until(start, now)) or day(start)} {clock(start)}–{until}"

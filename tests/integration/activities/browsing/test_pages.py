@@ -203,6 +203,7 @@ def test_the_top_card_leads_from_sign_up_to_the_hours(service: ActivitiesService
     scenario.advance(hours=1)
     scenario.check_out(volunteer_id)
     assert main_button() == ("查看我的时长", "/hours")
+    assert "–11:00" in browser_for(service, volunteer_id).get("/").html.find(id="next").text
     for path in ("/my/shifts", f"/my/shifts/{sign_up_id}", f"/activities/{scenario.activity_id}"):
         assert not browser_for(service, volunteer_id).get(path).html.select("main a[href='/c']")
     scenario.advance(days=1)
