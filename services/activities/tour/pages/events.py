@@ -16,7 +16,8 @@ def pages(context: Context) -> Pages:
         if sign_up["open"]:
             arrivals.append(sign_up["open"]["at"])
         text = t(
-            "她已签到（签退时才发出事件）", "She checked in (no event is sent until she leaves)"
+            "她已签到（签退后才通知其他服务）",
+            "She checked in (the others are told when she leaves)",
         )
         return lines + [Line(time=at.isoformat(), type="", text=text) for at in arrivals]
 

@@ -23,6 +23,13 @@ from shared.pages.tour_screens import SCREENS, STAGE_PATH, screen_cookie, screen
 from shared.web import allow
 
 _SUBMIT = "main .btn-primary"
+# Until the volunteer has this shift, her home page would lead with that of an earlier tour.
+_PHONE_PAGES: dict[Stage, str] = {
+    "start": "/activities",
+    "sign_up": "/activities",
+    "credited": "/hours",
+    "roster": "/messages",
+}
 
 
 class Scene(NamedTuple):
@@ -87,7 +94,7 @@ def pages(context: Context) -> Pages:
 def _choose_frames(progress: Progress, context: Context) -> dict[str, Frame]:
     """Return the frames by name. The day's page and the code keep themselves up to date."""
     stage = progress.stage
-    phone = {"credited": "/hours", "roster": "/messages"}.get(stage, "/")
+    phone = _PHONE_PAGES.get(stage, "/")
     is_same_page = stage in ("start", "sign_up")
     frames = {"volunteer": Frame(screen_url(phone, "volunteer"), "" if is_same_page else stage)}
     if stage == "start":
