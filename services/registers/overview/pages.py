@@ -132,7 +132,9 @@ def _describe_period(year: int, today: date) -> str:
 def _month_stat(name: str, label: str, figure: MonthFigure, href: str) -> Stat:
     note, change = compare(name, figure.comparison, t("上年同期", "last year"))
     value = format_headline(name, figure.comparison["current"])
-    return Stat(label, value, note, href, change, figure.trend)
+    # The line ends with last month, so beside a zero it would seem to contradict the figure.
+    trend = figure.trend if figure.comparison["current"]["value"] else []
+    return Stat(label, value, note, href, change, trend)
 
 
 def _plan_stat(plan: PlanProgress, organisation_id: str, year: int) -> Stat:

@@ -113,7 +113,10 @@ def _stat(measure: Measure, query: Mapping[str, str]) -> Stat:
     elif name == "retention" and last_day and not is_whole_year:
         month = month_label(date.fromisoformat(last_day).month)
         if measure["total"]["current"]["value"] is None:
-            note = t(f"截至{month}没有新人", f"No newcomers up to {month}")
+            note = t(
+                f"到{month}底还没有人首次参加服务，暂无法统计",
+                f"Nobody had volunteered for the first time by the end of {month}",
+            )
         else:
             note = t(f"截至{month}，{note}", f"{note}, up to {month}")
     value = format_headline(name, measure["total"]["current"])

@@ -324,7 +324,7 @@ def _describe_attendance(place: Place) -> str:
 def _describe_batch(batch: SubmittedBatch) -> BatchView:
     counts = []
     if batch["present"]:
-        counts.append(t(f"提交{batch['present']}人次", f"{batch['present']} submitted"))
+        counts.append(t(f"{batch['present']}人次到场", f"{batch['present']} attended"))
     if batch["absent"]:
         counts.append(t(f"{batch['absent']}人次未到", f"{batch['absent']} absent"))
     has_page = batch["present"] and batch["status"] != SENT

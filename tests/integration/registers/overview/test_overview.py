@@ -135,6 +135,8 @@ def test_page_names_a_stopped_service_and_shows_the_rest(app, visitor, deliver):
     assert html.select_one(".stat a")["href"].startswith("/office/reports?")
     assert [row.text.strip() for row in html.select("#organisations tbody th")] == ["village"]
     assert "Newcomers from Mar on are not counted yet" in html.select_one("#retention").text
+    assert html.select("#hours .chart-axis")
+    assert not html.select("#retention .chart-axis")
 
 
 def test_download_leaves_months_without_a_figure_empty(app, visitor, deliver):
