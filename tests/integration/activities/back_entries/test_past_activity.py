@@ -46,6 +46,7 @@ def test_this_mornings_activity_is_recorded_from_start_now(town):
     assert (town.minutes(town.fang), town.minutes(town.lan)) == (120, 0)
     [activity] = town.county.db.activities["activities"].find({"title": "清扫河道"})
     assert activity["results"]["guests"] == 40
+    town.browser().get("/organise/past").mustcontain("3 attended", no="No volunteers recruited")
     assert town.county.db.activities["photos"].count_documents({}) == 1
     town.verify()
 
@@ -63,7 +64,6 @@ def test_pasted_names_are_shown_before_they_are_recorded(town):
     assert town.county.db.activities["people"].count_documents({"name": "钱小红"}) == 0
     shown.forms["sheet-form"].submit(status=303)
     assert town.county.db.activities["people"].count_documents({"name": "钱小红"}) == 1
-    town.browser().get("/organise/past").mustcontain("1 attended", no="No volunteers recruited")
 
 
 def test_the_retired_address_adds_one_person_to_a_past_shift(town):
