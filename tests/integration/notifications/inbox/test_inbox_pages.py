@@ -5,6 +5,7 @@ else. ``KINDS`` holds the pages' label for each kind of message, and ``TOLD`` th
 service can write. 未读 means unread.
 """
 
+import re
 from collections.abc import Callable
 from typing import Any
 
@@ -19,10 +20,12 @@ from services.notifications.settings import NotificationSettings, Sms
 from services.notifications.store import Store
 from shared.contracts import activities_sign_ups, hours, hours_imports
 from shared.settings import Settings
+from tests.access.matrix import TABLE
 from tests.conftest import SettableClock
 from tests.unit.notifications.events import event
 
 ME, OTHER = "a1" * 12, "b2" * 12
+PLACEHOLDER = re.compile(r"\{\w+\}")
 
 
 @pytest.fixture
@@ -54,6 +57,11 @@ def test_every_message_kind_has_a_label_and_a_link() -> None:
     assert set(KINDS) == set(TOLD)
     everything = dict.fromkeys(("activity_id", "shift_id", "sign_up_id", "case_url"), "x")
     assert all(related_link(kind, everything) for kind in KINDS)
+    assert KINDS["transfer_decided"].href == "/hours/transfer"
+    routes = re.findall(r" GET (/\S*)", TABLE.read_text(encoding="utf-8"))
+    served = {PLACEHOLDER.sub("*", route) for route in routes}
+    linked = {PLACEHOLDER.sub("*", kind.href.partition("?")[0]) for kind in KINDS.values()}
+    assert linked - served == {"*"}  # a case's URL comes with its event
 
 
 def test_a_reversal_of_no_time_says_that_her_hours_are_unchanged(browser: Any, notify: Any) -> None:
