@@ -3,6 +3,7 @@
 from flask import Response
 
 from services.volunteers.account_access.views import get_account_access
+from services.volunteers.accounts.domain import is_recognised_device
 from services.volunteers.accounts.operations.wechat import find_link
 from services.volunteers.accounts.views import list_sign_in_attempts
 from services.volunteers.context import Context
@@ -25,7 +26,12 @@ def pages(context: Context) -> Pages:
             back=("/me", t("我的资料", "My profile")),
             access=get_account_access(current(), link, context=context),
             attempts=list_sign_in_attempts(current(), context.store),
+            device_label=_label_device,
             role_names={role: t(zh, role.capitalize()) for role, zh in ROLE_NAMES_ZH.items()},
         )
 
     return routes
+
+
+def _label_device(name: str) -> str:
+    return name if is_recognised_device(name) else t("未知设备", "Unknown device")

@@ -240,6 +240,11 @@ def delay_after(
     return int(min(2 ** min(tries - free_attempts, 30), max_delay))
 
 
+def is_recognised_device(name: str) -> bool:
+    """Check that ``device_name`` gave a browser or system, and not the start of a user agent."""
+    return {*name.split(" · ")} <= {*_BROWSERS.values(), *_SYSTEMS.values()}
+
+
 def device_name(user_agent: str) -> str:
     """Return a name such as "Chrome · Android", or the start of an unrecognised user agent."""
     parts = [

@@ -58,6 +58,11 @@ def test_sessions_page_shows_failed_attempts_and_ends_a_session(service: Volunte
     page = browser.get("/me/sessions")
     assert "当前设备" in page.text
     assert "失败" in page.text
+    start_session(service, "volunteer")
+    start_session(service, "volunteer", "curl/8.5.0")
+    devices = browser.get("/me/sessions").text
+    assert "Chrome · Android" in devices
+    assert "curl" not in devices
     out = form_posting_to(page, "/me/sessions/end").submit()
     assert out.headers["Location"] == "/sign-in"
     assert browser.get("/me").status_int == 303
