@@ -100,6 +100,12 @@ class CaseForms:
             for field in fields
         ]
 
+    def name_people(self, form: Form, controls: Iterable[Control]) -> list[Control]:
+        """Say in each person field's hint whose number it starts with."""
+        return [
+            control._replace(field=self._with_holder(control.field, form)) for control in controls
+        ]
+
     def initial_values(self, fields: Iterable[CaseField], record: Record) -> dict[str, Any]:
         """Return stored values as a user would enter them."""
         values = {}
@@ -138,6 +144,23 @@ class CaseForms:
                 person = self._directory().require(item.value, item.input_name)
                 item.holder[item.field.stored_name] = person["_id"]
         return values
+
+    def _with_holder(self, field: CaseField, form: Form) -> CaseField:
+        """Name only people whom the user coordinates, because a URL can supply any number."""
+        if field.kind != "person" or field.options:
+            return field
+        number = form.first.get(field.name)
+        paths = self._caller.paths("coordinator")
+        if not (number and paths):
+            return field
+        people = self._context.store.copies.kept["people"].rows
+        directory = Directory(people, paths, self._context.today, include_former=True)
+        for person in directory.holders_of(number):
+            if person["number"] == number and directory.is_in_scope(person):
+                zh = f"{number} 是{person['name']}的编号。{field.hint[0]}"
+                en = f"{number} is {person['name']}. {field.hint[1]}"
+                return replace(field, hint=(zh, en.strip()))
+        return field
 
     def _directory(self) -> Directory:
         people = self._context.store.copies.kept["people"].rows

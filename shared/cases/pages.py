@@ -252,10 +252,12 @@ class CasePages:
             page = search.result
         if (rank := case_type.layout.rank) and not (cursor or page["next_cursor"]):
             page["items"].sort(key=rank)
-        is_filtered = search.sent or bool(organisation_id) or state != next(iter(states))
-        is_unused = not (page["items"] or is_filtered or cursor) and (
-            state == ALL_STATES or not self.cases.page(by=by)["items"]
+        is_narrowed = search.sent or state != next(iter(states))
+        covers_all = state == ALL_STATES and not organisation_id
+        is_unused = not (page["items"] or is_narrowed or cursor) and (
+            covers_all or not self.cases.page(by=by)["items"]
         )
+        is_filtered = is_narrowed or (bool(organisation_id) and not is_unused)
         order = None if search.sent else sort  # a heading's link would lose a posted search
         table = build_table(case_type, page["items"], self.url, by, self.context, sort=order)
         sort_limit = MAX_SORTED if sort and page["next_cursor"] else None
@@ -523,7 +525,8 @@ class CasePages:
         """Render ``form_template`` for the case ``key``, or for a new case."""
         groups: Sequence[FormGroup] = variables.pop("form_groups", ())
         has_summary = variables.pop("has_summary", bool(key))
-        controls, folds = fold_controls(form, self.forms.controls(fields), groups)
+        controls = self.forms.name_people(form, self.forms.controls(fields))
+        controls, folds = fold_controls(form, controls, groups)
         back_url, back_label = self._back_link(key)
         summary = self._read_summary(key) if has_summary else None
         if summary and not self.case_type.confidential:

@@ -119,6 +119,9 @@ def test_a_wallet_is_frozen_by_number(office_site: OfficeSite) -> None:
     page = submit(find_form(page, "volunteer_id"), volunteer_id="Vaaa")
     assert flash_message(page) == "Record saved."
     new = office_site.open().get("/office/hours/freezes/new?volunteer_id=Vaaa")
+    assert "Vaaa is " in new.text
+    outsider = office_site.open(SECOND, [("coordinator", f"/{'e' * 24}/")])
+    assert "Vaaa is " not in outsider.get("/office/hours/freezes/new?volunteer_id=Vaaa").text
     again = submit(find_form(new, "volunteer_id"), reason="再次")
     assert again.status_int == 409
     assert "正在核实" in again.text

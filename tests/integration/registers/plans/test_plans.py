@@ -104,6 +104,8 @@ def test_an_items_page_accounts_for_the_results_that_no_assignee_shows(
 def test_an_item_is_not_in_progress_before_its_first_month(
     app: Flask, visitor: Any, send: Send, clock: SettableClock
 ) -> None:
+    unused = visitor(app, USER_ID, COORDINATOR, language="en")
+    assert "No plan items yet" in unused.get(f"/desk/tasks?organisation_id={TOWN}").text
     body = {**TASK, "organisation_id": TOWN, "year": 2027, "first_month": 3, "last_month": 6}
     key = send("", body).json["task_id"]
     for month, state in ((2, "Not started"), (3, "In progress")):
