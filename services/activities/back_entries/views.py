@@ -43,7 +43,7 @@ def list_unrecorded_tasks(
     if len(parts) == 1:
         return parts
     first_title = rows[0]["activity_title"]
-    title = t(f"{first_title}等{len(parts)}项", f"{first_title} and {len(parts) - 1} more")
+    title = t(f"{first_title}等{len(parts)}项", f"{len(parts)} activities, including {first_title}")
     task = _build_task(rows, title, min(due_dates), is_capped)
     return [replace(task, parts=parts[:_MAX_PARTS])]
 

@@ -314,8 +314,8 @@ MERGERS = CaseType(
             "status",
         ),
         summary=(
-            "村（社区）合并后，在此把原组织的人员和记录交给承接组织。",
-            "When villages merge, hand the old one's people and records to its successor here.",
+            "村（社区）合并后，由系统管理员在此把原组织的人员和记录交给承接组织。",
+            "When villages merge, an administrator hands the old one's records to its successor.",
         ),
         heading=("from_organisation_id",),
         lead=("to_organisation_id", "reason"),
