@@ -10,6 +10,7 @@ from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.merges import active_successor, origin_field
 from services.hours.ledger.domain.refusals import NoSuchJournal
 from services.hours.ledger.operations.reversal import reverse_in_transaction
+from services.hours.ledger.views.durations import restate_durations
 from services.hours.ledger.views.entries import serialise_entry
 from services.hours.public_notices.domain import (
     NeedsAnotherPerson,
@@ -128,7 +129,7 @@ def _entry_details(record: Record, context: Any) -> list[DetailRow]:
     return [
         DetailRow(t("场次", "Shift"), span),
         DetailRow(t("现记时长", "Hours credited"), words.minutes(line["minutes"])),
-        DetailRow(t("计算说明", "Calculation"), line["explanation"]),
+        DetailRow(t("计算说明", "Calculation"), restate_durations(line["explanation"])),
         *([proof] if entry else []),
     ]
 

@@ -14,6 +14,7 @@ from services.hours.certificates.pages import OFFICE_HREF
 from services.hours.context import Context
 from services.hours.held_hours.pages import list_hold_notices
 from services.hours.ledger.views.balance import Month, get_balance, monthly_hours
+from services.hours.ledger.views.durations import restate_durations
 from services.hours.page_components.pages.display import (
     PAGE_SIZE,
     cursor,
@@ -108,6 +109,7 @@ def volunteer_pages(context: Context) -> Pages:
             **chain,
         )
 
+    routes.add_app_template_global(restate_durations)  # the office's pages use it too
     return routes
 
 

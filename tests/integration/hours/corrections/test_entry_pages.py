@@ -16,7 +16,7 @@ def test_entry_page_explains_the_credit_and_offers_a_correction_form(
     """The form posts to the activities service, whose own tests cover the correction."""
     key = office_site.credit_attendance()
     page = office_site.open().get(f"/office/hours/lines/{key}")
-    assert "148 minutes credited" in page.text
+    assert "2 h 28 min credited" in page.text
     form = find_form(page, "check_in_at", "check_out_at", "reason", "void")
     assert form.action == f"/organise/attendances/{key.rpartition('-')[0]}"
     assert [form[name].value[-5:] for name in ("check_in_at", "check_out_at")] == ["09:02", "11:47"]

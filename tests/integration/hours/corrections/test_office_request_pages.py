@@ -64,7 +64,7 @@ def test_page_shows_the_current_entry_with_its_explanation(office_site: OfficeSi
     page = office_site.open().get(
         file_request(office_site, journal_id=credit_attendance(office_site), text=SCRIPT)
     )
-    assert "60 minutes credited" in page.text
+    assert "1 h credited" in page.text
     assert SCRIPT not in page.text
     assert SCRIPT in page.html.select_one("dl").text
 

@@ -40,7 +40,7 @@ def test_upheld_objection_reverses_the_hours(office_site: OfficeSite, objection:
     browser = office_site.open()
     page = browser.get("/office/objections").click(href=objection)
     assert "当天没有看到她" in page.text
-    assert "148 minutes credited" in page.text
+    assert "2 h 28 min credited" in page.text
     assert "赵干事" not in page.text, "the objector is not shown"
     page = submit(find_form(page, "verdict"), verdict="upheld", reason="照片里没有她")
     assert flash_message(page) == "Decision saved. There are no more pending items."

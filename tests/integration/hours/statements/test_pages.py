@@ -9,6 +9,10 @@ check in.
 
 from typing import Any
 
+import pytest
+from flask import Flask
+
+from services.hours.ledger.views.durations import restate_durations
 from shared.language.stored_texts import ENDING_UNDONE
 from tests.integration.hours.access_matrix.callers import OTHER
 from tests.integration.hours.volunteer_site import COORDINATOR, VolunteerSite
@@ -34,7 +38,21 @@ def test_statement_shows_balance_months_star_and_entries(site: VolunteerSite) ->
     assert "09:02–11:47" in page.html.select_one("#lines .item").text  # not the shift's times
     assert [column.text for column in page.html.select("#months svg text")] == ["2.5"]
     assert last_month(page) == ["2026年5月", "2小时28分"]
-    assert "09:02 签到、11:47 签退，计 148 分钟" in page.click(href=f"/hours/{line}").text
+    assert "09:02 签到、11:47 签退，计 2小时28分" in page.click(href=f"/hours/{line}").text
+
+
+@pytest.mark.parametrize(
+    ("language", "published", "shown"),
+    [
+        ("zh", "冲销 90 分钟：多记了 90 分钟", "冲销 1小时30分：多记了 90 分钟"),
+        ("en", "480 minutes credited; 20 more are over", "8 h credited; 20 min more are over"),
+    ],
+)
+def test_an_explanation_is_restated_in_hours_except_for_its_reason(
+    language: str, published: str, shown: str
+) -> None:
+    with Flask(__name__).test_request_context(headers={"Accept-Language": language}):
+        assert restate_durations(published) == shown
 
 
 def test_monthly_chart_pages_back_by_year_and_ignores_invalid_months(site: VolunteerSite) -> None:
