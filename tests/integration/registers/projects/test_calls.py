@@ -257,7 +257,7 @@ def test_coordinator_adds_judges_and_signs_applications_on_the_pages(
     form["budget"] = "场地 3000\r\n交通费 2,000元"
     page = form.submit().follow()
     assert "自筹0%" in page.text
-    assert "处理本人的" not in page.text
+    assert "您不能处理此事项" not in page.text
     assert "第二个" in page.click("公益创投").text
     form = browser.get(f"/desk/applications/{application_id}").forms[0]
     form["verdict"] = "judged"
