@@ -4,8 +4,6 @@ from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 
 
 class NoSuchCase(NotFound):
-    """Raised when no case has the given id."""
-
     zh = "没有这条记录。"
     en = "Record not found."
 
@@ -18,8 +16,6 @@ class StepTaken(Conflict):
 
 
 class OwnCase(Forbidden):
-    """Raised when the caller tries to decide a case that is about them or that they handled."""
-
     zh = "不能处理本人的或本人经办的事项，请由另一位妇联干部处理。"
     en = (
         "You cannot decide on a record that is about you or that you handled. Ask another "
@@ -28,8 +24,6 @@ class OwnCase(Forbidden):
 
 
 class UnknownPerson(Invalid):
-    """Raised when a field names a person who is unknown or outside the caller's organisations."""
-
     zh = "您管理的组织中未找到该人员，请核对姓名或志愿者编号。"
     en = (
         "This person was not found in the organisations you manage. "
@@ -38,8 +32,6 @@ class UnknownPerson(Invalid):
 
 
 class FieldMissing(Invalid):
-    """Raised when a required field is empty."""
-
     zh = "请填写。"
     en = "Fill in this field."
 
@@ -52,15 +44,11 @@ class ActionNotAllowed(Forbidden):
 
 
 class CaseLocked(Conflict):
-    """Raised when a case's content is needed after it was locked for destruction."""
-
     zh = "该记录已封存或销毁，内容不能查看或修改。"
     en = "This record has been locked or destroyed. Its content cannot be viewed or changed."
 
 
 class EncryptionNotConfigured(Conflict):
-    """Raised when a confidential case is used in an installation without CASE_KEYS."""
-
     zh = "尚未配置加密密钥（CASE_KEYS），无法保存或查看保密记录。请联系系统管理员。"
     en = (
         "Confidential records cannot be saved or opened because the encryption key (CASE_KEYS) "
@@ -69,15 +57,11 @@ class EncryptionNotConfigured(Conflict):
 
 
 class UnknownLinkedCase(Invalid):
-    """Raised when a field links to a case that is missing or that the caller cannot read."""
-
     zh = "所选的记录不存在，或您无权查看。请重新选择。"
     en = "The record that you chose was not found, or you may not see it. Choose another."
 
 
 class DeadlineNotRunning(Conflict):
-    """Raised when a deadline that has not started, or has been met, is moved."""
-
     zh = "这项办理期限尚未开始计算，或事项已经办结，不能调整。"
     en = "This deadline cannot be moved, because it has not started or has already been met."
 
@@ -90,14 +74,10 @@ class ExtensionTooLong(Invalid):
 
 
 class FileNotAccepted(Invalid):
-    """Raised when an attachment is empty, too large or of an unsupported type."""
-
     zh = "请选择不超过{megabytes} MB的非空文件，支持的格式：{types}。"
     en = "Choose a file of up to {megabytes} MB that is not empty. Supported types: {types}."
 
 
 class TooManyAttachments(Conflict):
-    """Raised when a case has reached its limit of attachments."""
-
     zh = "每条记录最多可添加{limit}个附件。"
     en = "A record can have at most {limit} attachments."

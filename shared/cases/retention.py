@@ -38,29 +38,21 @@ STAGES: dict[str, Words] = {
 
 
 class CaseOnHold(Conflict):
-    """Raised when the destruction of a case on legal hold is proposed or attempted."""
-
     zh = "该记录已依法保全，解除保全前不能销毁。"
     en = "This record is on legal hold and cannot be destroyed until the hold is released."
 
 
 class CaseNotClosed(Conflict):
-    """Raised when the destruction of an open case is proposed."""
-
     zh = "该记录尚未办结。保管期限自办结之日起计算。"
     en = "This record is still open. Its retention period starts when it is closed."
 
 
 class RetentionRunning(Conflict):
-    """Raised when destruction is proposed within the retention period."""
-
     zh = "该记录须保管至{until}，期满后才能销毁。"
     en = "This record must be kept until {until}."
 
 
 class ChildTooYoung(Invalid):
-    """Raised when a child named in a case may not have turned 21 yet."""
-
     zh = (
         "记录涉及未成年人或年龄不详的人，须保管到其年满21周岁（{until}）才能销毁。"
         "未填出生日期的，须从办结之日起保管21年。"

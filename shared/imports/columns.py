@@ -34,22 +34,16 @@ class CellMissing(Invalid):
 
 
 class CellUnreadable(Invalid):
-    """Raised when a cell cannot be parsed as its column's type."""
-
     zh = "无法识别，应为{zh}。"
     en = "This value was not recognised. Enter {en}."
 
 
 class CellFailed(Invalid):
-    """Raised when a cell holds a formula error instead of a value."""
-
     zh = "这个单元格的公式出错了，请直接填写内容。"
     en = "This cell contains a formula error. Enter the actual value."
 
 
 class CellUncalculated(Invalid):
-    """Raised when a cell holds a formula that was saved without its result."""
-
     zh = "单元格里的公式还没有算出结果。请用 Excel 或 WPS 打开文件后保存，或改为实际内容。"
     en = (
         "This cell's formula has no saved result. "
@@ -58,8 +52,6 @@ class CellUncalculated(Invalid):
 
 
 class CellShortened(Invalid):
-    """Raised for a long number that a spreadsheet has truncated to 15 digits."""
-
     zh = (
         "表格软件只保留号码的前15位（有时写成科学计数），后面的已丢失：请把该列设为“文本”，"
         "重新填写。"

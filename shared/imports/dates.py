@@ -46,8 +46,6 @@ MIDNIGHT = re.compile(r"t?(0?0:00(:00(\.0+)?)?|12:00(:00)? ?am)(z|[+-]\d\d:?\d\d
 
 
 class DayUnreadable(Invalid):
-    """Raised when a cell is not a recognisable date."""
-
     zh = "无法识别或日期不存在，应为带年份的日期，如 2026-03-01。"
     en = (
         "This date was not recognised or does not exist. "

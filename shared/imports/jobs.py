@@ -99,15 +99,11 @@ class Upload(NamedTuple):
 
 
 class ColumnsNotChosen(Conflict):
-    """Raised when confirming a preview whose file has open questions, or that was replaced."""
-
     zh = "尚未导入：还有问题没有回答，或导入预览刚被修改过。请重新打开预览，核对后再导入。"
     en = "The file has open questions, or its preview has been changed. Open the import again."
 
 
 class PreviewReplaced(Conflict):
-    """Raised when repairing a preview that another repair has replaced."""
-
     zh = "这份预览刚被修改过，您的改动没有保存。请在最新的预览中重新修改。"
     en = "This preview has just been changed, so your changes were not saved. Use the latest one."
 
@@ -118,8 +114,6 @@ class PreviewConfirmed(Conflict):
 
 
 class PreviewGone(Conflict):
-    """Raised when confirming a preview that has expired."""
-
     zh = "这次导入已放弃或已过期（上传超过一天，或期间有人注销账号）。请重新上传表格。"
     en = (
         "This preview was discarded, or has expired after a day or an account deletion. "
@@ -128,8 +122,6 @@ class PreviewGone(Conflict):
 
 
 class StillExamined(Conflict):
-    """Raised when confirming a preview whose file is still being validated."""
-
     zh = "表格正在检查，请稍后再确认。"
     en = "The file is still being checked. Try again shortly."
 

@@ -38,8 +38,6 @@ _PLACEHOLDER = re.compile(r"\{([^{}]+)\}")
 
 
 class TwinsDiffer(Invalid):
-    """Raised when two columns with the same heading hold different values."""
-
     zh = "表格中有两列都叫“{name}”，但内容不同。"
     en = "Two columns named “{name}” have different values."
 

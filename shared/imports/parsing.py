@@ -27,8 +27,6 @@ class NumberMasked(Invalid):
 
 
 class MoreCells(Conflict):
-    """Raised when a row has more cells than the header."""
-
     zh = "这一行的列数比表头多。请检查内容中是否有多余的逗号。"
     en = "This row has more cells than the header. Check it for a stray comma."
 

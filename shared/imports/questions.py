@@ -58,8 +58,6 @@ class Question(NamedTuple):
 
 
 class FileAmbiguous(Invalid):
-    """Raised when a file cannot be read until its questions are answered."""
-
     zh = "{zh} 请在网页的导入预览中选择，或在对照文件中注明。"
     en = "{en} Answer on the import's review page, or in a mapping file."
 

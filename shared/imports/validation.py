@@ -30,29 +30,21 @@ _MAX_JOB_BYTES = 14_000_000  # the file and its errors share one MongoDB documen
 
 
 class SameAgain(Conflict):
-    """Raised when a row duplicates an earlier row of the file."""
-
     zh = "与{row:zh}是同一条记录。"
     en = "This row duplicates row {row}."
 
 
 class OthersWrong(Conflict):
-    """Raised for a valid row when another row of the same record is invalid."""
-
     zh = "此行与{row:zh}属于同一条记录，请先改正那一行的错误。"
     en = "Row {row} of the same record has an error."
 
 
 class NearlyEmpty(Invalid):
-    """Raised when a row has only one filled cell, and may be a heading or a note."""
-
     zh = "该行只有一个单元格有内容。如为标题或备注，可忽略。"
     en = "Only one cell is filled in. Ignore this if the row is a heading or a note."
 
 
 class Impossible(Invalid):
-    """Raised when a value is too far out of range to process."""
-
     zh = "此行有数字或日期过大或过小，请核对。"
     en = "A number or date in this row is out of range. Check it."
 

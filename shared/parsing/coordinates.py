@@ -19,8 +19,6 @@ _CONVERTERS = {"gcj02": prcoords.gcj_wgs_bored, "bd09": prcoords.bd_wgs_bored}
 
 
 class MapMissing(Invalid):
-    """Raised when a form has coordinates but does not name their source."""
-
     zh = "请选择坐标来自哪个地图：同一地点在不同地图上的坐标相差数百米。"
     en = "Choose the map these coordinates came from: maps differ by hundreds of metres."
 

@@ -13,8 +13,6 @@ _CHINA = "+86"
 
 
 class PhoneUnreadable(Invalid):
-    """Raised when the input is not a valid phone number."""
-
     zh = "电话号码不正确。请填写11位手机号，或带区号的座机号；境外号码以+和国家代码开头。"
     en = (
         "Enter a valid mobile number, or a landline number with its area code. Start "

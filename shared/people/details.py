@@ -73,8 +73,6 @@ _HAN_WORD = re.compile(f"[{HAN}]+")
 
 
 class WhoIsThat(Invalid):
-    """Raised for a line with neither a name nor a number."""
-
     zh = "请填写姓名、手机号或志愿者编号。"
     en = "Enter a name, phone number or volunteer number."
 

@@ -19,8 +19,6 @@ class PersonNotFound(Invalid):
 
 
 class PersonUnclear(Invalid):
-    """Raised when the details suggest candidates but do not identify one person for certain."""
-
     zh = "无法确定“{text}”是哪一位，请改填其中一个编号：{candidates}。"
     en = "It is not clear who “{text}” is. Enter one of these numbers: {candidates}."
 

@@ -28,8 +28,6 @@ _LOGO_SIDE, _LOGO_COLOURS = 144, 128  # three times the size it is shown at, in 
 
 
 class NoPhoto(Invalid):
-    """Raised when the file is missing or empty."""
-
     zh = "请选择照片。"
     en = "Choose a photo."
 
@@ -54,8 +52,6 @@ class PhotoTooComplex(TooLarge):
 
 
 class DecoderBusy(TooMany):
-    """Raised when other uploads occupy the decoder for too long."""
-
     zh = "正在处理的照片较多，请稍后再传。"
     en = "Many photos are being processed. Please try again in a moment."
 

@@ -31,22 +31,16 @@ _MAX_KEY_LENGTH = 200
 
 
 class KeyReused(Invalid):
-    """Raised when the key was already used for a different request."""
-
     zh = "Idempotency-Key 已用于另一个请求，请换一个。"
     en = "This Idempotency-Key was used for another request. Use a new one."
 
 
 class KeyTooLong(Invalid):
-    """Raised when the key is longer than 200 characters."""
-
     zh = "Idempotency-Key 最多 200 个字符。"
     en = "The Idempotency-Key must be 200 characters or fewer."
 
 
 class StillRunning(Conflict):
-    """Raised while the first request with this key is still running."""
-
     zh = "同一请求正在处理，请稍后查询。"
     en = "The first request with this key is still running. Try again in a moment."
     retry_seconds = 1

@@ -17,8 +17,6 @@ MONTHS = range(1, 13)
 
 
 class YearNotBegun(Invalid):
-    """Raised when an overview is requested for a future year."""
-
     zh = "该年度尚未开始。"
     en = "That year has not begun."
 

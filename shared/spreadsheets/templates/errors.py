@@ -8,8 +8,6 @@ MAX_TEMPLATE_COLUMNS = 60
 
 
 class TemplateUnusable(Invalid):
-    """Raised when a template cannot be filled faithfully."""
-
     zh = "无法使用这个模板：{zh}。"
     en = "This template cannot be used: {en}."
 
