@@ -58,8 +58,6 @@ class HeldHonour(NamedTuple):
 
 
 class AwardRangeReversed(Invalid):
-    """Raised when a round's dates or ages end before they start."""
-
     zh = "请核对先后：截止日期不能早于开始日期，复核日期不能早于截止日期，年龄上限不能小于下限。"
     en = (
         "Nominations must open before they close, the review must come after that, and the "
@@ -68,15 +66,11 @@ class AwardRangeReversed(Invalid):
 
 
 class ApprovalMissing(Invalid):
-    """Raised when a round calls itself a commendation without an approval number."""
-
     zh = "表彰项目（含巾帼文明岗）须填写批准文号；未经批准的只能开展寻找、揭晓活动。"
     en = "An official commendation, such as a model workplace award, needs an approval number."
 
 
 class WorkplaceTypeNeeded(Invalid):
-    """Raised when a model workplace round has a type that the work report would miss."""
-
     zh = "评选对象请选择“巾帼文明岗”，结果才能计入工作总结。"
     en = "Choose women's model workplaces, so that the work report counts the results."
 
@@ -89,22 +83,16 @@ class WrongNomineeType(Invalid):
 
 
 class RoundInUse(Conflict):
-    """Raised when an edit would contradict a round's nominations or results."""
-
     zh = "本次评选已有推荐或已授予荣誉，这样修改会与之矛盾。请改回原来的内容。"
     en = "This change conflicts with nominations or awards already made in this round."
 
 
 class NominationsClosed(Conflict):
-    """Raised when nominating outside a round's nomination period."""
-
     zh = "该评选现在不接受推荐（推荐时间：{first}至{last}）。"
     en = "This round accepts nominations only from {first} to {last}."
 
 
 class OutsideRound(Invalid):
-    """Raised when the nominee's organisation is not within the one that holds the round."""
-
     zh = "该组织不在本次评选的范围内。"
     en = "This round does not cover this organisation."
 
@@ -117,15 +105,11 @@ class TooManyNominations(Conflict):
 
 
 class NomineeNameDiffers(Invalid):
-    """Raised when the entered name is not that of the chosen volunteer."""
-
     zh = "姓名与所选志愿者不一致。请核对，或将姓名留空。"
     en = "This is not the chosen volunteer's name. Check it, or leave it blank."
 
 
 class AlreadyNominated(Conflict):
-    """Raised when the round already has a nomination of this nominee."""
-
     zh = "该对象已被推荐（{number}）。如为同名，请填写出生日期，或在家庭、集体名称中加以区分。"
     en = (
         "This nominee has already been nominated ({number}). For a namesake, enter the dates of "
@@ -141,22 +125,16 @@ class InterestedParty(Forbidden):
 
 
 class PrivateNumber(Invalid):
-    """Raised when text for the public notice contains a mobile or ID number."""
-
     zh = "此项将在公示中公开，请删去其中的手机号或身份证号。"
     en = "This appears in the public notice. Remove the mobile or ID number from it."
 
 
 class ConfirmationMissing(Invalid):
-    """Raised when a required confirmation is not ticked."""
-
     zh = "请核实后勾选此项。"
     en = "Tick this box to confirm."
 
 
 class PublicationNotConsented(Conflict):
-    """Raised when publishing without the nominee's separate consent."""
-
     zh = (
         "被推荐对象还没有同意公开姓名和事迹，不能公示。请其本人点“同意公开”，"
         "或在“更多”中登记书面同意。"
@@ -168,15 +146,11 @@ class PublicationNotConsented(Conflict):
 
 
 class TitleAlreadyHeld(Conflict):
-    """Raised when the nominee already holds this title at this level."""
-
     zh = "该对象已获得同一级别的此项荣誉，不重复授予。"
     en = "The nominee already holds this title at this level."
 
 
 class PrerequisiteMissing(Conflict):
-    """Raised when the nominee lacks the honour that the round requires."""
-
     zh = "被推荐对象须曾获“{title}”，且级别达到本次评选的要求。"
     en = "The nominee must already hold “{title}” at the required level."
 
@@ -189,22 +163,16 @@ class NomineeAgeUnknown(Conflict):
 
 
 class NomineeAgeOutside(Conflict):
-    """Raised when the nominee's age is outside the round's limits."""
-
     zh = "被推荐人在推荐截止日为{age}周岁，不符合本次评选的要求。"
     en = "The nominee is {age} on the closing date, which is outside this round's age limits."
 
 
 class NomineeBirthDateImpossible(Invalid):
-    """Raised when a date of birth is in the future or before 1900."""
-
     zh = "出生日期不能晚于今天或早于1900年。"
     en = "The date of birth cannot be in the future or before 1900."
 
 
 class NomineeHoursTooLow(Conflict):
-    """Raised when the nominee has fewer recorded hours than the round requires."""
-
     zh = "本次评选要求服务时长满{hours}小时，被推荐对象尚未达到。"
     en = "Too few hours are on record. This round requires {hours}."
 
@@ -217,15 +185,11 @@ class ServiceSummaryPending(Conflict):
 
 
 class AwardNoticeRunning(Conflict):
-    """Raised when awarding before the notice has ended."""
-
     zh = "公示至{last}（含当天），期满后才能授予荣誉。"
     en = "The public notice runs until the end of {last}. You can make the award after that."
 
 
 class AwardNoticeNotFound(NotFound):
-    """Raised when a nomination is not, or is no longer, on public notice."""
-
     zh = "该公示不存在或已结束。如有情况反映，请联系主办单位。"
     en = "This notice does not exist or has ended. Contact the office to raise a concern."
 
@@ -236,15 +200,11 @@ class ErasureAwaitsObjection(Conflict):
 
 
 class AwardObjectionOpen(Conflict):
-    """Raised when awarding while an objection is undecided."""
-
     zh = "还有异议未处理。请先处理异议，再授予荣誉。"
     en = "An objection is still open. It must be decided before the award."
 
 
 class TooManyAwardObjections(Conflict):
-    """Raised when a nomination has reached its limit of open objections."""
-
     zh = "对该对象的待处理异议已达{limit}条，请直接联系主办单位。"
     en = "There are already {limit} open objections to this nomination. Contact the office."
 
@@ -257,15 +217,11 @@ class NamesakeSuspended(Conflict):
 
 
 class NoAwardPlaceLeft(Conflict):
-    """Raised when all of a round's places have been awarded."""
-
     zh = "{places}个名额已满，不能再授予荣誉。"
     en = "No award was made: all places ({places}) have been taken."
 
 
 class OfficialsShareExceeded(Conflict):
-    """Raised when another official would exceed the round's share of officials."""
-
     zh = "获奖的领导干部最多占名额的{share}%，不能再授予领导干部。"
     en = "No award was made: officials can take at most {share}% of the places."
 

@@ -18,15 +18,11 @@ MAX_CUSTOM_FIELDS = 30
 
 
 class FieldThere(Invalid):
-    """Raised when a field with this name already exists."""
-
     zh = "“{name}”已存在，请换一个名称。"
     en = "A field called “{name}” already exists. Choose another name."
 
 
 class TooManyFields(Invalid):
-    """Raised when a form already has the maximum number of custom fields."""
-
     zh = "自定义字段最多{most}项，请先移除不用的字段。"
     en = "A form can have up to {most} custom fields. Remove one first."
 
@@ -39,8 +35,6 @@ class NotHideable(Invalid):
 
 
 class NothingToChoose(Invalid):
-    """Raised when a choice field has fewer than two options."""
-
     zh = "请至少填写两个选项，每行一个。"
     en = "Enter at least two options, one per line."
 

@@ -68,8 +68,6 @@ class EndsBeforeStart(Invalid):
 
 
 class OutsideOffice(Invalid):
-    """Raised when a date lies outside the term or the member's time in office."""
-
     zh = "这个日期不在任期内，请核对日期或任职时间。"
     en = "This date is outside the period of office. Check both."
 
@@ -116,8 +114,6 @@ class AlreadyOnRoster(Conflict):
 
 
 class NotInOffice(Conflict):
-    """Raised when someone chosen to continue has left the term or never belonged to it."""
-
     zh = "勾选的人员中有人已不在任，请刷新后重新勾选。"
     en = "Someone you ticked is no longer in office. Refresh the page and tick again."
 

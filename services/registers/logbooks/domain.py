@@ -7,22 +7,16 @@ from shared.refusal import Invalid
 
 
 class NoHeadings(Invalid):
-    """Raised when none of a file's headings matches a column."""
-
     zh = "未能识别表头。请上传带表头的 Excel 文件，例如含“日期”“活动名称”等列。"
     en = "No headings were recognised. Upload a file with headings such as Date and Activity."
 
 
 class UnknownColumn(Invalid):
-    """Raised when a layout names a column that the register lacks."""
-
     zh = "该台账没有这一列。可选的列：{names}。"
     en = "This register has no such column. Choose from: {names}."
 
 
 class UnknownLayout(Invalid):
-    """Raised when a layout is not available for this register and organisation."""
-
     zh = "找不到这个自定义表头，可能已被删除。请另选一个。"
     en = "This layout was not found, and may have been deleted. Choose another."
 

@@ -89,8 +89,6 @@ class PublicAddressMissing(Invalid):
 
 
 class OutsideCountry(Invalid):
-    """Raised when coordinates are malformed or outside China."""
-
     zh = "请填写中国境内的纬度和经度，例如 29.4501, 119.8902。"
     en = "Enter a latitude and longitude within China, like 29.4501, 119.8902."
 

@@ -4,15 +4,11 @@ from shared.refusal import Conflict, Invalid
 
 
 class UnknownIndicator(Invalid):
-    """Raised when the organisation has no such indicator, or it is retired or a ratio."""
-
     zh = "请选择该单位可以填报的指标。比率和已停用的指标不能填报。"
     en = "Choose an indicator that this organisation uses. Ratios and retired ones take no values."
 
 
 class IndicatorNameTaken(Conflict):
-    """Raised when an organisation would see two indicators of one name."""
-
     zh = "常用指标或上级、本级、下级的指标中已有“{name}”。请使用该指标，或换一个名称。"
     en = (
         "“{name}” is already a preset, or an indicator of this organisation or one above or below "
@@ -29,8 +25,6 @@ class IndicatorOfRegister(Conflict):
 
 
 class IndicatorInUse(Conflict):
-    """Raised when an edit would change what existing values mean or who may read them."""
-
     zh = (
         "这项指标已在使用，不能再改单位、口径和分子分母，也不能取消保密。如需更改，请停用它，"
         "另建一项。"
@@ -42,15 +36,11 @@ class IndicatorInUse(Conflict):
 
 
 class InvalidRatioPart(Invalid):
-    """Raised unless a ratio has two different parts, neither of which is a ratio."""
-
     zh = "请为分子和分母各选一项指标：两项不能相同，也不能是比率。"
     en = "Choose two different indicators as numerator and denominator. Neither can be a ratio."
 
 
 class NotARatio(Invalid):
-    """Raised when another kind of indicator is given a numerator or denominator."""
-
     zh = "只有比率才需要分子和分母，请留空。"
     en = "Only a ratio has a numerator and a denominator. Leave this empty."
 
@@ -73,8 +63,6 @@ class MeaningDoesNotFit(Invalid):
 
 
 class MergedTotalFalls(Invalid):
-    """Raised when a successor's running total seems to leave out the merged organisations."""
-
     zh = (
         "合并后的累计数应含已并入的{names}，此前合计已有{value}。请填合并后的累计数；"
         "如确属核减，请勾选“累计数确有核减”。"
@@ -86,8 +74,6 @@ class MergedTotalFalls(Invalid):
 
 
 class RunningTotalFalls(Invalid):
-    """Raised when a running total would fall during the year and nobody has confirmed that."""
-
     zh = (
         "截至{day}的累计数是{value}，而累计数不应减少。如果填的是本期新增数，请将口径改为“本期数”；"
         "如确属核减，请勾选“累计数确有核减”。"
@@ -99,8 +85,6 @@ class RunningTotalFalls(Invalid):
 
 
 class InvalidStart(Invalid):
-    """Raised when a total for a period lacks a start in the same year, or another entry has one."""
-
     zh = "填的是含下级的本期数时，请填写起始日期（与截止日期同一年，且不晚于它）；其他情况请留空。"
     en = (
         "For an amount that includes lower organisations, enter a start date in the same year, no "

@@ -174,8 +174,6 @@ def total_goods(sums: Iterable[Sums]) -> Counter[str]:
 
 
 class PeriodTurned(Invalid):
-    """Raised when a period ends before it begins."""
-
     zh = "结束日期不能早于开始日期。"
     en = "The end date cannot be before the start date."
 

@@ -170,22 +170,16 @@ CONFIDENTIAL = frozenset(preset.key for preset in _PRESETS if preset.confidentia
 
 
 class ValueUnreadable(Invalid):
-    """Raised when a value is not one non-negative amount in the indicator's unit."""
-
     zh = "请填写以“{unit}”为单位的数，没有的填 0。"
     en = "Enter a number in {unit}, or 0 for none."
 
 
 class ValueNotWhole(Invalid):
-    """Raised when something that is counted has a fraction."""
-
     zh = "请填整数。"
     en = "Enter a whole number."
 
 
 class ValueTooPrecise(Invalid):
-    """Raised when a value has more decimal places than its unit allows."""
-
     zh = "最多保留{places}位小数。"
     en = "Use at most {places} decimal places."
 

@@ -26,8 +26,6 @@ CARE_ROW_TYPES = ("visit", "gift", "goods")
 
 
 class NoMoney(Invalid):
-    """Raised when an amount is below 0.01 yuan or has more than two decimal places."""
-
     zh = "金额最少0.01元，最多两位小数，例如 128.50。"
     en = "Enter at least 0.01 yuan, with up to two decimal places, like 128.50."
 

@@ -62,15 +62,11 @@ def could_identify_people(people: float, level: str, threshold: int) -> bool:
 
 
 class OnlyTheDesk(Forbidden):
-    """Raised when the caller may not list rows about help seekers."""
-
     zh = "这些记录涉及求助人，只有经办人可以查看。"
     en = "These records are about help seekers. Only the staff handling them can view them."
 
 
 class StatisticsWithheld(Forbidden):
-    """Raised when an outsider asks for case statistics of a small area or an unfinished period."""
-
     zh = (
         "为保护当事人，这些数字只有经办人能看。您可以改选全县或全市，"
         "查看已结束的半年或全年的汇总数。"
@@ -82,7 +78,5 @@ class StatisticsWithheld(Forbidden):
 
 
 class UnknownCaseType(Invalid):
-    """Raised when statistics are requested for a type of case that has none."""
-
     zh = "请选择以下记录类型之一：{types}。"
     en = "Choose one of these types of record: {types}."

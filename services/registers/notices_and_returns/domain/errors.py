@@ -4,22 +4,16 @@ from shared.refusal import Conflict, Forbidden, Invalid
 
 
 class NoRecipients(Invalid):
-    """Raised when a notice would reach no organisation."""
-
     zh = "请至少选择一个尚未收到该通知的下级组织。"
     en = "Select at least one lower organisation that does not have this notice yet."
 
 
 class RecipientNotBelow(Invalid):
-    """Raised when a chosen recipient is closed or does not lie below the sender."""
-
     zh = "通知只能发给未停用的下级组织，请重新选择。"
     en = "You can only send a notice to active organisations below yours."
 
 
 class RecipientsUnclear(Invalid):
-    """Raised when a group of recipients is given together with chosen ones."""
-
     zh = "您勾选了个别组织。请将发送范围改为“选定的组织”，或取消勾选。"
     en = "You ticked some organisations. Send it to “Chosen organisations”, or untick them."
 
@@ -35,71 +29,51 @@ class TooManyRecipients(Invalid):
 
 
 class TooManyFiles(Invalid):
-    """Raised when a notice or an answer has too many attachments."""
-
     zh = "最多可添加{limit}个文件。"
     en = "Attach at most {limit} files."
 
 
 class DueDayPassed(Invalid):
-    """Raised when a due day lies in the past."""
-
     zh = "截止日期不能早于今天。"
     en = "The due day cannot be in the past."
 
 
 class DueDayTooLate(Invalid):
-    """Raised when a notice is passed on with a due day after the sender's own."""
-
     zh = "您须在{day}前向上级报送，给下级的截止日期不能晚于这一天。"
     en = "Your own answer is due on {day}. Give the organisations below that day or an earlier one."
 
 
 class DueDayNotLater(Invalid):
-    """Raised when an extension does not move the due day forward."""
-
     zh = "新的截止日期须晚于{day}。"
     en = "The new due day must be after {day}."
 
 
 class IndicatorNotUsable(Invalid):
-    """Raised when a notice asks for an indicator that its sender does not have."""
-
     zh = "所选指标不存在或已停用，请重新勾选。"
     en = "One of the indicators does not exist or has been retired. Choose again."
 
 
 class PeriodMissing(Invalid):
-    """Raised when indicators are asked without both ends of their period."""
-
     zh = "请填写指标统计期间的起止日期。"
     en = "Enter the first and last day of the period for the indicators."
 
 
 class PeriodNotBegun(Invalid):
-    """Raised when figures are sent for a period that lies wholly in the future."""
-
     zh = "统计期间从{day}开始，目前还不能报送。"
     en = "The period begins on {day}, so its figures cannot be sent yet."
 
 
 class PeriodSpansYears(Invalid):
-    """Raised when a period does not lie within one calendar year."""
-
     zh = "统计期间须在同一年度内。跨年度的请分别发送通知。"
     en = "The period must lie within one year. Send a notice for each year."
 
 
 class PeriodTooShort(Invalid):
-    """Raised when figures about help seekers are asked for less than whole half-years."""
-
     zh = "为保护当事人，求助类指标只能按上半年、下半年或全年报送。"
     en = "To protect help seekers, figures about them are only asked for a half-year or a year."
 
 
 class AreaTooSmall(Invalid):
-    """Raised when figures about help seekers are all that is asked of villages or units."""
-
     zh = "为保护当事人，求助类指标不向村（社区）和单位收集，请由镇（街道）或以上汇总填报。"
     en = (
         "To protect help seekers, villages and units are not asked for figures about them. "
@@ -108,29 +82,21 @@ class AreaTooSmall(Invalid):
 
 
 class ColumnRepeated(Invalid):
-    """Raised when two columns of a table have one name."""
-
     zh = "有两列都叫“{name}”，请给其中一列改名。"
     en = "Two columns are named “{name}”. Rename one."
 
 
 class ReportAskedWithMore(Invalid):
-    """Raised when a notice asks for the work report and something else."""
-
     zh = "报送工作总结请单独发一份通知，不能同时要求指标、表格或文件。"
     en = "Ask for the work report in a notice of its own, without indicators, a table or a file."
 
 
 class NoticeWithdrawn(Conflict):
-    """Raised when a withdrawn notice is answered, passed on or changed."""
-
     zh = "该通知已撤回。"
     en = "This notice has been withdrawn."
 
 
 class AlreadyPassedOn(Conflict):
-    """Raised when a notice is passed on while its earlier copy is still open."""
-
     zh = "该通知已转发给下级。要更改发送范围，请先撤回您转发的那份通知。"
     en = (
         "You have already passed this notice on. To change the recipients, first withdraw the "
@@ -139,8 +105,6 @@ class AlreadyPassedOn(Conflict):
 
 
 class AssignmentNotPassedOn(Conflict):
-    """Raised when the notice of a plan item is passed on instead of the item."""
-
     zh = "这是上级下达的工作事项，不能转发。要交给下级办理，请打开该事项，点“下达给下级”。"
     en = (
         "An assigned plan item cannot be passed on as a notice. Open the item and choose “Assign "
@@ -149,8 +113,6 @@ class AssignmentNotPassedOn(Conflict):
 
 
 class NothingToAnswer(Conflict):
-    """Raised when a notice has no answer form."""
-
     zh = "这份通知没有需要填报的内容。如果它要的是工作总结，请到工作总结页点“报送”。"
     en = (
         "This notice has nothing to fill in. If it asks for your work report, submit the report "
@@ -159,15 +121,11 @@ class NothingToAnswer(Conflict):
 
 
 class NotAnswered(Conflict):
-    """Raised when there is no current answer to send back."""
-
     zh = "该组织还没有报送，或报送已被退回，无需再退回。"
     en = "This organisation has not answered, or its answer has already been sent back."
 
 
 class RecipientAnswers(Forbidden):
-    """Raised when somebody else acts for an organisation that has a coordinator."""
-
     zh = "该组织的妇联干部有自己的账号，请让她登录后办理，上级不能代办。"
     en = (
         "This organisation's coordinator has her own account. Ask her to sign in and do this "
@@ -176,8 +134,6 @@ class RecipientAnswers(Forbidden):
 
 
 class ReturnOutdated(Conflict):
-    """Raised when the return changed after the caller read it."""
-
     zh = (
         "您打开此页后，情况有变动（同事已报送、下级改了数字或组织已合并）。请核对最新数字，"
         "再报送一次。"
@@ -196,8 +152,6 @@ class TableTooLarge(Invalid):
 
 
 class NumberMissing(Invalid):
-    """Raised when a number is left blank."""
-
     zh = "请填写数字；没有的请填0。"
     en = "Enter a number, or 0 if there were none."
 
@@ -210,22 +164,16 @@ class NumberUnreadable(Invalid):
 
 
 class NumberInOtherUnit(Invalid):
-    """Raised when a number counts something other than what is asked for."""
-
     zh = "“{text}”的单位不符，请以“{unit}”为单位填写。"
     en = "“{text}” is in another unit. Enter the number in {unit}."
 
 
 class RateUnchecked(Invalid):
-    """Raised when a percentage exceeds 100, which is rarely meant, and is not confirmed."""
-
     zh = "“{name}”将超过100%。请核对所填的两个数；确实如此的，请勾选“已核对”。"
     en = "{name} would be above 100%. Check its two numbers, and confirm them if they are right."
 
 
 class NumberNegative(Invalid):
-    """Raised when a number is below zero."""
-
     zh = "不能是负数，请填写0或大于0的数。"
     en = "The number cannot be negative. Enter 0 or more."
 
@@ -238,15 +186,11 @@ class NumberTooLarge(Invalid):
 
 
 class ValueNotAsked(Invalid):
-    """Raised when an answer has a figure or a cell that the notice did not ask for."""
-
     zh = "通知没有要求报送这一项，请删去。"
     en = "The notice does not ask for this value. Leave it out."
 
 
 class RowsMissing(Invalid):
-    """Raised when a table is left empty without saying that there is nothing to list."""
-
     zh = "请填写表格；没有可填内容的，请勾选“无”。"
     en = "Fill in the table, or tick “Nothing to list”."
 
@@ -259,14 +203,10 @@ class RowMissing(Invalid):
 
 
 class RowsContradicted(Invalid):
-    """Raised when a table has rows although the answer says that there are none."""
-
     zh = "表格中已有内容，请取消勾选“无”。"
     en = "The table has rows, so untick “Nothing to list”."
 
 
 class FileMissing(Invalid):
-    """Raised when the notice asks for a file and the answer has none."""
-
     zh = "请选择要报送的文件。"
     en = "Choose the file to send."

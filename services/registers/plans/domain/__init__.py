@@ -19,37 +19,27 @@ _NUMERAL_ORDER = str.maketrans("一二三四五六七八九十、", "abcdefghij 
 
 
 class EndMonthBeforeStart(Invalid):
-    """Raised when an item would end before it begins."""
-
     problem_type = "months-turned"
     zh = "完成月份不能早于开始月份。"
     en = "The end month cannot be before the start month."
 
 
 class HandedDown(Conflict):
-    """Raised when the item is already assigned to an organisation."""
-
     zh = "已下达给{names}；同一工作事项对每个组织只能下达一次。"
     en = "This item is already assigned to {names}."
 
 
 class NobodyChosen(Invalid):
-    """Raised when an assignment names no organisation."""
-
     zh = "请至少选择一个组织。"
     en = "Select at least one organisation."
 
 
 class NotBelow(Invalid):
-    """Raised when an assignee is not a descendant of the item's organisation."""
-
     zh = "只能下达给下级组织。"
     en = "You can only assign an item to lower organisations."
 
 
 class NothingToCopy(Conflict):
-    """Raised when the previous year has no items left to copy."""
-
     zh = "{year}年的计划里没有可复制的工作，或已全部复制。"
     en = "The {year} plan has no items left to copy."
 

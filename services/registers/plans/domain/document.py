@@ -31,43 +31,31 @@ _OPEN_MARKER = re.compile("[章节条篇分0-9一二三四五六七八九十]$")
 
 
 class YearsInvalid(Invalid):
-    """Raised when a plan's last year does not follow its first closely enough."""
-
     zh = "结束年度须晚于开始年度，且规划最长{limit}年。年度计划不填结束年度。"
     en = "A plan ends after its first year and lasts up to {limit}. For one year, leave this empty."
 
 
 class NoSuchBlock(NotFound):
-    """Raised when a paragraph is not, or no longer, in the plan."""
-
     zh = "这一段已不在计划中，可能已被同事删除或替换。"
     en = "This paragraph is no longer in the plan. A colleague may have removed or replaced it."
 
 
 class CannotMove(Conflict):
-    """Raised when a block has no neighbour to change places with."""
-
     zh = "这一段在所在章节里已是最前或最后，不能再移动。"
     en = "This paragraph is already first or last in its section, so it cannot move further."
 
 
 class PlanTooLong(Invalid):
-    """Raised when an edit would take a plan beyond the limits."""
-
     zh = "一份计划最多{characters}字、{blocks}段。请先删去一些内容。"
     en = "A plan holds up to {characters} characters in {blocks} paragraphs. Remove some first."
 
 
 class NoEarlierText(Conflict):
-    """Raised when there is no replaced text to restore."""
-
     zh = "这份计划的正文没有被替换过，没有可以换回的内容。"
     en = "This plan's text has not been replaced, so there is nothing to restore."
 
 
 class TableShapeWrong(Invalid):
-    """Raised when edited cells do not fit their block."""
-
     zh = "提交的内容与这一段的表格对不上。请刷新页面，在各单元格中修改。"
     en = (
         "What you sent does not match this paragraph's table. Reload the page and edit it cell by "
@@ -76,15 +64,11 @@ class TableShapeWrong(Invalid):
 
 
 class NoSuchRow(Invalid):
-    """Raised when a block has no table row of the given number."""
-
     zh = "表格中没有这一行，请重新选择。"
     en = "The table has no such row. Choose another."
 
 
 class RowNotEmpty(Invalid):
-    """Raised when removing a table row would lose text, or leave the table without rows."""
-
     zh = "只能删除空行，请先清空该行各格。要删除整个表格，请选“删除该段”。"
     en = "Only an empty row can be removed. Clear its cells first, or remove the whole table."
 

@@ -25,15 +25,11 @@ _SENTENCE_ENDS = "。；！？"
 
 
 class WordsNotFound(Invalid):
-    """Raised when selected words are not in their paragraph."""
-
     zh = "这一段里没有这些文字。请照原文选取，不要改写。"
     en = "These words are not in this paragraph. Use them as they are written."
 
 
 class WordsRepeated(Invalid):
-    """Raised when selected words could mean several places."""
-
     zh = "这些文字在这一段里出现了{count}次，请多选几个字。"
     en = "These words occur {count} times in this paragraph. Include a few more."
 

@@ -58,8 +58,6 @@ class RepairImpossible(Invalid):
 
 
 class NothingToUndo(Conflict):
-    """Raised when a review has no repair left to undo."""
-
     zh = "没有可撤销的调整。"
     en = "There is no change to undo."
 

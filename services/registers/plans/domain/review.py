@@ -30,8 +30,6 @@ _CLAUSE_END = re.compile(r"[，。；：！？\n]|[,.;:] ")
 
 
 class NoSuchDraft(NotFound):
-    """Raised when a review is unknown or has expired."""
-
     zh = "找不到这份待核对的计划，可能已过期。请重新粘贴或上传。"
     en = (
         "The plan that you were checking was not found, and may have expired. Paste or upload it "
@@ -40,36 +38,26 @@ class NoSuchDraft(NotFound):
 
 
 class DraftSaved(Conflict):
-    """Raised when a review has already been saved as a plan."""
-
     zh = "这份计划已经保存，请在计划页面上修改。"
     en = "This plan has already been saved. Edit it on its page."
 
 
 class DraftChanged(Conflict):
-    """Raised when a review was repaired after the caller last saw it."""
-
     zh = "这份计划刚被同事或在另一个窗口调整过，请核对后再操作一次。"
     en = "This review was just changed by a colleague or in another window. Check it and try again."
 
 
 class PartNotChosen(Invalid):
-    """Raised when the page's question about several plans is unanswered."""
-
     zh = "文中有几份计划，请先选定一份，或选“全文”。"
     en = "The text holds several plans. Choose one, or the whole text."
 
 
 class PlanHasText(Conflict):
-    """Raised when saving would replace a plan's text without consent."""
-
     zh = "{years}年已有计划正文。请确认是否替换，或另选年度。"
     en = "The {years} plan already has a text. Confirm that you want to replace it, or pick a year."
 
 
 class MonthsMissing(Invalid):
-    """Raised when confirmed items state no months."""
-
     zh = "有{count}项工作的起止月份不全，如“{title}”。请选择月份，或确认按年初至年底安排。"
     en = (
         "Items without a start or end month: {count}, such as “{title}”. "
@@ -78,15 +66,11 @@ class MonthsMissing(Invalid):
 
 
 class NoSuchProposal(Invalid):
-    """Raised when a decision names something that the review does not contain."""
-
     zh = "找不到这项工作或目标，请刷新页面后再试。"
     en = "This item or target was not found. Reload the page and try again."
 
 
 class ItemNotConfirmed(Invalid):
-    """Raised when a target is confirmed but its item is not."""
-
     zh = "您勾选了“{title}”的目标，但没有勾选这项工作。请一并勾选，或取消勾选它的目标。"
     en = (
         "You ticked a target of “{title}” but not the item itself. Tick the item, or untick the "

@@ -12,36 +12,26 @@ MAX_INDICATOR_TARGETS = 20
 
 
 class TargetInvalid(Invalid):
-    """Raised when a target is not a positive number, or a count is not whole."""
-
     zh = "目标须大于0；场次、期数和人数须为不超过一千万的整数。"
     en = "A target must be above 0. Count sessions, courses and people in whole numbers."
 
 
 class UnknownMeasure(Invalid):
-    """Raised when a target names no counted figure or indicator of the organisation."""
-
     zh = "本组织不能使用这项指标，请另选一项。"
     en = "This organisation cannot use that indicator. Choose another."
 
 
 class TargetRepeated(Invalid):
-    """Raised when an item would have two targets in one measure."""
-
     zh = "同一工作事项已有这项指标的目标。请合并为一个数，或另选指标。"
     en = "This item already has a target in this measure. Enter one total, or choose another."
 
 
 class TooManyTargets(Invalid):
-    """Raised when an item has more targets than its page can edit."""
-
     zh = "每项工作最多设{limit}项指标目标。"
     en = "An item can have up to {limit} targets in indicators."
 
 
 class ItemNotInPlan(Invalid):
-    """Raised when a chosen item belongs to another plan."""
-
     zh = "请从列出的工作事项中选择。"
     en = "Choose one of the items listed."
 

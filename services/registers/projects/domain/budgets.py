@@ -53,29 +53,21 @@ _MAX_AMOUNT_LENGTH = 60
 
 
 class NoBudget(Invalid):
-    """Raised when a grant application has no amount."""
-
     zh = "请填写预算，或在预算科目中写明金额。"
     en = "Enter the total budget or the budget lines."
 
 
 class LinesAboveBudget(Invalid):
-    """Raised when the budget lines exceed the total."""
-
     zh = "各科目合计{lines}元，超过预算{whole}元。"
     en = "The budget lines add up to {lines} yuan, which is more than the budget of {whole} yuan."
 
 
 class OwnAboveBudget(Invalid):
-    """Raised when the partner's own funds exceed the total."""
-
     zh = "自筹资金是预算的一部分，不能超过预算。"
     en = "Own funds cannot be more than the total budget."
 
 
 class NoSuchLine(Invalid):
-    """Raised when an expense names an unknown budget line."""
-
     zh = "这个项目的预算里没有科目“{line}”，请改选或留空。"
     en = "This project's budget has no line “{line}”. Choose another or leave it blank."
 
@@ -135,8 +127,6 @@ def must_have_line(project: Mapping[str, Any], line: str) -> None:
 
 
 class NoAmount(Invalid):
-    """Raised when an item is not one name with one exact amount."""
-
     zh = "第{number}行“{line}”应写明科目和金额（确切的整元数），每行一项，例如：场地 3000。"
     en = (
         "Line {number}: “{line}” should be one name and one amount in whole yuan, as in: Hall 3000."
@@ -144,8 +134,6 @@ class NoAmount(Invalid):
 
 
 class TotalDiffers(Invalid):
-    """Raised when a total is not the sum of its items."""
-
     zh = "第{number}行“{line}”与各科目之和{total}元不符。"
     en = "Line {number}: “{line}” does not match the items, which come to {total} yuan."
 

@@ -25,22 +25,16 @@ OWN_SHARE = 20
 
 
 class DaysTurned(Invalid):
-    """Raised when a project's start, review and end dates are out of order."""
-
     zh = "请核对日期：中期检查要在开始之后，结项要在最后。"
     en = "Check the dates: the mid-term review must follow the start, and closing must come last."
 
 
 class OutsideProject(Invalid):
-    """Raised when an expense is dated outside the project period."""
-
     zh = "日期不在项目期内（{starts}至{ends}）。"
     en = "The date must be within the project period, {starts} to {ends}."
 
 
 class NotSpentYet(Invalid):
-    """Raised when an expense is dated in the future."""
-
     zh = "日期不能晚于今天，请在支出发生后登记。"
     en = "The date must be today or in the past."
 
@@ -61,15 +55,11 @@ def validate_expense_date(project: Mapping[str, Any], day: str, today: str) -> N
 
 
 class CallTurned(Invalid):
-    """Raised when a call's dates are out of order."""
-
     zh = "日期顺序有误：应依次为开始、申报截止、评审截止、签约截止。"
     en = "The dates must be in this order: start, proposal, review and signing deadlines."
 
 
 class OutsideCall(Invalid):
-    """Raised when an application is outside the application period."""
-
     zh = "申报时间为{first}至{last}，现在不能申报。需要延长的，请征集单位修改申报截止日期。"
     en = (
         "You can only apply from {first} to {last}. Ask the issuing organisation if you "
@@ -78,36 +68,26 @@ class OutsideCall(Invalid):
 
 
 class CallOver(Conflict):
-    """Raised when applying to a call that has ended or was cancelled."""
-
     zh = "这次征集已经结束，不再接受申报。"
     en = "This call has ended and is no longer accepting project proposals."
 
 
 class CallCancelled(Conflict):
-    """Raised when approving or signing an application to a call that was cancelled."""
-
     zh = "这次征集已取消。"
     en = "This call was cancelled."
 
 
 class NotAsked(Invalid):
-    """Raised when the applicant is outside the issuing organisation's subtree."""
-
     zh = "只有征集单位及其下级组织可以申报。"
     en = "Only the issuing organisation and those under it can apply."
 
 
 class Judged(Forbidden):
-    """Raised when an applicant edits an application after its review."""
-
     zh = "申报已通过评审。如需修改内容，请联系发布征集的单位。"
     en = "This proposal has been approved. To change it, ask the organisation that issued the call."
 
 
 class MoreThanGiven(Conflict):
-    """Raised when a grant would exceed the call's total funding."""
-
     zh = "已签约{signed}元，再签{more}元将超过资助总额{yuan}元。如资助总额有增加，请先修改征集。"
     en = (
         "Grants of {signed} yuan have been signed. Another {more} yuan would exceed the "

@@ -81,8 +81,6 @@ _optional = partial(CaseField, required=False, blank=None)
 
 
 class IncidentInFuture(Invalid):
-    """Raised when an incident is dated after the present."""
-
     zh = "发生时间不能晚于现在。"
     en = "The time of the incident cannot be in the future."
 

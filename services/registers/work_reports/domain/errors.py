@@ -4,43 +4,31 @@ from shared.refusal import Conflict, NotFound
 
 
 class ReportSent(Conflict):
-    """Raised when editing a submitted report, or withdrawing one that is not submitted."""
-
     zh = "已报送的总结要先撤回才能修改；还没报送的总结不用撤回。"
     en = "Withdraw a submitted report before editing it. A draft does not need to be withdrawn."
 
 
 class NoSuchSentence(NotFound):
-    """Raised when a report has no sentence with that name."""
-
     zh = "总结中找不到这一段，请刷新页面后再试。"
     en = "This paragraph is not in the report. Reload the page and try again."
 
 
 class NoSuchSection(NotFound):
-    """Raised when a report has no section with that name."""
-
     zh = "总结中找不到这个章节，请刷新页面后再试。"
     en = "This section is not in the report. Reload the page and try again."
 
 
 class SectionNotEmpty(Conflict):
-    """Raised when deleting an added section that still has paragraphs."""
-
     zh = "这个章节里还有段落。请先把段落移走或删除，再删除章节。"
     en = "This section still has paragraphs. Move or delete them before you delete it."
 
 
 class NoSuchReportPhoto(NotFound):
-    """Raised when a report has no photo with that id."""
-
     zh = "总结中找不到这张照片，可能已被移除。"
     en = "This photo is not in the report. It may have been removed."
 
 
 class ReportFull(Conflict):
-    """Raised when a report has reached its limit of photos or sections."""
-
     zh = "总结中这类内容（段落、章节或照片）最多添加{most}项，请先删除一项。"
     en = (
         "A report can have at most {most} of these paragraphs, sections or photos. Delete one "
@@ -49,7 +37,5 @@ class ReportFull(Conflict):
 
 
 class NoSuchYear(NotFound):
-    """Raised when the year in a report URL is invalid."""
-
     zh = "未找到该年度的总结。年份应为四位数字，例如2026。"
     en = "There is no report for that year. Enter a four-digit year, like 2026."

@@ -32,8 +32,6 @@ _ROLES_WITHOUT_RELATION = ("成员", "对象", "")
 
 
 class HouseholdRowsDiffer(Invalid):
-    """Raised when two rows of a household disagree on a shared value, such as the address."""
-
     zh = (
         "第{row}行与本行是同一户，但这一列的内容不同。请改为一致，或只填第一行；"
         "不同的户请用不同的户编号。"
@@ -45,8 +43,6 @@ class HouseholdRowsDiffer(Invalid):
 
 
 class HouseholdTooLarge(Invalid):
-    """Raised when a household has more people than a family record can hold."""
-
     zh = "一户最多{most}人。"
     en = "A household can have at most {most} people."
 

@@ -40,8 +40,6 @@ _MEMORY = timedelta(days=30)
 
 
 class ReceiptUnreadable(Invalid):
-    """Raised when a receipt is not 16 digits."""
-
     zh = "查询码是 16 位数字，请核对。"
     en = "A receipt has 16 digits. Check it and try again."
 
@@ -54,15 +52,11 @@ class ReceiptUnknown(NotFound):
 
 
 class RequestFinished(Conflict):
-    """Raised for an addition that nobody would read, because the request is closed."""
-
     zh = "这条留言已办理结束，您刚补充的内容没有发出。请复制下面的文字，点“写新的留言”重新提交。"
     en = "This message is closed, so your addition was not sent. Copy it into a new message."
 
 
 class ContactMissing(Invalid):
-    """Raised when someone asks to be contacted without saying where."""
-
     zh = "请填写电话号码，或选择“不要联系”。"
     en = "Enter a phone number, or choose “Do not make contact”."
 
