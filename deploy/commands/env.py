@@ -5,6 +5,7 @@ import shlex
 import click
 
 from deploy.local.discovery import read_endpoints
+from shared.messaging.connection import standardise_uri
 
 
 @click.command("env")
@@ -17,7 +18,7 @@ def command() -> None:
     variables = {
         "KINDHOURS_URL": endpoints.url,
         "MONGO_URI": endpoints.mongo_uri,
-        "AMQP_URI": endpoints.amqp_uri,
+        "AMQP_URI": standardise_uri(endpoints.amqp_uri),
     }
     for name, value in variables.items():
         click.echo(f"export {name}={shlex.quote(value)}")

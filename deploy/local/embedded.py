@@ -12,7 +12,8 @@ import psutil
 from deploy.local import mongo, ports, rabbitmq, users
 from deploy.local.processes import wait_until
 
-_IN_MEMORY, _GIGABYTE = Path("/dev/shm"), 2**30  # noqa: S108 - a folder of our own is made in it
+_IN_MEMORY = Path("/dev/shm")  # noqa: S108 - a folder of our own is made in it
+_GIGABYTE = 2**30
 
 
 @contextmanager
@@ -54,7 +55,7 @@ def temporary_rabbitmq(*, durable: bool = True) -> Iterator[str]:
             wait_until(
                 lambda: rabbitmq.can_connect(chosen["amqp"], users.OPERATOR, password), broker
             )
-            yield f"amqp://{users.OPERATOR}:{password}@127.0.0.1:{chosen['amqp']}//"
+            yield f"amqp://{users.OPERATOR}:{password}@127.0.0.1:{chosen['amqp']}/%2F"
         finally:
             broker.end()
             mapper.end()

@@ -104,4 +104,4 @@ def _mongo_uri(config: ServerConfig, user: str, secret: str) -> str:
 
 
 def _amqp_uri(config: ServerConfig, user: str, secret: str) -> str:
-    return f"amqp://{user}:{config.secrets[secret]}@127.0.0.1:{config.ports['amqp']}//"
+    return f"amqp://{user}:{config.secrets[secret]}@127.0.0.1:{config.ports['amqp']}/%2F"

@@ -17,7 +17,9 @@ from kombu.transport import pyamqp
 
 _TLS = "amqps://"
 _FILES = {"cacertfile": "ca_certs", "certfile": "certfile", "keyfile": "keyfile"}
+# Splits "amqp://user:password@a,b/%2F" into "amqp://user:password@", "a,b" and "/%2F".
 _URI = re.compile(r"(\w+://(?:[^/?]*@)?)([^/?]*)(.*)")
+_UNESCAPED_VHOST = re.compile(r"(://[^/?;]*)//(?=[?;]|$)")
 _CONNECT_SECONDS = 5
 # Short limits cost idle CPU and cause needless reconnections, so they apply only if there is
 # another node to turn to.
@@ -57,6 +59,17 @@ def node_uris(amqp_uri: str) -> list[str]:
         else:
             uris.append(uri)
     return uris
+
+
+def standardise_uri(amqp_uri: str) -> str:
+    """Write the virtual host ``/`` as ``%2F``. kombu accepts it unescaped, but pika does not.
+
+    >>> standardise_uri("amqp://user:password@host:5672//")
+    'amqp://user:password@host:5672/%2F'
+    >>> standardise_uri("amqps://a//?cacertfile=/ca.pem;amqps://b/county")
+    'amqps://a/%2F?cacertfile=/ca.pem;amqps://b/county'
+    """
+    return _UNESCAPED_VHOST.sub(r"\1/%2F", amqp_uri)
 
 
 def _node_settings(uri: str, heartbeat: int, reply_seconds: float) -> Connection:
