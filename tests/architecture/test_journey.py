@@ -1,8 +1,8 @@
 """The walk-through in docs/develop/architecture.md names files and definitions that exist.
 
-That page follows one volunteer's check-out through the code, in numbered headings ("stops") of the
-form "### 1. [file](link) · name, name". STOPS holds each heading's (file, names). ROAD lists the
-paths that the stops must include, in order.
+That page follows the main flow (publish, check in, credit, roster) through the code, in numbered
+headings ("stops") of the form "### 1. [file](link) · name, name". STOPS holds each heading's (file,
+names). REQUIRED_PATHS lists the paths that the stops must include, in order.
 """
 
 import ast
@@ -15,8 +15,13 @@ from tests.architecture.sources import ROOT, tree_of
 JOURNEY = (ROOT / "docs/develop/architecture.md").read_text(encoding="utf-8")
 STOP = re.compile(r"^### (\d+)\. \[([^\]]+)\]\(\.\./\.\./([^)]+)\) · (.+)$", re.MULTILINE)
 STOPS = [(file, words.split(", ")) for _, file, _, words in STOP.findall(JOURNEY)]
-ROAD = (
+REQUIRED_PATHS = (
+    "services/activities/publishing/pages/publish.py",
+    "services/activities/publishing/operations/publication.py",
+    "services/activities/attendance/pages/check_in.py",
+    "services/activities/attendance/domain/scans.py",
     "services/activities/attendance/web.py",
+    "services/activities/attendance/operations/check_in.py",
     "services/activities/attendance/operations/check_out.py",
     "services/activities/sign_ups/domain/",
     "shared/contracts/activities.py",
@@ -27,23 +32,27 @@ ROAD = (
     "services/hours/ledger/domain/",
     "shared/contracts/hours.py",
     "services/notifications/inbox/operations.py",
+    "services/activities/credited_minutes/operations.py",
+    "services/activities/rosters/pages/rosters.py",
+    "services/activities/sign_ups/store/rosters.py",
 )
 
 
-def part_of(file: str, name: str) -> ast.stmt:
-    """Return a file's function, class, ``Class.method`` or variable, or raise LookupError."""
-    body = tree_of(ROOT / file).body
-    found: ast.stmt | None = None
+def part_of(file: str, name: str) -> ast.AST:
+    """Return a file's function, class, ``Class.method`` or variable, or raise LookupError.
+
+    The search includes nested functions, because a route is defined inside its blueprint's builder.
+    """
+    scope: ast.AST = tree_of(ROOT / file)
     for word in name.split("."):
-        found = next((node for node in body if word in names_of(node)), None)
-        if found is None:
+        matches = [node for node in ast.walk(scope) if word in names_of(node)]
+        if not matches:
             raise LookupError(f"{file} has no {name}")
-        body = getattr(found, "body", [])
-    assert found is not None
-    return found
+        scope = matches[0]
+    return scope
 
 
-def names_of(node: ast.stmt) -> list[str]:
+def names_of(node: ast.AST) -> list[str]:
     if isinstance(node, ast.FunctionDef | ast.ClassDef):
         return [node.name]
     targets = [node.target] if isinstance(node, ast.AnnAssign) else getattr(node, "targets", [])
@@ -65,5 +74,15 @@ def test_stops_are_numbered_in_order_and_link_to_the_file_they_name() -> None:
 
 def test_the_stops_include_the_required_files_in_order() -> None:
     files = iter(file for file, _ in STOPS)
-    for wanted in ROAD:
+    for wanted in REQUIRED_PATHS:
         assert any(file.startswith(wanted) for file in files), f"{wanted} is missing or misplaced"
+
+
+def test_the_page_opens_with_the_main_flow() -> None:
+    sections = re.findall(r"^## (.+)$", JOURNEY, re.MULTILINE)
+    assert sections[:4] == [
+        "Publish an activity",
+        "Check in by scanning",
+        "One check-out, followed through the code",
+        "Read the roster",
+    ]
