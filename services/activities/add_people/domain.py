@@ -4,8 +4,6 @@ from shared.refusal import Invalid
 
 
 class MoreToKnow(Invalid):
-    """Raised when a new person lacks a name, sex or age."""
-
     zh = "首次登记需要姓名、性别和年龄（或出生年份），用空格隔开，例如：王桂花 女 62岁。"
     en = (
         "For a new person, enter their name, gender and age (or year of birth), for "
@@ -14,15 +12,11 @@ class MoreToKnow(Invalid):
 
 
 class UnclearName(Invalid):
-    """Raised when a person's name cannot be reliably read from the line."""
-
     zh = "无法从“{text}”中确定姓名。请每行只写一人，删去备注。"
     en = "“{text}” is not a single name. Write one person per line, without remarks."
 
 
 class NumberOfNewPerson(Invalid):
-    """Raised when a line for a new person includes a volunteer number."""
-
     zh = "志愿者编号 {number} 与此人不符，请核对；首次登记无需填写编号。"
     en = (
         "Volunteer number {number} does not match this person. Check it, or leave it out for a "
@@ -31,7 +25,5 @@ class NumberOfNewPerson(Invalid):
 
 
 class LeftBeforeArrival(Invalid):
-    """Raised when the check-out time is before the check-in time."""
-
     zh = "签退时间早于签到时间。"
     en = "The check-out time is before the check-in time."

@@ -30,15 +30,11 @@ class NoProof(Invalid):
 
 
 class NotSixDigits(Invalid):
-    """Raised when a typed check-in code is not six digits."""
-
     zh = "请输入6位数字。"
     en = "Enter the six-digit code."
 
 
 class NobodyNamed(Invalid):
-    """Raised when a roll call row does not have exactly one identifier."""
-
     zh = "每行请用 sign_up_id、volunteer_id、number 之一指明一人；现场报名不能用 sign_up_id。"
     en = (
         "Each row needs exactly one of sign_up_id, volunteer_id or number. A walk-in "
@@ -47,8 +43,6 @@ class NobodyNamed(Invalid):
 
 
 class NothingCorrected(Invalid):
-    """Raised when a correction does not either change the times or void the attendance."""
-
     zh = "请填写更正后的时间；如此人未参加，请改为作废（void）。两者只能选一项。"
     en = "Enter the corrected times, or void the attendance, but not both."
 

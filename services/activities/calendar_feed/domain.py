@@ -34,8 +34,6 @@ class CalendarPaused(NotYet):
 
 
 class NoSuchCalendar(NotFound):
-    """Raised for an invalid or superseded calendar key."""
-
     zh = "没有这个日历，或其地址已更换。请在“我的报名”中重新复制地址。"
     en = "This calendar link is invalid or has been reset. Copy it again from “My shifts”."
 

@@ -42,8 +42,6 @@ class NoSuchInvitation(NotFound):
 
 
 class NoFreePlaces(Conflict):
-    """Raised when inviting to a role that is full."""
-
     zh = "该岗位名额已满，不能再发邀请。"
     en = "This role is full, so no more invitations can be sent."
 

@@ -56,29 +56,21 @@ class CodeState(NamedTuple):
 
 
 class NoSuchKiosk(NotFound):
-    """Raised when a kiosk does not exist."""
-
     zh = "没有这台签到机。"
     en = "This kiosk does not exist."
 
 
 class PairingCodeWrong(Invalid):
-    """Raised when a pairing code is unknown, used, expired or revoked."""
-
     zh = "配对码不正确、已使用或已过期，请工作人员重新添加签到机。"
     en = "That pairing code is incorrect, used or expired. Ask staff to add the kiosk again."
 
 
 class KioskNotPaired(Forbidden):
-    """Raised when a token is unknown or revoked."""
-
     zh = "这台设备未配对或已停用，请联系工作人员。"
     en = "This device is not paired, or has been revoked. Ask a member of staff."
 
 
 class KioskPaused(Conflict):
-    """Raised while the kiosk's venue is out of use."""
-
     zh = "该阵地已停用，签到机暂停使用。请找负责人签到、签退。"
     en = "This venue is out of use, so the kiosk is paused. Please ask the organiser."
 
@@ -130,8 +122,6 @@ class TooManyWrongCodes(TooMany):
 
 
 class NoCodeForInactive(Conflict):
-    """Raised when a code is requested for a suspended, closed or merged profile."""
-
     zh = "该账号已停用、注销或合并，不能领取签到号。"
     en = "This account is suspended, closed or merged, so it cannot have a kiosk code."
 

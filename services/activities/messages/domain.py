@@ -15,8 +15,6 @@ AUDIENCES = ("accepted", "waitlisted", "applied")
 
 
 class TooManyMessages(TooMany):
-    """Raised when an activity's daily message limit is reached."""
-
     zh = "每个活动一天最多发{most}条消息，今天已发完。请明天再发，或打电话联系。"
     en = (
         "This activity has reached its daily message limit ({most}). Try again tomorrow, or "
@@ -25,22 +23,16 @@ class TooManyMessages(TooMany):
 
 
 class NobodyToTell(Conflict):
-    """Raised when no recipients match the selection."""
-
     zh = "没有符合条件的报名者，消息没有发出。"
     en = "No volunteers match your selection, so the message was not sent."
 
 
 class TooManyPeople(Conflict):
-    """Raised when a message would exceed the recipient limit."""
-
     zh = "一条消息最多发给{most}人，请按场次分别发送。"
     en = "A message can go to at most {most} people. Send it to one shift at a time."
 
 
 class NoSuchShiftHere(Invalid):
-    """Raised when the selected shift does not belong to the activity."""
-
     zh = "此活动没有这个场次。"
     en = "This activity has no such shift."
 

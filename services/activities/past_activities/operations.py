@@ -26,8 +26,6 @@ _ROLES = [{"name": "志愿者", "places": 0}]
 
 
 class NotHeldYet(Invalid):
-    """Raised when the end time is in the future."""
-
     zh = "只能补录已经结束的活动。尚未举办的，请用“发布活动”。"
     en = "You can only log an activity that has ended. To plan one, use New activity."
 

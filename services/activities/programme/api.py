@@ -12,8 +12,6 @@ from shared.web.revisions import etag
 
 
 class IfMatchMissing(Invalid):
-    """Raised when an update has no valid If-Match header."""
-
     zh = "修改时请在 If-Match 中带上读取时的 ETag。"
     en = "Send the current ETag in the If-Match header."
 

@@ -33,8 +33,6 @@ from shared.storage.mongo import Document
 
 
 class HalfAPoint(Invalid):
-    """Raised when a search gives only one of latitude and longitude."""
-
     zh = "请同时提供纬度和经度。"
     en = "Provide both latitude and longitude."
 

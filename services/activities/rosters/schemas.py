@@ -19,8 +19,6 @@ class UnknownStatus(Invalid):
 
 
 class NotATail(Invalid):
-    """Raised when a phone search is not the last 2 to 11 digits of a number."""
-
     zh = "请输入电话号码的最后2到11位数字。"
     en = "Enter the last 2 to 11 digits of the phone number."
 

@@ -18,8 +18,6 @@ MAX_DAYS = 42
 
 
 class PeriodInvalid(Invalid):
-    """Raised when a period is empty or longer than the schedule allows."""
-
     zh = "结束时间须晚于开始时间，且相隔不超过{days}天。"
     en = "The period must end after it starts, and last at most {days} days."
 

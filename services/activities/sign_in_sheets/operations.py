@@ -137,8 +137,6 @@ def _sheet_row(row: SignUp, row_number: int) -> SheetRow:
 
 
 class NotPrinted(Conflict):
-    """Raised when no sign-in sheet has been printed for the shift."""
-
     zh = "这个场次没有打印过签到表。请先打印；活动已结束的，请用“补录时长”。"
     en = (
         "No sign-in sheet has been printed for this shift. Print one first or, if the "

@@ -34,15 +34,11 @@ from shared.web.problems import language
 
 
 class NotATime(Invalid):
-    """Raised when an entered time of day is invalid."""
-
     zh = "时间无效，请按 09:05 的格式填写。"
     en = "Enter a time in the format 09:05."
 
 
 class NobodyTicked(Invalid):
-    """Raised when a sheet is submitted with nobody selected."""
-
     zh = "请先勾选已签到的人员。"
     en = "Select the people who signed the sheet."
 

@@ -28,8 +28,6 @@ _ROLE = "志愿者"
 
 
 class StartOutOfRange(Invalid):
-    """Raised when the given start is in the future, on another day or too long ago."""
-
     zh = "实际开始时间须是今天最近{hours}小时内的时间。更早开始的活动，请用“补录活动”。"
     en = (
         "The start must be earlier today, at most {hours} hours ago. For an earlier one, use Log "
@@ -38,8 +36,6 @@ class StartOutOfRange(Invalid):
 
 
 class AlreadyFinished(Invalid):
-    """Raised when the given end has passed."""
-
     zh = "最晚结束时间须晚于现在。已经结束的活动，请用“补录活动”。"
     en = "The end must be in the future. For an activity that is over, use Log a past activity."
 

@@ -36,15 +36,11 @@ _ENDED_STATUSES = ("declined", "withdrawn", "cancelled")
 
 
 class StillAhead(Conflict):
-    """Raised when people may still be planning to attend."""
-
     zh = "活动尚未结束。请先取消活动，报名者才会收到通知。"
     en = "This activity is not over. Cancel it first, so that the people signed up are notified."
 
 
 class NotVoided(Conflict):
-    """Raised when there is nothing to restore."""
-
     zh = "该活动没有作废，无需恢复。"
     en = "This activity is not voided, so there is nothing to restore."
 

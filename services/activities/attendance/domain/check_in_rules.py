@@ -18,8 +18,6 @@ from shared.refusal import Conflict, Forbidden, Refusal, TooMany
 
 
 class NotSignedUp(Conflict):
-    """Raised when a person has no sign-up for the shift."""
-
     zh = "您没有报名这个场次，请先报名，或请现场负责人登记。"
     en = "You have not signed up for this shift. Sign up first, or ask the organiser on site."
     for_staff = (
@@ -40,29 +38,21 @@ class NotAccepted(Conflict):
 
 
 class ShiftCancelled(Conflict):
-    """Raised when checking in to a cancelled shift."""
-
     zh = "这个场次已取消。"
     en = "This shift was cancelled."
 
 
 class TooEarly(Conflict):
-    """Raised before check-in opens."""
-
     zh = "签到将于{opens}开始，请届时再来。"
     en = "Check-in opens at {opens}. Please come back then."
 
 
 class TooLate(Conflict):
-    """Raised when the shift is over."""
-
     zh = "这个场次已于{end}结束，不能再签到。"
     en = "This shift ended at {end}. Check-in has closed."
 
 
 class PairsUsed(Conflict):
-    """Raised when a volunteer has reached the activity's daily check-in limit."""
-
     zh = "您今天在本活动已签到{limit}次，达到每天上限。"
     en = "You have reached today's check-in limit for this activity ({limit})."
     for_staff = (
@@ -72,8 +62,6 @@ class PairsUsed(Conflict):
 
 
 class OwnCode(Forbidden):
-    """Raised when the organiser who displayed the check-in code tries to use it."""
-
     zh = "您打开过本场次的签到码页面，不能自己扫码签到。请另一位负责人为您点名。"
     en = (
         "You displayed this shift's check-in code, so you cannot use it yourself. Ask "
@@ -82,8 +70,6 @@ class OwnCode(Forbidden):
 
 
 class TooManyTries(TooMany):
-    """Raised after too many incorrect check-in codes."""
-
     zh = "签到码输错次数过多，请{seconds}秒后再试，或直接扫描二维码。"
     en = "Too many incorrect codes. Try again in {seconds} s, or scan the QR code instead."
 

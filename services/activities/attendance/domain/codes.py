@@ -38,8 +38,6 @@ class CodeNotOurs(Invalid):
 
 
 class CodeExpired(Conflict):
-    """Raised when a correctly signed token has expired."""
-
     zh = "签到码已过期（定时更换，截图无效），请扫描现场屏幕上的最新二维码。"
     en = (
         "That code has expired. It changes regularly, so screenshots do not "
@@ -48,8 +46,6 @@ class CodeExpired(Conflict):
 
 
 class WrongDigits(Conflict):
-    """Raised when the six digits do not match a current code for the shift."""
-
     zh = "签到码不正确或已过期，请输入现场屏幕上的最新6位数字。"
     en = "That code is incorrect or has expired. Enter the 6-digit code currently on the screen."
 

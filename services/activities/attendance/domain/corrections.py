@@ -39,29 +39,21 @@ _HISTORY_FIELDS: Final = (
 
 
 class NoSuchAttendance(NotFound):
-    """Raised when no interval has this id, or it is not closed yet."""
-
     zh = "没有这条考勤记录，或尚未签退。"
     en = "This attendance record does not exist or has no check-out yet."
 
 
 class CheckOutBeforeCheckIn(Invalid):
-    """Raised when an interval would end before it begins."""
-
     zh = "签退时间不能早于签到时间。"
     en = "The check-out cannot be before the check-in."
 
 
 class OutsideShift(Conflict):
-    """Raised when a corrected time is outside the shift and its grace periods."""
-
     zh = "更正后的时间须在{opens}至{closes}之间。"
     en = "The corrected times must be between {opens} and {closes}."
 
 
 class NotOverYet(Conflict):
-    """Raised when a corrected check-out lies in the future."""
-
     zh = "签退时间不能晚于现在。"
     en = "The check-out cannot be in the future."
 
@@ -77,15 +69,11 @@ class EnteredAfterwards(Conflict):
 
 
 class ActivityVoided(Conflict):
-    """Raised when attendance at a voided activity would change."""
-
     zh = "该活动已作废。如需更正考勤，请先恢复活动。"
     en = "This activity was voided. Restore it before correcting its attendance."
 
 
 class OverlapsAnother(Conflict):
-    """Raised when the corrected interval would overlap another one of the same sign-up."""
-
     zh = "更正后的时间与同一场次的另一条考勤（{begin}至{end}）重叠。"
     en = "The corrected times overlap another attendance record for this shift ({begin} to {end})."
 

@@ -20,8 +20,6 @@ REASON = stored_texts.TAPPED_BY_MISTAKE
 
 
 class NoSuchVolunteer(NotFound):
-    """Raised for an unknown volunteer number."""
-
     zh = "没有编号为“{number}”的志愿者。"
     en = "There is no volunteer with the number “{number}”."
 
@@ -35,8 +33,6 @@ class VolunteerOutOfScope(NotFound):
 
 
 class CalledTwice(Conflict):
-    """Raised when one roll call checks the same person both in and out."""
-
     zh = "同一份名单中此人既签到又签退，请分两次提交。"
     en = "This roll call checks the same person both in and out. Submit the two separately."
 
@@ -109,8 +105,6 @@ def needs_write(
 
 
 class NothingToUndo(Conflict):
-    """Raised when the last check-in or check-out is too old or was not made by an organiser."""
-
     zh = (
         "只能撤销负责人在{minutes}分钟内点名的最后一次签到或签退。"
         "其他记录请到活动的报名名单中更正。"

@@ -58,8 +58,6 @@ def show_code(shift_id: str, identity: Identity, *, context: Context) -> Display
 
 
 class NoShiftNow(Conflict):
-    """Raised when none of the volunteer's shifts is open for check-in or check-out."""
-
     zh = "您现在没有可以签到的场次。若已到现场，请先报名，或请负责人登记。"
     en = (
         "None of your shifts is open for check-in. If you are on site, sign up first or "

@@ -48,8 +48,6 @@ class DigitsInput(Input):
 
 
 class NotThere(Conflict):
-    """Raised when a volunteer views their attendance before checking in."""
-
     zh = "您还没有在这个场次签到。"
     en = "You have not checked in to this shift."
 

@@ -134,8 +134,6 @@ class NoSuchBulletin(NotFound):
 
 
 class NothingToReport(Conflict):
-    """Raised for an activity that is not over, was cancelled or is an unstaffed duty."""
-
     zh = "“{title}”还没有结束、已取消，或是没有考勤记录的值班，不能写入简报。"
     en = (
         "“{title}” cannot be in a bulletin: it is not over, was cancelled, or is a duty without "
@@ -144,8 +142,6 @@ class NothingToReport(Conflict):
 
 
 class NotUnderIssuer(Invalid):
-    """Raised when no organisation of the caller has all the chosen activities."""
-
     zh = "所选活动中，有的不属于编发单位及其下级。请取消勾选，另写一期简报。"
     en = "Not all of these activities belong to the issuing organisation. Write separate bulletins."
 
@@ -164,8 +160,6 @@ class BulletinNotIssued(Conflict):
 
 
 class NotInBulletin(Invalid):
-    """Raised for a photo or section that the bulletin does not offer."""
-
     zh = "所选照片或活动不能用于这份简报，可能没有勾选，或已被删除。"
     en = "That photo or activity is not in this bulletin. It may be unticked or deleted."
 

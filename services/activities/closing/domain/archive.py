@@ -10,8 +10,6 @@ MAX_QUANTITY = 100_000_000
 
 
 class PhotosFull(Conflict):
-    """Raised when an activity has reached its photo limit."""
-
     zh = "每个活动最多{maximum}张照片，请先删除几张。"
     en = "This activity has reached its photo limit ({maximum}). Delete a photo first."
 

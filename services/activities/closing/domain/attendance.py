@@ -47,22 +47,16 @@ EXPECTED = ("accepted", "no_show")
 
 
 class NotExpected(Invalid):
-    """Raised when times are given for somebody who is not on the shifts being ended."""
-
     zh = "此人不在要结束的场次名单上。"
     en = "This person is not on the list of the shifts being ended."
 
 
 class ArrivalMissing(Invalid):
-    """Raised when somebody without a check-in is given only a leaving time."""
-
     zh = "此人没有签到，请填写到达时间。"
     en = "This person did not check in. Enter the arrival time."
 
 
 class TooLateToAdd(Conflict):
-    """Raised when attendance would be added after check-out has closed."""
-
     zh = "签退时间已过，不能在这里添加到场的人。请先结束活动，再用“补录时长”登记。"
     en = (
         "Check-out has closed, so you cannot add attendance here. End the activity, then use "

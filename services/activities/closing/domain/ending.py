@@ -20,29 +20,21 @@ MAX_PEOPLE = 10_000
 
 
 class NotStarted(Conflict):
-    """Raised when no shift to end has started."""
-
     zh = "活动或场次尚未开始，不能结束。如不再举办，请取消。"
     en = "This activity or shift has not started, so it cannot be ended. Cancel it instead."
 
 
 class AlreadyEnded(Conflict):
-    """Raised when somebody has ended these shifts already."""
-
     zh = "活动或场次已经结束，无需重复操作。"
     en = "This activity or shift has already been ended."
 
 
 class EndOutsideShift(Invalid):
-    """Raised when the given time of an ending is before the start or in the future."""
-
     zh = "结束时间须晚于开始时间，且不能晚于现在。"
     en = "The end must be after the start, and cannot be in the future."
 
 
 class PreviewOutdated(Conflict):
-    """Raised when attendance has changed since the preview that the caller saw."""
-
     zh = "考勤刚有变动，因此活动尚未结束。请核对最新的时长，再点一次“结束并记录时长”。"
     en = "Attendance has just changed, so nothing was ended. Check the latest hours and try again."
 

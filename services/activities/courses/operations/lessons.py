@@ -148,8 +148,6 @@ def _place_learner(row: SignUp, mode: PlacementMode, bookings: Bookings) -> Plac
 
 
 class NotAbsent(Conflict):
-    """Raised when the learner was not absent from the lesson."""
-
     zh = "这位学员在这节课没有缺席记录，无需更正。"
     en = "This learner is not marked absent from this lesson, so there is nothing to correct."
 

@@ -33,29 +33,21 @@ _NUMERAL = re.compile("[零一二三四五六七八九十百]+")
 
 
 class NoTimes(Invalid):
-    """Raised when the text is not a time or has trailing content."""
-
     zh = "无法识别，应为时间，如 09:00-12:00。"
     en = "Time not recognised. Use a format such as 09:00-12:00."
 
 
 class TimesUnclear(Invalid):
-    """Raised when a time could be either am or pm."""
-
     zh = "无法确定是上午还是下午：请用24小时制填写，如 14:00-16:00。"
     en = "This could be am or pm. Use the 24-hour clock, for example 14:00-16:00."
 
 
 class SeveralPeriods(Invalid):
-    """Raised when a cell has more than one time range."""
-
     zh = "包含多个时间段：每个场次请单独写一行。"
     en = "This cell has more than one time range. Use one row for each shift."
 
 
 class DayIsOver(Invalid):
-    """Raised when a shift would start at 24:00."""
-
     zh = "开始时间不能为24:00：请填写0:00和次日的日期。"
     en = "A shift cannot start at 24:00. Enter 0:00 and the next day's date."
 

@@ -39,8 +39,6 @@ _MAX_RESCHEDULING = timedelta(days=180)  # further apart is another year's activ
 
 
 class ActivityDiffers(Conflict):
-    """Raised when rows name a stored activity but say something else about it."""
-
     zh = (
         "系统中已有“{title}”，但{zh}与此行不同。如需更正，请在该活动的页面修改；"
         "如是另一场活动，请给此行填写另一个编号。"

@@ -45,8 +45,6 @@ class Moment(NamedTuple):
 
 
 class DayNeeded(Invalid):
-    """Raised when a shift has only a month or year."""
-
     zh = "{period}缺少具体日期：有起止时间或尚未举办的活动，日期须写到日。"
     en = "{period} lacks the day, which an activity needs if it has times or is still to come."
 
@@ -57,15 +55,11 @@ class DayMissing(Invalid):
 
 
 class TimesDiffer(Invalid):
-    """Raised when a row's columns give conflicting dates or times."""
-
     zh = "这一行各列填写的日期或时间互相矛盾，请核对。"
     en = "The columns in this row have conflicting dates or times."
 
 
 class NotArchived(InThePast):
-    """Raised when a past activity is not marked for archiving."""
-
     zh = (
         "只能发布将来的活动。如需导入历史档案，"
         "请在导入预览中选择归档，或增加一列“已结束的活动”并填“归档”。"
@@ -78,8 +72,6 @@ class NotArchived(InThePast):
 
 
 class DurationDiffers(Invalid):
-    """Raised when the stated duration does not match the start and end."""
-
     zh = "起止时间相隔{hours:g}小时，与时长不符。请更正或清空时长；中间休息的请分两行填写。"
     en = (
         "Start and end are {hours:g} hours apart, which is not the duration given. "
@@ -103,8 +95,6 @@ class EndWithoutTime(Invalid):
 
 
 class PeriodNotShift(Invalid):
-    """Raised when a row gives a date range, from which shifts cannot be inferred."""
-
     zh = "从{first}到{last}是一段时期而不是一个场次：每个场次请单独写一行。"
     en = "{first} to {last} is a date range, not a shift. Use one row for each shift."
 
@@ -115,15 +105,11 @@ class EndBeforeStart(Invalid):
 
 
 class PlacesMissing(Invalid):
-    """Raised when the number of people needed is missing."""
-
     zh = "请填写所需人数，至少1人。"
     en = "Enter the number of people needed (at least 1)."
 
 
 class RowsDiffer(Invalid):
-    """Raised when an activity's rows disagree on a value that they must share."""
-
     zh = "同一活动占多行时，这一列的内容须相同，请核对。"
     en = "This column must have the same value in every row of the activity."
 
@@ -134,8 +120,6 @@ class TooManyShifts(Invalid):
 
 
 class HalfPoint(Invalid):
-    """Raised when the latitude or the longitude is missing or invalid."""
-
     zh = "经度和纬度须同时填写，且在有效范围内。"
     en = "Enter both a valid latitude and a valid longitude."
 

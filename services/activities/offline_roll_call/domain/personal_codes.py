@@ -33,8 +33,6 @@ class PersonalCodeNotOurs(Invalid):
 
 
 class PersonalCodeOver(Conflict):
-    """Raised when a personal code is presented on the wrong day."""
-
     zh = "这是{day}的个人码，已失效。请志愿者出示今天的个人码。"
     en = "This personal code is for {day} and has expired. Ask the volunteer for today's code."
 

@@ -28,8 +28,6 @@ class NoPreparation(Invalid):
 
 
 class PreparedByAnother(Forbidden):
-    """Raised when the caller is not the organiser who downloaded the roster."""
-
     zh = "名单由另一位负责人保存在本机，请由其本人登录后发送。记录仍保留在本机。"
     en = (
         "Another organiser saved this roster. Ask them to sign in and send the records, "

@@ -18,8 +18,6 @@ MAX_CLOCK_DRIFT = timedelta(minutes=2)
 
 
 class TapBeforeRoster(Conflict):
-    """Raised when a tap predates the roster download."""
-
     zh = "这条点名的时间早于下载名单的时间，不能计入。请检查手机的时间设置。"
     en = (
         "This time is before the list was saved on this phone, so it cannot be recorded. Check "
@@ -28,15 +26,11 @@ class TapBeforeRoster(Conflict):
 
 
 class TapAfterSending(Conflict):
-    """Raised when a tap's time is in the future."""
-
     zh = "点名时间晚于发送时间，不能计入；请检查手机时钟。"
     en = "This time is in the future, so it cannot be recorded. Check the phone's clock."
 
 
 class SentTooLate(Conflict):
-    """Raised when taps arrive after the sync deadline."""
-
     zh = "场次结束已超过{hours}小时，离线点名记录不能再发送。请用“补录时长”登记。"
     en = (
         "The shift ended over {hours} hours ago, so offline records can no longer be sent. Use "
@@ -45,8 +39,6 @@ class SentTooLate(Conflict):
 
 
 class LaterRecord(Conflict):
-    """Raised when the sign-up already has attendance later than the tap."""
-
     zh = "此人已有更晚的考勤记录，这条离线点名未计入。如记录有误，请到报名名单中更正。"
     en = (
         "This volunteer already has a later attendance record, so nothing was changed. "

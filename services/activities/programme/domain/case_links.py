@@ -13,8 +13,6 @@ PLACE = "place"
 
 
 class UnknownCase(Invalid):
-    """Raised when the linked record is missing, closed or belongs to another organisation."""
-
     zh = "该工作事项、项目或阵地不存在、已结束或不属于本单位。"
     en = (
         "This plan item, project or venue does not exist, is closed or belongs to another "

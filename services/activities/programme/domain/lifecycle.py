@@ -45,8 +45,6 @@ _ADDED_SHIFT_REASON = stored_texts.SHIFT_ADDED_BY_MISTAKE
 
 
 class WrongStatus(Conflict):
-    """Raised when the activity's status does not allow the action."""
-
     zh = "活动当前状态为“{status_zh}”，不能进行此操作。"
     en = "You cannot do this because the activity is {status_en}."
 
@@ -56,8 +54,6 @@ class WrongStatus(Conflict):
 
 
 class WindowOver(Conflict):
-    """Raised when publishing after the sign-up deadline."""
-
     zh = "报名截止时间已过，不能发布。请先修改“报名截止”时间。"
     en = "The sign-up deadline has passed. Change it before you publish."
 
@@ -81,22 +77,16 @@ class InsuranceMissing(Invalid):
 
 
 class AlreadyOver(Conflict):
-    """Raised when nothing is left to cancel."""
-
     zh = "活动或场次已经结束，不能取消。"
     en = "This activity or shift has ended and cannot be cancelled."
 
 
 class NotOver(Conflict):
-    """Raised when closing an activity before its last shift has ended."""
-
     zh = "活动尚未结束，不能结项。"
     en = "You cannot close the activity until it has ended."
 
 
 class NotBegun(Conflict):
-    """Raised when adding a summary or photo before the activity starts."""
-
     zh = "活动尚未开始，开始后才能填写总结和上传照片。"
     en = "You can add a summary and photos once the activity has started."
 
@@ -107,8 +97,6 @@ class NoShifts(Invalid):
 
 
 class InThePast(Conflict):
-    """Raised when a shift's time is in the past."""
-
     zh = "场次的开始时间已过，请改为将来的时间。已经举办的活动，请用“补录活动”。"
     en = "This shift's start time has passed. Choose a future time, or use Log a past activity."
 
@@ -224,8 +212,6 @@ def find_shift(activity: Activity, shift_id: str) -> Shift:
 
 
 class NothingToTakeBack(Conflict):
-    """Raised when the undo period has passed, or the activity has since changed or ended."""
-
     zh = "没有可以撤销的修改：只能撤销{minutes}分钟内的最后一次修改或取消，且活动尚未结束。"
     en = (
         "There is nothing to undo. You can only undo the last edit or cancellation, "

@@ -9,8 +9,6 @@ EARTH_RADIUS_METRES = 6_371_008.8
 
 
 class LocationNotAllowed(Conflict):
-    """Raised when the activity does not allow check-in by location."""
-
     zh = "本活动不支持定位签到，请扫描现场二维码，或请负责人点名。"
     en = (
         "This activity does not allow check-in by location. Scan the QR code on site, "
@@ -19,8 +17,6 @@ class LocationNotAllowed(Conflict):
 
 
 class LocationTooVague(Conflict):
-    """Raised when the device's reported accuracy is too low."""
-
     zh = (
         "定位误差约{accuracy}米，超过允许的{limit}米。"
         "请打开精确定位、走到室外再试，或扫描现场二维码。"
@@ -32,8 +28,6 @@ class LocationTooVague(Conflict):
 
 
 class TooFarAway(Conflict):
-    """Raised when the device is outside the check-in radius."""
-
     zh = "您距离活动地点约{distance}米，须在{radius}米以内才能签到。"
     en = "You are about {distance} m from the activity. You must be within {radius} m to check in."
 

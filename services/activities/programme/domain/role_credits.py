@@ -11,8 +11,6 @@ SERVICE, TRAINING, NOTHING = CREDIT_TYPES
 
 
 class GivesOther(Conflict):
-    """Raised when a volunteer who has checked in is moved to a role with another credit type."""
-
     zh = "此人已经签到，只能调到计入类型相同的岗位（同为服务、培训或不计时长）。"
     en = (
         "This volunteer has already checked in, so the new role must be of the same type "

@@ -15,15 +15,11 @@ from shared.refusal import Invalid
 
 
 class EndBeforeStart(Invalid):
-    """Raised when a shift does not end after it starts."""
-
     zh = "结束时间必须晚于开始时间。"
     en = "The end must be after the start."
 
 
 class ShiftTooLong(Invalid):
-    """Raised when a shift exceeds the maximum length, usually because of a wrong date."""
-
     zh = "一个场次最长{hours}小时，请检查日期；多天的活动请分成几个场次。"
     en = (
         "A shift cannot be longer than {hours} hours. Check the date, or split it into "
@@ -32,50 +28,36 @@ class ShiftTooLong(Invalid):
 
 
 class WindowTurned(Invalid):
-    """Raised when the sign-up window does not close after it opens."""
-
     zh = "报名截止时间必须晚于报名开始时间。"
     en = "The sign-up window must close after it opens."
 
 
 class AgesTurned(Invalid):
-    """Raised when the maximum age is below the minimum age."""
-
     zh = "最大年龄不能小于最小年龄。"
     en = "The maximum age cannot be below the minimum age."
 
 
 class RoleTwice(Invalid):
-    """Raised when two roles in a shift have the same name."""
-
     zh = "同一场次中岗位名称“{role}”重复。"
     en = "The role “{role}” appears twice in the same shift."
 
 
 class MinimumTooHigh(Invalid):
-    """Raised when a role's minimum head count exceeds its capacity."""
-
     zh = "岗位“{role}”的最少人数不能超过名额。"
     en = "The minimum number of people for “{role}” cannot exceed its places."
 
 
 class ShiftTwice(Invalid):
-    """Raised when a shift or role id is submitted twice."""
-
     zh = "同一场次或岗位被提交了两次。"
     en = "The same shift or role was submitted twice."
 
 
 class NoPoint(Invalid):
-    """Raised when check-in by location is enabled without coordinates or a radius."""
-
     zh = "允许定位签到时，请填写活动地点的坐标和允许的半径（米）。"
     en = "To allow check-in by location, enter the coordinates and a radius in metres."
 
 
 class TooFewForLocation(Invalid):
-    """Raised when an activity has too few places to allow check-in by location."""
-
     zh = "定位签到只适用于不少于{people}个名额的大型活动。"
     en = "Check-in by location is for large activities with at least {people} places."
 

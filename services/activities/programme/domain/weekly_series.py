@@ -38,8 +38,6 @@ _NESTED = ("check_in", "course")
 
 
 class NothingToRepeat(Conflict):
-    """Raised when the activity has no uncancelled shifts."""
-
     zh = "活动没有场次，无法按周重复。"
     en = "This activity has no shifts to repeat."
 

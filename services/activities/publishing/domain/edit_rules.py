@@ -20,15 +20,11 @@ from shared.refusal import Conflict, Invalid
 
 
 class PlacesTaken(Conflict):
-    """Raised when a role's capacity would drop below the number of accepted sign-ups."""
-
     zh = "岗位“{role}”已通过{taken}人，名额不能少于{taken}。"
     en = "Places for “{role}” cannot be fewer than the {taken} already filled."
 
 
 class ShiftInUse(Conflict):
-    """Raised when an edit removes a shift or role that has sign-ups."""
-
     zh = "该场次或岗位已有人报名，不能删除。请取消该场次，报名者会收到通知。"
     en = (
         "You cannot delete a shift or role that has sign-ups. Cancel the shift instead and "
@@ -37,8 +33,6 @@ class ShiftInUse(Conflict):
 
 
 class Fixed(Conflict):
-    """Raised when an edit changes a field that is locked after publication."""
-
     zh = "活动发布后，不能再修改报名方式、主办单位和岗位的计入类型。"
     en = (
         "The sign-up method, the host and what a role counts as cannot be changed once the "
@@ -47,8 +41,6 @@ class Fixed(Conflict):
 
 
 class UnknownShift(Invalid):
-    """Raised when an edit refers to a shift or role that the activity does not have."""
-
     zh = "此活动没有这个场次或岗位；新增时不要填写编号。"
     en = "This activity has no such shift or role. To add one, leave out the ID."
 

@@ -241,8 +241,6 @@ def cancel_series(message: CancelActivity, *, context: Context) -> list[WeekOutc
 
 
 class LessonsThere(Conflict):
-    """Raised when the course has all these lessons already."""
-
     zh = "这些周已有课次。如需继续添加，请增加周数。"
     en = "The course already has lessons in these weeks. Increase the number of weeks to add more."
 

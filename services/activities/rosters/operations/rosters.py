@@ -93,8 +93,6 @@ def read_own_people(
 
 
 class RosterTooLong(Conflict):
-    """Raised when an export would exceed the row limit."""
-
     zh = "名单超过{most}行，请缩小范围（如按场次、时间段或状态）后再导出。"
     en = "The roster has more than {most} rows. Narrow it by shift, period or status."
 

@@ -78,8 +78,6 @@ _LOGGED_ACTIONS = {
 
 
 class NotADay(Invalid):
-    """Raised when a date filter is not a valid date."""
-
     zh = "日期无效，请按 2026-05-04 的格式填写。"
     en = "Enter a date in the format 2026-05-04."
 

@@ -29,8 +29,6 @@ class AgreementNotAccepted(Invalid):
 
 
 class AgreementChanged(Conflict):
-    """Raised when the accepted version is not the current one."""
-
     zh = "志愿服务协议已修改或撤下，请重新核对。"
     en = "The service agreement has been changed or removed. Check it again."
 

@@ -17,43 +17,31 @@ from shared.time.births import AgeRange, age_of
 
 
 class NotOpen(Conflict):
-    """Raised when the activity is not published or the shift is not accepting sign-ups."""
-
     zh = "此活动目前不接受报名。"
     en = "This activity is not accepting sign-ups."
 
 
 class OrganisationClosed(Conflict):
-    """Raised when the activity's organisation has been closed."""
-
     zh = "主办单位已停用，不能再招募。请先启用该单位，或由其他单位重新发布。"
     en = "The organisation is closed. Reopen it, or publish the activity under another one."
 
 
 class WindowNotOpen(Conflict):
-    """Raised when sign-up has not opened yet."""
-
     zh = "报名尚未开始，开始时间：{opens_at}。"
     en = "Sign-up opens at {opens_at}."
 
 
 class WindowClosed(Conflict):
-    """Raised when the sign-up deadline has passed."""
-
     zh = "报名已截止。"
     en = "Sign-up is closed."
 
 
 class ShiftBegun(Conflict):
-    """Raised when the shift has already started."""
-
     zh = "该场次已经开始，请到现场联系负责人。"
     en = "This shift has started. Speak to the organiser on site."
 
 
 class ShiftOver(Conflict):
-    """Raised when a volunteer is added after the shift has ended, which requires a back-entry."""
-
     zh = "该场次已经结束。如需登记到场的人，请用“补录时长”。"
     en = "This shift has ended. To add someone who came, use Record attendance."
 
@@ -88,8 +76,6 @@ class TooOld(Conflict):
 
 
 class AgeUnknown(Conflict):
-    """Raised when the birth date is missing, or too imprecise to decide an age limit."""
-
     zh = "出生日期未登记或不完整，无法确认是否符合年龄要求。请妇联干部确认已成年，或补填出生日期。"
     en = (
         "The date of birth is missing or incomplete, so the age limits cannot be checked. "
@@ -107,15 +93,11 @@ class QualificationMissing(Conflict):
 
 
 class TeamsOnly(Conflict):
-    """Raised when the activity is restricted to teams that the volunteer is not in."""
-
     zh = "此活动仅限指定志愿服务队的队员报名。"
     en = "This activity is only open to members of selected teams."
 
 
 class ChooseRole(Invalid):
-    """Raised when the shift has several roles and none was chosen."""
-
     zh = "此场次有多个岗位，请选择一个。"
     en = "This shift has several roles. Please choose one."
 

@@ -87,8 +87,6 @@ class CourseIsIndividual(Conflict):
 
 
 class MemberRefused(Conflict):
-    """Raised when one member cannot take part, and so nobody in the family can."""
-
     zh = "{name}不能参加，因此全家均未通过：{zh}"
     en = "{name} cannot take part, so nobody in the family has a place: {en}"
 

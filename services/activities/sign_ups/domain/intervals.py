@@ -48,8 +48,6 @@ _DEVICE_FIELDS: Final = ("device", "distance")
 
 
 class NotCheckedIn(Conflict):
-    """Raised when a volunteer checks out without having checked in."""
-
     zh = "您还没有签到，不能签退。"
     en = "You have not checked in, so you cannot check out."
     for_staff = (
@@ -59,8 +57,6 @@ class NotCheckedIn(Conflict):
 
 
 class CheckOutForgotten(Conflict):
-    """Raised when the check-out window has closed and the system has set the check-out time."""
-
     zh = "签退时间已过，系统已按场次结束时间为您自动签退。如与实际离开时间不符，请联系负责人更正。"
     en = (
         "Check-out has closed. You were checked out automatically at the end of the shift. If "
@@ -69,8 +65,6 @@ class CheckOutForgotten(Conflict):
 
 
 class OwnAttendance(Forbidden):
-    """Raised when an organiser tries to record their own attendance."""
-
     zh = "不能为自己登记考勤，请由另一位负责人操作，或在结束后申请补录本人时长。"
     en = (
         "You cannot record your own attendance. Ask another organiser to do it, or request your "

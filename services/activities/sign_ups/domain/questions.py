@@ -46,8 +46,6 @@ class UnknownOption(Invalid):
 
 
 class NotAsked(Invalid):
-    """Raised for an answer or emergency contact that the form does not ask for."""
-
     zh = "报名表可能刚被修改，您填写的部分内容已不再需要。请核对后重新提交。"
     en = (
         "The sign-up form may have changed: it does not ask for something that you sent. Check "

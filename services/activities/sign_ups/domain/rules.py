@@ -28,8 +28,6 @@ class AlreadySignedUp(Conflict):
 
 
 class WasDeclined(Conflict):
-    """Raised when a declined volunteer signs up again without being allowed to."""
-
     zh = "您在该场次的报名未通过，不能再次报名。如有变化，负责人可以重新审核。"
     en = (
         "The organiser declined your sign-up for this shift, so you cannot sign up "
@@ -38,22 +36,16 @@ class WasDeclined(Conflict):
 
 
 class ShiftFull(Conflict):
-    """Raised when the role has no free place."""
-
     zh = "岗位“{role}”已满员。"
     en = "There are no places left for “{role}”."
 
 
 class NotLive(Conflict):
-    """Raised when a sign-up is no longer pending, accepted or waitlisted."""
-
     zh = "此报名已取消、未通过或已记为缺席，不能再操作。"
     en = "This sign-up is no longer active: it was cancelled, declined or marked as a no-show."
 
 
 class HasAttendance(Conflict):
-    """Raised when cancelling a sign-up after the volunteer has checked in."""
-
     zh = "已经签到，不能取消报名。如需提前离开，请签退。"
     en = "A sign-up cannot be cancelled after check-in. Check out instead."
 
@@ -66,8 +58,6 @@ class TooLateToWithdraw(Conflict):
 
 
 class NotAnApplication(Conflict):
-    """Raised when deciding a sign-up that is not awaiting a decision."""
-
     zh = "此报名已处理，无需再审核。"
     en = "This sign-up has already been decided."
 

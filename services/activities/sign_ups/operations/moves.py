@@ -50,8 +50,6 @@ _CHECK_IN_METHOD = "roll_call"
 
 
 class NothingToMove(Conflict):
-    """Raised when the sign-up is not accepted or already has the target shift and role."""
-
     zh = "只能为报名已通过的人调岗，请选择与现在不同的场次或岗位。"
     en = "You can only move an accepted volunteer, and must choose a different shift or role."
 

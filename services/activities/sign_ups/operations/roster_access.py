@@ -22,15 +22,11 @@ from shared.security.auth import Identity, OutOfScope
 
 
 class NoSuchRoster(NotFound):
-    """Raised when there is no such activity, shift, team or organisation."""
-
     zh = "没有这个活动、场次、服务队或组织。"
     en = "Activity, shift, team or organisation not found."
 
 
 class ChooseRoster(Invalid):
-    """Raised when the request does not specify a roster."""
-
     zh = "请选择活动、场次、服务队或组织。"
     en = "Choose an activity, a shift, a team or an organisation."
 

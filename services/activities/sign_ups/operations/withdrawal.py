@@ -57,8 +57,6 @@ END_EVENTS: dict[str, type[SignUpFact]] = {
 
 
 class NotLearning(Conflict):
-    """Raised when leaving a course without being signed up for any upcoming lesson."""
-
     zh = "您没有报名该课程的后续课次。"
     en = "You are not signed up for any upcoming lessons."
 
