@@ -11,7 +11,11 @@ from shared.web import current
 
 
 def record_claim(body: JsonDict, action: Action, context: Context) -> CheckInView:
-    """Record a ClaimInput: its ``choice``, or else ``action`` on the shift that it names."""
+    """Record a check-in or check-out. ``body`` is a validated ClaimInput.
+
+    It has a ``choice`` if the volunteer picked one meaning of her scan, such as "continue" to stay
+    for the next shift. Otherwise ``action`` applies to the shift that the request names.
+    """
     if choice := body.pop("choice", None):
         return record_choice(build_claim(body), action, choice, context=context)
     return record_explicit(build_claim(body), action, context=context)
@@ -19,11 +23,8 @@ def record_claim(body: JsonDict, action: Action, context: Context) -> CheckInVie
 
 def build_claim(body: JsonDict) -> PresenceClaim:
     """Build the caller's evidence of being on site (a code or location) from the request."""
-    coordinates = {name: body.pop(name, None) for name in ("latitude", "longitude")}
-    location = (
-        None
-        if coordinates["latitude"] is None
-        else Point(coordinates["latitude"], coordinates["longitude"])
-    )
+    latitude = body.pop("latitude", None)
+    longitude = body.pop("longitude", None)
+    location = None if latitude is None else Point(latitude, longitude)
     caller = current()
     return PresenceClaim(volunteer_id=caller.volunteer_id, phone=location, by=caller, **body)

@@ -38,6 +38,8 @@ def replicate_credits(events: Sequence[Event], *, context: Context) -> set[str]:
         before = latest.get(credit.attendance_id)
         if before is None or before.journal_id < credit.journal_id:
             latest[credit.attendance_id] = credit
+    # The store returns the credits that it could not place: back-entries, and attendances that a
+    # merge of two profiles has moved to another sign-up.
     others = context.store.credits.apply_credits(latest.values())
     for credit in others:
         _apply_to_holder(credit, context)
@@ -61,7 +63,9 @@ def _parse_credit(event: Event) -> Credit:
     data = event["data"]
     names = ("attendance_id", "journal_id", "shift_id", "activity_id", "minutes")
     is_reversed = event["type"] == HoursCorrected.type and data["minutes"] == 0
-    check_in, check_out = (datetime.fromisoformat(data[f"check_{way}_at"]) for way in ("in", "out"))
+    check_in = datetime.fromisoformat(data["check_in_at"])
+    check_out = datetime.fromisoformat(data["check_out_at"])
+    # Like the hours service, drop the seconds of both times: 9:00:50 to 11:00:10 is 120 minutes.
     attended = check_out.timestamp() // 60 - check_in.timestamp() // 60
     return Credit(
         **{name: data[name] for name in names},
@@ -78,7 +82,10 @@ def _apply_back_entry(credit: Credit, row: SignUp | None, context: Context) -> N
     store = context.store
     stored = row or store.sign_ups.get(id_from(credit.shift_id, credit.volunteer_id))
     row = stored or _new_sign_up(credit, context)
-    if row is None or not (fields := back_entry_changes(row, credit)):
+    if row is None:
+        return
+    fields = back_entry_changes(row, credit)
+    if not fields:  # the sign-up already has this journal or a later one
         return
     before = stored or blank_sign_up(row["_id"], store.people.require(credit.volunteer_id))
     change = Change(before, fields if stored else row | fields, context.clock())

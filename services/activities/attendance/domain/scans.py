@@ -1,8 +1,56 @@
-"""Decide what a scan means, whether of a kiosk code, a personal code or a shift's code.
+"""Decide whether a scan checks a volunteer in, checks her out or moves her to her next shift.
 
-``read_scan`` lists the possible readings, the safest first. A kiosk records that one at once,
-because the volunteer may walk away, and asks if there are others. Until ``REPEAT_WINDOW`` has
-passed, the same choices can be read from what it recorded, so no question is stored.
+A volunteer scans the shift's code with her phone, or shows her own code to a kiosk. The code does
+not say whether she is arriving or leaving, so ``read_scan`` works that out from her sign-ups and
+the time. This module writes nothing; attendance/operations/scans.py records the result.
+
+- A *row* is one of her sign-ups. ``row["open"]`` is its check-in, while she is checked in.
+- A *reading* is one possible meaning of the scan. If there are several, she is asked to choose.
+- A *move* is one write that a reading needs, such as a check-out from one shift.
+- A *bridge* keeps her checked in for a shift's last minutes, after she has scanned for the next.
+
+The examples in this module use a volunteer with two shifts, 9:00 to 12:00 and 12:00 to 15:00:
+
+>>> from zoneinfo import ZoneInfo
+>>> rules = CheckInRules(ZoneInfo("UTC"), pairs_a_day=3, tries=5, tries_window=timedelta(hours=1))
+>>> def at(hour, minute=0):
+...     return datetime(2026, 5, 4, hour, minute, tzinfo=rules.zone)
+>>> def sign_up(name, start, end):
+...     return {
+...         "shift_id": name, "activity_id": "library", "status": "accepted",
+...         "start": at(start), "end": at(end), "opens_at": at(start - 1), "closes_at": at(end + 1),
+...         "open": None, "intervals": [],
+...     }
+>>> morning = sign_up("morning", 9, 12)
+>>> afternoon = sign_up("afternoon", 12, 15)
+>>> def show_readings(now):
+...     for reading in read_scan(Scan(now, rules, [morning, afternoon])):
+...         print(reading.choice, [(move.kind, move.row["shift_id"]) for move in reading.moves])
+
+At 8:55 she can only be arriving. Once she is checked in, a scan at 10:30 means that she is leaving:
+
+>>> show_readings(at(8, 55))
+in [('in', 'morning')]
+>>> morning["open"] = {"attendance_id": "a1", "at": at(8, 55), "by": "qr", "recorded_by": None}
+>>> show_readings(at(10, 30))
+out [('out', 'morning')]
+
+If she scans at 11:55 instead, she is either leaving or staying for the afternoon:
+
+>>> show_readings(at(11, 55))
+out [('out', 'morning')]
+continue [('hold', 'morning'), ('in', 'afternoon')]
+
+If she does not scan again until 14:00, she has either just come back or been here all along:
+
+>>> show_readings(at(14))
+in [('lapse', 'morning'), ('unsure', 'afternoon')]
+stayed_out [('lapse', 'morning'), ('stayed', 'afternoon'), ('out', 'afternoon')]
+stayed [('lapse', 'morning'), ('stayed', 'afternoon')]
+
+The first reading is the default. A kiosk records it at once, because she may walk away without
+answering, and marks its check-ins as *presumed*. The question is not stored. If she answers within
+``REPEAT_WINDOW``, ``read_scan`` derives the same choices again from what was recorded.
 """
 
 from collections.abc import Iterable, Sequence
@@ -24,11 +72,13 @@ from shared.refusal import Conflict, Refusal
 REPEAT_WINDOW = timedelta(minutes=2)
 """A second scan within this time does not reverse the first, and a question can be answered."""
 RESCAN_PAUSE = timedelta(seconds=15)
-"""After this pause, a second scan answers that she stays for the next shift."""
+"""A second scan at least this long after a check-out means "I am staying for the next shift"."""
 MARGIN = timedelta(minutes=15)
 """A scan this close to a shift's start or end belongs to that start or end."""
 _SOON = timedelta(minutes=30)
+"""A volunteer who scans at most this long before a shift has probably come for that shift."""
 _LONGEST_GAP = timedelta(hours=1)
+"""The longest break between two shifts through which she may have stayed without scanning."""
 
 Action = Literal["in", "out"]
 ScanChoice = Literal["in", "next", "continue", "stayed", "stayed_out", "out"]
@@ -52,10 +102,10 @@ class ChoiceNotOffered(Conflict):
 
 @dataclass(frozen=True, slots=True)
 class Scan:
-    """A scan, with the volunteer's sign-ups at its site and elsewhere, the earliest first.
+    """A scan, with the volunteer's sign-ups at its site (``rows``) and elsewhere, earliest first.
 
-    ``shift_id`` is set for a shift's code. She confirms that with a button, so it is never a
-    double scan.
+    ``shift_id`` names the shift whose code she scanned, and is None if her own code was scanned.
+    She confirms a shift's code with a button, so such a scan is never an accidental repeat.
     """
 
     now: datetime
@@ -73,8 +123,8 @@ class Move(NamedTuple):
     - ``resume``: a check-in that takes back a check-out, outside the daily limit.
     - ``bridge``: the same for a shift's last minutes; it ends with the shift.
     - ``hold``: her open check-in becomes the bridge, so that the shift has one attendance.
-    - ``stayed``: a check-in at the shift's start, on her word.
-    - ``lapse``: the automatic check-out, ahead of the job.
+    - ``stayed``: a check-in backdated to the shift's start, because she says that she stayed.
+    - ``lapse``: the automatic check-out of a forgotten check-in, without waiting for the job.
     - ``retract``: the removal of a presumed check-in.
     """
 
@@ -90,7 +140,7 @@ class ScanReading(NamedTuple):
     row: SignUp
     at: datetime
     moves: tuple[Move, ...] = ()
-    needs_back_entry: bool = False  # it passes over a shift whose check-out has closed
+    needs_back_entry: bool = False  # she also stayed for a shift that is too long ago to record
 
     @property
     def action(self) -> Action:
@@ -103,13 +153,15 @@ class ScanReading(NamedTuple):
 
 
 def read_scan(scan: Scan) -> list[ScanReading]:
-    """Return the scan's readings, the safest first, or none if it must be refused."""
+    """Return the scan's readings, the default first, or none if the scan must be refused."""
     present = _list_present(scan)
-    if fresh := [row for row in present if scan.now - _scanned_at(row) < REPEAT_WINDOW]:
-        if required(fresh[-1]["open"]).get("is_presumed"):
-            return [confirm_stored(fresh[-1]), *_read_again(scan, fresh)]
-        if scan.shift_id is None:
-            return [confirm_stored(fresh[-1])]
+    just_checked_in = [row for row in present if scan.now - _scanned_at(row) < REPEAT_WINDOW]
+    if just_checked_in:
+        latest = just_checked_in[-1]
+        if required(latest["open"]).get("is_presumed"):  # she can still answer its question
+            return [confirm_stored(latest), *_read_again(scan, just_checked_in)]
+        if scan.shift_id is None:  # her code was scanned twice, which must not check her out
+            return [confirm_stored(latest)]
     if not present and (readings := _read_after_check_out(scan)):
         return readings
     return _read_afresh(scan)
@@ -124,6 +176,8 @@ def list_choices(readings: Sequence[ScanReading]) -> list[ScanReading]:
 
 def pick_reading(readings: Sequence[ScanReading], choice: ScanChoice) -> ScanReading:
     """Return the chosen reading; an answer given twice is a repeat. Raises ChoiceNotOffered."""
+    # Search from the end: the first reading may only confirm a presumed check-in, while a later one
+    # with the same choice replaces it.
     for reading in reversed(readings):
         is_repeat = len(readings) == 1 and not reading.moves and reading.action == ACTIONS[choice]
         if reading.choice == choice or is_repeat:
@@ -133,12 +187,15 @@ def pick_reading(readings: Sequence[ScanReading], choice: ScanChoice) -> ScanRea
 
 def list_at_stake(readings: Sequence[ScanReading]) -> list[SignUp]:
     """Return the sign-ups whose hours depend on her answering that she stays, or has stayed."""
-    rows = [reading.row for reading in readings if reading.choice == "continue"]
-    return rows + [move.row for each in readings for move in each.moves if move.kind == "stayed"]
+    staying_for = [reading.row for reading in readings if reading.choice == "continue"]
+    moves = [move for reading in readings for move in reading.moves]
+    stayed_for = [move.row for move in moves if move.kind == "stayed"]
+    return staying_for + stayed_for
 
 
 def list_due(scan: Scan) -> list[SignUp]:
     """Return the sign-ups that she may check in to or out of, the likeliest first."""
+    # Move "stayed_out" to the front, and keep the order of the others.
     readings = sorted(read_scan(scan), key=lambda reading: reading.choice != "stayed_out")
     rows = [reading.row for reading in readings if reading.moves or reading.row["open"]]
     rows += [row for row in scan.rows if row["open"] or scan.now < row["end"]]
@@ -178,6 +235,7 @@ def is_same_site(first: SignUp, second: SignUp) -> bool:
 
 
 def _read_afresh(scan: Scan) -> list[ScanReading]:
+    """Read a scan that neither repeats nor answers an earlier one."""
     if readings := _read_unscanned_stay(scan) or _read_overdue(scan):
         return readings
     return _read_departure(scan) if _list_present(scan) else _read_arrival(scan)
@@ -193,6 +251,7 @@ def _read_again(scan: Scan, presumed: Sequence[SignUp]) -> list[ScanReading]:
 
 
 def _retract(row: SignUp, rules: CheckInRules) -> SignUp:
+    """Return the sign-up without its open check-in. ``pairs`` counts its check-ins per day."""
     opened = required(row["open"])
     pairs = dict(row.get("pairs", {}))
     if not opened.get("is_bridge"):
@@ -202,51 +261,82 @@ def _retract(row: SignUp, rules: CheckInRules) -> SignUp:
 
 
 def _read_arrival(scan: Scan) -> list[ScanReading]:
-    """Choose between the shift that is running and the one that starts next."""
+    """Read the scan as a check-in, to the shift that is running or the one that starts next."""
     now = scan.now
     rows = [row for row in scan.rows if _can_enter(row, scan)]
-    started = [row for row in rows if row["start"] <= now]
-    running = _prefer_named(started[::-1], scan)
+    started_latest_first = [row for row in reversed(rows) if row["start"] <= now]
+    running = _prefer_named(started_latest_first, scan)
     coming = _prefer_named([row for row in rows if row["start"] > now], scan)
     if running is None or coming is None:
         return [_enter("in", row, now) for row in (running, coming) if row]
-    back = _enter("in", running, now)
-    early = _enter("next", coming, now)
-    is_return = any(
+    return _read_arrival_between(running, coming, scan)
+
+
+def _read_arrival_between(running: SignUp, coming: SignUp, scan: Scan) -> list[ScanReading]:
+    """Read an arrival at a time when both shifts accept a check-in.
+
+    At a kiosk, the default for a first arrival is the morning at 11:10, and the afternoon at 11:40.
+    """
+    now = scan.now
+    for_running = _enter("in", running, now)
+    for_coming = _enter("next", coming, now)
+    is_back_from_break = any(
         past["check_out_at"] > running["start"] for past in list_valid_intervals(running)
     )
-    if is_return and (bridge := _bridge(running, coming, now)):
-        back = ScanReading("in", coming, now, (*bridge, Move("unsure", coming, now)))
-    elif scan.shift_id == running["shift_id"]:
-        return [back]
-    elif scan.shift_id == coming["shift_id"]:
-        return [early, back] if is_return else [early]
-    elif not is_return and now - running["start"] <= min(MARGIN, coming["start"] - now):
-        return [back]
-    return [back, early] if is_return or coming["start"] - now > _SOON else [early, back]
+    if is_back_from_break and (bridge := _bridge(running, coming, now)):
+        # She is back for the last minutes of one shift, and will presumably stay for the next.
+        for_both = ScanReading("in", coming, now, (*bridge, Move("unsure", coming, now)))
+        return [for_both, for_coming]
+
+    # The code that she scanned shows which shift she means.
+    if scan.shift_id == running["shift_id"]:
+        return [for_running]
+    if scan.shift_id == coming["shift_id"]:
+        return [for_coming, for_running] if is_back_from_break else [for_coming]
+
+    if is_back_from_break:
+        return [for_running, for_coming]
+    late_by = now - running["start"]
+    early_by = coming["start"] - now
+    if late_by <= min(MARGIN, early_by):  # she is about on time, so there is nothing to ask
+        return [for_running]
+    if early_by > _SOON:
+        return [for_running, for_coming]
+    return [for_coming, for_running]
 
 
 def _read_departure(scan: Scan) -> list[ScanReading]:
-    """Check her out of everything at the site, unless she goes on to the next shift."""
+    """Read the scan of a checked-in volunteer: she leaves the site, or goes on to another shift."""
     now = scan.now
     present = _list_present(scan)
-    current = ([row for row in present if row["start"] <= now] or present)[-1]
-    moves = tuple(
-        Move("lapse" if row is not current and now > row["end"] + MARGIN else "out", row, now)
-        for row in present
-    )
-    leave = ScanReading("out", current, now, moves)
-    if onward := _go_on(scan, present, now):
-        if (opened := onward.row["open"]) and "until" not in opened:  # an unsure one is replaced
-            kept = tuple(move for move in _join(moves, onward) if move.row is not onward.row)
-            return [leave, confirm_stored(onward.row)._replace(choice="continue", moves=kept)]
-        return [leave, onward._replace(moves=_join(moves, onward))]
-    named = [row for row in scan.rows if row["shift_id"] == scan.shift_id]
-    return [leave, *(_enter("next", row, now) for row in named if _can_enter(row, scan))]
+    started = [row for row in present if row["start"] <= now]
+    current = (started or present)[-1]
+    check_outs = []
+    for row in present:
+        is_forgotten = row is not current and now > row["end"] + MARGIN
+        check_outs.append(Move("lapse" if is_forgotten else "out", row, now))
+    leave = ScanReading("out", current, now, tuple(check_outs))
+
+    onward = _go_on(scan, present, now)
+    if onward is None:
+        scanned = [row for row in scan.rows if row["shift_id"] == scan.shift_id]
+        return [leave, *(_enter("next", row, now) for row in scanned if _can_enter(row, scan))]
+    moves = _join(leave.moves, onward)
+    opened = onward.row["open"]
+    # If she is already checked in to the next shift, that check-in stays. An "unsure" one, which
+    # has ``until``, is replaced instead.
+    if opened and "until" not in opened:
+        other_moves = tuple(move for move in moves if move.row is not onward.row)
+        return [leave, confirm_stored(onward.row)._replace(choice="continue", moves=other_moves)]
+    return [leave, onward._replace(moves=moves)]
 
 
 def _read_after_check_out(scan: Scan) -> list[ScanReading]:
-    """Read a scan that closely follows a check-out, her own or the organiser's."""
+    """Read a scan that closely follows a check-out. Return no readings for any other scan.
+
+    She checks out at 12:00. Another scan after 5 seconds is probably an accident, so its default
+    changes nothing. After 30 seconds, the default is that she stays for the afternoon.
+    """
     ends = [
         (row, valid[-1])
         for row in scan.rows
@@ -262,15 +352,25 @@ def _read_after_check_out(scan: Scan) -> list[ScanReading]:
         left = [other for other, interval in ends if interval["check_out_at"] == at]
         if onward := _go_on(scan, left, at):
             return [repeat, onward] if elapsed < RESCAN_PAUSE else [onward, repeat]
+    if scan.shift_id is not None:
+        return []
+    # The organiser has just checked her out by ending the activity, and she scans on her way out.
     is_sent_home = is_closed_by_ending(last) and elapsed <= MARGIN and not _has_starting(scan)
-    return [repeat] if scan.shift_id is None and (elapsed < REPEAT_WINDOW or is_sent_home) else []
+    if elapsed < REPEAT_WINDOW or is_sent_home:
+        return [repeat]
+    return []
 
 
 def _go_on(scan: Scan, left: Sequence[SignUp], at: datetime) -> ScanReading | None:
-    """Continue from the shifts ``left`` at ``at`` into one that starts then, losing no minute."""
+    """Return the reading in which she stays for another shift, or None if none is due.
+
+    ``left`` are the sign-ups from which she checks out at ``at``. She loses no minute in between: a
+    scan at 12:05 backdates the afternoon's check-in to 12:00, and one at 11:55 adds a bridge.
+    """
     first = left[0]
     for row in scan.rows:
         if row in left:
+            # She checked in early, and may be scanning again because the shift is starting.
             if not _was_waiting(row, scan, at):
                 continue
             move = Move("resume", row, at)
@@ -285,7 +385,11 @@ def _go_on(scan: Scan, left: Sequence[SignUp], at: datetime) -> ScanReading | No
 
 
 def _join(leaving: tuple[Move, ...], onward: ScanReading) -> tuple[Move, ...]:
-    """Combine leaving with going on, without a check-out that a bridge would take back."""
+    """Return the check-outs in ``leaving``, followed by the moves of going on.
+
+    A check-out followed by a bridge would split one shift's attendance in two, so that pair becomes
+    a single "hold".
+    """
     first, *rest = onward.moves
     if first.kind != "bridge":
         return leaving + onward.moves
@@ -294,9 +398,15 @@ def _join(leaving: tuple[Move, ...], onward: ScanReading) -> tuple[Move, ...]:
 
 
 def _is_next(first: SignUp, second: SignUp, at: datetime) -> bool:
-    is_due = min(first["end"], second["start"]) - MARGIN <= at and second["start"] - at <= _SOON
+    """Return whether a scan at ``at`` can mean going on from the first shift to the second.
+
+    From the morning to the afternoon, it can at 11:45, but not yet at 11:40.
+    """
     follows = first["start"] <= at and second["end"] > first["end"]
-    return follows and (is_due or at > first["end"] + MARGIN)
+    handover = min(first["end"], second["start"])
+    is_handover_due = handover - MARGIN <= at and second["start"] - at <= _SOON
+    is_first_long_over = at > first["end"] + MARGIN
+    return follows and (is_handover_due or is_first_long_over)
 
 
 def _was_waiting(row: SignUp, scan: Scan, at: datetime) -> bool:
@@ -314,41 +424,59 @@ def _was_waiting(row: SignUp, scan: Scan, at: datetime) -> bool:
 
 
 def _bridge(first: SignUp, second: SignUp, at: datetime) -> tuple[Move, ...]:
-    """Keep her in a shift for its last minutes while she is checked in to the next."""
+    """Return a bridge if the first shift is about to end and the second starts soon after it."""
     is_ending = at < first["end"] <= min(at + MARGIN, second["start"])
     is_needed = is_ending and second["start"] - at <= _SOON and first["status"] == "accepted"
     return (Move("bridge", first, at),) if is_needed else ()
 
 
 def _read_overdue(scan: Scan) -> list[ScanReading]:
-    """Read a scan that is nearer to her next shift than to the one that she never left."""
+    """Read a scan between a shift that she never checked out of and her next one.
+
+    Suppose that the afternoon starts at 13:00. A scan at 12:50 is nearer to that start, so its
+    default is an arrival. One at 12:20 is an ordinary late check-out, and gets no readings here.
+    """
     now = scan.now
     last = _find_last_attended(scan)
-    if last is None or not last["end"] + MARGIN < now <= last["closes_at"]:
+    if last is None:
         return []
-    arrivals = _read_arrival(scan) if _is_unfinished(last) else []
-    if not arrivals or arrivals[0].row["start"] - now > now - last["end"]:
+    is_late_for_check_out = last["end"] + MARGIN < now <= last["closes_at"]
+    if not is_late_for_check_out or not _is_unfinished(last):
+        return []
+    arrivals = _read_arrival(scan)
+    if not arrivals:
+        return []
+    until_next_shift = arrivals[0].row["start"] - now
+    since_last_shift = now - last["end"]
+    if until_next_shift > since_last_shift:
         return []
     return _after_lapses(scan, [*arrivals, ScanReading("out", last, _left_at(last, scan))])
 
 
 def _read_unscanned_stay(scan: Scan) -> list[ScanReading]:
-    """Read a scan well into shifts that follow the one she attended: did she stay, or come back?"""
+    """Read a scan that comes long after a change of shifts at which she did not scan.
+
+    This is the module's example at 14:00. She may have stayed all along, but that adds hours for
+    which there is no scan, so it is never the default.
+    """
     now = scan.now
     last = _find_last_attended(scan)
     if last is None or (last["open"] and now <= last["end"] + MARGIN):
         return []
     unscanned = _list_unscanned(last, scan)
+    # A scan can record only the shifts whose check-out is still open. Others need a back-entry.
     rows = [row for row in unscanned if row["status"] == "accepted" and now <= row["closes_at"]]
     if not rows:
         return []
     stays = [stay._replace(needs_back_entry=rows != unscanned) for stay in _stay(rows, scan)]
     arrivals = _read_arrival(scan)
     if _is_unfinished(last) or now >= rows[-1]["end"] - MARGIN:
+        # She may really be leaving, so the check-in earns nothing unless a check-out follows.
         arrivals = [
             arrival._replace(moves=(Move("unsure", arrival.row, now),)) for arrival in arrivals
         ]
     if not arrivals or arrivals[0].row["start"] - now > _SOON:
+        # No shift is near, so the default only confirms that she left the one she attended.
         arrivals.insert(0, ScanReading("out", last, _left_at(last, scan)))
     return _after_lapses(scan, arrivals + stays)
 
@@ -360,6 +488,7 @@ def _list_unscanned(last: SignUp, scan: Scan) -> list[SignUp]:
     was_elsewhere = any(at > came_at for row in scan.elsewhere for at in list_arrivals(row))
     if was_elsewhere or _left_at(last, scan) < end - MARGIN:
         return []
+    # After a real check-out, she can have stayed only for a shift that followed at once.
     gap = _LONGEST_GAP if _is_unfinished(last) else MARGIN
     rows = []
     for row in scan.rows:
@@ -368,7 +497,7 @@ def _list_unscanned(last: SignUp, scan: Scan) -> list[SignUp]:
         is_under_way = scan.now > min(handover + MARGIN, row["end"])
         if is_missed and is_under_way and end <= row["start"] <= end + gap:
             rows.append(row)
-            end = row["end"]
+            end = row["end"]  # a further shift must follow this one
     return rows
 
 
@@ -384,12 +513,13 @@ def _stay(rows: Sequence[SignUp], scan: Scan) -> list[ScanReading]:
     later = [row for row in scan.rows if row["start"] > last["start"]]
     if onward := _go_on(replace(scan, rows=later), [last], now):
         return [leave, onward._replace(choice="stayed", moves=_join(leave.moves, onward))]
-    return (
-        [leave, ScanReading("stayed", last, last["start"], moves)] if now < last["end"] else [leave]
-    )
+    if now < last["end"]:
+        return [leave, ScanReading("stayed", last, last["start"], moves)]
+    return [leave]
 
 
 def _after_lapses(scan: Scan, readings: Iterable[ScanReading]) -> list[ScanReading]:
+    """Make each reading begin by closing the check-ins that she left open."""
     lapses = tuple(Move("lapse", row, scan.now) for row in scan.rows if row["open"])
     return [reading._replace(moves=lapses + reading.moves) for reading in readings]
 
@@ -403,10 +533,12 @@ def _can_enter(row: SignUp, scan: Scan) -> bool:
 
 
 def _prefer_named(rows: Sequence[SignUp], scan: Scan) -> SignUp | None:
+    """Return the sign-up for the shift whose code she scanned, or else the first, if any."""
     return min(rows, key=lambda row: row["shift_id"] != scan.shift_id, default=None)
 
 
 def _has_starting(scan: Scan) -> bool:
+    """Return whether she can check in to a shift that is running or about to start."""
     return any(row["start"] - scan.now <= MARGIN and _can_enter(row, scan) for row in scan.rows)
 
 
@@ -416,6 +548,7 @@ def _find_last_attended(scan: Scan) -> SignUp | None:
 
 
 def _list_present(scan: Scan) -> list[SignUp]:
+    """Return the sign-ups that she is checked in to, and can still check out of."""
     return [row for row in scan.rows if row["open"] and scan.now <= row["closes_at"]]
 
 
@@ -428,12 +561,13 @@ def _is_unfinished(row: SignUp) -> bool:
 
 
 def _left_at(row: SignUp, scan: Scan) -> datetime:
-    others = [*scan.rows, *scan.elsewhere]
-    return (close_lapsed(row, others) if row["open"] else list_valid_intervals(row)[-1])[
-        "check_out_at"
-    ]
+    """Return the time of her last check-out, or of the automatic one if she is still checked in."""
+    if row["open"]:
+        return close_lapsed(row, [*scan.rows, *scan.elsewhere])["check_out_at"]
+    return list_valid_intervals(row)[-1]["check_out_at"]
 
 
 def _scanned_at(row: SignUp) -> datetime:
+    """Return when the open check-in was recorded. Its own time, ``at``, may be backdated."""
     opened = required(row["open"])
     return opened.get("scanned_at", opened["at"])

@@ -46,6 +46,7 @@ def check_in(claim: PresenceClaim, *, context: Context) -> CheckInView:
     try:
         return _check_in(claim, context.clock(), context)
     except Refusal:
+        # A retry may be refused, as for an expired code, although its first attempt succeeded.
         if row := context.store.sign_ups.get_by_current_command(claim.volunteer_id):
             return serialise_check_in(
                 row, row["open"] or check_in_from_interval(row["intervals"][-1])
@@ -58,7 +59,7 @@ def _check_in(claim: PresenceClaim, now: datetime, context: Context) -> CheckInV
     entry = _build_check_in(claim, proof, now, context.settings)
     for _ in range(_ATTEMPTS):
         check_in_count: int | None = None
-        if proof.shared_day:
+        if proof.shared_day:  # the activity has another shift on this day
             checked_in, check_in_count = _check_in_with_lock(entry, context.store)
         else:
             checked_in = context.store.attendance.check_in(entry)
@@ -66,6 +67,7 @@ def _check_in(claim: PresenceClaim, now: datetime, context: Context) -> CheckInV
             return serialise_check_in(
                 {"_id": entry.sign_up_id, "shift_id": proof.shift_id}, entry.opened
             )
+        # The write did not match. If the sign-up shows no reason, it has just changed: try again.
         row = context.store.sign_ups.get(entry.sign_up_id)
         if (
             row
@@ -73,7 +75,7 @@ def _check_in(claim: PresenceClaim, now: datetime, context: Context) -> CheckInV
             and (error := lockout_refusal(row, now, get_check_in_rules(context.settings)))
         ):
             raise error  # checked first, so that a locked-out caller cannot confirm a guess
-        if row is not None and row["open"]:
+        if row is not None and row["open"]:  # a second tap
             return serialise_check_in(row, row["open"])
         if error := _explain_refusal(row, proof, now, context.settings, check_in_count):
             raise error
@@ -107,7 +109,7 @@ def build_device_data(claim: PresenceClaim, proof: Proof, settings: ActivitySett
     """
     data: DeviceData = {}
     if claim.device is not None:
-        key = settings.code_secret.encode()[:64]
+        key = settings.code_secret.encode()[:64]  # BLAKE2b's longest key
         data["device"] = blake2b(claim.device.encode(), key=key, digest_size=12).hexdigest()
     if proof.distance is not None:
         data["distance"] = proof.distance

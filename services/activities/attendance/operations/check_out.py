@@ -56,6 +56,7 @@ def check_out(claim: PresenceClaim, *, context: Context) -> CheckOutView:
     try:
         return _check_out(claim, context.clock(), context)
     except Refusal:
+        # A retry may be refused, as for an expired code, although its first attempt succeeded.
         if row := context.store.sign_ups.get_by_current_command(claim.volunteer_id):
             return serialise_interval(row, row["intervals"][-1])
         raise
@@ -89,6 +90,7 @@ def _check_out_batch(
             decision = serialise_interval(decision.row, decision.interval)
         outcomes.append(decision)
     if writes and not context.store.attendance.check_out(list(writes.values())):
+        # At least one write did not match. Read the sign-ups again to learn which.
         rows = context.store.sign_ups.get_many(write.item.sign_up_id for write in writes.values())
         for index, write in writes.items():
             outcomes[index] = _find_closed(write.item, rows.get(write.item.sign_up_id))
@@ -107,6 +109,7 @@ def _decide(
         error := lockout_refusal(row, now, get_check_in_rules(context.settings))
     ):
         raise error
+    # A retry or a second tap gets the interval that is already stored.
     if is_retry(row) or not may_check_out(row, now):
         return serialise_interval(row, row["intervals"][-1])
     return _build_self_check_out(row, proof, now)
@@ -114,7 +117,10 @@ def _decide(
 
 def _find_closed(write: CheckOutUpdate, row: SignUp | None) -> CheckOutView | None:
     """Return the write's result if the sign-up has it: MongoDB does not say which write matched."""
-    for interval in row["intervals"] if row else ():
+    if row is None:
+        return None
+    for interval in row["intervals"]:
+        # Test for a subset, because the stored interval may already have its credited minutes.
         if write.interval.items() <= interval.items():
             return serialise_interval(write.row, write.interval)
     return None

@@ -212,31 +212,28 @@ def _serialise_write(row: SignUp, write: CheckInUpdate | CheckOutUpdate) -> Chec
 def resolve_roll_call(
     shift_id: str, calls: Sequence[RollCallEntry], by: Identity, *, context: Context
 ) -> list[str | Refusal]:
-    """Return a sign-up id or an error for each entry."""
+    """Return a sign-up id or an error for each entry, after signing up the walk-ins."""
     numbers = [call.number for call in calls if call.number]
     ids_by_number = _find_by_number(numbers, shift_id, by, context.store) if numbers else {}
     resolved: list[str | Refusal] = []
-    for call in calls:
-        volunteer_id = call.volunteer_id or ids_by_number.get(call.number or "")
+    volunteer_ids = [call.volunteer_id or ids_by_number.get(call.number or "") for call in calls]
+    for call, volunteer_id in zip(calls, volunteer_ids, strict=True):
         if call.sign_up_id:
             resolved.append(call.sign_up_id)
         elif volunteer_id:
             resolved.append(id_from(shift_id, volunteer_id))
-        elif by.key:
+        elif by.key:  # an API key gets the same error for an unknown number as for an outsider
             resolved.append(VolunteerOutOfScope(field="number"))
         else:
             resolved.append(NoSuchVolunteer(field="number", number=call.number))
     walk_ins = [index for index, call in enumerate(calls) if call.walk_in and call.action == "in"]
-    rows = (
-        context.store.attendance.get_many_in_shift(
-            shift_id, (str(resolved[index]) for index in walk_ins)
-        )
-        if walk_ins
-        else {}
-    )
+    if not walk_ins:
+        return resolved
+    walk_in_ids = [str(resolved[index]) for index in walk_ins]
+    rows = context.store.attendance.get_many_in_shift(shift_id, walk_in_ids)
     for index in walk_ins:
         row = rows.get(str(resolved[index]))
-        volunteer_id = calls[index].volunteer_id or ids_by_number.get(calls[index].number or "")
+        volunteer_id = volunteer_ids[index]
         if volunteer_id and (row is None or row["status"] not in _NO_SIGN_UP_NEEDED):
             try:
                 _sign_up_walk_in(shift_id, calls[index], volunteer_id, by, context)

@@ -1,6 +1,8 @@
-"""Record a reading of a scan, and read the scan of a shift's code.
+"""Store the check-ins and check-outs that a volunteer's scan or typed code stands for.
 
-A plain reading is an ordinary check-in or check-out. Any other is one transaction.
+attendance/domain/scans.py lists a scan's possible meanings (*readings*), each with the writes that
+it needs (*moves*), and has examples. A reading with one ordinary move goes to ``check_in`` or
+``check_out``. Any other, such as leaving one shift and entering the next, is one transaction.
 """
 
 from collections.abc import Sequence
@@ -61,7 +63,10 @@ class ScanOvertaken(Conflict):
 
 
 class ScanResult(NamedTuple):
-    """The sign-up that a shift's code was used for. ``token`` is set if a question remains."""
+    """The sign-up that a shift's code was used for.
+
+    If the volunteer must still choose a reading, ``token`` leads to the question at /c/<token>.
+    """
 
     sign_up_id: str
     token: str | None = None
@@ -83,12 +88,15 @@ def record_reading(
             return check_out(claim, context=context)["check_out_at"]
         if not is_presumed:
             return check_in(claim, context=context)["check_in_at"]
-    for move in reading.moves if proof.by_code else ():
-        if error := own_code_refusal(move.row):
-            raise error
+    if proof.by_code:
+        # A reading can touch other shifts than the scanned one. She may have displayed their code.
+        for move in reading.moves:
+            if error := own_code_refusal(move.row):
+                raise error
     if reading.moves:
         ends = (move.row["end"] for move in reading.moves if move.kind in ("bridge", "hold"))
-        recorder = _Recorder(scan, claim, proof, is_presumed, next(ends, None), context)
+        bridge_end = next(ends, None)
+        recorder = _Recorder(scan, claim, proof, is_presumed, bridge_end, context)
         context.store.transaction(lambda session: recorder.apply(reading.moves, session))
     return reading.at
 
@@ -102,6 +110,12 @@ def _check_out_as_read(reading: ScanReading, proof: Proof, context: Context) -> 
 
 @dataclass(frozen=True, slots=True)
 class _Recorder:
+    """The writer of one reading's moves.
+
+    ``bridge_end`` is the end of the shift that the volunteer is finishing while she checks in to
+    the next. The new check-in counts from then.
+    """
+
     scan: Scan
     claim: PresenceClaim
     proof: Proof
@@ -110,10 +124,15 @@ class _Recorder:
     context: Context
 
     def apply(self, moves: Sequence[Move], session: ClientSession) -> None:
+        """Write the moves in order. Raises ScanOvertaken if a sign-up changed since the scan."""
         expected = {row["_id"]: _get_state(row) for row in self.scan.rows}
         for move in moves:
             row = self.context.store.sign_ups.get(move.row["_id"], session)
-            if row is None or expected.pop(row["_id"], None) not in (None, _get_state(row)):
+            if row is None:
+                raise ScanOvertaken()
+            # Compare a sign-up only before its first move, because that move changes it.
+            state_at_scan = expected.pop(row["_id"], None)
+            if state_at_scan is not None and state_at_scan != _get_state(row):
                 raise ScanOvertaken()
             if not self._write(move._replace(row=row), session):
                 raise ScanOvertaken()
@@ -135,6 +154,7 @@ class _Recorder:
             interval = check_out_of(row, move.at, self.proof.method, None)
             update = build_check_out(row, interval, scan.now, *self.proof.marks)
             return store.attendance.write([update], session)
+        # All other moves are check-ins. Their daily limit spans the activity's shifts.
         entry = self._build_check_in(move)
         counts = store.attendance.lock_and_count_check_ins(
             row["activity_id"], [row["volunteer_id"]], entry.day, session
@@ -154,6 +174,7 @@ class _Recorder:
         if self.is_presumed:
             opened["is_presumed"] = True
         if move.kind == "unsure" and (self.is_presumed or self.bridge_end):
+            # Without a check-out, this attendance ends when it began, and earns nothing.
             opened = with_latest_end(opened, move.at)
         return CheckInUpdate(
             move.row["_id"],
@@ -170,13 +191,19 @@ def _get_state(row: SignUp) -> tuple[object, ...]:
 
 
 def find_retried(rows: Sequence[SignUp]) -> SignUp | None:
-    """Return the sign-up in which the current command ended, if it has been recorded."""
+    """Return the sign-up to show if this request is a retry of one that was already recorded.
+
+    If that request changed several, prefer the one that she is checked in to, then the latest.
+    """
     written = [row for row in rows if is_retry(row) and (row["open"] or row["intervals"])]
     return max(written, key=lambda row: (bool(row["open"]), row["start"]), default=None)
 
 
 def scan_shift_code(shift_id: str, rows: Sequence[SignUp], context: Context) -> Scan:
-    """Build the scan of a shift's code. It has no site unless she may use that code now."""
+    """Build the Scan of a shift's code, dividing her sign-ups into this site's and the others.
+
+    If she may not use this code now, none counts as at the site, so the scan has no readings.
+    """
     now = context.clock()
     rules = get_check_in_rules(context.settings)
     for named in rows:
@@ -246,6 +273,7 @@ def record_digits(claim: PresenceClaim, action: Action, *, context: Context) -> 
     scan = scan_shift_code(proof.shift_id, rows, context)
     readings = scans.read_scan(scan)
     must_ask = bool(scans.list_choices(readings))
+    # The button can select the default reading. "Check in" can also mean "continue".
     agreeing = [
         reading
         for reading in readings
@@ -256,6 +284,7 @@ def record_digits(claim: PresenceClaim, action: Action, *, context: Context) -> 
         must_ask = must_ask and agreeing[0].choice != "continue"
         record_reading(agreeing[0], scan, claim, is_presumed=must_ask, context=context)
     elif must_ask or (readings and any(row["open"] for row in scan.elsewhere)):
+        # Record nothing yet. The scan page shows her what the code would do.
         must_ask = True
     else:
         record_explicit(claim, action, context=context)

@@ -68,7 +68,7 @@ def _add_code_routes(routes: Pages, context: Context) -> None:
             current().volunteer_id, store=store, now=now, rules=get_check_in_rules(context.settings)
         )
         chosen = request.values.get("shift_id")
-        rows.sort(key=lambda row: row["shift_id"] != chosen)
+        rows.sort(key=lambda row: row["shift_id"] != chosen)  # the chosen shift comes first
         return show(
             "attendance/code.html",
             title=t("签到", "Check in"),
@@ -161,7 +161,7 @@ def _render_scan_page(token: str, form: Form, context: Context) -> Response:
         shift_id, store.attendance.list_around([volunteer_id], now, now), context
     )
     readings = scans.read_scan(scan)
-    if not readings:
+    if not readings:  # she can neither check in nor out, so find the reason to show
         row = store.sign_ups.get(id_from(shift_id, volunteer_id))
         refusal = check_in_refusal(row, now, scan.rules) or own_code_refusal(required(row))
         return page(
@@ -173,12 +173,15 @@ def _render_scan_page(token: str, form: Form, context: Context) -> Response:
     reading = readings[0]
     title = t("签到", "Check in") if reading.action == "in" else t("签退", "Check out")
     offered = [choice.choice for choice in choices]
+    # For an ordinary check-in or check-out of the scanned shift, the form sends no ``choice``.
+    # The POST then records it directly, without reading the scan again.
+    is_explicit = not choices and reading.is_plain and reading.row["shift_id"] == shift_id
     return page(
         title=questions.word_question(offered, language()) if choices else title,
         row=reading.row,
         refusal=None,
         reading=reading,
-        is_explicit=not choices and reading.is_plain and reading.row["shift_id"] == shift_id,
+        is_explicit=is_explicit,
         choices=choices,
         labels=questions.word_answers(offered, language()),
         unfinished_notice=questions.UNFINISHED_NOTICE,

@@ -106,6 +106,7 @@ class Attendance:
     ) -> Counter[str]:
         """Lock these volunteers and count their check-ins on ``day`` across the activity."""
         id_filter = {"$in": list(volunteer_ids)}
+        # This write is the lock: another transaction that writes the same person will conflict.
         self._people.update_many({"_id": id_filter}, {"$inc": {"turn": 1}}, session=session)
         rows = self.rows.find(
             {"volunteer_id": id_filter, "activity_id": activity_id},

@@ -55,6 +55,7 @@ class CheckInUpdate:
             "end": {"$gt": now},
         }
         if self.is_counted:
+            # Unlike $lt, this also matches before the first check-in, when there is no count.
             query[f"pairs.{self.day}"] = {"$not": {"$gte": self.pairs_a_day}}
         if self.command:
             query[COMMANDS] = {"$ne": self.command}
@@ -62,7 +63,7 @@ class CheckInUpdate:
             query |= {**unchanged_filter(self.reinstatement), "status": "no_show"}
         if self.offline:
             query["intervals.check_out_at"] = {"$not": {"$gt": now}}
-        if self.by_code:
+        if self.by_code:  # whoever displayed the code may not use it
             query["shows_code"] = {"$ne": True}
         if self.tries is not None:
             query["$nor"] = [
@@ -149,6 +150,7 @@ class IntervalUpdate:
 
     def change(self) -> Document:
         change = self.entry.change()
+        # Keep the check-in's other effects, but store the finished interval instead of ``open``.
         del change["$set"]["open"]
         commands = {"$each": [self.entry.command, self.check_out_command], "$slice": -8}
         events = change["$push"]["outbox"]["$each"] if self.entry.reinstatement else []

@@ -82,7 +82,7 @@ class CopyActivity:
 def draft_activity(message: DraftActivity, *, context: Context) -> Activity:
     """Create and return a draft. A retry returns the original.
 
-    Raises OutOfScope, the validation errors in ``domain.drafting`` and the Unknown… errors.
+    Raises OutOfScope, the errors of ``validate_activity`` and the Unknown… errors.
     """
     return _insert(with_draft_defaults(message, context), context=context)
 
@@ -168,7 +168,7 @@ def _insert(message: DraftActivity, *, context: Context) -> Activity:
             store.transaction(insert_with_picture)
         else:
             store.activities.insert(activity)
-    except DuplicateKeyError:
+    except DuplicateKeyError:  # a retry derives the same id, so return its first draft
         return context.store.activities.get(activity["_id"]) or activity
     return activity
 
@@ -196,6 +196,7 @@ def organisation_path(organisation_id: str, by: Identity, store: Store) -> str:
     if organisation is None and any(
         f"/{organisation_id}/" in path for path in by.paths("organiser")
     ):
+        # The caller's token names the organisation, so it exists and its replica is on the way.
         raise OrganisationNotYet()
     if organisation is None or organisation["status"] != "active":
         raise UnknownOrganisation(field="organisation_id")
@@ -214,7 +215,8 @@ def check_references(
     Raises UnknownPerson, UnknownTeam, UnknownCase.
     """
     person_id = fields["person_in_charge_id"]
-    if person_id not in (by.volunteer_id, before and before["person_in_charge_id"]):
+    is_unchanged = person_id == (before and before["person_in_charge_id"])
+    if person_id != by.volunteer_id and not is_unchanged:
         volunteer = store.people.get(person_id)
         if (
             volunteer is None

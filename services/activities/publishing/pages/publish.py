@@ -47,11 +47,9 @@ def pages(context: Context) -> Pages:
     def create_activity() -> Any:
         copied = _load_copy_source(request.values.get("from", ""), context)
         form = ActivityForm(_initial_values(copied, context))
-        if (
-            form.sent
-            and not form.apply_row_action()
-            and form.attempt(lambda: _create_activity(form, copied, context))
-        ):
+        # The buttons that add or remove a row also submit the form, but save nothing.
+        wants_to_save = form.sent and not form.apply_row_action()
+        if wants_to_save and form.attempt(lambda: _create_activity(form, copied, context)):
             return _redirect_after_create(form.result, request.form.get("weeks", "0"))
         return render_form(form, None, copied, context)
 
@@ -64,12 +62,12 @@ def _redirect_after_create(activity: Activity, times: str) -> Response:
     published = activity["status"] == "published"
     if times.isdecimal() and 0 < int(times) <= weekly_series.MAX_WEEKS:
         url = f"/organise/{key}/repeat?times={int(times)}&publish={int(published)}"
-        zh = "第一次已发布" if published else "第一次已存为草稿"
-        en = (
-            "The first activity has been published"
-            if published
-            else ("The first activity has been saved as a draft")
-        )
+        if published:
+            zh = "第一次已发布"
+            en = "The first activity has been published"
+        else:
+            zh = "第一次已存为草稿"
+            en = "The first activity has been saved as a draft"
         return done(url, f"{zh}。请核对以后各次的日期。", f"{en}. Now check the later dates.")
     url = f"/organise/{key}"
     if published:
@@ -77,12 +75,17 @@ def _redirect_after_create(activity: Activity, times: str) -> Response:
     return done(url, "草稿已保存。", "Draft saved.")
 
 
-def _create_activity(form: ActivityForm, copied: Activity | None, context: Context) -> Any:
+def _create_activity(
+    form: ActivityForm, copied: Activity | None, context: Context
+) -> Activity | None:
+    """Publish the activity or save it as a draft, depending on the button (``form.step``).
+
+    If the form already has an error, save nothing and return None.
+    """
     picture = form.read_picture()
     loaded = form.load_activity(NewActivity(), copied)
-    fields = (validation.fields_for_copy(copied) if copied else {}) | complete_fields(
-        form, loaded, copied, context
-    )
+    copied_fields = validation.fields_for_copy(copied) if copied else {}
+    fields = copied_fields | complete_fields(form, loaded, copied, context)
     fields["shifts"] = _move_to_first_day(form, fields.get("shifts", []), context)
     draft = DraftActivity(fields, current(), copied, picture=picture)
     if form.step == "publish":
@@ -105,8 +108,9 @@ def _move_to_first_day(
 ) -> list[JsonDict]:
     """Move all of a copy's shifts by as many days as the organiser moved its first date."""
     try:
-        days = [date.fromisoformat(form.value(name)) for name in ("first_day", "shown_day")]
-        return weekly_series.move_shifts(shifts, days[0] - days[1], context.zone)
+        chosen_day = date.fromisoformat(form.value("first_day"))
+        shown_day = date.fromisoformat(form.value("shown_day"))
+        return weekly_series.move_shifts(shifts, chosen_day - shown_day, context.zone)
     except (ValueError, OverflowError):
         return shifts
 
@@ -120,15 +124,17 @@ def flag_blank_fields(form: ActivityForm, fields: Mapping[str, Any]) -> None:
 def complete_fields(
     form: ActivityForm, loaded: JsonDict, before: Activity | None, context: Context
 ) -> JsonDict:
-    """Complete the loaded form: clear emptied settings, look up the person in charge and apply the
-    location of a venue that was not selected ``before``.
+    """Clear emptied settings, look up the person in charge and apply a newly chosen venue.
+
+    ``before`` is the activity that is being edited or copied, if any.
     """
     fields = dict(loaded)
     if "point.latitude" in form.first:
         fields.setdefault("point", None)
     if (point := fields.get("point")) and form.first.get("point.map") == "":
+        # Maps use different coordinate systems, so new coordinates must name their map.
         stored = before.get("point") if before else None
-        if (stored["coordinates"] if stored else None) != [point["longitude"], point["latitude"]]:
+        if not stored or stored["coordinates"] != [point["longitude"], point["latitude"]]:
             raise MapMissing(field="point.map")
     if "course.share" in form.first:
         fields.setdefault("course", None)
@@ -209,14 +215,15 @@ def render_form(
         gives=[(name, t(*labels)) for name, labels in CREDIT_TYPES.items()],
         unmet_labels=UNMET_LABELS,
         maps=[(system, t(*labels)) for system, labels in MAPS.items()],
-        repeats=[
-            (
-                more,
-                t(f"连续 {more + 1} 周", f"{more + 1} weeks in total")
-                if more
-                else t("不重复", "Do not repeat"),
-            )
-            for more in range(weekly_series.MAX_WEEKS + 1)
-        ],
+        repeats=_list_repeat_options(),
         later_weeks=list_later_weeks(activity, store) if activity else [],
     )
+
+
+def _list_repeat_options() -> list[tuple[int, str]]:
+    """Return the choices for repeating weekly, as (weeks after the first, label)."""
+    options = [(0, t("不重复", "Do not repeat"))]
+    for further_weeks in range(1, weekly_series.MAX_WEEKS + 1):
+        total = further_weeks + 1
+        options.append((further_weeks, t(f"连续 {total} 周", f"{total} weeks in total")))
+    return options

@@ -51,14 +51,14 @@ def read_roster_page(
     guardian_ids = {key for row in rows if (key := row.get("guardian_id"))}
     guardians = context.store.people.get_many(guardian_ids)
     names = {person["_id"]: person["name"] for person in guardians.values()}
-    items = [
-        serialise_roster_row(row, access.whole_phone(row), names.get(row.get("guardian_id") or ""))
-        for row in flag_pending(rows, context)
-    ]
-    with_counts = counts and not cursor
-    by_status, counted_all = (
-        context.store.rosters.count_by_status(access.query) if with_counts else (None, None)
-    )
+    items = []
+    for row in flag_pending(rows, context):  # flags who has yet to accept the service agreement
+        guardian_name = names.get(row.get("guardian_id") or "")
+        items.append(serialise_roster_row(row, access.whole_phone(row), guardian_name))
+    by_status = None
+    counted_all = None
+    if counts and not cursor:  # only the first page has totals
+        by_status, counted_all = context.store.rosters.count_by_status(access.query)
     unmasked_phones = sum(map(access.whole_phone, rows))
     log_roster_access(criteria, access, identity, "page", len(rows), unmasked_phones, context)
     return {
@@ -78,9 +78,10 @@ class OwnPeople(NamedTuple):
 def read_own_people(
     organisation_id: str | None, text: str | None, part: slice, by: Identity, *, context: Context
 ) -> OwnPeople:
-    """Return those with a place since a year ago, in the organisation or all of the caller's.
+    """Return the volunteers with a place in a shift of the past year or a coming one.
 
-    It is a roster by person, with a roster's access rules and log.
+    Without ``organisation_id``, this covers all the caller's organisations. ``part`` selects the
+    page. A roster's access rules and access log apply.
     """
     since = context.clock() - timedelta(days=365)
     statuses = ("accepted", "no_show")

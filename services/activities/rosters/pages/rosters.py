@@ -140,22 +140,26 @@ def _add_search_route(routes: Pages, context: Context) -> None:
             store=context.store,
             now=context.clock(),
         )
+        # ``show`` marks a search that the user made, even one with every filter cleared.
         if not filters and "show" not in request.args:
             filters = _default_filters(caller, choices, context.today)
         form = Form(filters)
         options = _filter_options(choices, filters)
 
         def search() -> RosterPage:
-            params = to_api_params(filters, context.settings) | (
-                {"cursor": cursor} if cursor else {}
-            )
+            params = to_api_params(filters, context.settings)
+            if cursor:
+                params["cursor"] = cursor
             args = RosterArgs().load(params | {"limit": str(_PAGE_SIZE)})
             sort = args.pop("sort")
             after = args.pop("cursor")
             limit = args.pop("limit")
             return read_roster_page(Criteria(**args), sort, after, limit, caller, context=context)
 
-        page = form.result if (filters or "show" in request.args) and form.attempt(search) else None
+        page: RosterPage | None = None
+        wants_results = bool(filters) or "show" in request.args
+        if wants_results and form.attempt(search):
+            page = form.result
         return show(
             "rosters/rosters.html",
             title=t("花名册", "Roster"),
@@ -188,11 +192,13 @@ def _default_filters(caller: Identity, choices: Choices, today: date) -> dict[st
     """Return this week in the caller's organisations or first team, if they have either."""
     week = _week_filters(today) | {"sort": "start"}
     paths = caller.paths("organiser")
-    if "/" in paths and choices.organisations:
+    if "/" in paths and choices.organisations:  # a site-wide role must name an organisation
         return week | {"organisation_id": choices.organisations[0]["_id"]}
     if paths:
         return week
-    return week | {"team_id": choices.teams[0]["_id"]} if choices.teams else {}
+    if choices.teams:
+        return week | {"team_id": choices.teams[0]["_id"]}
+    return {}
 
 
 def _week_filters(day: date) -> dict[str, str]:
@@ -203,7 +209,8 @@ def _week_filters(day: date) -> dict[str, str]:
 def _next_week_url(filters: dict[str, Any], today: date) -> str:
     """Return next week's address if the filters select this week's whole roster, or else ""."""
     scope = ("sort", "organisation_id", "team_id")
-    if {name: v for name, v in filters.items() if name not in scope} != _week_filters(today):
+    other_filters = {name: value for name, value in filters.items() if name not in scope}
+    if other_filters != _week_filters(today):
         return ""
     return _roster_url(filters | _week_filters(today + timedelta(weeks=1)))
 
@@ -218,6 +225,8 @@ def _join_statuses(filters: dict[str, Any]) -> dict[str, str]:
 
 
 class _Chips(NamedTuple):
+    """The small buttons above the roster, each of which sets or removes one filter."""
+
     periods: list[Link]
     removable: list[Link]  # the filters in use that have no chip of their own
     has_hidden_error: bool
@@ -233,10 +242,11 @@ def _build_chips(
         t("下周", "Next week"): _week_filters(today + timedelta(days=7)),
     }
     chosen = {name: filters.get(name, "") for name in no_period}
-    links = [
-        Link(_roster_url(filters | (no_period if days == chosen else days)), label, days == chosen)
-        for label, days in periods.items()
-    ]
+    links = []
+    for label, days in periods.items():
+        is_chosen = days == chosen
+        target = no_period if is_chosen else days  # a click on the chosen period clears it
+        links.append(Link(_roster_url(filters | target), label, is_chosen))
     removable = []
     if chosen != no_period and chosen not in periods.values() and form.status == 200:
         label = " – ".join(on_day(text) if text else "…" for text in chosen.values())
@@ -249,9 +259,11 @@ def _build_chips(
     }
     for name, text in labels.items():
         if name in filters and text:
+            # Removing the activity also removes its shift.
             dependent = {"shift_id": ""} if name == "activity_id" else {}
             removable.append(Link(_roster_url(filters | dependent | {name: ""}), text))
-    return _Chips(links, removable, bool(form.errors.keys() & {*labels, *no_period, "sort"}))
+    hidden_fields = {*labels, *no_period, "sort"}
+    return _Chips(links, removable, has_hidden_error=bool(form.errors.keys() & hidden_fields))
 
 
 def _schedule_queries(filters: dict[str, Any], form: Form) -> dict[str, str]:
@@ -259,7 +271,8 @@ def _schedule_queries(filters: dict[str, Any], form: Form) -> dict[str, str]:
     params = {
         name: text for name, text in filters.items() if name in ("organisation_id", "team_id")
     }
-    params |= {"date": filters["from"]} if "from" in request.args and "from" in filters else {}
+    if "from" in request.args and "from" in filters:  # chosen by the user, not the default week
+        params["date"] = filters["from"]
     schedule = urlencode(params) if form.status == 200 else ""
     tabs = dict.fromkeys((f"/office/schedule{end}" for end in ("", "/day", "/month")), schedule)
     return tabs | {BASE_PATH: urlencode(filters, doseq=True)}
@@ -271,7 +284,8 @@ def _summarise(page: RosterPage) -> str:
         return ""
     total = sum(counts.values())
     text = t(f"共 {total} 人次", agree(f"{total} sign-up[s]", total))
-    text += "" if page["counted_all"] else t("以上", " or more")
+    if not page["counted_all"]:
+        text += t("以上", " or more")
     parts = [f"{t(*STATUS_LABELS[status])} {count}" for status, count in sorted(counts.items())]
     return text + t("：", ": ") + t("、", ", ").join(parts)
 

@@ -77,6 +77,7 @@ def authorise_roster(
     organisation_ids: tuple[str, ...] | None = None
     is_manager = activity is not None and can_manage_activity(identity, activity)
     scope = activity["organisation_path"] if activity else ""
+    # A team's leader may read her team's rows even in an activity that she does not manage.
     if criteria.team_id:
         scope = _team_scope(criteria.team_id, identity, store, is_manager)
     elif activity is not None and not is_manager:
@@ -88,13 +89,11 @@ def authorise_roster(
 
     def whole_phone(row: SignUp) -> bool:
         manages = is_manager or identity.reaches("organiser", row["organisation_path"])
-        return manages and not identity.key
+        return manages and not identity.key  # an API key always gets masked numbers
 
-    if (
-        criteria.team_id
-        and not is_manager
-        and len(criteria.phone_tail or "") > VISIBLE_PHONE_DIGITS
-    ):
+    # A search by more digits than are shown would let a team leader guess the masked ones.
+    searches_masked_digits = len(criteria.phone_tail or "") > VISIBLE_PHONE_DIGITS
+    if criteria.team_id and not is_manager and searches_masked_digits:
         raise TailTooLong(field="phone_tail", digits=VISIBLE_PHONE_DIGITS)
     filters = asdict(criteria)
     del filters["organisation_id"]
@@ -103,8 +102,9 @@ def authorise_roster(
         filters["activity_id"] = activity["_id"]
     query = RosterQuery(**filters)
     if search := query.person_filter():
+        # Also find a volunteer by the name, number or phone of a duplicate merged into her.
         query = replace(query, kept_ids=tuple(store.people.find_kept_ids(search)))
-    if not is_manager and organisation_ids is None:  # no host limits the rows
+    if not is_manager and organisation_ids is None:  # a team's roster across all organisations
         query = limit_to_visible(query, identity, context)
     return AuthorisedRoster(query, scope, whole_phone)
 
@@ -154,6 +154,7 @@ def _subtree(organisation_id: str, identity: Identity, store: Store) -> tuple[tu
 def _own_subtrees(identity: Identity, store: Store) -> tuple[tuple[str, ...], str]:
     """Return the organisations the caller manages. A caller with a grant on ``/`` must choose."""
     paths = identity.paths("organiser")
+    # A path ends with its organisation's id: "/county/town/" gives "town", and "/" gives "".
     ids = tuple(path.strip("/").rsplit("/", 1)[-1] for path in paths)
     if not paths:
         raise OutOfScope

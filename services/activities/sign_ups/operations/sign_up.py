@@ -171,7 +171,7 @@ def _sign_up_batch(
     outcomes: list[SignUp | Exception] = []
 
     def work(session: ClientSession) -> None:
-        outcomes.clear()
+        outcomes.clear()  # the transaction may be retried
         bookings = Bookings(context.store, session)
         bookings.preload(shift_id, [call.item.volunteer_id for call in calls])
         for call in calls:
@@ -194,6 +194,7 @@ def _sign_up_batch(
         is_unstorable = isinstance(error, BSONError | UnicodeError) or is_data_error(error)
         if len(calls) == 1 or not is_unstorable:
             return [error] * len(calls)
+        # One request has data that cannot be stored. Run each alone, so that only that one fails.
         return [outcome for call in calls for outcome in _sign_up_batch([call], context=context)]
     return outcomes
 
@@ -350,6 +351,10 @@ def _prepare_sign_up(
     now: datetime,
     bookings: Bookings,
 ) -> UnsavedSignUp:
+    """Check that one person may join one shift, allocate her place and build her sign-up.
+
+    The changes to the counter and to her busy times are buffered in ``bookings``.
+    """
     person = bookings.get_person(message.volunteer_id)
     if person is None:
         raise PersonNotYet()
@@ -361,24 +366,36 @@ def _prepare_sign_up(
     organiser = message.organiser
     organiser_id = organiser.volunteer_id if organiser else None
     row = build_sign_up(organiser_id, activity, shift, role, person, old, now, context.settings)
+
+    # An organiser may admit somebody from outside the activity's teams.
     is_admitted = message.walk_in or message.entered is not None
     requirements = load_requirements(activity, context)
     row["team_waived"] = is_admitted and not requirements.is_in_team(person)
     requirements.check(person, row)
-    if not (message.stands_in_for and old and old["status"] in ("waitlisted", "applied")):
+    # Somebody who is waiting for a place may take an offered one, although she is signed up.
+    is_waiting = old is not None and old["status"] in ("waitlisted", "applied")
+    if not (message.stands_in_for and is_waiting):
         rules.check_can_sign_up_again(old, walk_in=is_admitted)
-    row |= {"stands_in_for": message.stands_in_for} if message.stands_in_for else {}
-    row |= {"shows_code": True} if message.shift_id in person.get("shown", ()) else {}
+    if message.stands_in_for:
+        row["stands_in_for"] = message.stands_in_for
+    if message.shift_id in person.get("shown", ()):
+        row["shows_code"] = True  # she has displayed the check-in code, so she may not use it
+
     placement = allocate_place(row, old, mode, bookings.counters)
-    is_accepted = placement.status == "accepted"
-    busy = reserve_time(person["busy"], row, organiser, context) if is_accepted else person["busy"]
-    bookings.set_busy(person["_id"], busy)
+    busy = person["busy"]
+    if placement.status == "accepted":
+        busy = reserve_time(busy, row, organiser, context)
+    bookings.set_busy(person["_id"], busy)  # even if unchanged, because this locks the person
     row |= {"status": placement.status, "queue": placement.queue}
-    row |= {"word": message.entered} if message.entered else {}
-    row |= questions.with_remark(row, message.remark) if message.remark else {}
+    if message.entered:
+        row["word"] = message.entered
+    if message.remark:
+        row |= questions.with_remark(row, message.remark)
+    # Somebody whom an organiser entered gets her place like a walk-in, but is not flagged as one.
     row["marks"] += [
         mark for mark in placement.marks if not (message.entered and mark == "walk_in")
     ]
+
     extra: dict[str, Any] = {} if placement.position is None else {"position": placement.position}
     if organiser:
         extra |= organiser_attribution(organiser.volunteer_id, context.store, organiser.key_name)

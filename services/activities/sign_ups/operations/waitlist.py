@@ -7,13 +7,13 @@ guardian has a place.
 """
 
 from collections.abc import Iterator, Sequence
-from itertools import islice, starmap
+from itertools import islice
 from typing import Any
 
 from services.activities.context import Context
 from services.activities.programme.domain import courses, payloads, records
 from services.activities.programme.domain.lifecycle import find_shift
-from services.activities.programme.domain.records import Activity
+from services.activities.programme.domain.records import Activity, Shift
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.replicas.domain import BusyTime, VolunteerReplica
 from services.activities.settings import ActivitySettings
@@ -60,41 +60,57 @@ def promote_next(place_id: str, transaction: TransactionContext) -> bool:
         return False
     if activity["status"] != "published" or shift["cancelled"] is not None:
         return False
-    role = next(
-        candidate for candidate in shift["roles"] if candidate["role_id"] == counter["role_id"]
-    )
-    keys = starmap(
-        records.counter_id,
-        courses.other_upcoming_lessons(activity, shift["shift_id"], role, now),
-    )
-    counters = [counter, *filter(None, (store.places.get(key, session) for key in keys))]
-    is_free = {lesson["role_id"]: _can_promote(lesson) for lesson in counters}
+    return _promote_first_eligible(counter, shift, activity, transaction)
+
+
+def _promote_first_eligible(
+    counter: Document, shift: Shift, activity: Activity, transaction: TransactionContext
+) -> bool:
+    """Go down the role's waitlist until somebody is promoted; return whether anybody was."""
+    other_lessons = _list_other_lesson_counters(counter, shift, activity, transaction)
+    is_free = {lesson["role_id"]: _can_promote(lesson) for lesson in (counter, *other_lessons)}
     requirements = load_requirements(activity, transaction)
     for person, rows in _candidates(counter, transaction):
-        if rows[0].get("guardian_id") and len(counters) == 1 == len(rows):
+        is_single_shift = not other_lessons and len(rows) == 1
+        if is_single_shift and rows[0].get("guardian_id"):
             if _promote_family(rows[0], counter, activity, transaction):
                 return True
             continue
         waiting = [
             row for row in rows if row["status"] == "waitlisted" and row["role_id"] in is_free
         ]
-        bookings = Bookings(store, session)
-        eligible_rows: list[SignUp] = [
-            {**row, **guardian}
-            for row in waiting
-            if is_free[row["role_id"]]
-            and requirements.are_met(person, row)
-            and not rules.find_clash(person["busy"], row)
-            and (guardian := find_guardian(row, "accepted", bookings)) is not None
-        ]
-        held = enrolment.count_accepted_lessons(
-            rows
-        )  # a learner already in the course may add single lessons
-        takes_this_place = any(row["role_id"] == role["role_id"] for row in eligible_rows)
-        if takes_this_place and (held or len(eligible_rows) == len(waiting)):
-            _promote(person, eligible_rows, held, activity, transaction)
+        bookings = Bookings(transaction.store, transaction.session)
+        eligible_rows: list[SignUp] = []
+        for row in waiting:
+            if not is_free[row["role_id"]]:
+                continue
+            if not requirements.are_met(person, row) or rules.find_clash(person["busy"], row):
+                continue
+            guardian_fields = find_guardian(row, "accepted", bookings)
+            if guardian_fields is not None:  # None: a young child whose guardian has no place
+                eligible_rows.append({**row, **guardian_fields})
+        lessons_held = enrolment.count_accepted_lessons(rows)
+        takes_this_place = any(row["role_id"] == counter["role_id"] for row in eligible_rows)
+        gets_every_lesson = len(eligible_rows) == len(waiting)
+        # Only a learner who is already in the course may add single lessons.
+        if takes_this_place and (gets_every_lesson or lessons_held):
+            _promote(person, eligible_rows, lessons_held, activity, transaction)
             return True
     return False
+
+
+def _list_other_lesson_counters(
+    counter: Document, shift: Shift, activity: Activity, transaction: TransactionContext
+) -> list[Document]:
+    """Return the role's counters in the other upcoming lessons, if the activity is a course."""
+    role = next(role for role in shift["roles"] if role["role_id"] == counter["role_id"])
+    lessons = courses.other_upcoming_lessons(activity, shift["shift_id"], role, transaction.now)
+    counters = []
+    for shift_id, role_id in lessons:
+        place_id = records.counter_id(shift_id, role_id)
+        if other := transaction.store.places.get(place_id, transaction.session):
+            counters.append(other)
+    return counters
 
 
 def _promote_family(

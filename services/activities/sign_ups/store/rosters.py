@@ -79,8 +79,10 @@ class Rosters:
         order = paging.Keyset(direction, dict.fromkeys(fields, paging.unchecked), nullable)
         position = order.position(cursor)
         rows: list[Document] = []
-        for condition in order.ranges(position) if position else [{}]:
+        ranges = order.ranges(position) if position else [{}]  # the first page has no condition
+        for condition in ranges:
             match = {"$and": [query.filter(), condition]}
+            # One row beyond the limit shows that there is a next page.
             results = self._rows.find(match, {"outbox": 0}, limit=limit + 1 - len(rows))
             rows += results.sort(order.sort).max_time_ms(_TIMEOUT_MS).hint(query.index(sort))
             if len(rows) > limit:
@@ -135,6 +137,7 @@ class Rosters:
     def _count(self, query: RosterQuery) -> dict[str, int]:
         match = query.filter()
         if query.shift_id:
+            # The shift implies its activity, and the shift's index does not hold that field.
             del match["activity_id"]
         pipeline: list[Document] = [
             {"$match": match},
