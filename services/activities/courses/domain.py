@@ -49,8 +49,10 @@ def attendance_status(lesson: Shift, row: SignUp, now: datetime, grace: timedelt
         return "excused"
     intervals = [interval for interval in row["intervals"] if not interval["void"]]
     if not intervals:
+        if row["open"]:
+            return "present"
         has_ended = row["status"] in ("accepted", "no_show") and lesson["end"] <= now
-        return "present" if row["open"] else "absent" if has_ended else ""
+        return "absent" if has_ended else ""
     if min(interval["check_in_at"] for interval in intervals) > lesson["start"] + grace:
         return "late"
     last_check_out = max(interval["check_out_at"] for interval in intervals)

@@ -92,7 +92,12 @@ def weekly_slots(shift: Shift, zone: tzinfo) -> set[str]:
     slots = set()
     days = list(WEEKDAYS)
     while hour < min(shift["end"], shift["start"] + WEEK):
-        part = "morning" if hour.hour < 12 else "afternoon" if hour.hour < 18 else "evening"
+        if hour.hour < 12:
+            part = "morning"
+        elif hour.hour < 18:
+            part = "afternoon"
+        else:
+            part = "evening"
         slots.add(f"{days[hour.weekday()]}_{part}")
         hour += timedelta(hours=1)
     return slots

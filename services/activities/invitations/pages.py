@@ -155,7 +155,13 @@ def _render_invite_page(vacancy: Vacancy, form: Form, context: Context) -> Respo
         return invitations_operations.preview_invitations(vacancy, ids, context)
 
     people, skipped = listing.result if listing.attempt(list_people) else ([], [])
-    ticked = len(people) if is_preview else 0 if form.sent else vacancy.free
+    # The number of people, from the top of the list, whose box is ticked in advance.
+    if is_preview:
+        ticked = len(people)
+    elif form.sent:
+        ticked = 0
+    else:
+        ticked = vacancy.free
     sent = invitations_operations.list_sent_invitations(
         vacancy.shift["shift_id"], current(), context
     )

@@ -120,6 +120,13 @@ def print_sheet(
 
 def _sheet_row(row: SignUp, row_number: int) -> SheetRow:
     intervals = [interval for interval in row["intervals"] if not interval["void"]]
+    came = None
+    left = None
+    if row["open"]:
+        came = row["open"]["at"]
+    elif intervals:
+        came = intervals[-1]["check_in_at"]
+        left = intervals[-1]["check_out_at"]
     return {
         "sign_up_id": row["_id"],
         "at": row_number,
@@ -127,12 +134,8 @@ def _sheet_row(row: SignUp, row_number: int) -> SheetRow:
         "number_ending": row["number"][-NUMBER_DIGITS:],
         "tail": (row["phone"] or "")[-VISIBLE_PHONE_DIGITS:],
         "open": bool(row["open"]),
-        "came": row["open"]["at"]
-        if row["open"]
-        else intervals[-1]["check_in_at"]
-        if intervals
-        else None,
-        "left": None if row["open"] or not intervals else intervals[-1]["check_out_at"],
+        "came": came,
+        "left": left,
     }
 
 

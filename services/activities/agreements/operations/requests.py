@@ -215,7 +215,8 @@ def _list_owed(
             continue
         is_minor = agreements.needs_guardian_consent(person, now, zone)
         requests = {person["_id"]: _Request(activity, "minor" if is_minor else "self")}
-        for key in person.get("guardian_ids", ()) if is_minor else ():
+        guardian_ids = person.get("guardian_ids", []) if is_minor else []
+        for key in guardian_ids:
             if key in recipients and agreements.can_sign(recipients[key], now, zone):
                 requests[key] = _Request(activity, "guardian")
         for key, request in requests.items():

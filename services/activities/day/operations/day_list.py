@@ -203,6 +203,11 @@ def _build_person(
     ]
     if opened := row["open"]:
         visits.append(Visit(opened["attendance_id"], opened["at"], opened["by"]))
+        state = "here"
+    elif visits:
+        state = "left"
+    else:
+        state = "absent"
     return Person(
         sign_up_id=row["_id"],
         volunteer_id=row["volunteer_id"],
@@ -211,7 +216,7 @@ def _build_person(
         phone=format_phone(row["phone"], whole=True),
         role_id=row["role_id"],
         status=row["status"],
-        state="here" if opened else "left" if visits else "absent",
+        state=state,
         visits=visits,
         undo=undoable_action(row, now, context.settings.undo_minutes),
         flags=roster_flags(row),

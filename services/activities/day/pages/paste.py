@@ -1,4 +1,8 @@
-"""The box of the day's page, and the preview of the people that it would add."""
+"""Add people to a shift from a typed name or a pasted list, such as a WeChat 接龙.
+
+The organiser enters the text in the search box of the shift's on-site page. A preview shows whom
+each line matches, and asks about unclear lines, before anybody is added.
+"""
 
 from dataclasses import dataclass, replace
 
@@ -126,7 +130,15 @@ def _read_form(day: Day) -> AddPastedList:
         text = form.get("edited_text", "")
     is_single = "\n" not in text.strip()
     is_open = day.phase == "open"
-    usual = ("here" if is_open else "phone") if is_single else "group"
+    if not is_single:
+        usual = "group"
+    elif is_open:
+        usual = "here"
+    else:
+        usual = "phone"
+    is_from_preview = "word" in form  # the preview's form asks how the people agreed
+    is_here_by_default = is_single or day.has_started
+    is_here = "here" in form if is_from_preview else is_here_by_default
     word = _CONSENT_LABELS.get(form.get("word", ""), _CONSENT_LABELS[usual])
     return AddPastedList(
         day.shift["shift_id"],
@@ -139,7 +151,7 @@ def _read_form(day: Day) -> AddPastedList:
             if not is_edited  # the answers were about other lines
         },
         adults="adults" in form,
-        here=is_open and ("here" in form if "word" in form else is_single or day.has_started),
+        here=is_open and is_here,
         over_places="over_places" in form,
     )
 

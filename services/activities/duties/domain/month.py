@@ -433,7 +433,9 @@ class Month:
                 self.draft(key, cell, is_blocked=entry.get("exchange_id") in self.blocked_exchanges)
         for entry in (row for row in self.entries if row["kind"] == "standing"):
             key = entry["volunteer_id"]
-            for cell in self.cells if self.people[key]["status"] == "active" else ():
+            if self.people[key]["status"] != "active":
+                continue
+            for cell in self.cells:
                 is_due = applies_to(entry, cell) and cell.missing and not self.has_left(key, cell)
                 if is_due and self._can_appear(key, cell):
                     self.draft(key, cell)

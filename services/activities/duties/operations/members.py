@@ -189,7 +189,8 @@ def record_leave(
 
     Raises NotAMember, LeavePeriodInvalid.
     """
-    (first, last), leave_id = period, command_id()
+    first, last = period
+    leave_id = command_id()
 
     def change(month: Month, session: ClientSession) -> None:
         require_member(month, volunteer_id)

@@ -155,11 +155,14 @@ def _list_members(
 
 def _describe_member(month: Month, key: str, today: date) -> list[str]:
     notes: list[str] = []
-    for cell in month.cells if month.entries_of("standing", key) else ():
-        if standing := month.find_standing(key, cell):
-            day = weekday_name(cell.day)
-            weekly = t(f"每{day}", f"Every {day}")
-            notes.append(weekly if standing["weeks"] == 1 else t(f"隔{day}", f"Every other {day}"))
+    if month.entries_of("standing", key):
+        for cell in month.cells:
+            if standing := month.find_standing(key, cell):
+                day = weekday_name(cell.day)
+                if standing["weeks"] == 1:
+                    notes.append(t(f"每{day}", f"Every {day}"))
+                else:
+                    notes.append(t(f"隔{day}", f"Every other {day}"))
     if weekdays := month.members[key]["weekdays"]:
         listed = labels.list_weekdays(weekdays)
         notes.append(t(f"{listed}有空", f"Free {listed}"))

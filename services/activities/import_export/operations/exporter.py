@@ -117,6 +117,7 @@ def _with_attendees(path: str, context: Context) -> Iterator[tuple[Activity, Att
 
 
 def _rows(path: str, names: _Names, context: Context) -> Iterator[Cells]:
+    """Yield each activity's rows: first its past shifts, as an archive, then its planned ones."""
     now = context.clock()
     zone = context.settings.zone
     settings = SettingCells(context.store, names, path, context.today)
@@ -135,10 +136,15 @@ def _rows(path: str, names: _Names, context: Context) -> Iterator[Cells]:
             **settings.write(activity, zone),
         }
         for index, cells in enumerate(_held_rows(activity, attendees, now, context)):
+            # The importer accepts an activity's totals in only one of its rows.
             totals = {} if index else result_cells(activity)
             yield {**common, **cells, **totals, "external_id": activity["_id"], "past": ARCHIVE}
-        for shift in activity["shifts"] if activity["status"] != "cancelled" else ():
-            for role in shift["roles"] if shift["end"] > now and not shift["cancelled"] else ():
+        if activity["status"] == "cancelled":
+            continue
+        for shift in activity["shifts"]:
+            if shift["end"] <= now or shift["cancelled"]:
+                continue
+            for role in shift["roles"]:
                 yield {
                     **common,
                     **_role_cells(activity, shift, role, zone),
@@ -168,7 +174,9 @@ def _held_rows(
     for shift in activity["shifts"]:
         if "duty_id" in activity and shift["shift_id"] not in activity.get("staffed_shift_ids", ()):
             continue
-        for role in shift["roles"] if shift["end"] <= until and not shift["cancelled"] else ():
+        if shift["end"] > until or shift["cancelled"]:
+            continue
+        for role in shift["roles"]:
             served = 0 if "gives" in role else attendees[shift["shift_id"], role["role_id"]]
             count = max(served, imported.pop(shift["start"], 0))
             yield {**_role_cells(activity, shift, role, zone), "volunteers": count or None}

@@ -7,7 +7,8 @@ from services.activities.posters.views.content import Poster
 from shared.pictures.canvas import GREY, INK, THEMES, WHITE, WIDTH, Canvas, Theme
 from shared.pictures.render_cache import PICTURES
 
-_PHONE_PIXELS, _PRINT_PIXELS = 1080, 2480  # the latter is 300 dpi on A4
+_PHONE_PIXELS = 1080
+_PRINT_PIXELS = 2480  # 300 dpi on A4
 _HEIGHT = 1414
 _MARGIN = 64
 _FOOTER_TOP = 1054

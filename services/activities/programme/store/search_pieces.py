@@ -12,7 +12,8 @@ from string import ascii_lowercase, digits
 from shared.storage.names import normalise_name
 
 _LATIN_RUN = re.compile("[a-z0-9]+")
-_SHORT, _LONG = 2, 4  # letters in a Latin piece
+_SHORT = 2  # letters in a short Latin piece
+_LONG = 4  # letters in a long one
 
 AlternativePieces = tuple[str, ...]
 """Pieces of which a matching text has at least one."""

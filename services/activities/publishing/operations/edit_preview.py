@@ -77,7 +77,8 @@ def preview_activity_edit(
     if is_retry(old):
         return Effects()
     weeks = [validate_edit(old, message, context)]
-    for week in series.list_later_weeks(old, context.store) if whole_series else ():
+    later_weeks = series.list_later_weeks(old, context.store) if whole_series else []
+    for week in later_weeks:
         edit = weekly_series.carry_over(message.fields, old, weeks[0], week, context.zone)
         change = ChangeActivity(week["_id"], week["revision"], edit.fields, message.by)
         with suppress(Refusal):  # that week would stay as it is

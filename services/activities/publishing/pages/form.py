@@ -178,12 +178,14 @@ _SETTING_GROUPS = {
 
 def _filled_values(values: Mapping[str, Any]) -> set[tuple[str, str]]:
     """Return (name, text) of each value that is filled in."""
-    return {
-        (name, str(item))
-        for name, value in values.items()
-        for item in (value if isinstance(value, list) else [value])
-        if item not in (None, "") and item is not False
-    }
+    filled = set()
+    for name, value in values.items():
+        items = value if isinstance(value, list) else [value]
+        for item in items:
+            # False is compared by identity, because 0 equals False but is a filled value.
+            if item not in (None, "") and item is not False:
+                filled.add((name, str(item)))
+    return filled
 
 
 def renumber_rows(form_data: Mapping[str, Any]) -> Values:

@@ -111,7 +111,13 @@ def build_acceptance(
     on_paper: bool = False,
 ) -> Acceptance:
     """Build an acceptance. ``by`` is the volunteer, a guardian or, for a paper, an organiser."""
-    method: Method = "paper" if on_paper else "self" if by == volunteer_id else "guardian"
+    method: Method
+    if on_paper:
+        method = "paper"
+    elif by == volunteer_id:
+        method = "self"
+    else:
+        method = "guardian"
     return {
         "_id": f"{activity['_id']}-{volunteer_id}-{agreement.version}-{method}",
         "activity_id": activity["_id"],

@@ -55,7 +55,8 @@ def _review(
 ) -> cover.Review:
     if (place := _find_role(counter, activity)) is None:
         return cover.Review(None, [])
-    (shift, role), now = place, context.clock()
+    shift, role = place
+    now = context.clock()
     if shift["start"] <= now or get_credit_type(role) == TRAINING:
         return cover.Review(None, [])
     if get_cancellation(activity, shift):  # kept in case that is undone
