@@ -11,8 +11,13 @@ from shared.pdf.document import GREY, MARGIN, PdfDocument
 from shared.pdf.table import Column, PdfTable, Row, RowStyle, TextLine
 from shared.pdf.typeface import FONT
 
-_TEXT_SIZE, _TABLE_SIZE = 10.5, 8.5  # points
-_PADDING, _PHOTO_HEIGHT, _NARROW_COLUMN = 1.2, 112.0, 12.0  # millimetres
+# In points.
+_TEXT_SIZE = 10.5
+_TABLE_SIZE = 8.5
+# In millimetres.
+_PADDING = 1.2
+_PHOTO_HEIGHT = 112.0
+_NARROW_COLUMN = 12.0
 _ROW_STYLE = RowStyle(line_height=4.6, padding=_PADDING, boxed=True, split_after=6)
 _PORTRAIT_COLUMNS = 8
 # In place of fpdf2's metadata, which holds the current time.

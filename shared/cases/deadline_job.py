@@ -40,8 +40,9 @@ class DeadlineJob:
     def run(self) -> None:
         for case_type in self._types:
             for deadline in case_type.deadlines:
-                for due in self._find_due(deadline) if deadline.on_due else ():
-                    self._apply_due(case_type, deadline, due)
+                if deadline.on_due:
+                    for due in self._find_due(deadline):
+                        self._apply_due(case_type, deadline, due)
         for case_type in self._types:
             if case_type.name in self._pending:
                 self._recompute_batch(case_type)

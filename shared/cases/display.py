@@ -85,7 +85,9 @@ class Names:
         for record in records:
             ids["organisation"].add(case_type.organisation.id_of(record))
             for holder in (record, *map(record.get, summaries)):
-                for item in walk_values(fields, holder) if isinstance(holder, dict) else ():
+                if not isinstance(holder, dict):
+                    continue
+                for item in walk_values(fields, holder):
                     if item.field.kind in ids:
                         ids[item.field.kind].add(item.value)
         self.context = context
@@ -503,9 +505,10 @@ class CaseDisplay:
                 is_late = (state["met_at"] or words.now()) > state["due"]
                 if state["met_at"]:
                     note = t("逾期处理", "Handled late") if is_late else t("按期处理", "Handled")
+                    tone = "danger" if is_late else "success"
                 else:
                     note = t("已逾期", "Overdue") if is_late else t("待办", "Pending")
-                tone = "danger" if is_late else "success" if state["met_at"] else "warning"
+                    tone = "danger" if is_late else "warning"
                 label = t(deadline.zh, deadline.en)
                 rows.append(FieldRow(label, self._format_due(state["due"]), badge=Cell(note, tone)))
         if self._type.deadlines and not rows and (due := self._case.get("next_due")):

@@ -34,13 +34,14 @@ def state_tone(case_type: CaseType, state: str) -> str:
 
 def transition_action(transition: Transition, href: str, verdict: str = "") -> PageAction:
     """Return a link to the transition's form or, if it has no inputs, a button that applies it."""
+    form_data = {"verdict": verdict} if verdict else {}
     is_destructive = transition.target in (*_REFUSED, *_CANCELLED)
     return PageAction(
         t(transition.zh, transition.en),
         href,
         is_primary=not (is_destructive or transition.reopens),
         is_destructive=is_destructive,
-        post=None if transition.inputs else {"verdict": verdict} if verdict else {},
+        post=None if transition.inputs else form_data,
     )
 
 

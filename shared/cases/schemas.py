@@ -176,11 +176,12 @@ def create_schema(case_type: CaseType, form: FormSettings | None = None) -> Sche
 def edit_schema(case_type: CaseType, form: FormSettings | None = None) -> Schema:
     """Build the body that edits a case. An API client may omit the masked fields."""
     schema_fields = _inputs(case_type.editable_fields, for_form=form is not None, verb="changed")
-    for field in case_type.masked_fields if form is None else ():
-        if schema_field := schema_fields.get(field.name):
-            schema_field.required = False
-            schema_field.load_default = missing
-            schema_field.allow_none |= field.kind not in ("text", "prose", "phone")
+    if form is None:
+        for field in case_type.masked_fields:
+            if schema_field := schema_fields.get(field.name):
+                schema_field.required = False
+                schema_field.load_default = missing
+                schema_field.allow_none |= field.kind not in ("text", "prose", "phone")
     return _body(f"Changed_{case_type.name}", schema_fields | _custom_input(case_type, form))
 
 
@@ -291,7 +292,7 @@ def _inputs(
 
 
 def _input(field: CaseField, verb: str, *, for_form: bool) -> SchemaField:
-    default = list if field.blank == [] else None if field.blank == "" else field.blank
+    default = _get_load_default(field)
     options: dict[str, Any] = {"required": True} if field.required else {"load_default": default}
     length = validate.Length(min=max(field.minimum, int(field.required)), max=field.maximum)
     match field.kind:
@@ -321,6 +322,15 @@ def _input(field: CaseField, verb: str, *, for_form: bool) -> SchemaField:
             return Lines(Text(max=field.longest), validate=length, **options)
         case _:
             return input_field(field)
+
+
+def _get_load_default(field: CaseField) -> Any:
+    """Return marshmallow's ``load_default``: the value of an optional field that is left out."""
+    if field.blank == []:
+        return list  # called for each request, so that requests share no list
+    if field.blank == "":
+        return None
+    return field.blank
 
 
 def _shared_row(field: CaseField, row: Schema) -> Schema:

@@ -21,7 +21,8 @@ from shared.parsing.text import clean_text
 DOCX_TYPE = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 _MARGINS_MM = (37, 35, 28, 26)  # top, bottom, left, right
 _LANDSCAPE_MARGINS_MM = (25, 22, 18, 18)  # wide tables need the room
-_BODY_SIZE, _LINE = 16, 28.9  # in points: 22 lines to a page
+_BODY_SIZE = 16  # in points
+_LINE = 28.9  # in points: 22 lines to a page
 _STYLES = {  # the Chinese font, its size and the line height
     "Normal": ("仿宋", _BODY_SIZE, None),
     "Body Text": ("仿宋", _BODY_SIZE, _LINE),
@@ -38,7 +39,11 @@ _UNIT = 6  # the width of （元）, which must not break
 _MAX_NAME = 12  # in half-width characters
 _MAX_CENTRED = 16  # in half-width characters; a column with longer text is aligned left
 _MAX_PICTURE_HEIGHT_MM = 88  # two to a page, with their captions
-_MIN_COLUMN, _MAX_COLUMN, _UNBROKEN, _CELL_PADDING = 4, 36, 10, 2.4  # in half-width characters
+# Widths in a table, in half-width characters.
+_MIN_COLUMN = 4
+_MAX_COLUMN = 36
+_UNBROKEN = 10
+_CELL_PADDING = 2.4
 
 
 class OfficialDocument:
@@ -152,7 +157,8 @@ class OfficialDocument:
         paragraph.paragraph_format.keep_with_next = True
         shape = paragraph.add_run().add_picture(io.BytesIO(image))
         scale = min(self._width / shape.width, Mm(_MAX_PICTURE_HEIGHT_MM) / shape.height)
-        shape.width, shape.height = int(shape.width * scale), int(shape.height * scale)
+        shape.width = int(shape.width * scale)
+        shape.height = int(shape.height * scale)
         shape._inline.docPr.set("descr", clean_text(caption))
         self._add(caption, "Caption")
 

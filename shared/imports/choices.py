@@ -66,9 +66,11 @@ class Choices:
     def from_json(cls, parts: Mapping[str, Any]) -> "Choices":
         """Read the parts of a mapping file that are listed in PARTS. Raises BadMapping."""
         for name, part in parts.items():
-            is_nested = name in NESTED and isinstance(part, dict)
-            for table in part.values() if is_nested else [part]:
-                _check_part(name, table)
+            if name in NESTED and isinstance(part, dict):
+                for table in part.values():
+                    _check_part(name, table)
+            else:
+                _check_part(name, part)
         return cls(**parts)
 
     @classmethod

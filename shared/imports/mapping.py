@@ -104,12 +104,13 @@ class FieldMap:
     def text(self, name: str, cells: Mapping[str, str]) -> str:
         """Return a row's unparsed text for the import column ``name``. Raises TwinsDiffer."""
         headings = self.names(name)
-        for heading in headings if self.checks_twins else ():
-            occurrence = 2
-            while (duplicate := f"{heading} ({occurrence})") in cells:
-                if cells[duplicate] != cells[heading]:
-                    raise TwinsDiffer(field=name, name=heading)
-                occurrence += 1
+        if self.checks_twins:
+            for heading in headings:
+                occurrence = 2
+                while (duplicate := f"{heading} ({occurrence})") in cells:
+                    if cells[duplicate] != cells[heading]:
+                        raise TwinsDiffer(field=name, name=heading)
+                    occurrence += 1
         text = self.replace(name, self.source_text(name, cells))
         return self.add_unit(headings[0], text) if len(headings) == 1 else text
 
@@ -232,8 +233,11 @@ def _evaluate_source(source: Any, cells: Mapping[str, str]) -> str:
     """
     if isinstance(source, dict):
         piece = cells[source["in"]]
-        _, mark, rest = piece.partition(source["after"]) if "after" in source else ("", "x", piece)
-        return (rest.partition(source["before"])[0] if "before" in source else rest) if mark else ""
+        if "after" in source:
+            piece = piece.partition(source["after"])[2]  # empty if the cell lacks that text
+        if "before" in source:
+            piece = piece.partition(source["before"])[0]
+        return piece
     headings = _PLACEHOLDER.findall(source)
     if headings and not any(cells[heading] for heading in headings):
         return ""

@@ -184,7 +184,11 @@ class Namesakes:
         if is_per_row:
             zh = f"{row.place:zh}：{zh}"
             en = f"Row {row.place}: {en}"
-        group = _CONFIRM_ALL if self.is_certain(row) else None if people else _SKIP_ALL
+        group: tuple[str, str] | None = None
+        if self.is_certain(row):
+            group = _CONFIRM_ALL
+        elif not people:
+            group = _SKIP_ALL
         return Question(key, zh, en, options, ("answers", key), group)
 
     def _option(self, key: str, person: Document) -> Option:

@@ -64,12 +64,14 @@ class RowParser:
         if self._remark_field:
             asides = _list_asides(row, has_phone=bool(values.get("phone")))
             parts += (Part(self._remark_field, _NO_HEADING, text) for text in asides)
-        inherited = {
-            name: row.origins[heading]
-            for name in (field_map.fields if row.origins else ())
-            for heading in field_map.names(name)
-            if heading in row.origins
-        }
+        inherited: dict[str, int] = {}
+        if row.origins:
+            inherited = {
+                name: row.origins[heading]
+                for name in field_map.fields
+                for heading in field_map.names(name)
+                if heading in row.origins
+            }
         parsed = ParsedRow(
             row.number,
             values,

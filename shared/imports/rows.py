@@ -116,7 +116,8 @@ class Row:
 
     def inherit(self, heading: str, origin: int, text: str) -> None:
         """Take a text from a row above. It is empty for an amount that counts in that row."""
-        self.cells[heading], self.origins = text, {**self.origins, heading: origin}
+        self.cells[heading] = text
+        self.origins = {**self.origins, heading: origin}
 
     def doubt(self, error: Refusal, headings: tuple[str, ...]) -> None:
         self.doubts += (CellProblem(error, headings),)

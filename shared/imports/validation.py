@@ -131,8 +131,9 @@ class ImportValidation:
             questions = (question for error, _ in row.doubts for question in error.questions)
             self._reject_row(row, NearlyEmpty().asking(*questions))
             self._reported.pop(row.key, None)
-        for error, headings in () if is_note else problems:
-            self._reject_row(row, error, headings)
+        else:
+            for error, headings in problems:
+                self._reject_row(row, error, headings)
         group = self._group_of(parsed) if self._group_of else None
         key = f"row {row.key}" if group is None else f"of {group}"
         self._groups.setdefault(key, []).append((row, parsed))

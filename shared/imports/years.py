@@ -78,9 +78,11 @@ def propose_own_years(layout: Layout, headings: Sequence[Heading]) -> None:
     """Propose to keep the dates that are not in the year of their table's title."""
     key = f"dates against the title of {layout.key}"
     years = tuple(statement.text for statement in layout.stated.get("year", ()))
+    if not years or key in layout.answers:
+        return
     others = {
         layout.reference(line.number): day[0]
-        for heading in (headings[:1] if years and key not in layout.answers else ())
+        for heading in headings[:1]
         for line in layout.data
         if (day := _DATE.match(heading.text_in(line))) and not day[0].startswith(years)
     }

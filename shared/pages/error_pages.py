@@ -37,7 +37,11 @@ def status_of(error: Refusal) -> int:
 
 def retry_after(error: Refusal) -> int | None:
     """Return the seconds after which the same request may succeed, if waiting helps."""
-    return error.seconds if isinstance(error, TooMany) else 2 if isinstance(error, NotYet) else None
+    if isinstance(error, TooMany):
+        return error.seconds
+    if isinstance(error, NotYet):
+        return 2
+    return None
 
 
 def redirect_to_sign_in(_: NotSignedIn) -> Any:

@@ -16,7 +16,9 @@ from shared.parsing.text import clean_text
 from shared.web.schemas import Instant, Lines, Text
 
 FormData = MultiDict[str, str]
-_MAX_ROWS, _MAX_INDEX_DIGITS = 200, 6  # above any real form; each row scans all submitted fields
+# Both limits are above any real form. Rows are limited because each scans all submitted fields.
+_MAX_ROWS = 200
+_MAX_INDEX_DIGITS = 6
 
 
 def load_query(schema: Schema) -> dict[str, Any]:

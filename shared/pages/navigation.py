@@ -156,7 +156,12 @@ class Navigation:
         if self.location:
             page = self.location.page
             siblings = self.pages(self.location.tab)
-            parents = [page] if page.is_listed else siblings[:1] if len(siblings) == 1 else []
+            if page.is_listed:
+                parents = [page]
+            elif len(siblings) == 1:
+                parents = [siblings[0]]
+            else:
+                parents = []
             links += [Link(row.href, t(row.zh, row.en)) for row in parents if self._is_listed(row)]
         if back:
             links.append(Link(str(back[0]), str(back[1])))

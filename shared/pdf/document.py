@@ -11,7 +11,8 @@ from shared.language.typesetting import to_drawable, wrap_text
 from shared.pdf.typeface import FONT, Output, clear_font_caches, typeface
 from shared.replicas.site import Letterhead
 
-MARGIN, WIDTH = 16.0, 178.0  # millimetres
+MARGIN = 16.0  # millimetres
+WIDTH = 178.0  # millimetres
 INK = (31, 41, 55)
 GREY = (107, 114, 128)
 LINE = (209, 213, 219)

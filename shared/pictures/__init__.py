@@ -24,7 +24,8 @@ _HEIC_BRANDS = (b"heic", b"heix", b"heim", b"heis", b"hevc", b"hevx", b"mif1", b
 _DECODING = Lock()  # one decoder at a time bounds the memory of a web process
 _WAIT_SECONDS = 20  # together with the decoder's limit, less than nginx waits for a response
 _QUALITY = 82
-_LOGO_SIDE, _LOGO_COLOURS = 144, 128  # three times the size it is shown at, in a few kilobytes
+_LOGO_SIDE = 144  # three times the size that a logo is shown at
+_LOGO_COLOURS = 128  # keeps it to a few kilobytes
 
 
 class NoPhoto(Invalid):

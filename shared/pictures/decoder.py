@@ -80,8 +80,10 @@ def _check_size(width: int, height: int, max_pixels: int) -> None:
 def main() -> None:
     """Convert stdin to stdout, or exit with one of the codes above."""
     kind, longest, max_pixels = sys.argv[1:]
-    for library in ("pyvips", "pillow_heif") if kind == "HEIC" else ("pyvips",):
-        import_module(library)  # while files can still be opened
+    # Load the libraries now, because no file can be opened after confine().
+    import_module("pyvips")
+    if kind == "HEIC":
+        import_module("pillow_heif")
     confine()
     try:
         pixels = _shrink(sys.stdin.buffer.read(), kind, int(longest), int(max_pixels))

@@ -85,8 +85,9 @@ def _erase_owned(database: Db, entry: Personal, redactor: Redactor) -> int:
     if entry.erasure == "delete":
         rows.delete_many(query)
         return 0
-    for key in rows.distinct("_id", query) if entry.drop else ():
-        _rewrite(database, entry.collection, key, partial(without_keys, keys=entry.drop))
+    if entry.drop:
+        for key in rows.distinct("_id", query):
+            _rewrite(database, entry.collection, key, partial(without_keys, keys=entry.drop))
     if entry.erasure != "retain":
         return 0
     return rows.count_documents({"$and": [query, entry.counts_if]})

@@ -33,7 +33,9 @@ def read_csv(text: str, make_error: ErrorFactory, max_rows: int) -> list[Sheet]:
         raise make_error("含有非文本内容", "it contains binary data")
     first, _, rest = text.partition("\n")
     if first.lower().startswith("sep=") and len(first.strip()) <= 5:
-        separator, text = first[4:5].strip("\r") or ",", rest  # Excel's separator hint
+        # Excel's separator hint: a first line such as "sep=;".
+        separator = first[4:5].strip("\r") or ","
+        text = rest
     else:
         separator = detect_separator(text)
     _refuse_long_text(text, separator, max_rows)

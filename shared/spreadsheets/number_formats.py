@@ -26,7 +26,8 @@ BUILT_IN_FORMATS = {
     }.items()
     for number in numbers
 }
-_MAX_CODE_LENGTH, _MAX_FORMATS = 255, 1_000  # Excel allows 255 and about 250
+_MAX_CODE_LENGTH = 255  # Excel's limit
+_MAX_FORMATS = 1_000  # Excel allows about 250
 _MAX_PLACES = 40
 _MAX_EXACT = 1e15  # spreadsheets keep 15 digits
 _TOKEN = re.compile(
@@ -141,7 +142,12 @@ def _choose_renderer(tokens: list[_Token], brackets: list[str], is_1904: bool) -
         marks = (*(token.text for token in tokens), *brackets)
         return (lambda value: Money(render(value))) if any(map(_CURRENCY.match, marks)) else render
     if re.search("[ymdhs]|aaa", codes):
-        shown = "ymd" if re.search("[dhs]|aaa", codes) else "ym" if "m" in codes else "y"
+        if re.search("[dhs]|aaa", codes):  # a day, a time or a weekday
+            shown = "ymd"
+        elif "m" in codes:
+            shown = "ym"
+        else:
+            shown = "y"
         return partial(_date, shown, is_1904)
     word = _word(tokens)  # as in [=1]"男";[=2]"女"
     return (lambda _: word) if word else _plain
@@ -186,7 +192,8 @@ def _digits(body: list[_Token], codes: str, value: float) -> str:
     shown = ""  # words between the digits, as in 0000"年"00"月"
     for token in reversed(body):
         if token.code in _DIGITS:
-            text, shown = text[:-1], text[-1:] + shown
+            shown = text[-1:] + shown
+            text = text[:-1]
         else:
             shown = token.text + shown
     return text + shown

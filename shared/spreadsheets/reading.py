@@ -94,7 +94,9 @@ def _read_by_content(data: bytes, make_error: ErrorFactory, max_rows: int) -> It
 
 
 def _refuse_other_zip(paths: list[str], make_error: ErrorFactory) -> None:
-    for part, (zh, en), name in () if "xl/workbook.xml" in paths else _BY_PART:
+    if "xl/workbook.xml" in paths:
+        return
+    for part, (zh, en), name in _BY_PART:
         if any(path.startswith(part) for path in paths):
             raise make_error(zh.format(name), en.format(name))
     if not any(path.startswith("xl/") for path in paths):

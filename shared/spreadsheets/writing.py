@@ -24,8 +24,11 @@ _MAX_CELL_LENGTH = 32_767  # Excel's limit
 _MAX_NAME_LENGTH = 31  # in UTF-16 units, of which an emoji takes two
 _FORBIDDEN_IN_NAME = re.compile(r"[\[\]:*?/\\']")
 _RESERVED_NAMES = ("history", "历史记录")
-_A4, _UPRIGHT_WIDTH, _LANDSCAPE_WIDTH = 9, 95, 240  # Excel's paper code; widths in characters
-_LINE_HEIGHT, _MAX_ROW_HEIGHT = 16, 409  # in points; the latter is Excel's limit
+_A4 = 9  # Excel's code for the paper size
+_UPRIGHT_WIDTH = 95  # in characters
+_LANDSCAPE_WIDTH = 240  # in characters
+_LINE_HEIGHT = 16  # in points
+_MAX_ROW_HEIGHT = 409  # in points: Excel's limit
 
 
 def _cell_value(value: object) -> object:

@@ -87,7 +87,11 @@ def on_refusal(error: refusal.Refusal) -> Response:
     status = next((code for kind, code in STATUS if isinstance(error, kind)), 409)
     detail = error.text(language())
     errors = [{"field": error.field, "message": detail}] if error.field else None
-    wait = error.seconds if isinstance(error, refusal.TooMany) else 1 if status == 503 else None
+    wait: int | None = None
+    if isinstance(error, refusal.TooMany):
+        wait = error.seconds
+    elif status == 503:
+        wait = 1
     questions = [question.to_json() for question in error.questions]
     wait = wait or error.retry_seconds
     return problem(status, error.problem_type, detail, errors, wait, questions)

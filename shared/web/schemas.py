@@ -30,9 +30,14 @@ class Input(Schema):
     @pre_load
     def _check_list_lengths(self, data: Any, **_: Any) -> Any:
         """Reject an overlong list before validating its items, which could number 100,000."""
-        for name, field in self.load_fields.items() if isinstance(data, dict) else ():
-            value = data.get(key := field.data_key or name)
-            for check in field.validators if isinstance(value, list) else ():
+        if not isinstance(data, dict):
+            return data
+        for name, field in self.load_fields.items():
+            key = field.data_key or name
+            value = data.get(key)
+            if not isinstance(value, list):
+                continue
+            for check in field.validators:
                 if isinstance(check, validate.Length) and len(value) > (check.max or inf):
                     raise ValidationError({key: [f"Longer than maximum length {check.max}."]})
         return data
@@ -50,8 +55,11 @@ class Text(fields.String):
     def __init__(self, *, max: int = 200, min: int = 1, **kwargs: Any) -> None:  # noqa: A002
         checks = kwargs.pop("validate", None)
         length = validate.Length(min=min, max=max)
-        extra = [] if checks is None else checks if isinstance(checks, list) else [checks]
-        super().__init__(validate=[length, *extra], **kwargs)
+        if checks is None:
+            checks = []
+        elif not isinstance(checks, list):
+            checks = [checks]
+        super().__init__(validate=[length, *checks], **kwargs)
         self.may_be_empty = min == 0
 
     def _deserialize(self, value: Any, attr: Any, data: Any, **kwargs: Any) -> str:

@@ -28,7 +28,9 @@ def trace_requests(service: str, app: WsgiApp) -> WsgiApp:
         def note_response(line: str, *arguments: Any) -> Any:
             nonlocal route, status
             rule = environ["werkzeug.request"].url_rule
-            route, status = rule.rule if rule else route, int(line[:3])
+            if rule:
+                route = rule.rule
+            status = int(line[:3])  # the status line is "200 OK"
             return start_response(line, *arguments)
 
         try:

@@ -136,7 +136,12 @@ class HeaderFinder:
                     merge = self._merges[line.number].get(position)
                     group = text
                     parent = columns[position]
-                    end = merge.right if merge else width if has_subheading else position
+                    if merge:
+                        end = merge.right
+                    elif has_subheading:
+                        end = width  # without a merge, the group runs on until the next text
+                    else:
+                        end = position
                 elif position <= end and has_subheading and columns[position] == parent:
                     columns[position] += (group,)
                 if text and text not in columns[position][-1:]:

@@ -113,7 +113,9 @@ def names_nobody(text: str) -> bool:
 
 def split_rows(rows: Iterable[Row], layout: Layout, columns: Sequence[Column]) -> Iterator[Row]:
     """Yield the rows, each with one name in each name column or else with a question."""
-    for column in () if layout.is_verbatim else columns:
+    if layout.is_verbatim:
+        return iter(rows)
+    for column in columns:
         count = len(layout.headings_of(column.name))
         if column.names_person and (count == 1 or (count and layout.is_mapped)):
             has_phone = column.name == "name" and any(c.name == "phone" for c in columns)
@@ -178,7 +180,8 @@ class _NameColumn:
                 off = Choices(answers={key: SKIP})
                 tick = Tick(f"{shown}姓名和电话", f"{shown}name and phone", on, off)
                 self._layout.offers.append(tick)
-        row.cells, row.stated = row.cells | {self._heading: name}, {**row.stated, "phone": phone}
+        row.cells = row.cells | {self._heading: name}
+        row.stated = {**row.stated, "phone": phone}
         row.field_map = self._map_with_phone
         return row
 

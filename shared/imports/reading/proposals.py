@@ -112,7 +112,8 @@ def _offer_unused(layout: Layout, column: Column) -> Iterator[Tick]:
     """Offer the unused columns whose values suit a field that has none. One at most is ticked."""
     if column.name not in _KINDS or any(map(layout.sample, layout.headings_of(column.name))):
         return
-    (values, words), is_free = _KINDS[column.name], True
+    values, words = _KINDS[column.name]
+    is_free = True  # no column is ticked for this field yet
     unused = [] if layout.awaits_person else layout.headings_of("")
     for heading in (h for h in unused if re.search(words, h.label, re.I)):
         name = heading.name

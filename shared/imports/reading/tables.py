@@ -68,7 +68,9 @@ def _chosen_tables(lines: Sequence[Line], name: str, choices: Choices) -> list[t
         if choice == HEADER and (match := reference.fullmatch(key)) and ("!" in key or not name)
     }
     tables: list[tuple[int, Header]] = []
-    for index in range(len(lines) - 1) if numbers else ():  # a header needs a row under it
+    if not numbers:
+        return tables
+    for index in range(len(lines) - 1):  # a header needs a row under it
         if str(lines[index].number) not in numbers:
             continue
         if tables and tables[-1][1].last == index - 1:

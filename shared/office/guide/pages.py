@@ -88,6 +88,7 @@ def _show(name: str, *, is_office: bool) -> Response:
             "guide/contents.html", title=title.heading, root=root, roles=roles, subjects=subjects
         )
     role = next((group for group in roles if name in group.names and len(group.names) > 1), None)
+    role_entries = role.entries if role else ()
     return show(
         "guide/page.html",
         title=title.heading,
@@ -99,6 +100,6 @@ def _show(name: str, *, is_office: bool) -> Response:
         role=role and role.heading,
         jobs=[
             Link(page_href(entry.name, root), entry.label, is_current=entry.name == name)
-            for entry in (role.entries if role else ())
+            for entry in role_entries
         ],
     )
