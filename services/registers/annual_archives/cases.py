@@ -57,7 +57,9 @@ def list_cases(scope: Scope, context: Context) -> Iterator[Entry]:
                     load=partial(_load_content, case_type, case["_id"], scope.by, context),
                     restricted=case_type is NOMINATIONS,
                 )
-    for registered in REGISTERED.values() if context.store.data_keys.available else ():
+    if not context.store.data_keys.available:
+        return
+    for registered in REGISTERED.values():
         yield from _confidential_entries(registered.case_type, [*names], scope, context)
 
 

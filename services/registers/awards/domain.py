@@ -237,9 +237,11 @@ def validate_round(award: Record) -> None:
         if None not in (award[low], award[high]) and award[high] < award[low]:
             raise AwardRangeReversed(field=high)
     nominee_type = award["nominee_type"]
-    for name in (
-        ("until",) if nominee_type == "person" else ("min_age", "max_age", "official_share")
-    ):
+    if nominee_type == "person":
+        inapplicable_fields = ["until"]
+    else:
+        inapplicable_fields = ["min_age", "max_age", "official_share"]
+    for name in inapplicable_fields:
         if award[name] is not None:
             raise WrongNomineeType(field=name)
     if nominee_type == "group" and "巾帼文明岗" in award["title"]:

@@ -35,7 +35,9 @@ def format_approximate(value: float, unit: str, language: str) -> str:
         return format_exact(value, unit, language)
     size = 10 ** floor(log10(value))
     above = (floor(value / size) + 1) * size
-    money = " yuan" if unit == "元" and language == "en" else "元" if unit == "元" else ""
+    money = ""
+    if unit == "元":
+        money = " yuan" if language == "en" else "元"
     if value >= above * _NEARLY:
         return (f"nearly {above:,}" if language == "en" else f"近{_format_round(above)}") + money
     finer = value < 2 * size or _WAN > value >= 1_000 or _WAN <= value < 10 * _WAN

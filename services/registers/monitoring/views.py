@@ -44,7 +44,8 @@ def monitoring_rows(
     years = {year for row in records for year in Span.of(row).years if year <= int(until[:4])}
     read = {
         year: _read_sources(public, home, period_of(year).until(until), by, context)
-        for year in (years if public else ())
+        for year in years
+        if public
     }
 
     def result(record: Document, year: int) -> YearResult:
@@ -113,7 +114,9 @@ def monitoring_tables(
     tables = []
 
     def cell(value: float | None) -> Cell:
-        return "–" if value is None else value if has_numbers else str(value)
+        if value is None:
+            return "–"
+        return value if has_numbers else str(value)
 
     for span in sorted({*map(Span.of, rows)}):
         own = [row for row in rows if Span.of(row) == span]

@@ -116,7 +116,12 @@ class OverviewFigures:
         hours = [_amounts(*pair, HOURS, "minutes", "minutes") for pair in years]
         volunteers = [_amounts(*pair, VOLUNTEERS, "year", "month") for pair in years]
         judged = last_judged_day(today)
-        last_month = 12 if judged.year > year else judged.month if judged.year == year else 0
+        if judged.year > year:
+            last_month = 12
+        elif judged.year == year:
+            last_month = judged.month
+        else:
+            last_month = 0
         retention = [_retention(series, last_month, judged) for series, _ in years]
         last_judged = month_end(year, last_month) if last_month else None
         return scope.overview(

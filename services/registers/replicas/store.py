@@ -101,10 +101,12 @@ class Replicas(volunteers.Replicas):
         """Map those organisations that have active coordinators or administrators to their ids."""
         staff: dict[str, list[str]] = {}
         ids = {*organisation_ids}
+        if not ids:
+            return {}
         names = ("coordinator", "administrator")
         wanted = {"role": {"$in": names}, "organisation_id": {"$in": [*ids]}}
         query = {"roles": {"$elemMatch": wanted}, "status": "active"}
-        for person in self.kept["people"].rows.find(query, ["roles"]) if ids else ():
+        for person in self.kept["people"].rows.find(query, ["roles"]):
             held = {role["organisation_id"] for role in person["roles"] if role["role"] in names}
             for key in held & ids:
                 staff.setdefault(key, []).append(person["_id"])

@@ -31,7 +31,8 @@ def retention_pages(context: Context) -> Pages:
         stage = stage if stage in STAGES else "due"
         cursor = request.args.get("cursor") or None
         sections = []
-        for entry in [REGISTERED[only]] if only in REGISTERED else REGISTERED.values():
+        listed_types = [REGISTERED[only]] if only in REGISTERED else list(REGISTERED.values())
+        for entry in listed_types:
             cases = CaseRepository(entry.case_type, context)
             page = cases.retention_page(stage, by=current(), cursor=cursor)
             if page["items"] or page["next_cursor"]:

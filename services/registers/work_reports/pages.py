@@ -154,7 +154,9 @@ def _submitted_form(report: Report) -> Form:
     kind = request.form.get("form", "")
     if kind == "layout":
         return _layout_form(report)
-    for section in report.live_sections(language()) if name and not report.record["sent"] else ():
+    if not name or report.record["sent"]:
+        return Form(name=kind)
+    for section in report.live_sections(language()):
         if kind == "section" and section["name"] == name:
             return section_form(section, sent=True)
         for paragraph in section["paragraphs"]:

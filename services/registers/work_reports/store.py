@@ -203,7 +203,8 @@ class Items:
             day = row["day"]
             blank = row | {"_id": key, "first": day, "last": day, "sessions": 0, "guests": 0}
             total = totals.setdefault(key, cast(ActivityTotals, blank))
-            total["first"], total["last"] = min(total["first"], day), max(total["last"], day)
+            total["first"] = min(total["first"], day)
+            total["last"] = max(total["last"], day)
             if row["what"] == "session":
                 total["sessions"] += 1
                 total["guests"] += row.get("people", 0)

@@ -205,7 +205,8 @@ def _identify_nominee(change: CaseChange) -> None:
     """Validate the nominee's details, derive the people concerned and refuse a duplicate."""
     record = change.record
     is_person = change.record["nominee_type"] == "person"
-    for name in GROUP_ONLY if is_person else PERSON_ONLY:
+    inapplicable_fields = GROUP_ONLY if is_person else PERSON_ONLY
+    for name in inapplicable_fields:
         if record.get(name):
             raise awards_domain.WrongNomineeType(field=name)
     if record["volunteer_id"]:

@@ -154,7 +154,8 @@ def _parse_phone(text: str, _formats: Sequence[str]) -> str:
 def _column(name: str, *also: str, **options: Any) -> Column:
     field = _FIELDS[name]
     options.setdefault("parse", text_up_to(field.maximum))
-    (zh, en), (zh_help, en_help) = field.words, options.pop("help", ("", ""))
+    zh, en = field.words
+    zh_help, en_help = options.pop("help", ("", ""))
     return Column(name, zh, en, zh_help, en_help, also=also, **options)
 
 
@@ -453,13 +454,15 @@ def _ticked_post(heading: Heading) -> str:
 
 def _assign_ticks(layout: Layout) -> None:
     """Find columns such as 副主席 that hold only ticks. They replace a title with that post."""
-    for heading in () if layout.headings_of("post") else layout.headings_of(""):
-        post = _ticked_post(heading)
-        above = name_key("".join(heading.parts[:-1]))
-        if domain.is_post(post) and _ABOVE_TICKS.fullmatch(above):
-            with suppress(Invalid):
-                if True in {parse_yes_no(text) for text in layout.texts(heading) if has_text(text)}:
-                    layout.assign(heading, "post_tick")
+    if not layout.headings_of("post"):
+        for heading in layout.headings_of(""):
+            post = _ticked_post(heading)
+            above = name_key("".join(heading.parts[:-1]))
+            if domain.is_post(post) and _ABOVE_TICKS.fullmatch(above):
+                with suppress(Invalid):  # a cell is neither yes nor no
+                    ticks = {parse_yes_no(text) for text in layout.texts(heading) if has_text(text)}
+                    if True in ticks:
+                        layout.assign(heading, "post_tick")
     posts = {*map(_ticked_post, layout.headings_of("post_tick"))}
     if any(statement.text in posts for statement in layout.stated.get("post", ())):
         del layout.stated["post"]
@@ -496,7 +499,9 @@ def _settle_joining(row: ParsedRow, note: str, term: Record, today: str) -> Docu
     """Ask when she took office, unless her note is about a time outside the term so far."""
     key = f"joining {id_from(term['_id'], note)}"  # once for all rows that say the same
     entry = "substitute" if "替补" in note else "co_opted"
-    (zh, en), start, labels = domain.ENTRIES[entry], term["starts"], {}
+    zh, en = domain.ENTRIES[entry]
+    start = term["starts"]
+    labels = {}
     with suppress(Invalid):
         period = parse_span(dated[0] if (dated := _DATED.search(note)) else note).first
         if str(last_day(period)) <= start or (day := max(str(first_day(period)), start)) > today:

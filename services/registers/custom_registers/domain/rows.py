@@ -154,7 +154,9 @@ def sum_changes(
             # A row without a date counts from its entry. If it had ended by then, it never counts.
             until = row.get("until") and max(row["until"], row["day"])
             for side, day in (("added", row["day"]), ("ended", until)):
-                for period in (day[:4], day[:7], day) if day else ():
+                if not day:
+                    continue
+                for period in (day[:4], day[:7], day):  # year, month and day
                     total = sums[SumKey(row["organisation_id"], period, side)]
                     total[ROW_COUNT] += sign
                     for key, amount in amounts.items():

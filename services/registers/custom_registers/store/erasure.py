@@ -120,9 +120,10 @@ def describe_for_download(database: Db, row: Document, record_ids: Sequence[str]
     register = CustomRegisters(database).get(row["register_id"])
     mentions = current_mentions(row, record_ids)
     values = {mention["key"]: mention["name"] for mention in mentions}
-    for column in register["columns"] if is_about(row, mentions) else ():
-        if (value := row.get(column["key"])) and column["kind"] != "volunteer":
-            values[column["key"]] = value["name"] if column["kind"] == "file" else value
+    if is_about(row, mentions):
+        for column in register["columns"]:
+            if (value := row.get(column["key"])) and column["kind"] != "volunteer":
+                values[column["key"]] = value["name"] if column["kind"] == "file" else value
     headings = {column["key"]: heading_of(column) for column in register["columns"]}
     return {
         **{name: row[name] for name in ("_id", "at", "status")},

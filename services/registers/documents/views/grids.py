@@ -11,7 +11,8 @@ from shared.parsing.text import clean_text
 PHOTO_MM = (25, 35)  # 一寸
 _POINTS_PER_MM = 72 / 25.4
 _PIXELS_PER_MM = 96 / 25.4
-_EXCEL_SIZE, _EXCEL_LINE = 11, 17  # in points
+_EXCEL_SIZE = 11  # the font size, in points
+_EXCEL_LINE = 17  # the line height, in points
 _CLOSING_LENGTH = 10  # in characters, enough for a date
 _EXCEL_CELL_LENGTH = 400  # a row is at most 409 points high, and no page break divides it
 
@@ -67,7 +68,9 @@ def grid_as_xlsx(grid: Grid) -> bytes:
     last_column = len(grid.widths) - 1
     with workbook(out) as book:
         sheet = fill_sheet(book, grid.title, [], [])
-        sheet.panes, sheet.repeat_row_range = [], ""  # a form has no heading row
+        # A form has no heading row to freeze or to repeat on each page.
+        sheet.panes = []
+        sheet.repeat_row_range = ""
         for column, width in enumerate(grid.widths):
             sheet.set_column_pixels(column, column, round(width * _PIXELS_PER_MM))
 

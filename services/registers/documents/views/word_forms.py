@@ -13,7 +13,9 @@ _RED = "A4161A"
 _FORM_SIZE = 12
 _SMALL_SIZE = 10.5
 _FORM_SPACING = 1.25
-_FORM_HEIGHT_MM, _PADDING_MM, _SEAL_SPACE_MM = 252, 2, 6  # the height allows for other fonts
+_FORM_HEIGHT_MM = 252  # allows for other fonts
+_PADDING_MM = 2
+_SEAL_SPACE_MM = 6
 _CERTIFICATE_SIZES = (30, 26, 22, 18, 14)  # in points
 APPROVAL_SIZE = 18  # at most
 _CERTIFICATE_WIDTH_MM = 225
@@ -183,7 +185,8 @@ def _fill(cell: Any, box: Box, size: float, *, is_long: bool) -> None:
         paragraph.alignment = WD_ALIGN_PARAGRAPH.CENTER
         shape = paragraph.add_run().add_picture(io.BytesIO(box.photo))
         scale = Mm(1) * fit_photo(shape.width, shape.height)
-        shape.width, shape.height = int(shape.width * scale), int(shape.height * scale)
+        shape.width = int(shape.width * scale)
+        shape.height = int(shape.height * scale)
         shape._inline.docPr.set("descr", box.text)
     elif box.kind != "prose":
         _write(paragraph, box.text, size, "CENTER", "黑体" if box.kind == "label" else "仿宋")
@@ -199,8 +202,9 @@ def _fill(cell: Any, box: Box, size: float, *, is_long: bool) -> None:
         layout = cell.paragraphs[-1].paragraph_format
         layout.space_before = Mm(_SEAL_SPACE_MM)
         layout.right_indent = Mm(6)
-    for paragraph in () if box.photo else cell.paragraphs:
-        paragraph.paragraph_format.line_spacing = Pt(size * _FORM_SPACING)
+    if not box.photo:
+        for paragraph in cell.paragraphs:
+            paragraph.paragraph_format.line_spacing = Pt(size * _FORM_SPACING)
 
 
 def _write(paragraph: Any, text: str, size: float, alignment: str, font: str = "仿宋") -> Any:

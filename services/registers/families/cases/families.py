@@ -199,7 +199,9 @@ def update_pairings(change: CaseChange) -> None:
         pairing.record["has_children"] = record["has_children"]
 
     where = {"family_id": record["_id"], "status": "open"}
-    for pairing in pairings.iterate(where, by=SYSTEM) if change.before else ():
+    if not change.before:  # a new family has no pairings yet
+        return
+    for pairing in pairings.iterate(where, by=SYSTEM):
         if record["status"] != "open":
             pairings.apply(pairing["_id"], "end", by=SYSTEM)
         elif pairing["has_children"] != record["has_children"]:

@@ -430,7 +430,9 @@ def deciders(first: Record, context: Context) -> list[str]:
     """Return who decides on a grant's repeats: its coordinators, or else the nearest above."""
     authors = {repeat["by"] for repeat in first.get(_REPEATS, ())}
     path = context.store.copies.path_of(first)
-    for organisation_id in reversed(path.strip("/").split("/")) if authors else ():
+    if not authors:
+        return []
+    for organisation_id in reversed(path.strip("/").split("/")):
         if people := [*{*local_coordinators(organisation_id, context)} - authors]:
             return people
     return []

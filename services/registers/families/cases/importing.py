@@ -279,7 +279,9 @@ class FamilyImporter(RegisterImporter):
         The record must be the uploader's and unedited, so that no guess about it can be tested.
         """
         families = self._families
-        for status in ("open", "closed") if self._has_earlier_records else ():
+        if not self._has_earlier_records:
+            return False
+        for status in ("open", "closed"):
             for other in find_duplicates(families, family, self._context, status):
                 digest = first_values_hash(families, other, uploader_id)
                 where = {"_id": other["_id"], FIRST_VALUES: digest, **_EARLIER}

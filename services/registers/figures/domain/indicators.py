@@ -100,7 +100,11 @@ class Indicator(NamedTuple):
         """The text after a value. A preset's English name implies what is counted."""
         zh, en = self.unit_words
         is_implied = zh in _MEASURE_WORDS or (zh in _COUNTING_WORDS and not self.organisation_id)
-        return zh, "" if is_implied else en if en == PERCENT else f" {en}"
+        if is_implied:
+            return zh, ""
+        if en == PERCENT:
+            return zh, en
+        return zh, f" {en}"
 
     @property
     def parts(self) -> tuple[str, ...]:
@@ -110,7 +114,9 @@ class Indicator(NamedTuple):
     @property
     def decimal_places(self) -> int:
         """Zero for things that are counted, two for yuan, and four for 万元, 亩 and the like."""
-        return 0 if self.unit in _WHOLE_UNITS else 2 if self.unit == YUAN else 4
+        if self.unit in _WHOLE_UNITS:
+            return 0
+        return 2 if self.unit == YUAN else 4
 
     @property
     def figure(self) -> Figure:

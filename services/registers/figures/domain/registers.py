@@ -29,10 +29,15 @@ def _uncut_periods(years: Iterable[int], cuts: Collection[str]) -> Iterator[str]
     """Cover the years with the fewest years, months and days of which none spans a cut."""
     divided = {part for cut in cuts for part in (cut[:4], cut[:7]) if str(last_day(part)) != cut}
     for year in map(str, years):
-        months = (f"{year}-{month:02}" for month in range(1, 13))
-        for part in months if year in divided else [year]:
-            days = (f"{part}-{day + 1:02}" for day in range(last_day(part).day))
-            yield from days if part in divided else [part]
+        if year not in divided:
+            yield year
+            continue
+        for number in range(1, 13):
+            month = f"{year}-{number:02}"
+            if month in divided:
+                yield from (f"{month}-{day + 1:02}" for day in range(last_day(month).day))
+            else:
+                yield month
 
 
 def rows_url(register_id: str, organisation_id: str, period: Period) -> str:

@@ -130,11 +130,12 @@ def count_imported_attendances(database: Db, progress: Progress) -> None:
 def _add_end(database: Db, zone: tzinfo, row: Document) -> Document:
     """Build a row's update. One without a shift, or of a cancelled activity, is already over."""
     activity = database[subjects.COLLECTION].find_one({"_id": row["ids"][0]})
-    shifts = [
-        shift
-        for shift in (activity["shifts"] if activity and activity["status"] != "cancelled" else ())
-        if (is_lesson(shift) if row["what"] == "course" else shift["shift_id"] == row["_id"])
-    ]
+    if not activity or activity["status"] == "cancelled":
+        return {"$set": {"ends": ""}}
+    if row["what"] == "course":
+        shifts = [shift for shift in activity["shifts"] if is_lesson(shift)]
+    else:
+        shifts = [shift for shift in activity["shifts"] if shift["shift_id"] == row["_id"]]
     if not shifts:
         return {"$set": {"ends": ""}}
     return {"$set": shift_dates(max(shifts, key=lambda shift: shift["start"]), zone)}

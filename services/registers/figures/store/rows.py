@@ -218,7 +218,13 @@ class Lines:
     def figure(self, figure: Figure, match: Document, sums: str | None) -> int:
         """Compute a figure, from the rollup collection ``sums`` if one is given."""
         aggregate, _, field = figure.aggregate.partition(":")
-        rows: Any = field_expression(field) if aggregate == "sum" else "$rows" if sums else 1
+        rows: Any
+        if aggregate == "sum":
+            rows = field_expression(field)
+        elif sums:
+            rows = "$rows"  # a rollup stores the number of fact rows that it sums
+        else:
+            rows = 1
         pipeline: list[Document] = [{"$match": match}]
         if aggregate == "different":
             pipeline += [{"$group": {"_id": f"${field}"}}, {"$count": "n"}]

@@ -216,10 +216,12 @@ def build_table(statistics: CaseStatistics, scope: str | None) -> CaseTable:
         for name in now.categories.keys() - labels.keys():
             labels[name] = (name, name)
         categories = _rows(labels, now.categories, before.categories, total)
-        for row in categories if scope == "area" else ():  # a missing category may have been merged
-            row["previous"] = row["previous"] or None
-            if not row["count"]:
-                row.update({"count": None, "share": None, "change": None})
+        if scope == "area":
+            # A missing category may have been merged into another, so it is not shown as zero.
+            for row in categories:
+                row["previous"] = row["previous"] or None
+                if not row["count"]:
+                    row.update({"count": None, "share": None, "change": None})
     totals = _rows(_LABELS, now.totals, before.totals, total)
     return {"scope": scope, "totals": totals, "categories": categories}
 
@@ -227,7 +229,8 @@ def build_table(statistics: CaseStatistics, scope: str | None) -> CaseTable:
 def _count(statistics: CaseStatistics, scope: str) -> _Counts:
     totals: Counter[str] = Counter()
     categories: Counter[str] = Counter()
-    for row in statistics.live if scope == "desk" else statistics.released:
+    rows = statistics.live if scope == "desk" else statistics.released
+    for row in rows:
         totals[row.indicator] += row.value
         if row.category:
             categories[row.category] += row.value

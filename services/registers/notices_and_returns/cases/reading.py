@@ -71,7 +71,8 @@ def get_notice(key: str, *, by: Identity, context: Context) -> Notice:
 def open_return(key: str, *, by: Identity, context: Context) -> OpenReturn:
     record = cast(Return, CaseRepository(RETURNS, context).get(key, by=by))
     notice = cast(Notice, CaseRepository(NOTICES, context).get(record["notice_id"], by=SYSTEM))
-    [standing], asks = standings_of_own([record], context), notice["asks"]
+    [standing] = standings_of_own([record], context)
+    asks = notice["asks"]
     threshold = context.settings.privacy_threshold
     sender = context.store.copies.known_organisation(record["sender_id"])
     collected = tally_collected(record, asks, context)

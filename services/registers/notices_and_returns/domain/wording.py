@@ -41,7 +41,8 @@ def parse_text(text: str, title: str) -> TypedText:
     addressee = lines.pop(0) if lines and _ADDRESSEE.fullmatch(lines[0]) else ""
     signature: list[str] = []
     if lines[1:] and _DATE.fullmatch(lines[-1]) and _ISSUER.fullmatch(lines[-2]):
-        lines, signature = lines[:-2], lines[-2:]
+        signature = lines[-2:]
+        lines = lines[:-2]
     ending: list[Passage] = []
     while lines and lines[-1].startswith(("特此通知", "联系人", "联系电话")):
         if lines[1:] and _level(lines[-2]):  # it belongs to the heading above

@@ -55,7 +55,8 @@ def format_value(value: Decimal | str | None) -> str:
 
 def indicator_heading(indicator: Indicator) -> str:
     """Name an indicator with its unit. A preset's English name implies a counting word."""
-    (zh, en), unit = indicator.words, indicator.unit_words[1]
+    zh, en = indicator.words
+    unit = indicator.unit_words[1]
     has_unit = indicator.organisation_id or indicator.suffixes[1]
     return t(f"{zh}（{indicator.unit}）", f"{en} ({unit})" if has_unit else en)
 

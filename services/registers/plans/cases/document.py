@@ -121,7 +121,9 @@ class PlanEditor:
         def change(plan: StoredPlan, _: ClientSession) -> None:
             if not document.has_text(plan["earlier_blocks"]):
                 raise NoEarlierText
-            plan["blocks"], plan["earlier_blocks"] = plan["earlier_blocks"], plan["blocks"]
+            replaced_blocks = plan["blocks"]
+            plan["blocks"] = plan["earlier_blocks"]
+            plan["earlier_blocks"] = replaced_blocks
 
         self._write(change)
 

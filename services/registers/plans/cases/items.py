@@ -112,9 +112,11 @@ def _long_term_rows(record: Record, context: Context) -> list[DetailRow]:
             for row in plans.annual_parts(record["_id"])
             for year in [row["year"]]
         ]
+    if not key:
+        return []
     return [
         DetailRow(t("所属规划任务", "Part of a long-term item"), row["title"], f"/desk/tasks/{key}")
-        for row in (plans.long_term_items(record["organisation_id"], record["year"]) if key else ())
+        for row in plans.long_term_items(record["organisation_id"], record["year"])
         if row["_id"] == key
     ]
 

@@ -366,9 +366,12 @@ def move(blocks: list[TextBlock], key: str, *, is_up: bool) -> None:
     first = blocks[start]
     second = blocks[middle]
     if first["level"] == second["level"]:
-        first["is_run_in"], second["is_run_in"] = second["is_run_in"], first["is_run_in"]
+        original_first = first.copy()
+        first["is_run_in"] = second["is_run_in"]
+        second["is_run_in"] = original_first["is_run_in"]
         if first["marker"] and second["marker"]:
-            first["marker"], second["marker"] = second["marker"], first["marker"]
+            first["marker"] = second["marker"]
+            second["marker"] = original_first["marker"]
     blocks[start:end] = blocks[middle:end] + blocks[start:middle]
 
 

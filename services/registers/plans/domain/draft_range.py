@@ -56,7 +56,8 @@ class RangeReader(DraftItems):
         not_plans = {part["first"] for part in draft["parts"] if part["kind"] != "plan"}
         spans = (stated_span(outlines[start]) for start in outlines if start not in not_plans)
         if span := next(filter(None, spans), None):
-            draft["year"], draft["end_year"], draft["is_year_stated"] = *span, True
+            draft["year"], draft["end_year"] = span
+            draft["is_year_stated"] = True
         fitted = [self._take(outline, start) for start, outline in outlines.items()]
         return all(fitted)
 

@@ -63,14 +63,15 @@ _AFTERWORD = re.compile(r"附件|附表|抄送|抄报|\(此件|\[[0-9]")
 def split_cover(paragraphs: Sequence[Paragraph]) -> tuple[list[Block], list[Paragraph]]:
     """Return the blocks of a notice that issues the plan below it, and the plan's paragraphs."""
     note = next((at for at, line in enumerate(paragraphs[:8]) if _COVER_NOTE.search(line.text)), -1)
-    for end in range(note + 1, note + 8) if note >= 0 else ():
+    if note < 0:
+        return [], list(paragraphs)
+    for end in range(note + 1, note + 8):
         lines = paragraphs[end : end + 4]
         if not lines or leading_marker(lines[0].text) or lines[0].rows:
             break
         is_signed = _is_office(lines[0]) and any(map(_is_date, lines))
-        if not (is_signed or _is_date(lines[0]) or _is_aside(lines[0])) and _count_title_lines(
-            lines
-        ):
+        is_still_cover = is_signed or _is_date(lines[0]) or _is_aside(lines[0])
+        if not is_still_cover and _count_title_lines(lines):
             blocks, rest = split_opening(paragraphs[:end])
             for part in mark_closing(rest):
                 if isinstance(part, Block):

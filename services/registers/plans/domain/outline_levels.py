@@ -17,8 +17,12 @@ from services.registers.plans.domain.outline_markers import (
 from services.registers.plans.domain.outline_text import is_page_number, mask_quotes, width_of
 
 # The styles of headings without a number: above 一、, above other such headings, and the rest.
-UNNUMBERED = _PART, _GROUP, _BARE = "part", "group", "bare"
-MAX_HEADING, _MAX_LONE_HEADING = 90, 50  # printed widths
+_PART = "part"
+_GROUP = "group"
+_BARE = "bare"
+UNNUMBERED = (_PART, _GROUP, _BARE)
+MAX_HEADING = 90  # printed width
+_MAX_LONE_HEADING = 50  # printed width
 STOCK_HEADING = re.compile(
     "指导思想|(?:总体|工作)(?:要求|思路|目标)|基本原则|主要(?:目标|任务|工作|措施)|目标任务"
     "|重点(?:工作|任务)|工作重点|(?:保障|工作|具体)措施"

@@ -26,15 +26,12 @@ _PUNCTUATED = re.compile("[,。;、]")
 
 def restore_paragraphs(paragraphs: Sequence[Paragraph]) -> list[Paragraph]:
     """Return the non-empty paragraphs, without white space around them."""
-    lines = [
-        paragraph._replace(text=line)
-        for paragraph in paragraphs
-        for line in (
-            [paragraph.text]
-            if paragraph.is_title or paragraph.level
-            else paragraph.text.split("\n")
-        )
-    ]
+    lines: list[Paragraph] = []
+    for paragraph in paragraphs:
+        if paragraph.is_title or paragraph.level:
+            lines.append(paragraph)
+        else:
+            lines += [paragraph._replace(text=line) for line in paragraph.text.split("\n")]
     return _join_wrapped(list(_gather_tables(lines)))
 
 

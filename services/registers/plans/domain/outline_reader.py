@@ -125,7 +125,9 @@ def _without_doubtful_months(
     joined = set()
     for at, block in enumerate(blocks):
         runs_on = block.is_run_in and not block.marker
-        for period in find_periods(block.text) if runs_on or not is_schedule(block.text) else ():
+        if not runs_on and is_schedule(block.text):
+            continue
+        for period in find_periods(block.text):
             if (period.start or runs_on) and not period.is_labelled:
                 inside.append(at)
                 before = block.text[: period.start][-1:]

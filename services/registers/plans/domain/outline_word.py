@@ -189,7 +189,8 @@ class WordDocument:
 def _descendants(parent: Element, tags: tuple[str, ...]) -> Iterator[Element]:
     """Yield the outermost elements with these tags, through links, controls and insertions."""
     # Word stores a text box twice: as a drawing, and in an older form.
-    for child in parent[:1] if parent.tag == "AlternateContent" else parent:
+    children = parent[:1] if parent.tag == "AlternateContent" else list(parent)
+    for child in children:
         if child.tag in tags:
             yield child
         elif child.tag not in _SKIPPED:

@@ -255,9 +255,10 @@ class DraftEditor(DraftItems):
         block = self._blocks[index_of(self._blocks, repair["block_id"])]
         style = repair["style"]
         is_level = style.startswith("heading") or (style == "prose" and block["kind"] == "heading")
+        candidates = review.chosen_blocks(self._draft) if is_level else []
         self._draft["similar"] = {
             other["id"]: style
-            for other in (review.chosen_blocks(self._draft) if is_level else ())
+            for other in candidates
             if other is not block and style_of(other) != style and _are_alike(block, other)
         }
         document.restyle(block, style)

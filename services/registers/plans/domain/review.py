@@ -283,7 +283,9 @@ def match_existing(
     for by_title in (True, False):
         for key, proposal in draft["items"].items():
             wanted = proposal["title"] if by_title else new_texts[proposal["block"]]
-            for item in () if key in matches else unmatched:
+            if key in matches:
+                continue
+            for item in unmatched:
                 if wanted == (item["title"] if by_title else texts.get(item["_id"])):
                     matches[key] = item
                     unmatched.remove(item)

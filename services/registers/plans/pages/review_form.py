@@ -68,9 +68,10 @@ def store_entries(
     """Keep the entries in a repaired draft. Undoing restores those that only the repair changed."""
     entries: dict[str, str | None] = {**entered}
     if repair["action"] == "undo":
-        for change in before["undo"][-1]["entries"] if before["undo"] else ():
-            if entered.get(change["name"]) == change["after"]:
-                entries[change["name"]] = change["before"]
+        if before["undo"]:
+            for change in before["undo"][-1]["entries"]:
+                if entered.get(change["name"]) == change["after"]:
+                    entries[change["name"]] = change["before"]
     else:
         entries = {
             **_with_ticks(entered, repair, outcome),

@@ -163,7 +163,9 @@ def _splits(text: DraftText, start: int, end: int) -> list[RepairButton]:
     words = text.words(start, end)
     choices = list[RepairButton]()
     for pattern in _BREAKS:
-        for match in [] if choices else [*pattern.finditer(words)][:_MAX_SPLITS]:
+        if choices:
+            break
+        for match in [*pattern.finditer(words)][:_MAX_SPLITS]:
             if rest := words[match.end() :][:_SPLIT_WORDS].partition("\n")[0]:
                 position = start + len(compact(words[: match.end()]))
                 repair = request_for(

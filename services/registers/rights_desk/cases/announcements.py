@@ -70,7 +70,9 @@ def announce_work(
     known = _announced(change.before, tree)
     informed = {actor_id(change.principal), *alerted_ids}
     record["announced"] = []
-    for work in () if is_finished else _waiting_work(record, tree):
+    if is_finished:
+        return
+    for work in _waiting_work(record, tree):
         returned = _RETURNS.get(change.transition) if work.kind == "case" else None
         if not returned and (earlier := _find(work, known, record)):
             record["announced"].append(earlier)

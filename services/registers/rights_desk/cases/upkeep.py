@@ -58,6 +58,8 @@ def announce_waiting_work(*, context: Context) -> None:
     This also announces the requests that arrived during a flood's pause. Safe to rerun.
     """
     tree = context.store.desks.tree()
+    if not tree.by_id:
+        return
     now = context.clock()
     throttles = context.store.throttles
     paused = [
@@ -70,7 +72,7 @@ def announce_waiting_work(*, context: Context) -> None:
             "locked_at": None,
             "$nor": [{"status": "triage", "organisation_id": {"$in": paused}}],
         }
-        for case in cases.iterate(where, by=SYSTEM) if tree.by_id else ():
+        for case in cases.iterate(where, by=SYSTEM):
             if needs_announcing(case, tree) or alerts.is_outdated(case, tree):
                 cases.update(case["_id"], case_type.on_save, by=SYSTEM)
 
@@ -133,7 +135,9 @@ def report_account_changes(events: Iterable[Event], *, context: Context) -> None
     """Notify the desks of a change to a member's or adviser's sign-in, once per event."""
     store = context.store
     tree = store.desks.tree()
-    for event in events if tree.staffed else ():
+    if not tree.staffed:
+        return
+    for event in events:
         person_id = event["data"]["volunteer_id"]
         recipients: set[str] = set()
         for desk in tree.of_member(person_id):
@@ -163,7 +167,9 @@ def _move_unattended(cases: CaseRepository, tree: DeskTree) -> None:
         conditions: list[Filter] = [{"$or": exclusion_filters(member)} for member in desk.members]
         where = {"$and": [{"organisation_id": desk.id}, *conditions]}
         # Counting first lets the exclusion indexes answer, which a sorted query might not use.
-        for case in cases.iterate(where, by=SYSTEM) if cases.count(where, by=SYSTEM) else ():
+        if not cases.count(where, by=SYSTEM):
+            continue
+        for case in cases.iterate(where, by=SYSTEM):
             with suppress(NoDesk):  # it waits for the next appointment
                 if case.has_content:
                     cases.apply(case["_id"], "inherit", by=SYSTEM)

@@ -79,7 +79,12 @@ class IncidentPages(CasePages):
         tree = store.desks.tree()
         own = own_desks(current(), self.context)
         person = store.copies.person(current().volunteer_id)
-        path = own[0].path if own else store.copies.path_of(person) if person else ""
+        if own:
+            path = own[0].path
+        elif person:
+            path = store.copies.path_of(person)
+        else:
+            path = ""
         if not current().has("organiser"):  # who cannot look people up
             fields = [field for field in fields if field.name != "excluded_people"]
         groups = INCIDENTS.layout.form_groups

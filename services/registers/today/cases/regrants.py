@@ -99,7 +99,9 @@ def _adviser_tasks(
 def _seat_tasks(merged_ids: list[str], by: Identity, context: Context) -> Iterator[Task]:
     seats = CaseRepository(members.DESK_MEMBERS, context)
     where: Filter = {"volunteer_id": {"$in": merged_ids}, "status": "active"}
-    for seat in seats.iterate(where, by=by) if seats.exists(where, by=SYSTEM) else ():
+    if not seats.exists(where, by=SYSTEM):
+        return
+    for seat in seats.iterate(where, by=by):
         kept = _get_kept(seat["volunteer_id"], context)
         desk_id = seat["organisation_id"]
         if not context.store.desks.is_appointed(kept["_id"], desk_id, None):

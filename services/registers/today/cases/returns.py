@@ -63,7 +63,9 @@ def _verb(standing: Standing) -> str:
 def _missing_tasks(own_ids: list[str], context: Context) -> Iterator[Task]:
     days = (context.today - _CHASED_FOR).isoformat(), context.today.isoformat()
     notices = {row["_id"]: row for row in context.store.returns.due_between(own_ids, *days)}
-    for key, standings in standings_by_notice(notices, context).items() if notices else ():
+    if not notices:
+        return
+    for key, standings in standings_by_notice(notices, context).items():
         if missing := sum(standing.is_missing for standing in standings):
             title = notices[key]["title"]
             total = len(standings)

@@ -27,7 +27,8 @@ def list_desk_tasks(by: Identity, *, context: Context) -> list[Task]:
 def _type_tasks(case_type: CaseType, own: list[str], by: Identity, context: Context) -> list[Task]:
     cases = CaseRepository(case_type, context)
     url = REGISTERED[case_type.name].url
-    (zh, en), now = case_type.title, context.clock()
+    zh, en = case_type.title
+    now = context.clock()
     kind = TaskKind(case_type.name, Bilingual(zh, en), f"{url}?state=by-deadline", "shield-lock")
     new_states = [case_type.initial_state, "triage"]
 

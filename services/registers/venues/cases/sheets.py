@@ -377,7 +377,8 @@ def _premises(row: ParsedRow) -> str:
 def _dates(values: Mapping[str, Any], today: date) -> Document:
     """Count a venue from the last day of a month or year, and keep that period as it was stated."""
     dates = {"until": str(last_day(values["until"]))} if values["until"] else {}
-    for name in _STARTS if values["level"] else ("since",):
+    required_starts = _STARTS if values["level"] else ("since",)
+    for name in required_starts:
         if not values[name]:
             dates |= {name: str(today), f"{name}_period": ""}
     for name in filter(values.get, _STARTS):

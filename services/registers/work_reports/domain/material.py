@@ -230,7 +230,8 @@ def clause_label(name: str, clause: Clause) -> Words:
 
 
 def comparison_facts(name: str, fact: Fact, before: Number, lines: str) -> dict[str, Fact]:
-    (zh, en), now = fact.label, fact.number.value or 0
+    zh, en = fact.label
+    now = fact.number.value or 0
     facts = {
         f"{name}.before": fact._replace(
             number=before, label=(f"去年{zh}", f"{en} last year"), lines=lines

@@ -47,7 +47,9 @@ def mark_adults(family: Document, rows: Sequence[ParsedRow]) -> None:
         if row.answers.get(_key(field, row.sheet, row.findings)) == "adult"
     }
     has_child = not CHILD_TYPES.isdisjoint(family["types"])
-    for person in family["members"] if has_child else (family, *family["members"]):
+    # If the family's type is about a child, the person who names the record may be that child.
+    candidates = family["members"] if has_child else (family, *family["members"])
+    for person in candidates:
         relation = person["relation"] or HEAD * (not has_child)
         may_be_adult = is_head_word(relation) or is_likely_adult(relation)
         may_be_adult &= not person["schooling"]

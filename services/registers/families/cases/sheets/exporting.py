@@ -138,7 +138,7 @@ def _linked_rows(
     teams = context.store.copies.teams(case["team_id"] for case in cases if case.get("team_id"))
     for case in cases:
         family, pairing = (linked.get(case.get(key) or "") for key in ("family_id", "pairing_id"))
-        people = (person for _, person in (people_of(family) if family else ()))
+        people = [person for _, person in people_of(family)] if family else []
         recipients = (p for p in people if is_same_name(p["name"], case.get("recipient") or ""))
         yield {
             **{f.name: _cell(f, case.get(f.name), names, context) for f in case_type.fields},

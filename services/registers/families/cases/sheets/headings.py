@@ -130,11 +130,14 @@ def _assign_ticks(layout: Layout) -> None:
             layout.assign(heading, "type_tick")
             layout.readings[heading.name] = FAMILY_TYPES[ticked_type(heading) or "other"]
     is_stated = has_types or layout.label or "types" in layout.section_fields
-    for heading in () if is_stated else layout.headings_of("") + layout.headings_of("needs"):
-        is_likely = 2 * sum(map(bool, map(type_named, layout.texts(heading)))) > len(layout.data)
+    if is_stated:
+        return
+    for heading in layout.headings_of("") + layout.headings_of("needs"):
+        rows_naming_type = sum(bool(type_named(text)) for text in layout.texts(heading))
+        is_likely = 2 * rows_naming_type > len(layout.data)
         if is_likely and not layout.headings_of("types", "type_tick", "household"):
             layout.assign(heading, "types")
-    if layout.is_on_page and not (is_stated or layout.headings_of("types", "type_tick")):
+    if layout.is_on_page and not layout.headings_of("types", "type_tick"):
         propose_from_needs(layout, of_children=is_about_children(layout))
 
 
@@ -254,8 +257,9 @@ class _People:
 
     def _ask_for_carer(self) -> None:
         layout = self._layout
-        is_open = layout.is_on_page and "监护人" not in self._names.values()
-        for heading in layout.headings_of("") if is_open else ():
+        if not layout.is_on_page or "监护人" in self._names.values():
+            return
+        for heading in layout.headings_of(""):
             is_likely = _CARER.search(heading.label) and not re.search("关系|称谓", heading.label)
             texts = [*filter(has_text, layout.texts(heading))] if is_likely else []
             if self._holds_names(texts) and not layout.is_chosen(heading):

@@ -94,12 +94,11 @@ class _Household:
     is_new: bool = False
 
     def add(self, marks: _Marks) -> None:
-        self.last, self.number, self.head = (
-            marks,
-            self.number or marks.number,
-            self.head or marks.head,
-        )
-        self.head_id, self.address = self.head_id or marks.head_id, self.address or marks.address
+        self.last = marks
+        self.number = self.number or marks.number
+        self.head = self.head or marks.head
+        self.head_id = self.head_id or marks.head_id
+        self.address = self.address or marks.address
         self.has_head_row |= marks.is_head
 
     @property
@@ -210,7 +209,9 @@ class Households:
     def check(self, row: ParsedRow) -> None:
         """Raise HouseholdUnclear with its questions if the row's household is in doubt."""
         household = self._by_row.get((row.sheet, row.number))
-        doubts = [doubt for doubt in (household.doubts if household else ()) if doubt.applies()]
+        if not household:
+            return
+        doubts = [doubt for doubt in household.doubts if doubt.applies()]
         if doubts:
             first = doubts[0].other.place
             second = doubts[0].row.place
