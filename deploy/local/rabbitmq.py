@@ -7,6 +7,7 @@ system-wide RabbitMQ.
 import json
 import os
 import secrets
+import subprocess
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
@@ -16,6 +17,7 @@ import amqp
 from deploy.local import keys, programs
 from deploy.local.processes import Process
 
+_NODE = "kindhours@localhost"
 _CONFIG = """\
 listeners.tcp.1 = 127.0.0.1:{port}
 load_definitions = definitions.json
@@ -60,7 +62,7 @@ def process(
         "RABBITMQ_CONF_ENV_FILE": "/dev/null",
         "RABBITMQ_CONFIG_FILE": "rabbitmq.conf",
         "RABBITMQ_ENABLED_PLUGINS_FILE": "plugins",
-        "RABBITMQ_NODENAME": "kindhours@localhost",
+        "RABBITMQ_NODENAME": _NODE,
         "RABBITMQ_DIST_PORT": str(ports["distribution"]),
         # A newer broker cannot start on older data; `migrate` refills its queues.
         "RABBITMQ_MNESIA_BASE": f"data-{programs.VERSIONS['rabbitmq-server']}",
@@ -84,6 +86,35 @@ def process(
     return Process(
         "rabbitmq", [prefix / "lib/rabbitmq/sbin/rabbitmq-server"], log, environment, folder
     )
+
+
+def run_rabbitmqctl(folder: Path, epmd_port: int, *arguments: str, stdin: str = "") -> str:
+    """Run ``rabbitmqctl`` on the broker that runs in ``folder``, and return its output.
+
+    Raises subprocess.CalledProcessError if it fails.
+    """
+    prefix = _programs()
+    environment = {
+        "HOME": "home",  # holds the broker's cookie, which authenticates the command
+        "LANG": "C.UTF-8",
+        "PATH": f"{prefix / 'bin'}:{os.environ['PATH']}",
+        "ERL_EPMD_PORT": str(epmd_port),
+        "ERL_EPMD_ADDRESS": "127.0.0.1",
+        "RABBITMQ_CONF_ENV_FILE": "/dev/null",
+        "RABBITMQ_NODENAME": _NODE,
+        # The command is an Erlang node too, and would listen on every interface.
+        "RABBITMQ_CTL_ERL_ARGS": "+sbwt none -kernel inet_dist_use_interface {127,0,0,1}",
+    }
+    program = str(prefix / "lib/rabbitmq/sbin/rabbitmqctl")
+    return subprocess.run(
+        [program, "--quiet", *arguments],
+        input=stdin,
+        env=environment,
+        cwd=folder,
+        capture_output=True,
+        text=True,
+        check=True,
+    ).stdout
 
 
 def _programs() -> Path:

@@ -54,6 +54,10 @@ class RunFile:
         """Check whether ``mongo_uri`` names the MongoDB that the stack itself starts."""
         return f"@127.0.0.1:{self.ports.get('mongod')}/" in self.mongo_uri
 
+    def uses_own_rabbitmq(self) -> bool:
+        """Check whether ``amqp_uri`` names the RabbitMQ that the stack itself starts."""
+        return f"@127.0.0.1:{self.ports.get('amqp')}/" in self.amqp_uri
+
     def release_ports(self) -> None:
         release(self.ports.values())
 

@@ -1,8 +1,7 @@
 """The outbox relay: publishes stored events with confirms, then moves them to the history.
 
 Delivery is at least once. A relay that crashes between the confirm and clearing the outbox
-publishes again, so consumers are idempotent. A message carries up to 100 events of one type, which
-the relay does not parse.
+publishes again, so consumers are idempotent. A message carries up to 100 events of one type.
 """
 
 import threading
@@ -15,6 +14,7 @@ from kombu import Connection
 
 from shared.contracts.catalogue import exchange_name, has_subscribers
 from shared.messaging.publisher import Publisher
+from shared.messaging.reader_routing import address_to_readers
 from shared.messaging.spans import trace_publishing
 from shared.observability import watchdog
 from shared.observability.logs import logger
@@ -202,8 +202,9 @@ class Relay:
             publish = trace_publishing(self._channel().publish)
             publish(
                 [
-                    (exchange_name(item["type"]), item["type"], item["body"], {})
+                    (exchange_name(item["type"]), item["type"], body, headers)
                     for item in subscribed
+                    for body, headers in address_to_readers(item["type"], item["body"])
                 ]
             )
         outbox.archive_messages(self._database, messages)

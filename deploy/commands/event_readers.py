@@ -1,0 +1,102 @@
+"""``kindhours event-readers``: manage read-only RabbitMQ users for other programs.
+
+AMQP can create queues but not users, which takes ``rabbitmqctl``. These commands run it on the
+broker that Kindhours itself starts. For any other broker, they print the line to run there.
+"""
+
+import json
+import re
+import secrets
+import shlex
+import subprocess
+
+import click
+
+from deploy.admin import event_readers
+from deploy.local import rabbitmq
+from deploy.local.discovery import STATE, get_endpoints
+from deploy.local.run_file import RunFile
+
+_VALID_NAME = re.compile(r"[a-z][a-z0-9-]{0,39}")  # "city-portal", but not "City" or "hours.*"
+
+
+@click.group("event-readers")
+def command() -> None:
+    """Let other programs read credited hours from RabbitMQ."""
+
+
+@command.command()
+@click.argument("name")
+def add(name: str) -> None:
+    """Create a read-only user and its queue, and print their settings.
+
+    The reader receives the credited and corrected hours of every organisation. If NAME exists, it
+    gets a new password and keeps its waiting events.
+    """
+    reader = _to_user_name(name)
+    endpoints = get_endpoints(STATE)
+    password = secrets.token_hex(24)
+    event_readers.declare_queue(endpoints.amqp_uri, reader)
+    definitions = json.dumps(event_readers.build_definitions(endpoints.amqp_uri, reader, password))
+    if endpoints.uses_own_rabbitmq():
+        _run_rabbitmqctl(endpoints, "import_definitions", stdin=definitions)
+    else:
+        line = f"printf %s {shlex.quote(definitions)} | rabbitmqctl import_definitions"
+        _print_for_broker("The queue is ready. To create its user", line)
+    uri, *other_nodes = event_readers.build_uris(endpoints.amqp_uri, reader, password)
+    click.echo(f"export KINDHOURS_EVENTS_URI={shlex.quote(uri)}")
+    click.echo(f"export KINDHOURS_EVENTS_QUEUE={reader}")
+    for other_uri in other_nodes:
+        click.echo(f"# another node: {other_uri}")
+
+
+@command.command("list")
+def list_() -> None:
+    """Print the name of each reader."""
+    endpoints = get_endpoints(STATE)
+    if not endpoints.uses_own_rabbitmq():
+        line = f"rabbitmqctl list_users | grep -F {event_readers.PREFIX}"
+        _print_for_broker("To list the readers", line)
+        return
+    for user in json.loads(_run_rabbitmqctl(endpoints, "list_users", "--formatter=json")):
+        if user["user"].startswith(event_readers.PREFIX):
+            click.echo(user["user"].removeprefix(event_readers.PREFIX))
+
+
+@command.command()
+@click.argument("name")
+def remove(name: str) -> None:
+    """Delete a reader's user, queue and waiting events."""
+    reader = _to_user_name(name)
+    endpoints = get_endpoints(STATE)
+    # The queue goes first, so the reader receives nothing more even if its user remains.
+    event_readers.delete_queue(endpoints.amqp_uri, reader)
+    if endpoints.uses_own_rabbitmq():
+        _run_rabbitmqctl(endpoints, "delete_user", reader)
+        click.echo(f"removed {name}")
+    else:
+        line = f"rabbitmqctl delete_user {reader}"
+        _print_for_broker("The queue is deleted. To delete its user", line)
+
+
+def _to_user_name(name: str) -> str:
+    if not _VALID_NAME.fullmatch(name):
+        raise click.BadParameter(
+            "use up to 40 lower-case letters, digits and hyphens, starting with a letter",
+            param_hint="NAME",
+        )
+    return event_readers.PREFIX + name
+
+
+def _run_rabbitmqctl(endpoints: RunFile, *arguments: str, stdin: str = "") -> str:
+    folder = STATE / "rabbitmq"
+    try:
+        return rabbitmq.run_rabbitmqctl(folder, endpoints.ports["epmd"], *arguments, stdin=stdin)
+    except subprocess.CalledProcessError as error:
+        reason = (error.stderr or error.stdout).removeprefix("Error:").strip()
+        raise click.ClickException(f"rabbitmqctl failed: {reason}") from None
+
+
+def _print_for_broker(purpose: str, line: str) -> None:
+    """Print to standard error, so that the output of ``add`` can still be passed to ``eval``."""
+    click.echo(f"{purpose}, run this on a RabbitMQ node:\n{line}", err=True)
