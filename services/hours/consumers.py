@@ -55,10 +55,12 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
     import_pace = Pace(POSTING_SHARE)
 
     def credit(batch: Batch) -> list[Outcome]:
+        """Credit check-outs and home visits. A running import slows down to let them through."""
         import_pace.note_live_work()
         return credit_or_hold(batch.events, credit_now, context=context)
 
     def people(batch: Batch) -> None:
+        """Update the replicas. A new ID number can release held hours, and a merge moves hours."""
         replicate_volunteers(batch.events, store=context.store, zone=context.zone)
         ids = volunteer_ids_in(batch.events)
         merged = {merge.origin for merge in context.store.merges.involving(ids)}

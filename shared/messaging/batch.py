@@ -1,5 +1,9 @@
 """Process a batch of events: validate each, run the handler and isolate poison events.
 
+An event is *done* once it is processed. It is *poison* if it can never be processed, and then
+becomes a dead letter. If the fault lies elsewhere, as when MongoDB is down, ``Hold`` is raised and
+the consumer retries the whole batch.
+
 This module is independent of nameko and AMQP, so tests, simulations and replays can deliver events
 exactly as the broker does.
 """
@@ -76,13 +80,29 @@ def process_received(handler: Handler, received: list[ReceivedEvent]) -> list[Ou
     """Process already validated events. Invalid ones become Poison. Raises Hold."""
     valid = [item for item in received if not item.fault]
     outcomes = iter(_run_or_bisect(handler, valid) if valid else ())
+    # Put the handler's outcomes back among the invalid events, in the order of arrival.
     return [Poison(item.fault) if item.fault else next(outcomes) for item in received]
 
 
 def _run_or_bisect(handler: Handler, received: list[ReceivedEvent]) -> list[Outcome]:
     """Run the handler, bisecting the batch on failure until the poison event is isolated.
 
-    A batch that is too large for one transaction is split in the same way.
+    A batch that is too large for one transaction is split in the same way. Here the handler fails
+    on event "c", and the other three are still processed:
+
+    >>> def work(batch):
+    ...     ids = "".join(event["id"] for event in batch.events)
+    ...     print("trying", ids)
+    ...     if "c" in ids:
+    ...         raise ValueError("bad event")
+    >>> received = [ReceivedEvent({"id": key}, fault=None) for key in "abcd"]
+    >>> [type(outcome).__name__ for outcome in _run_or_bisect(Handler(work), received)]
+    trying abcd
+    trying ab
+    trying cd
+    trying c
+    trying d
+    ['Done', 'Done', 'Poison', 'Done']
     """
     try:
         batch = Batch([item.event for item in received])

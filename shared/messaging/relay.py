@@ -2,6 +2,11 @@
 
 Delivery is at least once. A relay that crashes between the confirm and clearing the outbox
 publishes again, so consumers are idempotent. A message carries up to 100 events of one type.
+
+For example, a check-out stores ``attendance_recorded`` in the ``outbox`` field of its sign-up. In
+its next *round* (``_pump``), the relay reads such documents, publishes their events, copies them to
+the history and removes them from the documents. The rest of this module decides when to run a
+round: soon after a write, less often in a rush, and hardly ever while nothing happens.
 """
 
 import threading
@@ -78,6 +83,7 @@ class Relay:
         self._idle = idle_seconds
         self._leads = leads
         self._on_write = stirred
+        # How many records the next round reads, by collection.
         self._records = dict.fromkeys(collections, _INITIAL_BATCH_SIZE)
         self._publisher: Publisher | None = None
         self._connection: Connection | None = None
@@ -115,6 +121,7 @@ class Relay:
                 published = self.pump(due) if due and self._leads() else 0
                 pause = self._idle
             except Exception as error:
+                # The events stay in the outbox, so a later round publishes them.
                 pause = min(max(pause * 2, 0.1), _MAX_BACKOFF_SECONDS)
                 self._log.warning("relay waits", reason=error, seconds=pause)
                 self._drop_connection()
@@ -122,6 +129,7 @@ class Relay:
                 continue
             if published:
                 self._on_write()
+                # Let the next batch build up, unless the event came alone or more are waiting.
                 if published > 1 and not self._has_backlog:
                     time.sleep(self.pause_after(published))
                 last = time.monotonic()
@@ -141,6 +149,7 @@ class Relay:
             until = time.monotonic() + _ASLEEP_SECONDS
             with change_stream.watch_writes(self._database) as wait_for_write:
                 self._on_write()
+                # Poll once the stream is open, or a write just before it would be missed.
                 due = bool(outbox.list_pending_collections(self._database, self._collections))
                 writes = 0
                 while not (due or self._finishing or time.monotonic() > until):
@@ -193,11 +202,14 @@ class Relay:
             self.idle = True
 
     def _pump(self, collection: str) -> int:
+        """Publish one batch of a collection's records, and return the number of events."""
         records = outbox.pending(self._database, collection, self._records[collection])
         if not records:
             return 0
+        # A read that reached its limit has probably left more records behind.
         self._has_backlog |= len(records) == self._records[collection]
         messages = outbox.build_messages(records)
+        # The broker would return a message that no queue takes, so those only go to the history.
         if subscribed := [item for item in messages if has_subscribers(item["type"])]:
             publish = trace_publishing(self._channel().publish)
             publish(
@@ -207,6 +219,7 @@ class Relay:
                     for body, headers in address_to_readers(item["type"], item["body"])
                 ]
             )
+        # The outbox is cleared last: a crash before that repeats events, but loses none.
         outbox.archive_messages(self._database, messages)
         outbox.clear(self._database, collection, records)
         events = sum(message["count"] for message in messages)
@@ -223,6 +236,7 @@ class Relay:
         return since is not None and time.monotonic() - since >= _CUT_OFF_SECONDS
 
     def _channel(self) -> Publisher:
+        """Return the publisher, connecting first if there is none."""
         if self._publisher is None:
             self._connecting_since = self._connecting_since or time.monotonic()
             self._connection = self._connect()

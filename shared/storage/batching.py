@@ -2,6 +2,10 @@
 
 There is no background thread. The first caller processes the batch, and callers that arrive in the
 meantime form the next one. A request that arrives alone is a batch of one and does not wait.
+
+For example, A checks out and becomes the *leader*: its thread writes the batch [A]. B and C arrive
+during that write, and wait. When A has finished, it wakes B, whose thread writes [B, C] at once and
+hands C its result. Three requests have taken two writes.
 """
 
 import threading
@@ -90,6 +94,9 @@ class Batcher:
         ``process`` returns one result or exception per call, and must be equivalent for all callers
         of a key. If it raises, so does every call in the batch. Raises Busy, without processing the
         item, if its turn does not come in time.
+
+        >>> Batcher().submit("double", 21, lambda calls: [call.item * 2 for call in calls])
+        42
         """
         waiter: _Waiter[Item, Result] = _Waiter(Call(item))
         with self._lock:
@@ -102,7 +109,7 @@ class Batcher:
                 queue.gathered.set()
         if not is_leader:
             self._wait(waiter, queue)
-        if not waiter.outcome:
+        if not waiter.outcome:  # the first caller, or one that was woken to lead the next batch
             self._lead(key, queue, process)
         forget_reads()  # another thread may have written for this caller
         [outcome] = waiter.outcome
@@ -118,6 +125,7 @@ class Batcher:
             if waiter in queue.waiters and not waiter.released.is_set:
                 queue.waiters.remove(waiter)
                 raise Busy(seconds=2)
+        # The item is already in a batch, or is about to lead one, so it is too late to give up.
         waiter.released.wait()
 
     def _lead(
@@ -155,6 +163,7 @@ class Batcher:
                 waiter.released.set()
 
     def _mark_crowded(self, key: str) -> None:
+        """Make this key's next batch wait for more callers, and forget rushes that are over."""
         now = time.monotonic()
         current = {other: end for other, end in self._crowded_until.items() if end > now}
         self._crowded_until = current | {key: now + _CROWDED_SECONDS}

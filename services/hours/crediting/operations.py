@@ -1,5 +1,10 @@
 """Credit attendances, hold those of unidentified people, and follow voided activities.
 
+A check-out enters at ``credit_or_hold``. ``credit_attendance`` turns its event into a *claim* (the
+time to credit), ``_allocate`` works out what the claim changes, and ``post_journals`` writes that
+as *journals* (ledger entries). For example, an attendance from 09:00 to 11:00 gets a journal of
++120 minutes. If its end is corrected to 10:30, revision 2 arrives and adds two more: -120 and +90.
+
 Crediting ``attendance_recorded`` and ``visit_hours_decided`` events is idempotent: journals store
 each attendance's revision, so duplicates and older revisions are ignored.
 
@@ -61,8 +66,8 @@ def credit_attendance(events: Sequence[Event], *, context: Context) -> list[Outc
     book = context.store.rules.book()
     days = DailyLimits(book, context.zone)
     outcomes: list[Outcome] = []
-    newest: dict[str, TimeClaim] = {}
-    requests: dict[str, str] = {}
+    newest: dict[str, TimeClaim] = {}  # by attendance id; a batch may hold several revisions
+    requests: dict[str, str] = {}  # the id of the request behind each of those, for tracing
     traces: list[Document] = []
     for event in events:
         data = event["data"]
@@ -103,21 +108,26 @@ def _allocate(
     session: ClientSession,
 ) -> list[Entry]:
     """Compute each volunteer's postings from the new claims and the existing credits."""
+    # Most claims touch no earlier credit. Small summaries are enough to show that, so whole
+    # journals are loaded only for the volunteers whose claims do.
     summaries = store.journals.nearby_summaries(claims, session)
     fresh = with_current_holders(newer_claims(claims, summaries), summaries)
     interacting = interacting_claims(fresh, summaries, days)
     journals = _load_affected_journals(interacting, store, session) if interacting else []
     if journals and (moved := with_current_holders(fresh, journals)) != fresh:
+        # A merge of profiles has moved a corrected attendance, so count it with its new holder.
         fresh = moved
         journals = _load_affected_journals(moved, store, session)
     credited: defaultdict[str, dict[str, TimeClaim]] = defaultdict(dict)
     for active in unreversed_claims(journals):
         credited[active.volunteer_id][active.attendance_id] = active
     changes: defaultdict[str, dict[str, TimeClaim | None]] = defaultdict(dict)
+    # Check the revisions again: the summaries may have lacked an attendance's later journals.
     for claim in newer_claims(fresh, journals):
         changes[claim.volunteer_id][claim.attendance_id] = claim
     next_entries = next_entry_numbers(journals)
     allocations = allocate_all(changes, credited, days, store=store, session=session)
+    # Events that no single claim caused, such as a new star, get the volunteer's last request id.
     latest = {claim.volunteer_id: requests[claim.attendance_id] for claim in claims}
     return [
         Entry(person, allocation, next_entries, latest.get(person, ""), requests=requests)

@@ -1,6 +1,37 @@
-"""Compute the postings that bring the ledger into line.
+"""Work out which credits to add and reverse when a volunteer's attendances change.
 
-The postings are the difference between the minutes that count now and those already credited.
+A *claim* is an attendance's time, submitted for crediting. Claims affect each other: a minute that
+two of them cover counts once, and a day has a limit. So ``allocate`` counts the nearby claims again
+and returns a *posting* for each whose credit must change. It reads and writes nothing.
+
+>>> from dataclasses import replace
+>>> from datetime import UTC
+>>> from services.hours.rules.domain.values import Rules
+>>> limits = DailyLimits(Rules(), UTC)
+>>> def claim(key, from_hour, to_hour):
+...     start = from_hour * 60
+...     return TimeClaim(
+...         key, "volunteer", revision=1, check_in=start, start=start, end=to_hour * 60, void=False,
+...         session=Session("account", key, start), needed=0, terms=Rules().terms, record={},
+...     )
+>>> def show(allocation):
+...     for posting in allocation.postings:
+...         before = posting.reversed.count.minutes if posting.reversed else 0
+...         print(posting.attendance_id, before, "->", posting.counted.minutes)
+
+A volunteer helps at the library from 10:00 to 12:00:
+
+>>> library = claim("library", 10, 12)
+>>> show(allocate({"library": library}, {}, limits))
+library 0 -> 120
+
+An attendance in the park from 09:00 to 11:00 arrives afterwards. The earlier check-in gets the hour
+that they share, so the library's credit is replaced:
+
+>>> credited = {"library": replace(library, count=Count(120))}
+>>> show(allocate({"park": claim("park", 9, 11)}, credited, limits))
+library 120 -> 60
+park 0 -> 120
 """
 
 from collections.abc import Collection, Iterable, Mapping

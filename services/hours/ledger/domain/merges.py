@@ -82,11 +82,13 @@ def plan_moves(
     moves = []
     for last in last_journals(journals).values():
         is_active = last["kind"] == "credit"
+        # A reversal with ``merged_ids`` only withheld the credit. Any other reversal is left alone.
         if origin_of(last) != origin or not (is_active or "merged_ids" in last):
             continue
         approver = last["evidence"]["approved_by"] if "evidence" in last else None
         is_own_entry = last["recorded_by"] in chain or approver in chain
         is_own_entry = is_own_entry or is_own_witness(last, people)
+        # Only a back-entry has an approver, and a back-entry is not held.
         is_allowed = (approver or not is_held(last)) and not is_own_entry
         holder = [origin, *chain][-1] if is_allowed else None
         if holder != (last["volunteer_id"] if is_active else None):
@@ -95,12 +97,24 @@ def plan_moves(
 
 
 def next_credit_entry(last: Journal) -> int:
-    """Return the sequence number of an attendance's next credit, given its latest journal."""
+    """Return the sequence number of an attendance's next credit, given its latest journal.
+
+    Credits have even numbers, and each leaves the following odd number to its reversal.
+
+    >>> next_credit_entry({"_id": "a-000", "kind": "credit"})
+    2
+    >>> next_credit_entry({"_id": "a-001", "kind": "reversal"})
+    2
+    """
     return entry_number(last) + (2 if last["kind"] == "credit" else 1)
 
 
 def next_reversal_id(reversal_id: str) -> str:
-    """Return the id that the reversal of the following credit would have."""
+    """Return the id that the reversal of the following credit would have.
+
+    >>> next_reversal_id("a-001")
+    'a-003'
+    """
     attendance_id, _, entry = reversal_id.rpartition("-")
     return journal_id(attendance_id, int(entry) + 2)
 

@@ -1,7 +1,11 @@
 """Allocate several volunteers' claims and post the result to the ledger.
 
-Allocation allows for approved extra hours. Posting writes journals, updates accounts and publishes
-events.
+Callers use two functions in one transaction. ``allocate_all`` works out which credits to add and
+reverse, allowing for approved extra hours. ``post_journals`` then writes the journals, adds them to
+the balances and stores their events in the outbox.
+
+For example, a credit of two hours is one journal with two lines: +120 on ``volunteer:<id>`` and
+-120 on ``issued:<organisation id>:2026-05``. Its event is ``hours_credited``.
 """
 
 from collections import defaultdict
@@ -70,6 +74,7 @@ def allocate_all(
     }
     if not over_limit:
         return allocations
+    # The first pass used the ordinary limits. Repeat it for those who were approved a higher one.
     for person, limits in _approved_limits(over_limit, store, session).items():
         own_limits = replace(days, approved=limits)
         allocations[person] = allocate(
@@ -195,7 +200,7 @@ def _build_posting(entry: Entry, posting: Posting, at: datetime) -> list[Journal
 def _build_event(entry: Entry, posting: Posting, last: Journal, zone: tzinfo) -> Event:
     """Build the event that notifies the volunteer, from the posting's last journal."""
     request = (entry.requests or {}).get(posting.attendance_id, entry.request_id)
-    if posting.credited and not entry_number(last):
+    if posting.credited and not entry_number(last):  # number 0 is the attendance's first journal
         return hours_credited_event(last, zone, request)
     before = posting.reversed.count.minutes if posting.reversed else 0
     return hours_corrected_event(last, before, _reason(entry, posting), zone, request)

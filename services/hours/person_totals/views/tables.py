@@ -1,4 +1,9 @@
-"""Read an organisation's table, and those of its units, from one snapshot."""
+"""Read the table of hours by person for an organisation and each of its units.
+
+``read_tables`` is the entry point, and reads all hours from one snapshot. The *scope* decides whose
+hours count. Say that a volunteer of village A serves at an activity of village B. In their town's
+tables, those hours appear under B with the scope "hosted", and under A with "members".
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
@@ -109,6 +114,7 @@ def read_tables(
     organisation = get_authorised_organisation(organisation_id, COORDINATOR, by, store=store)
     scope = scope or ("members" if is_local(organisation) else "hosted")
     hosts = [row["_id"] for row in store.copies.outline([organisation["path"]])]
+    # Members also serve at the levels above, so hours there count when choosing the month.
     above = organisation["path"].strip("/").split("/") if scope == "members" else []
     if days:
         _check_size(_read_months(hosts, days, context), days)
@@ -168,12 +174,14 @@ class _Reader:
     def read(self, by: Identity) -> Tables:
         units: dict[str, _Unit] = {}
         left_out = []
+        # The latest year comes first, so that ``setdefault`` keeps each unit's latest tree.
         for days in reversed(split_by_year(self._days)):
             tree = self._tree_for(days)
             for key in tree.units():
                 units.setdefault(key, _Unit(tree))
             selection = self._select(tree)
             for part in self._list_parts(selection, days):
+                # The volunteer's own organisation in the scope "members"; otherwise the host.
                 place = self._members.get(part.volunteer_id, part.host_id)
                 units[tree.unit_of(place)].sums[part.volunteer_id].add(part.sums)
             left_out.append(self._queries.left_out_minutes(selection, days, self._context.zone))
@@ -238,6 +246,7 @@ class _Reader:
                 )
             else:
                 yield key.removeprefix(prefix), amounts
+        # The remaining volunteers have new journals, but no running counts yet.
         for key, amounts in latest.items():
             if key.startswith(prefix):
                 yield key.removeprefix(prefix), amounts
@@ -254,6 +263,7 @@ class _Reader:
             key: Team(team["name"], key, team["organisation_id"])
             for key, team in self._context.store.copies.teams(team_ids).items()
         }
+        # A volunteer without a replica keeps this nameless entry, so that the hours still count.
         people = {key: Person(key, "", "", False, False, "", "", ()) for key in ids}
         for key, replica in replicas.items():
             home_id = homes.get(key) or replica["organisation_id"]
@@ -261,6 +271,7 @@ class _Reader:
         return people
 
     def _name_author(self, by: Identity, own: Document | None) -> str:
+        """Return the name for the signature line, if the caller coordinates this very office."""
         paths = by.paths(COORDINATOR)
         is_top = "/" in paths and not self._organisation.get("parent_id")
         if not (own and (is_top or self._organisation["path"] in paths)):
