@@ -30,7 +30,7 @@ from typing import NamedTuple
 from pymongo import ASCENDING, DESCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
 
-from services.hours.anomalies.domain.evidence import BACK_ENTRY, CreditRow, Location
+from services.hours.anomalies.domain.evidence import BACK_ENTRY, CreditRow, DeviceTrace, Location
 from services.hours.anomalies.domain.refusals import NoSuchFinding
 from services.hours.corrections.store.submissions import BACK_ENTRIES
 from services.hours.ledger.domain.journal_types import Journal
@@ -138,9 +138,9 @@ class Traces:
     def __init__(self, database: Db) -> None:
         self._rows = database[TRACES]
 
-    def save(self, traces: Iterable[Document]) -> None:
+    def save(self, traces: Iterable[DeviceTrace]) -> None:
         """Insert the traces, ignoring duplicates."""
-        insert_new(self._rows, list(traces))
+        insert_new(self._rows, [dict(trace) for trace in traces])
 
     def since(self, at: datetime) -> dict[str, Document]:
         """Return the traces since ``at`` by attendance id."""

@@ -13,7 +13,9 @@ from services.hours.certificates.domain.refusals import (
 from services.hours.replicas.domain import NotActive
 from shared.refusal import Invalid, NotFound, Refusal
 
-MAX_PRINTED_CERTIFICATES, MAX_PRINTED_ENTRIES = 250, 5_000  # the PDF is made during the request
+# A print is limited because its PDF is made during the request.
+MAX_PRINTED_CERTIFICATES = 250
+MAX_PRINTED_ENTRIES = 5_000
 RETENTION_DAYS = 30
 
 SKIP_REASONS: dict[type[Refusal], str] = {

@@ -23,7 +23,7 @@ from functools import partial
 
 from pymongo.client_session import ClientSession
 
-from services.hours.anomalies.domain.evidence import extract_device_trace
+from services.hours.anomalies.domain.evidence import DeviceTrace, extract_device_trace
 from services.hours.context import Context
 from services.hours.corrections.operations.back_entries import credit_back_entries
 from services.hours.crediting.domain import interacting_claims, newer_claims, next_entry_numbers
@@ -47,7 +47,6 @@ from shared.contracts.envelope import Event
 from shared.contracts.registers_visits import VisitHoursDecided
 from shared.messaging.outcomes import Done, Outcome, Poison
 from shared.replicas.identity_rule import RULE_ID, RuleState
-from shared.storage.mongo import Document
 
 _DONE = Done()
 _RELEASE_BATCH = 20  # volunteers in one transaction
@@ -68,7 +67,7 @@ def credit_attendance(events: Sequence[Event], *, context: Context) -> list[Outc
     outcomes: list[Outcome] = []
     newest: dict[str, TimeClaim] = {}  # by attendance id; a batch may hold several revisions
     requests: dict[str, str] = {}  # the id of the request behind each of those, for tracing
-    traces: list[Document] = []
+    traces: list[DeviceTrace] = []
     for event in events:
         data = event["data"]
         if event.get("type") == VisitHoursDecided.type:  # a held attendance has no type

@@ -6,8 +6,9 @@ stored state and is safe to rerun.
 """
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Callable, Container, Iterable, Mapping
 from functools import partial
+from typing import Any
 
 from pymongo.client_session import ClientSession
 
@@ -18,9 +19,9 @@ from services.hours.ledger.domain import merges
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journal_types import Journal
 from services.hours.ledger.domain.journals import claim_from_journal, unreversed_claims
-from services.hours.ledger.domain.time_claims import TimeClaim
+from services.hours.ledger.domain.time_claims import TimeClaim, group_claims
 from services.hours.ledger.domain.witnesses import is_own_witness, witness_ids
-from services.hours.ledger.operations.posting import Entry, allocate_all, post_journals
+from services.hours.ledger.operations.posting import Changes, Entry, allocate_all, post_journals
 from services.hours.time_credits.domain.journals import (
     MERGE,
     build_time_credit_journal,
@@ -35,6 +36,9 @@ from shared.replicas.identity_rule import hold_reason
 from shared.replicas.merges import Merge
 
 BATCH_SIZE = 200
+
+Moves = Iterable[tuple[Journal, str | None]]
+"""Each attendance's last journal with the id of its new holder, or None to withhold the credit."""
 
 
 def follow_merges(volunteer_ids: Iterable[str], *, context: Context) -> None:
@@ -96,12 +100,15 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
     if merge.holder not in people:  # the holder's own event resumes the merge
         return False
     kept = people[merge.holder]
-    requiring = set() if kept.get("identified", True) else find_requiring_hosts(journals, context)
+    hosts_requiring_id: Container[str] = ()
+    if not kept.get("identified", True):
+        hosts_requiring_id = find_requiring_hosts(journals, context)
 
     def is_held(last: Journal) -> bool:
-        """Switching the rule on takes back no credit that a listed person already has."""
-        has_it = last["kind"] == "credit" and last["volunteer_id"] == merge.holder
-        is_id_required = last["organisation_id"] in requiring and not has_it
+        """Check whether the credit must wait for the holder's confirmation or ID number."""
+        # Switching the ID rule on takes back no credit that a listed person already has.
+        has_credit = last["kind"] == "credit" and last["volunteer_id"] == merge.holder
+        is_id_required = last["organisation_id"] in hosts_requiring_id and not has_credit
         return hold_reason(kept, is_id_required=is_id_required) is not None
 
     moves = merges.plan_moves(journals, origin, merge.chain, is_held=is_held, people=people)
@@ -109,21 +116,9 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
     if not moves:
         return False
 
-    changes: defaultdict[str, dict[str, TimeClaim | None]] = defaultdict(dict)
-    for journal, holder in moves:
-        key = journal["attendance_id"]
-        if journal["kind"] == "credit":
-            changes[journal["volunteer_id"]][key] = None
-        if holder:
-            changes[holder][key] = merges.reassign(claim_from_journal(journal), holder)
-        elif "evidence" not in journal and is_own_witness(journal, people):
-            data = merges.attendance_data(journal)
-            store.unidentified.hold_again(data, session, is_own_witness=True)
-        elif is_held(journal):
-            store.unidentified.hold_again(merges.attendance_data(journal), session)
-    credited: defaultdict[str, dict[str, TimeClaim]] = defaultdict(dict)
-    for claim in unreversed_claims(journals):
-        credited[claim.volunteer_id][claim.attendance_id] = claim
+    _hold_withheld(moves, people, is_held, context, session)
+    changes = _build_changes(moves)
+    credited = group_claims(unreversed_claims(journals))
     days = DailyLimits(store.rules.book(), context.zone)
     allocations = allocate_all(changes, credited, days, store=store, session=session)
 
@@ -145,6 +140,37 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
     return True
 
 
+def _hold_withheld(
+    moves: Moves,
+    people: Mapping[str, Mapping[str, Any]],
+    is_held: Callable[[Journal], bool],
+    context: Context,
+    session: ClientSession,
+) -> None:
+    """Return attendances that get no holder to the held hours, to be credited again later."""
+    held_hours = context.store.unidentified
+    for journal, holder in moves:
+        if holder:
+            continue
+        is_back_entry = "evidence" in journal
+        if not is_back_entry and is_own_witness(journal, people):
+            held_hours.hold_again(merges.attendance_data(journal), session, is_own_witness=True)
+        elif is_held(journal):
+            held_hours.hold_again(merges.attendance_data(journal), session)
+
+
+def _build_changes(moves: Moves) -> Changes:
+    """Remove each claim from the profile that has its credit, and add it to its new holder."""
+    changes: defaultdict[str, dict[str, TimeClaim | None]] = defaultdict(dict)
+    for journal, holder in moves:
+        key = journal["attendance_id"]
+        if journal["kind"] == "credit":
+            changes[journal["volunteer_id"]][key] = None
+        if holder:
+            changes[holder][key] = merges.reassign(claim_from_journal(journal), holder)
+    return changes
+
+
 def _move_imported(origin: str, context: Context, session: ClientSession) -> None:
     holders = context.store.merges.lock(origin, session).holders
     move_imported_hours(holders, context, session)
@@ -161,6 +187,8 @@ def _move_wallet(origin: str, context: Context, session: ClientSession) -> None:
     wallet = store.wallets.find(name, session)
     own_minutes = wallet["minutes"]
     lines: defaultdict[str, int] = defaultdict(int)
+    # Work out the duplicate's balance as if nothing had been merged, and take back its earlier
+    # transfers. Then transfer that balance again, so a rerun adds up to no change.
     for journal in store.time_credit_journals.merges_of(
         map(volunteer_wallet, merge.holders), session
     ):

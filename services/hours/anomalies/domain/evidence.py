@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from datetime import date, datetime, tzinfo
 from posixpath import commonpath
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple, NotRequired, TypedDict, TypeVar
 
 BACK_ENTRY = "back_entry"
 Key = TypeVar("Key", bound=Hashable)
@@ -81,16 +81,25 @@ def common_path(lines: Iterable[CreditRow]) -> str:
     return commonpath([line.organisation_path for line in lines]).rstrip("/") + "/"
 
 
-def extract_device_trace(data: Mapping[str, Any]) -> dict[str, Any] | None:
+class DeviceTrace(TypedDict):
+    """The phone's part in one check-in, stored for the detectors."""
+
+    _id: str  # the attendance's id
+    at: datetime
+    device: NotRequired[str]  # a keyed hash of the device id
+    distance: NotRequired[int]  # metres from the activity's location
+
+
+def extract_device_trace(data: Mapping[str, Any]) -> DeviceTrace | None:
     """Extract the device and distance from an ``attendance_recorded`` event, if present."""
-    device_fields = {name: data[name] for name in ("device", "distance") if name in data}
-    if not device_fields:
+    if "device" not in data and "distance" not in data:
         return None
-    return {
-        "_id": data["attendance_id"],
-        "at": datetime.fromisoformat(data["check_in_at"]),
-        **device_fields,
-    }
+    trace = DeviceTrace(_id=data["attendance_id"], at=datetime.fromisoformat(data["check_in_at"]))
+    if "device" in data:
+        trace["device"] = data["device"]
+    if "distance" in data:
+        trace["distance"] = data["distance"]
+    return trace
 
 
 class Anomaly(NamedTuple):

@@ -1,8 +1,11 @@
-"""Approve, reject, withdraw or reverse a batch. Each is one transaction.
+"""Approve, reject, withdraw or reverse a batch of back-entered hours. Each is one transaction.
 
 An approval credits every line that the approver may decide and that nothing blocks. The other
 lines go on waiting. For example, the approver's own line waits for a colleague, and a line whose
 volunteer needs an ID number waits for that.
+
+To *strike* a line is to reject it while approving the rest. A *waiver* lets a coordinator who has
+no colleague decide a line that would need a second person, by giving a reason.
 """
 
 from collections.abc import Collection, Sequence
@@ -79,25 +82,34 @@ def approve_in_transaction(
     if not {*approval.struck_ids} <= {line["_id"] for line in lines}:
         raise NotInBatch(field="strike")
     waiting = _review(batch, lines, by, context, session)
-    struck = [row for row in waiting if row.line["_id"] in approval.struck_ids and not row.denial]
-    if struck and not approval.reason:
-        raise StrikeReasonMissing(field="reason")
     kept = [row for row in waiting if row.line["_id"] not in approval.struck_ids]
+    struck = _select_struck(waiting, approval)
     approved = [row for row in kept if row.is_approvable]
     if not approved and not struck:
+        # The caller can decide nothing, so report what blocks the first line.
         _raise_obstacle((kept or waiting)[0])
     struck, approved = _leave_out_waivers(struck, approved, by)
 
     transaction = DecisionTransaction(context, context.clock(), session)
     step: Step = {"by": by.volunteer_id, "number": by.number, "reason": None, "at": transaction.at}
+    # Deciding alone is recorded once for the batch, however many of its lines need a waiver.
     waiver = next((row.waiver for row in (*approved, *struck) if row.waiver), None)
     alone = decide_alone(waiver, SOLE_DECISION, batch["_id"], session)
     _decline_lines(struck, step | {"reason": approval.reason}, by, transaction)
     _approve_lines(approved, step, by, transaction)
     if batch["status"] == "filed":
-        _check_own_lines([row for row in kept if row not in approved], by, transaction)
+        still_waiting = [row for row in kept if row not in approved]
+        _check_own_lines(still_waiting, by, transaction)
     first_decision = batch["decision"] or {**step, **alone}
     return refresh_batch(batch["_id"], context, session, {"decision": first_decision})
+
+
+def _select_struck(waiting: Sequence[OpenLine], approval: Approval) -> list[OpenLine]:
+    """Return the struck lines that the caller may decide. Raises StrikeReasonMissing."""
+    struck = [row for row in waiting if row.line["_id"] in approval.struck_ids and not row.denial]
+    if struck and not approval.reason:
+        raise StrikeReasonMissing(field="reason")
+    return struck
 
 
 def _review(
@@ -121,7 +133,10 @@ def _raise_obstacle(row: OpenLine) -> None:
 def _leave_out_waivers(
     struck: list[OpenLine], approved: list[OpenLine], by: Identity
 ) -> tuple[list[OpenLine], list[OpenLine]]:
-    """Without a reason, decide the lines that need none. If all need one, it is asked for."""
+    """Drop the lines that need a waiver, unless the caller gave a reason for deciding alone.
+
+    If every line needs a waiver, all are kept, so that the caller is asked for that reason.
+    """
     if by.alone_reason or all(row.waiver for row in (*struck, *approved)):
         return struck, approved
     return [row for row in struck if not row.waiver], [row for row in approved if not row.waiver]

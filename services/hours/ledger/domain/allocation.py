@@ -89,34 +89,55 @@ def allocate(
     """
     if not standing and len(changes) == 1:
         [new] = changes.values()
+        # The usual check-out stands alone, is long enough to count and is within the daily limit.
         if new and not new.needed and not days.source.may_pass(new.end - new.start, 1):
             return _allocate_single(new)
+
+    # Count every claim as it will be after the changes.
     after = {key: claim for key, claim in {**standing, **changes}.items() if claim is not None}
     counts = count_all(after.values(), days)
+
+    # A correction affects the claims near its old time as well as those near its new time.
     changed_claims = [
         claim for key in changes for claim in (standing.get(key), changes[key]) if claim
     ]
     near = [*changed_claims, *(standing[key] for key in again if key in standing)]
+
     postings = []
     for key in {**standing, **changes}:
         old = standing.get(key)
         new = after.get(key)
         if key in changes:
-            if new or old:
-                postings.append(Posting(key, new, counts.get(key, Count(0)), old, True))
+            if new or old:  # removing a claim that has no credit posts nothing
+                count = counts.get(key, Count(0))
+                postings.append(Posting(key, new, count, reversed=old, requested=True))
         elif new and counts[key] != new.count and _is_within_reach(new, near):
-            postings.append(Posting(key, new, counts[key], new, key in again))
-    sessions = {claim.session for claim in changed_claims}
-    sessions_before = _attended_sessions(standing.values())
-    sessions_after = _attended_sessions(after.values())
-    attendance_deltas = {
-        session: (session in sessions_after) - (session in sessions_before) for session in sessions
-    }
-    deltas = {session: delta for session, delta in attendance_deltas.items() if delta}
+            # The claim is unchanged, but now counts differently. Beyond REACH, a difference may
+            # only mean that the claim's own neighbours were not loaded.
+            postings.append(Posting(key, new, counts[key], reversed=new, requested=key in again))
+
+    deltas = _count_attendance_changes(changed_claims, standing, after)
     recounted = [after[key] for key in again if key in after]
-    return Allocation(
-        postings, deltas, _affected_long_days(postings, recounted, after, counts, days)
-    )
+    long_days = _affected_long_days(postings, recounted, after, counts, days)
+    return Allocation(postings, deltas, long_days)
+
+
+def _count_attendance_changes(
+    changed_claims: Iterable[TimeClaim], before: Claims, after: Claims
+) -> dict[Session, int]:
+    """Return 1 for each session that is newly attended, and -1 for each that no longer is.
+
+    A second check-in at the same shift changes nothing: it is still one attendance (人次).
+    """
+    sessions_before = _attended_sessions(before.values())
+    sessions_after = _attended_sessions(after.values())
+    deltas = {}
+    for session in {claim.session for claim in changed_claims}:
+        was_attended = session in sessions_before
+        is_attended = session in sessions_after
+        if is_attended != was_attended:
+            deltas[session] = 1 if is_attended else -1
+    return deltas
 
 
 def _allocate_single(new: TimeClaim) -> Allocation:

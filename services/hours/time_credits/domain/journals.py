@@ -154,8 +154,9 @@ def build_earning_reversal(
     from the volunteer.
     """
     lines = {line["purse"]: -line["minutes"] for line in earn["lines"]}
-    for line in cap["lines"] if cap else ():
-        lines[line["purse"]] = lines.get(line["purse"], 0) - line["minutes"]
+    if cap:
+        for line in cap["lines"]:
+            lines[line["purse"]] = lines.get(line["purse"], 0) - line["minutes"]
     key = f"earn_reversal:{earn['refers']}"
     return build_time_credit_journal(
         key, EARN_REVERSAL, lines, at=at, reason=reason, refers=earn["refers"]

@@ -1,8 +1,14 @@
-"""The tasks that have a legal deadline."""
+"""Turn pending work that has a legal deadline into tasks for the Today page.
 
-from collections.abc import Iterator, Sequence
+A task is worded for the caller. For example, a coordinator who may approve a back-entry sees
+"Back-entry for 王芳 on 4 May" with a Review button. The coordinator who submitted it sees "Approve
+the back-entry: Story time" and "Waiting for a colleague", without the name or a button.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 from functools import partial
+from typing import NamedTuple
 
 from services.hours.context import Context
 from services.hours.deadlines.domain import (
@@ -33,50 +39,32 @@ _KINDS = {
 }
 
 
+class _Wording(NamedTuple):
+    """A task's texts and buttons. If ``actions`` is None, the task gets its default button."""
+
+    title: str
+    details: Sequence[str | None]
+    actions: Sequence[Action] | None
+
+
 def build_deadline_tasks(
     deadlines: Sequence[Deadline], by: Identity, context: Context
 ) -> Iterator[Task]:
     """Yield a task for each deadline. One that awaits somebody else has no button, and no names."""
-    copies = context.store.copies
-    ids = {
-        key
-        for deadline in deadlines
-        for key in (deadline.person_id, deadline.record.get("volunteer_id"))
-    }
-    people = copies.people(filter(None, ids)) if deadlines else {}
-    units = (
-        copies.organisations({deadline.organisation_id for deadline in deadlines})
-        if deadlines
-        else {}
-    )
-    namesakes = Namesakes(people.values())
-    names = {key: namesakes.label(row) for key, row in people.items()}
+    if not deadlines:
+        return
+    names = _load_names(deadlines, context)
+    organisation_ids = {deadline.organisation_id for deadline in deadlines}
+    organisations = context.store.copies.organisations(organisation_ids)
     for deadline in deadlines:
-        kind, label = _KINDS[deadline.kind]
-        unit = units.get(deadline.organisation_id, {}).get("name")
-        title = f"{label}{t('：', ': ')}{deadline.title}"
+        kind, _ = _KINDS[deadline.kind]
+        organisation = organisations.get(deadline.organisation_id, {}).get("name")
         is_coordinator = by.reaches("coordinator", deadline.organisation_path)
-        href = _href(deadline) if is_coordinator or kind in kinds.ORGANISERS_QUEUES else ""
-        actions: Sequence[Action] | None = None
-        if deadline.kind == CLOSE:
-            name = names.get(deadline.person_id or "")
-            details = [name and t(f"负责人 {name}", f"Led by {name}")]
-            actions = [Action(t("结项", "Close"), f"{href}/close")]
-        elif "batch_id" in deadline.record and deadline.kind == APPROVE:
-            count = deadline.record["waiting"]["count"]
-            details = [t(f"{count}人次", agree(f"{count} line[s]", count))]
-            if not _can_decide(deadline, by, context):
-                details.append(t("等待其他同事办理", "Waiting for a colleague"))
-                actions = ()
-        elif _can_decide(deadline, by, context):
-            name = names.get(deadline.record.get("volunteer_id", ""))
-            title, details = (_subject(deadline, name), [deadline.title]) if name else (title, [])
-            actions = [Action(t("核查", "Check"), href)] if deadline.kind == CHECK else None
-        else:
-            details = [t("等待其他同事办理", "Waiting for a colleague")]
-            actions = ()
+        can_open = is_coordinator or kind in kinds.ORGANISERS_QUEUES
+        href = _href(deadline) if can_open else ""
+        title, details, actions = _choose_wording(deadline, href, names, by, context)
         build = partial(
-            kind.task, deadline.about, title, *details, unit, href=href, actions=actions
+            kind.task, deadline.about, title, *details, organisation, href=href, actions=actions
         )
         if _has_just_arrived_late(deadline):
             filed = day(deadline.record["filed_at"])
@@ -87,28 +75,74 @@ def build_deadline_tasks(
             yield build(note, due=deadline.due)
 
 
+def _load_names(deadlines: Sequence[Deadline], context: Context) -> dict[str, str]:
+    """Return the names of the volunteers and people in charge by id, with namesakes told apart."""
+    person_ids = {
+        key
+        for deadline in deadlines
+        for key in (deadline.person_id, deadline.record.get("volunteer_id"))
+    }
+    people = context.store.copies.people(filter(None, person_ids))
+    namesakes = Namesakes(people.values())
+    return {key: namesakes.label(person) for key, person in people.items()}
+
+
+def _choose_wording(
+    deadline: Deadline, href: str, names: Mapping[str, str], by: Identity, context: Context
+) -> _Wording:
+    _, label = _KINDS[deadline.kind]
+    title = f"{label}{t('：', ': ')}{deadline.title}"
+    if deadline.kind == CLOSE:
+        name = names.get(deadline.person_id or "")
+        led_by = t(f"负责人 {name}", f"Led by {name}") if name else None
+        return _Wording(title, [led_by], [Action(t("结项", "Close"), f"{href}/close")])
+
+    details = []
+    is_batch = deadline.kind == APPROVE and "batch_id" in deadline.record
+    if is_batch:
+        count = deadline.record["waiting"]["count"]
+        details.append(t(f"{count}人次", agree(f"{count} line[s]", count)))
+    if not _can_decide(deadline, by, context):
+        details.append(t("等待其他同事办理", "Waiting for a colleague"))
+        return _Wording(title, details, actions=())
+
+    actions = [Action(t("核查", "Check"), href)] if deadline.kind == CHECK else None
+    name = names.get(deadline.record.get("volunteer_id", ""))
+    if name and not is_batch:
+        return _Wording(_subject(deadline, name), [deadline.title], actions)
+    return _Wording(title, details, actions)
+
+
 def _can_decide(deadline: Deadline, by: Identity, context: Context) -> bool:
     """Check the caller's role, and that the caller is uninvolved or has no colleague."""
-    record = deadline.record
-    earlier_stages = (
-        decision["by"]
-        for decision in record.get("decisions", ())
-        if decision["decision"] == "approved" and decision["stage"] != record["stage"]
-    )
-    involved = {
-        *(record.get(name) for name in ("volunteer_id", "filed_by", "by")),
-        (record.get("check") or {}).get("by"),
-        *(record["recorded_by"] if deadline.kind == LONG_DAY else ()),
-        *earlier_stages,
-    }
-    if deadline.kind == CHECK:
-        involved = {record["volunteer_id"]}
-    if by.volunteer_id in involved:
-        return is_alone(by, deadline.organisation_path, context, [record.get("volunteer_id", "")])
+    if by.volunteer_id in _find_involved_ids(deadline):
+        volunteer_id = deadline.record.get("volunteer_id", "")
+        return is_alone(by, deadline.organisation_path, context, [volunteer_id])
     return by.reaches(deadline.turn, deadline.organisation_path)
 
 
+def _find_involved_ids(deadline: Deadline) -> set[str | None]:
+    """Return the people who should leave this decision to a colleague."""
+    record = deadline.record
+    if deadline.kind == CHECK:
+        return {record["volunteer_id"]}
+    involved = {
+        record.get("volunteer_id"),  # whose hours they are
+        record.get("filed_by"),  # who submitted the back-entry
+        record.get("by"),  # who objected
+        (record.get("check") or {}).get("by"),  # who checked the correction
+    }
+    if deadline.kind == LONG_DAY:
+        involved.update(record["recorded_by"])
+    # Extra hours can need approval at two levels, and one person may not give both.
+    for decision in record.get("decisions", ()):
+        if decision["decision"] == "approved" and decision["stage"] != record["stage"]:
+            involved.add(decision["by"])
+    return involved
+
+
 def _subject(deadline: Deadline, name: str) -> str:
+    """Return the title that names the volunteer, for a caller who may decide."""
     record = deadline.record
     if deadline.kind == APPROVE:
         date = day(record["shift_start"])
