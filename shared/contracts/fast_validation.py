@@ -29,7 +29,8 @@ def compile_validator(schema: Schema, instant: type[fields.Field[Any]]) -> Calla
             if type(data) is not dict:
                 return False
             present = [entry for entry in optional if entry[0] in data]
-            for name, check, allow_none in (*required, *present) if present else required:
+            to_check = [*required, *present] if present else required
+            for name, check, allow_none in to_check:
                 value = data[name]
                 if value is None:
                     if not allow_none:

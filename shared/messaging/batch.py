@@ -109,9 +109,12 @@ def _run_or_bisect(handler: Handler, received: list[ReceivedEvent]) -> list[Outc
         with cached_reads():
             return handler.work(batch) or [Done()] * len(received)
     except Exception as error:
-        if len(received) == 1 and _is_event_error(error):
+        is_single = len(received) == 1
+        is_event_at_fault = _is_event_error(error)
+        if is_single and is_event_at_fault:
             return [Poison(f"{type(error).__name__}: {error}"[:500])]
-        if len(received) == 1 or not (_is_event_error(error) or isinstance(error, Busy)):
+        may_splitting_help = is_event_at_fault or isinstance(error, Busy)
+        if is_single or not may_splitting_help:
             raise Hold(f"{type(error).__name__}: {error}") from error
     half = len(received) // 2
     return _run_or_bisect(handler, received[:half]) + _run_or_bisect(handler, received[half:])

@@ -195,7 +195,8 @@ class Relay:
     def pump(self, collections: Sequence[str] | None = None) -> int:
         """Publish one round from the given outboxes, or from all. Return the number of events."""
         due = self._collections if collections is None else collections
-        self.idle = self._has_backlog = False
+        self.idle = False
+        self._has_backlog = False
         try:
             return sum(self._pump(name) for name in due)
         finally:

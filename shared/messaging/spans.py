@@ -138,8 +138,12 @@ def _caused_by(item: ReceivedEvent, span: "Span") -> ReceivedEvent:
 def _end(span: "Span", name: str, results: Sequence[tuple[ReceivedEvent, Outcome | None]]) -> None:
     """End a consumer's span. An event has no outcome if its batch will be retried."""
     first, first_outcome = results[0]
-    is_poison = any(isinstance(outcome, Poison) for _, outcome in results)
-    outcome = "retry" if first_outcome is None else "poison" if is_poison else "done"
+    if first_outcome is None:
+        outcome = "retry"
+    elif any(isinstance(result, Poison) for _, result in results):
+        outcome = "poison"
+    else:
+        outcome = "done"
     event_type = "invalid" if first.fault else first.event["type"]
     span.end(
         f"process {name}",

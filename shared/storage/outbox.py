@@ -7,7 +7,7 @@ replayed for a new service or a lost queue.
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
-from typing import Any, TypedDict, cast
+from typing import Any, Final, TypedDict, cast
 
 from pymongo import ASCENDING, IndexModel
 from pymongo.errors import BulkWriteError
@@ -29,7 +29,7 @@ from shared.ids import id_from, new_id
 from shared.observability import traces
 from shared.storage.mongo import Db, Document, without_snapshots
 
-FIELD = "outbox"
+FIELD: Final = "outbox"
 HISTORY = "outbox_history"
 UNDATED = {StarReached.type}
 """Event types whose ids derive from their content and so carry no timestamp."""
@@ -43,6 +43,13 @@ class OutboxEntry(TypedDict):
     type: str
     count: int
     body: str | bytes  # one event as JSON text, or several as a compressed batch
+
+
+class PendingRecord(TypedDict):
+    """A document with unpublished events, reduced to the fields that the relay reads."""
+
+    _id: Any
+    outbox: list[OutboxEntry]
 
 
 class Message(TypedDict):
@@ -109,11 +116,12 @@ def outbox_index() -> IndexModel:
     )
 
 
-def pending(database: Db, collection: str, limit: int) -> list[Document]:
-    """Return a batch of records with unpublished events, oldest first, as {_id, outbox}."""
+def pending(database: Db, collection: str, limit: int) -> list[PendingRecord]:
+    """Return a batch of records with unpublished events, oldest first."""
     unpublished = {f"{FIELD}.id": {"$exists": True}}
     rows = database[collection]
-    return list(rows.find(unpublished, {FIELD: 1}, limit=limit, batch_size=limit + 1, hint=FIELD))
+    cursor = rows.find(unpublished, {FIELD: 1}, limit=limit, batch_size=limit + 1, hint=FIELD)
+    return list(cast("Iterable[PendingRecord]", cursor))
 
 
 def list_pending_collections(database: Db, collections: Sequence[str]) -> list[str]:
@@ -133,7 +141,7 @@ def list_pending_collections(database: Db, collections: Sequence[str]) -> list[s
     return [row["_id"] for row in database[first].aggregate([*probe(first), *unions])]
 
 
-def build_messages(records: Iterable[Document]) -> list[Message]:
+def build_messages(records: Iterable[PendingRecord]) -> list[Message]:
     """Convert the records' outbox entries to messages, with deterministic ids.
 
     An entry with several events is one message. Single events are batched by type.
@@ -142,7 +150,7 @@ def build_messages(records: Iterable[Document]) -> list[Message]:
     result = []
     for entry in (entry for record in records for entry in record[FIELD]):
         if entry["count"] > 1:
-            result.append(_message([entry], entry["body"]))
+            result.append(_message([entry], cast(bytes, entry["body"])))
         else:
             single.setdefault(entry["type"], []).append(entry)
     for entries in single.values():
@@ -168,9 +176,10 @@ def archive_messages(database: Db, published: Sequence[Message]) -> None:
             raise
 
 
-def clear(database: Db, collection: str, records: Sequence[Document]) -> None:
+def clear(database: Db, collection: str, records: Sequence[PendingRecord]) -> None:
     """Remove published and archived entries from their records."""
     entry_ids = [entry["id"] for record in records for entry in record[FIELD]]
+    # Pull by id, because a request may have added another entry since the records were read.
     database[collection].update_many(
         {"_id": {"$in": [record["_id"] for record in records]}},
         {"$pull": {FIELD: {"id": {"$in": entry_ids}}}},

@@ -107,9 +107,11 @@ def _named_ids(power: Power, row: Document, today: date) -> Iterator[str]:
 def _find_members(
     database: Db, team_ids: Collection[str], session: ClientSession | None
 ) -> dict[str, list[str]]:
+    if not team_ids:
+        return {}
     members: dict[str, list[str]] = {}
     query = {"team_ids": {"$in": list(team_ids)}}
-    for person in database["people"].find(query, ["team_ids"], session=session) if team_ids else ():
+    for person in database["people"].find(query, ["team_ids"], session=session):
         for team_id in person["team_ids"]:
             members.setdefault(team_id, []).append(person["_id"])
     return members
