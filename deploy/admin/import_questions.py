@@ -45,8 +45,9 @@ def ask_questions(questions: Questions, language: str) -> Choices:
         label = question["group"][language != "zh"] if question.get("group") else ""
         if label and label not in confirmed:
             members = [other for other in questions if other.get("group") == question["group"]]
-            for member in members if len(members) > 1 else ():
-                click.echo(f"{_title(member, language)} → {member['options'][0][language]}")
+            if len(members) > 1:
+                for member in members:
+                    click.echo(f"{_title(member, language)} → {member['options'][0][language]}")
             confirmed[label] = len(members) > 1 and click.confirm(f"{label} ({len(members)})")
         is_confirmed = label and confirmed[label]
         answers |= (

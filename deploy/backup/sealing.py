@@ -28,7 +28,9 @@ _HEADER = """\
 # kindhours restore --secrets THIS_FILE BACKUP
 """
 _LINE = re.compile(rb"^sealed-1 (\S+)", re.MULTILINE)
-_PASSES, _MEMORY_BYTES = 3, 32 * 2**20  # part of the format
+# These two are part of the format: other values could not open earlier files.
+_PASSES = 3
+_MEMORY_BYTES = 32 * 2**20
 
 
 def seal(secrets: Mapping[str, str]) -> str:

@@ -1,4 +1,9 @@
-"""``kindhours restore``: restore a backup into an empty installation."""
+"""``kindhours restore``: restore a backup into an empty installation.
+
+A restore loads the databases and deletes the services' queues. ``migrate`` recreates the queues and
+replays recent events into them. Once the services have processed those, the data is verified. The
+target is the local stack, external servers (with ``MONGO_URI``), or a rehearsal's temporary stack.
+"""
 
 import os
 from collections.abc import Iterator, Mapping
@@ -113,8 +118,11 @@ def command(
     The restored copy sends no messages until it is confirmed: see --live and `kindhours live`.
     """
     console = Console(highlight=False, emoji=False)
+    # A check needs no servers and a rehearsal starts its own, so both ignore MONGO_URI.
     is_external = bool(os.environ.get("MONGO_URI")) and not (check or rehearse)
-    if sum((check, rehearse, live)) > 1 or not (file or rehearse):
+    has_several_modes = sum((check, rehearse, live)) > 1
+    is_file_missing = not file and not rehearse  # a rehearsal defaults to the newest backup
+    if has_several_modes or is_file_missing:
         raise click.UsageError("give FILE, --live FILE, --check FILE or --rehearse [FILE]")
     if secrets_file and is_external:
         raise click.ClickException(
@@ -131,9 +139,10 @@ def command(
         if check:
             _check(manifest, parts, console)
             return
-        if (lost := secret_store.missing_keys(manifest.secrets, secrets)) and not other_secrets:
+        lost = secret_store.missing_keys(manifest.secrets, secrets)
+        if lost and not other_secrets:
             raise click.ClickException(_missing_keys_message(lost))
-        defer = when == "later" if when else manifest.bytes > _QUICKLY_VERIFIED_BYTES
+        defer = _is_verified_later(when, manifest)
         with interruptible(_REHEARSAL_INTERRUPTED if rehearse else _INTERRUPTED):
             if rehearse:
                 is_consistent = _rehearse(secrets, manifest, parts, console)
@@ -149,6 +158,13 @@ def command(
         raise click.ClickException(str(error)) from None
     if not is_consistent:
         raise SystemExit(1)
+
+
+def _is_verified_later(when: str | None, manifest: Manifest) -> bool:
+    """Follow ``--verify`` if it is given; otherwise leave only a large backup to ``watch``."""
+    if when:
+        return when == "later"
+    return manifest.bytes > _QUICKLY_VERIFIED_BYTES
 
 
 def _read_secrets(file: BinaryIO, backup: BinaryIO) -> tuple[dict[str, str], Header | None]:

@@ -22,7 +22,8 @@ _TOWNS = (
     "枫林", "云顶", "长塘", "南湖", "古井", "新安",
 )  # fmt: skip
 _VILLAGES = ("上村", "下村", "桥头", "东山", "西洲")
-_TEAM_MEMBER_EVERY, _QUALIFIED_EVERY = 4, 25  # every fourth volunteer, every twenty-fifth
+_TEAM_MEMBER_EVERY = 4  # every fourth volunteer
+_QUALIFIED_EVERY = 25
 _DUPLICATE_EVERY = 40  # every fortieth registration is resent with the same key
 
 

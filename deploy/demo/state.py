@@ -125,7 +125,9 @@ class DemoCounty(County):
     ) -> None:
         today = midnight(clock.now().astimezone(_ZONE))
         super().__init__(stack, accounts, clock, today, threads=_THREADS, patience=patience)
-        self.size, self.random, self.first_day = size, Random(size), self.at(1)
+        self.size = size
+        self.random = Random(size)
+        self.first_day = self.at(1)
         self.phases = Phases(console, self.pool)
         self.log = ResponseLog()
         self.organisation_id = ""

@@ -99,7 +99,8 @@ def _schedule_shift(
     """Schedule a shift's roll calls. The demo volunteer, who is last, leaves her evenings early."""
     roll_call = partial(actions.roll_call, _organiser(example, event), shift, keyed=False)
     ids = [id_from(shift["shift_id"], key) for key in volunteer_ids]
-    (start, end), staying = actions.times_of(shift), ids
+    start, end = actions.times_of(shift)
+    staying = ids
     timeline.at(start, partial(roll_call, "in", ids))
     if event.title in programme.VOLUNTEER_EVENINGS:
         early = timedelta(minutes=programme.VOLUNTEER_EVENINGS[event.title])

@@ -1,4 +1,8 @@
-"""Turn the installer's options into the settings and certificate files to write."""
+"""Turn the installer's options into the settings and certificate files to write.
+
+A site is served in one of four ways: behind a proxy at which HTTPS ends, over plain HTTP, with the
+operator's certificate files, or with a certificate that is obtained automatically (ACME).
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -29,6 +33,10 @@ class Options:
     behind_proxy: str | None = None
     port: int | None = None
 
+    @property
+    def wants_acme(self) -> bool:
+        return bool(self.acme_directory or self.acme_ca)
+
 
 @dataclass(frozen=True)
 class InstallPlan:
@@ -49,16 +57,15 @@ class InstallPlan:
 
 
 def make(options: Options, previous: Mapping[str, str], now: datetime) -> InstallPlan:
-    """Plan an installation. Without other options, a site keeps its certificates or its proxy."""
-    wants_acme = bool(options.acme_directory or options.acme_ca)
-    proxy = options.behind_proxy
-    if options.key and not options.certificate:
-        raise InstallError("--key needs --certificate")
-    ways = sum((options.plain_http, bool(options.certificate), wants_acme, proxy is not None))
-    if ways > 1:
-        raise InstallError(
-            "use only one of --certificate, --plain-http, --behind-proxy and the --acme options"
-        )
+    """Plan an installation. Without other options, a site keeps its certificates or its proxy.
+
+    ``previous`` holds the settings of the existing installation, if there is one.
+
+    >>> plan = make(Options("hours.example.org"), {}, datetime(2026, 5, 4))
+    >>> plan.url, plan.ports, plan.settings["HTTPS_MODE"]
+    ('https://hours.example.org', (80, 443), 'acme')
+    """
+    _validate(options)
     site = domain.parse(options.domain)
     scheme, usual_port = ("http", 80) if options.plain_http else ("https", 443)
     port = site.port or usual_port
@@ -66,24 +73,33 @@ def make(options: Options, previous: Mapping[str, str], now: datetime) -> Instal
     settings = {"PUBLIC_URL": url, "KINDHOURS_DATA": str(layout.DATA)}
     settings |= dict.fromkeys(_HTTPS_SETTINGS, "")
     is_same_site = previous.get("PUBLIC_URL") == url
-    if is_same_site and not ways:
+    keeps_previous_way = is_same_site and _count_chosen_ways(options) == 0
+
+    proxy = options.behind_proxy
+    if keeps_previous_way:
         proxy = _proxy_of(previous)
     if proxy is not None:
-        settings |= _behind_proxy(proxy, options.port, previous if _proxy_of(previous) else {})
+        # The earlier address and port are reused only if they were meant for a proxy too.
+        reusable = previous if _proxy_of(previous) else {}
+        settings |= _behind_proxy(proxy, options.port, reusable)
         return InstallPlan(site.host, (int(settings["HTTP_PORT"]),), settings)
     if options.port:
         raise InstallError("--port needs --behind-proxy. Give a public port as --domain NAME:PORT")
+
     settings |= _outdated(previous, is_same_site=is_same_site)
     if options.plain_http:
         address = (is_same_site and previous.get("HTTP_ADDRESS")) or EVERY_ADDRESS
         return InstallPlan(
             site.host, (port,), settings | {"HTTP_ADDRESS": address, "HTTP_PORT": str(port)}
         )
+
     certificate = options.certificate
     key = options.key
-    if is_same_site and previous.get("HTTPS_MODE") == "files" and not (certificate or wants_acme):
-        certificate, key = (Path(previous.get(name, "")) for name in _HTTPS_SETTINGS[1:3])
+    if keeps_previous_way and previous.get("HTTPS_MODE") == "files":
+        certificate = Path(previous.get("HTTPS_CERTIFICATE", ""))
+        key = Path(previous.get("HTTPS_KEY", ""))
     if certificate:
+        # Without --key, the certificate's file must hold the key as well.
         pair = certificates.read_pair(certificate, key or certificate, site.host, now)
         settings["HTTPS_MODE"] = "files"
         settings["HTTPS_KEY"] = str(layout.CERTIFICATE_KEY)
@@ -92,8 +108,24 @@ def make(options: Options, previous: Mapping[str, str], now: datetime) -> Instal
         return InstallPlan(
             site.host, (80, port) if port == usual_port else (port,), settings, files
         )
+
     acme_settings, files = _acme(options, site, previous)
     return InstallPlan(site.host, (80, port), settings | acme_settings, files)
+
+
+def _validate(options: Options) -> None:
+    if options.key and not options.certificate:
+        raise InstallError("--key needs --certificate")
+    if _count_chosen_ways(options) > 1:
+        raise InstallError(
+            "use only one of --certificate, --plain-http, --behind-proxy and the --acme options"
+        )
+
+
+def _count_chosen_ways(options: Options) -> int:
+    """Count how many of the four ways to serve the site the options ask for."""
+    has_proxy = options.behind_proxy is not None
+    return sum((has_proxy, options.plain_http, bool(options.certificate), options.wants_acme))
 
 
 def _proxy_of(settings: Mapping[str, str]) -> str | None:

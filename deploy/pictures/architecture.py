@@ -14,10 +14,14 @@ _ROW = 88
 _ROWS = len(SERVICES)
 _BOTTOM = _FIRST_ROW + _ROWS * _ROW
 _HEIGHT = _BOTTOM + 168
-_WEB, _DATABASE, _WORKER = (58, 66), (146, 82), (250, 66)  # x and width
+# The x and width of each column.
+_WEB = (58, 66)
+_DATABASE = (146, 82)
+_WORKER = (250, 66)
 _NGINX = (10, 26)
 _BUS = (344, 26)
-_BOX_TOP, _BOX_HEIGHT = 30, 44  # within a row
+_BOX_TOP = 30  # within a row
+_BOX_HEIGHT = 44
 _STYLE = """
 text { font: 12px system-ui, "PingFang SC", "Microsoft YaHei", "Noto Sans CJK SC", sans-serif;
   fill: #1f2937 }

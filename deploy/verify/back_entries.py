@@ -87,10 +87,11 @@ def find_back_entry_fault(
 
 def _find_mismatch(chain: list[Document], entry: Document) -> str | None:
     credit = active_credit(chain)
-    for journal in [credit] if credit else []:
-        if journal.get("checked_in_by") != BACK_ENTRY:
-            return "is not marked as a back-entry"
-        for field in _ATTENDANCE_FIELDS:
-            if journal[field] != entry[field]:
-                return f"{field} is {journal[field]}, not {entry[field]}"
+    if not credit:
+        return None
+    if credit.get("checked_in_by") != BACK_ENTRY:
+        return "is not marked as a back-entry"
+    for field in _ATTENDANCE_FIELDS:
+        if credit[field] != entry[field]:
+            return f"{field} is {credit[field]}, not {entry[field]}"
     return None

@@ -60,7 +60,9 @@ def find_chain_faults(
             proof.add_journal(entry["_id"], digest)
         advance(1)
     yield from proof.finish()
-    for chain, last in proof.last_block_numbers().items() if check_heads else ():
+    if not check_heads:
+        return
+    for chain, last in proof.last_block_numbers().items():
         head_number = stored_heads.get(chain, Head()).number
         if head_number < last:
             yield f"chain {chain} goes on to block {last}, but its head is at {head_number}"

@@ -17,7 +17,9 @@ def check_erasures(databases: Databases) -> Iterator[str]:
             yield f"the erasure of {request['record_ids'][0]} waits for {', '.join(waiting)}"
         else:
             erased += request["record_ids"]
-    for service in SERVICES if erased else ():
+    if not erased:
+        return
+    for service in SERVICES:
         for entry in import_module(f"services.{service}.store.inventory").INVENTORY.personal:
             rows = databases.of(service)[entry.collection]
             if entry.erasure == "delete" and (count := rows.count_documents(entry.query(erased))):

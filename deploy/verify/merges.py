@@ -30,7 +30,9 @@ def check_moves_supported(databases: Databases) -> Iterator[str]:
 def check_merges_followed(databases: Databases) -> Iterator[str]:
     """Check that the hours credited before a merge, or its undoing, have been moved."""
     people = _merged_people(databases)
-    for origin, chains in journals(databases, by_origin=True) if people else ():
+    if not people:
+        return
+    for origin, chains in journals(databases, by_origin=True):
         if (person := people.get(origin)) and person.get("merge_history"):  # erasure removes it
             holder = person["merged_into"] or origin
             since = person["merge_history"][-1]["at"]

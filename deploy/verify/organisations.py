@@ -33,7 +33,9 @@ def check_moves_followed(databases: Databases) -> Iterator[str]:
 def check_members_handed_over(databases: Databases) -> Iterator[str]:
     """Check that no volunteer or team still belongs to a merged organisation."""
     merged = databases.volunteers["organisations"].distinct("_id", {"merger": {"$ne": None}})
-    for collection in ("people", "teams") if merged else ():
+    if not merged:
+        return
+    for collection in ("people", "teams"):
         rows = databases.volunteers[collection]
         for key in rows.distinct("_id", {"organisation_id": {"$in": merged}}):
             yield f"{collection} {key} has not moved to its organisation's successor"

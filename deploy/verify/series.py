@@ -61,8 +61,10 @@ def check_service_series(databases: Databases) -> Iterator[str]:
 @check("I6")
 def check_custom_registers(databases: Databases) -> Iterator[str]:
     """Recount each custom register's rows and sums."""
+    if databases.scope.checkpoint:  # only the full check recounts them
+        return
     database = databases.registers
-    for register in () if databases.scope.checkpoint else [*database[REGISTERS].find()]:
+    for register in list(database[REGISTERS].find()):
         own = {"register_id": register["_id"]}
         valid = {**own, "status": {"$ne": "void"}}
         sums = sum_changes(cast(Register, register), (), database[ROWS].find(valid))
