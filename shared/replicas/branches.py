@@ -18,8 +18,6 @@ _FIELDS = ("name", "level", "path")
 
 
 class NotABranch(NotFound):
-    """Raised when an organisation cannot have settings of its own."""
-
     zh = "这个组织不能单独设置。请选择最上级组织的直属下级，且不能是已被合并的。"
     en = "Only an unmerged organisation directly under the top one has local settings."
 

@@ -39,8 +39,6 @@ class CountedPage(CursorPage[Item]):
 
 
 class CursorInvalid(Invalid):
-    """Raised for a malformed cursor."""
-
     zh = "页面链接已失效，请从第一页重新开始。"
     en = "This cursor is not valid. Start again from the first page."
 

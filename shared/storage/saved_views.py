@@ -22,8 +22,6 @@ class SavedView(TypedDict):
 
 
 class TooManyViews(Conflict):
-    """Raised when the caller has reached the limit of saved views."""
-
     zh = "最多保存{most}个常用查询，请先删除不用的。"
     en = "You can save up to {most} views. Delete one you no longer need."
 

@@ -66,15 +66,11 @@ class NoSuchPrint(NotFound):
 
 
 class TooManyPeople(Invalid):
-    """Raised when more people are selected than one print can hold."""
-
     zh = "一次最多为 {most} 人打印证明，请分批选择。"
     en = "You can print certificates for up to {most} people at a time. Select fewer."
 
 
 class PrintTooLong(Invalid):
-    """Raised when a print has too many certificates, or too many entries in all."""
-
     zh = "一次最多打印 {certificates} 份证明、{entries} 条服务记录。请减少人数或缩短期间。"
     en = (
         "One print can hold up to {certificates} certificates and {entries} entries. Select fewer "

@@ -4,15 +4,11 @@ from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 
 
 class NoSuchLongDay(NotFound):
-    """Raised when the volunteer never exceeded the daily limit on that date."""
-
     zh = "该志愿者当天没有超出上限的时长。"
     en = "This volunteer has no extra hours on that day."
 
 
 class NothingWaits(Conflict):
-    """Raised when the day has no minutes held for approval."""
-
     zh = "这一天没有待批准的超限时长，无需处理。"
     en = "There are no hours to approve for this day."
 
@@ -25,7 +21,5 @@ class ApprovalOutOfRange(Invalid):
 
 
 class OwnRecord(Forbidden):
-    """Raised when the approver recorded the attendance."""
-
     zh = "这次考勤由您本人登记，请由另一位妇联干部处理。"
     en = "You recorded this attendance. Ask another coordinator to review it."

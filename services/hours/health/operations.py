@@ -12,8 +12,6 @@ from shared.time.clock import TOLERANCE, system_clock
 
 
 class ClockDiffers(Conflict):
-    """Raised when the confirmed time is not the server's."""
-
     zh = "服务器现在的时间是 {server_time}，与您确认的时间不符。请重新核对。"
     en = "The server's time is now {server_time}, not the time you confirmed. Check it again."
 

@@ -27,8 +27,6 @@ class Content(NamedTuple):
 
 
 class RecordDiffers(Conflict):
-    """Raised when a row seems to name a stored record, but says something else about it."""
-
     zh = "此人已有{date}的“{title}”，但{zh}与此行不同。如原记录有误，请先撤销再导入。"
     en = (
         "This person already has “{title}” of {date}, but this row differs in: {en}. If that "

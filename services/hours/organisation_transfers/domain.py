@@ -10,50 +10,36 @@ from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 
 
 class ToItself(Invalid):
-    """Raised when the source and the receiving organisation are the same."""
-
     zh = "记录已在该组织，请选择另一个组织。"
     en = "That organisation already holds these records. Choose another organisation."
 
 
 class ReceiverClosed(Conflict):
-    """Raised when the receiving organisation has closed."""
-
     zh = "接收组织已停用。"
     en = "The receiving organisation has closed."
 
 
 class TransferAsked(Conflict):
-    """Raised when a transfer of the same record is already pending."""
-
     zh = "您已申请转移在该组织的服务记录，请等待答复，或先撤回原申请。"
     en = "A transfer of this organisation's records is already pending."
 
 
 class NoSuchTransfer(NotFound):
-    """Raised when there is no transfer of that id."""
-
     zh = "未找到该转移申请。"
     en = "Transfer not found."
 
 
 class TransferDecided(Conflict):
-    """Raised when the transfer has already been decided or withdrawn."""
-
     zh = "这个转移申请已有结果。"
     en = "This transfer has already been decided."
 
 
 class OwnTransfer(Forbidden):
-    """Raised when the caller decides their own transfer."""
-
     zh = "不能处理自己的转移申请，请由另一位妇联干部处理。"
     en = "You cannot review your own transfer. Ask another coordinator."
 
 
 class CannotHandOver(Conflict):
-    """Raised when a successor cannot take its predecessor's place in the tree."""
-
     zh = "承接组织的层级低于原组织，或是它的下级，只能代为出具证明。请勿勾选“停用原组织并移交”。"
     en = (
         "A successor of a lower level, or under the old organisation, can only certify its records."
@@ -61,15 +47,11 @@ class CannotHandOver(Conflict):
 
 
 class HasSuccessor(Conflict):
-    """Raised when the organisation already has a successor."""
-
     zh = "该组织的记录已由其他组织承接。"
     en = "Another organisation has already taken over these records."
 
 
 class InACircle(Invalid):
-    """Raised when a merger would create a cycle of successors."""
-
     zh = "两个组织不能互为承接组织，请选择其他组织。"
     en = "Organisations cannot take over each other's records. Choose another successor."
 

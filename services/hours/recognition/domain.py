@@ -10,36 +10,26 @@ _EARLIEST_DATE = date(1950, 1, 1)
 
 
 class NoSuchRecord(NotFound):
-    """Raised when there is no honour, training or evaluation of that id."""
-
     zh = "未找到该记录。"
     en = "Record not found."
 
 
 class AboutOneself(Forbidden):
-    """Raised when the caller records or revokes their own honour, training or evaluation."""
-
     zh = "不能登记或撤销自己的记录，请由另一位妇联干部操作。"
     en = "You cannot add or revoke your own records. Ask another coordinator."
 
 
 class DateImpossible(Invalid):
-    """Raised when a date is in the future or before 1950."""
-
     zh = "日期无效：不能晚于今天，也不能早于 1950 年。"
     en = "The date cannot be in the future or before 1950."
 
 
 class AlreadyRevoked(Conflict):
-    """Raised when the record has already been revoked."""
-
     zh = "该记录已被撤销。"
     en = "This record has already been revoked."
 
 
 class NotRevoked(Conflict):
-    """Raised when restoring a training record that staff did not revoke."""
-
     zh = "该培训记录不是人工撤销的，不能在此恢复。因到课不足而失效的，请更正考勤。"
     en = (
         "This training record was not revoked manually. If it lapsed because of missed "
@@ -48,36 +38,26 @@ class NotRevoked(Conflict):
 
 
 class NoSuchActivity(NotFound):
-    """Raised when there is no activity of that id."""
-
     zh = "未找到该活动。"
     en = "Activity not found."
 
 
 class NotOverYet(Conflict):
-    """Raised when a service is evaluated before the activity has ended."""
-
     zh = "活动尚未结束，结束后才能评价。"
     en = "You can add an evaluation after the activity has ended."
 
 
 class WasNotThere(Conflict):
-    """Raised when evaluating a volunteer with no recorded attendance at the activity."""
-
     zh = "没有该志愿者参加这项活动的记录，不能评价。"
     en = "There is no record that this volunteer took part in the activity."
 
 
 class AlreadyEvaluated(Conflict):
-    """Raised when the volunteer already has an evaluation of this kind for the activity."""
-
     zh = "该志愿者在这项活动中的服务已有此类评价；如需更改，请先撤销。"
     en = "An evaluation of this kind already exists. Revoke it first."
 
 
 class SpeakerMissing(Invalid):
-    """Raised when ``said_by`` is missing for a beneficiary or given for an organiser."""
-
     zh = "服务对象的评价请注明评价人（said_by）；活动负责人的评价无需填写。"
     en = (
         "Enter the evaluator's name (said_by) for a beneficiary's evaluation. Leave it "

@@ -13,14 +13,10 @@ class NotActive(Forbidden):
 
 
 class NoSuchVolunteer(NotFound):
-    """Raised when there is no volunteer with that id."""
-
     zh = "未找到该志愿者。"
     en = "Volunteer not found."
 
 
 class NoSuchOrganisation(NotFound):
-    """Raised when there is no organisation of that id."""
-
     zh = "未找到该组织。"
     en = "Organisation not found."

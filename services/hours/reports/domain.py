@@ -114,15 +114,11 @@ COLUMNS: Mapping[str, Columns] = {
 
 
 class ExportPeriodInvalid(Invalid):
-    """Raised when the export period is reversed or longer than a year."""
-
     zh = "请重新选择日期：结束日期不能早于开始日期，一次最多导出{days}天。"
     en = "The period cannot end before it starts or be longer than {days} days."
 
 
 class TooManyRows(Invalid):
-    """Raised when an export exceeds the row limit."""
-
     zh = "超过 {most} 条服务记录，请缩短期间或选择下级组织。"
     en = "There are more than {most} entries. Choose a shorter period or a sub-organisation."
 

@@ -14,22 +14,16 @@ _CODE_ALPHABET = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ"  # no look-alike characters
 
 
 class NoSuchOffer(NotFound):
-    """Raised when there is no offer of that id."""
-
     zh = "未找到该兑换物品。"
     en = "Reward not found."
 
 
 class NoSuchReservation(NotFound):
-    """Raised when there is no reservation of that id."""
-
     zh = "未找到该兑换记录。"
     en = "Reservation not found."
 
 
 class ClosesBeforeItOpens(Invalid):
-    """Raised when a reward's end time is not after its start time."""
-
     zh = "结束时间须晚于开始时间。"
     en = "The end time must be after the start time."
 
@@ -49,16 +43,12 @@ class SoldOut(Conflict):
 
 
 class OfferNotForVolunteer(Forbidden):
-    """Raised when the offer is not from the volunteer's organisation or one of its ancestors."""
-
     problem_type = "not-for-her"
     zh = "只有该组织及其下级组织的志愿者可以兑换。"
     en = "Only volunteers of this organisation and its sub-organisations can redeem this reward."
 
 
 class NotEnoughService(Conflict):
-    """Raised when the volunteer has fewer minutes of service than redeeming requires."""
-
     zh = "累计服务满{asked:g}小时才能兑换，您现有{served:g}小时。"
     en = "You need {asked:g} h of volunteering to redeem rewards. You have {served:g} h."
 
@@ -85,36 +75,26 @@ class PayerFrozen(Conflict):
 
 
 class PriceChanged(Conflict):
-    """Raised when the price differs from the one the volunteer saw."""
-
     zh = "该物品所需时间币已改为{minutes}分钟。仍要兑换的，请再点一次“兑换”。"
     en = "The price has changed to {minutes} minutes. Check it and try again."
 
 
 class WrongCode(Conflict):
-    """Raised when the collection code does not match the reservation."""
-
     zh = "兑换码不正确，请与志愿者手机上的兑换码核对。"
     en = "The collection code is incorrect. Check it on the volunteer's phone."
 
 
 class OwnReservation(Forbidden):
-    """Raised when staff process the collection or return of their own reward."""
-
     zh = "不能处理自己的兑换，请由另一位妇联干部操作。"
     en = "You cannot process your own reservation. Ask another coordinator."
 
 
 class NotReserved(Conflict):
-    """Raised when the reservation has already been collected or refunded."""
-
     zh = "该兑换已领取或已退回。"
     en = "This reservation has already been collected or refunded."
 
 
 class ReasonMissing(Invalid):
-    """Raised when staff refund a volunteer's reservation without a reason."""
-
     zh = "请填写退回的原因。"
     en = "Enter a reason for the refund."
 

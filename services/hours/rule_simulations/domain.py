@@ -18,15 +18,11 @@ EARLIEST_DATE = date(2000, 1, 3)
 
 
 class RuleNotForThePast(Invalid):
-    """Raised when simulating a rule that does not affect credited minutes."""
-
     zh = "规则“{key}”不影响以往的时长，无需试算。请在“修改规则”中设置。"
     en = "{key} does not affect credited hours. You can only set it for future dates."
 
 
 class TrialPeriodInvalid(Invalid):
-    """Raised when a period lies in the future, ends before it begins, or is too long."""
-
     zh = "请在 {first} 至 {today} 之间选择期间：结束日期不能早于开始日期，最长10年。"
     en = (
         "The period must be between {first} and {today}, must not end before it starts and "
@@ -35,29 +31,21 @@ class TrialPeriodInvalid(Invalid):
 
 
 class NoSuchTrial(NotFound):
-    """Raised when there is no trial of that id."""
-
     zh = "未找到该试算。"
     en = "Simulation not found."
 
 
 class TrialNotCounted(Conflict):
-    """Raised when applying a simulation that has not finished."""
-
     zh = "试算尚未完成，请稍后再应用。"
     en = "This simulation is still running. Apply it when it has finished."
 
 
 class TrialTooOld(Conflict):
-    """Raised when applying a simulation whose result has expired."""
-
     zh = "这次试算已超过 {days} 天，请重新试算后再应用。"
     en = "This simulation is more than {days} days old. Run it again before you apply it."
 
 
 class ApproverWouldGain(Forbidden):
-    """Raised when the rules being applied would increase the caller's own hours."""
-
     problem_type = "gains-by-it"
     zh = "应用后您本人的时长会增加，请由另一位妇联干部应用。"
     en = "This change would increase your own hours. Ask another coordinator to apply it."

@@ -4,8 +4,6 @@ from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 
 
 class NoSuchFinding(NotFound):
-    """Raised when there is no finding of that id."""
-
     zh = "未找到该异常线索。"
     en = "Anomaly not found."
 
@@ -18,15 +16,11 @@ class FindingSettled(Conflict):
 
 
 class ReviewerInvolved(Forbidden):
-    """Raised when the caller reviews a finding about their own hours or hours they recorded."""
-
     problem_type = "concerned-herself"
     zh = "该异常线索与您有关，请由另一位妇联干部处理。"
     en = "This anomaly involves you or hours you recorded. Ask another coordinator to review it."
 
 
 class NotInFinding(Invalid):
-    """Raised when freezing the wallet of a volunteer whom the finding does not name."""
-
     zh = "该异常线索不涉及此人，请从涉及的志愿者中选择。"
     en = "This anomaly does not involve that person. Choose from the volunteers listed."

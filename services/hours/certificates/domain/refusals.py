@@ -4,8 +4,6 @@ from shared.refusal import Conflict, Invalid, NotFound, NotYet, TooMany
 
 
 class CertificatePeriodInvalid(Invalid):
-    """Raised when a period ends before it begins, in the future, or is longer than ten years."""
-
     zh = "请重新选择日期：结束日期应在开始日期至今天之间，期间最长{years}年。"
     en = (
         "The end date cannot be before the start date or after today, and the period "
@@ -14,15 +12,11 @@ class CertificatePeriodInvalid(Invalid):
 
 
 class NothingToCertify(Conflict):
-    """Raised when the requested period has no credited service."""
-
     zh = "该期间没有可以证明的志愿服务时间，请另选期间。"
     en = "There are no hours of service to certify in this period. Choose other dates."
 
 
 class TooManyServices(Invalid):
-    """Raised when the period has more services than one certificate can list."""
-
     zh = "该期间有 {found} 次服务，一份证明最多 {most} 次，请缩短期间。"
     en = (
         "This period has {found} entries, but a certificate can list up to {most}. Choose a "
@@ -47,8 +41,6 @@ class IssuerNotReplicated(NotYet):
 
 
 class CertificatePreviewOutdated(Conflict):
-    """Raised when the certificates would differ from their preview."""
-
     zh = "证明内容在预览之后有变动，尚未开具。请重新预览。"
     en = "The details have changed since the preview, so nothing was issued. Preview them again."
 
@@ -79,8 +71,6 @@ class CertificateNoLongerValid(Conflict):
 
 
 class AlreadyRevoked(Conflict):
-    """Raised when the certificate has already been revoked."""
-
     zh = "这份证明已被撤销。"
     en = "This certificate has already been revoked."
 
@@ -100,7 +90,5 @@ class TooManyCertificates(TooMany):
 
 
 class NoSuchKey(NotFound):
-    """Raised when no organisation ever had a signing key of that id."""
-
     zh = "未找到该密钥。"
     en = "Signing key not found."

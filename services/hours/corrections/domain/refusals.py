@@ -4,36 +4,26 @@ from shared.refusal import Conflict, Forbidden, Invalid, NotFound, TooLarge
 
 
 class NoSuchBackEntry(NotFound):
-    """Raised when there is no back-entry of that id."""
-
     zh = "未找到该补录。"
     en = "Back-entry not found."
 
 
 class NoSuchShift(NotFound):
-    """Raised when no replicated activity has that shift."""
-
     zh = "未找到该场次。如活动刚发布或修改，请稍后重新提交。"
     en = "Shift not found. If the activity has just been published, try again in a moment."
 
 
 class BackEntryOff(Conflict):
-    """Raised where the organisation's rules do not allow back-entries."""
-
     zh = "该组织的计时规则不允许补录时长。如需补录，请妇联干部先修改计时规则。"
     en = "This organisation does not allow back-entries. A coordinator can change its hour rules."
 
 
 class NotTakenPlace(Conflict):
-    """Raised when the activity was cancelled or never published."""
-
     zh = "该活动未发布、已取消或已作废，不能登记时长。"
     en = "You cannot record hours for an activity that is cancelled, voided or unpublished."
 
 
 class LearningEarnsNone(Conflict):
-    """Raised for a course, whose lessons are recorded on its attendance sheet instead."""
-
     zh = "这是课程，学习不计服务时长。到课情况请在课程的出勤簿中更正。"
     en = (
         "Attending a course does not earn volunteer hours. Correct lesson attendance on "
@@ -49,22 +39,16 @@ class NotEndedYet(Conflict):
 
 
 class TooLongAgo(Conflict):
-    """Raised when the service is too old to verify."""
-
     zh = "只能补录或更正最近{days}天内的服务。"
     en = "You can only record hours from the last {days} days."
 
 
 class IntervalBackwards(Invalid):
-    """Raised when an interval does not end after it begins."""
-
     zh = "结束时间必须晚于开始时间。"
     en = "The end time must be after the start time."
 
 
 class IntervalAhead(Invalid):
-    """Raised when an interval ends in the future."""
-
     zh = "结束时间不能晚于现在。"
     en = "The end time cannot be in the future."
 
@@ -77,51 +61,37 @@ class IntervalOutside(Conflict):
 
 
 class IntervalTooLong(Conflict):
-    """Raised when an interval is longer than the shift."""
-
     zh = "该场次共{minutes}分钟，补录的时长不能比场次更长。"
     en = "A back-entry cannot be longer than its shift ({minutes} minutes)."
 
 
 class NeedsSecondPerson(Forbidden):
-    """Raised when the approver also submitted or checked the request."""
-
     zh = "登记或核查这条时长的人不能再审核它，请由另一位妇联干部审核。"
     en = "Someone else must do this. The person who submits or checks a request cannot approve it."
 
 
 class NotTheSubmitter(Forbidden):
-    """Raised when anyone but the submitter withdraws a request or attaches proof to it."""
-
     problem_type = "not-hers-to-withdraw"
     zh = "只有提交人可以撤回这条申请或上传证明材料。"
     en = "Only the person who submitted this request can withdraw it or add evidence."
 
 
 class Settled(Conflict):
-    """Raised when the request has already been decided or withdrawn."""
-
     zh = "这条记录已处理或已撤回，不能再更改。"
     en = "This request has already been processed or withdrawn, and cannot be changed."
 
 
 class ProofMissing(Conflict):
-    """Raised when approving a request that has no proof."""
-
     zh = "请先上传证明材料（PDF 或照片）。"
     en = "Upload evidence first (a PDF or a photo)."
 
 
 class NoProof(NotFound):
-    """Raised when there is no file to download."""
-
     zh = "尚未上传证明材料。"
     en = "No evidence has been uploaded."
 
 
 class ProofKindWrong(Invalid):
-    """Raised when a file's type is unsupported or differs from its declared type."""
-
     zh = (
         "文件须为 PDF、JPEG、PNG、HEIC 或 WebP，且内容与文件名、类型一致；"
         "此文件实际格式为 {found}，文件名和类型为 {said}。"
@@ -133,8 +103,6 @@ class ProofKindWrong(Invalid):
 
 
 class ProofTooLarge(TooLarge):
-    """Raised when a proof is larger than 10 MB."""
-
     zh = "证明材料最大 {megabytes} MB（照片 30 MB），请降低扫描分辨率或另存为 JPEG 后重试。"
     en = (
         "The file must be {megabytes} MB or smaller (30 MB for photos). Scan it at a lower "
@@ -143,15 +111,11 @@ class ProofTooLarge(TooLarge):
 
 
 class NoSuchCorrection(NotFound):
-    """Raised when there is no correction request with that id."""
-
     zh = "未找到该更正申请。"
     en = "Correction request not found."
 
 
 class ShiftAlreadyCredited(Conflict):
-    """Raised when a request reports a missing entry for a shift that already has one."""
-
     problem_type = "something-stands"
     zh = "该场次已有您的时长记录。请在“时长明细”中打开那条记录（journal_id），再申请更正。"
     en = "You already have an entry for this shift. Select the entry to correct (journal_id)."
@@ -171,43 +135,31 @@ class CorrectionOverlaps(Conflict):
 
 
 class NothingToCorrect(Conflict):
-    """Raised when the entry already has the requested times."""
-
     zh = "您填写的时间与现有记录相同，无需更正。"
     en = "The entry already has these times."
 
 
 class NotCheckedYet(Conflict):
-    """Raised when a request is decided before the organiser has checked it."""
-
     zh = "这条更正申请须先由活动负责人核查，才能通过或驳回。"
     en = "The organiser must check this request before it can be approved or rejected."
 
 
 class EitherLineOrShift(Invalid):
-    """Raised when a request names both an entry and a shift, or neither."""
-
     zh = "请注明要更正的记录（journal_id）或漏记的场次（shift_id），二者取一。"
     en = "Provide either the entry to correct (journal_id) or the missing shift (shift_id)."
 
 
 class CorrectionWaits(Conflict):
-    """Raised when another request for the same entry or shift is pending."""
-
     zh = "您对这条记录已有一份申请在处理中；如需修改，请先撤回再提交。"
     en = "You already have a pending request for this entry. Withdraw it before submitting another."
 
 
 class BackEntryWaits(Conflict):
-    """Raised when a back-entry with the same times is pending."""
-
     zh = "已有一条时间相同的补录等待审核，请到“补录”中处理那一条。"
     en = "A back-entry with the same times is pending. Review that one instead."
 
 
 class WitnessIsVolunteer(Conflict):
-    """Raised when a merge shows that the volunteer submitted or checked their own hours."""
-
     zh = "合并档案后发现，这条时长是志愿者自己登记或核查的。请驳回，由他人重新办理。"
     en = (
         "Since a merge of profiles, the person who submitted or checked these hours is the "

@@ -4,15 +4,11 @@ from shared.refusal import Conflict, Forbidden, NotFound
 
 
 class OwnHours(Forbidden):
-    """Raised when the caller makes a decision about their own hours."""
-
     zh = "不能处理自己的时长，请由另一位妇联干部操作。"
     en = "You cannot manage your own hours. Ask another coordinator."
 
 
 class NoSuchJournal(NotFound):
-    """Raised when there is no journal of that id."""
-
     zh = "未找到该时长记录。"
     en = "Entry not found."
 
@@ -25,7 +21,5 @@ class NotACredit(Conflict):
 
 
 class AlreadyReversed(Conflict):
-    """Raised when the credit has already been reversed."""
-
     zh = "该时长记录已冲销。"
     en = "This entry has already been reversed."

@@ -13,8 +13,6 @@ VISIT = "visit"
 
 
 class CorrectTheVisit(Conflict):
-    """Raised when asking to correct a visit's hours in the ledger instead of on the visit."""
-
     zh = "走访的时间请在“我的结对”中更正，或联系妇联干部。"
     en = "Correct a visit's times under My pairings, or ask a coordinator."
 

@@ -16,8 +16,6 @@ GROUPINGS: tuple[Grouping, ...] = ("village", "team")
 
 
 class TableTooLong(Invalid):
-    """Raised when the period and its year so far have too many attendances to list by person."""
-
     zh = "所选期间连同年度累计超过{limit}人次，无法按人列出。请选择下级组织，或缩短期间。"
     en = (
         "This period and its year so far have more than {limit} attendances, too many to list by "

@@ -34,22 +34,16 @@ from shared.storage.outbox import pack_events
 
 
 class NoSuchApplication(NotFound):
-    """Raised when no application has the given id."""
-
     zh = "没有这条星级申请。"
     en = "Star rating request not found."
 
 
 class NotOnApplication(Conflict):
-    """Raised when the applicant's organisation awards stars automatically."""
-
     zh = "您所在组织的星级自动授予，无需申请。"
     en = "Your organisation awards stars automatically. You do not need to apply."
 
 
 class NoStarToApplyFor(Conflict):
-    """Raised when the volunteer's hours do not qualify for a higher star rating."""
-
     zh = "您的服务时长尚未达到更高星级的标准。"
     en = "You do not have enough hours for a higher star rating yet."
 
@@ -76,22 +70,16 @@ class StarsNowAutomatic(Conflict):
 
 
 class ApplicationDecided(Conflict):
-    """Raised when an application has already been decided."""
-
     zh = "这条星级申请已有处理结果。"
     en = "This request has already been decided."
 
 
 class OwnApplication(Forbidden):
-    """Raised when a coordinator reviews their own application."""
-
     zh = "不能审核自己的星级申请。"
     en = "You cannot review your own request."
 
 
 class WhyMissing(Invalid):
-    """Raised when an application is declined without a reason."""
-
     zh = "驳回时请填写原因。"
     en = "Enter a reason for rejecting the request."
 

@@ -4,36 +4,26 @@ from shared.refusal import Conflict, Forbidden, Invalid, NotFound
 
 
 class RulesEmpty(Invalid):
-    """Raised when a rule change contains no values."""
-
     zh = "请至少填写一条规则。"
     en = "Set at least one rule."
 
 
 class RuleUnknown(Invalid):
-    """Raised when there is no rule of that name."""
-
     zh = "没有名为“{key}”的规则。"
     en = "There is no rule called {key}."
 
 
 class RuleInvalid(Invalid):
-    """Raised when a value is invalid for its rule."""
-
     zh = "填写有误，应为{wanted_zh}。"
     en = "This value is not valid. Enter {wanted}."
 
 
 class RuleTooEarly(Invalid):
-    """Raised when a rule would apply retroactively, which requires a simulation first."""
-
     zh = "新规则最早从 {earliest} 起生效；如需重算以往的时长，请使用“规则试算”。"
     en = "A new rule cannot start before {earliest}. To change past hours, run a simulation first."
 
 
 class RuleTooFar(Invalid):
-    """Raised when a rule would start too far in the future."""
-
     zh = "规则生效日期最晚为 {latest}。"
     en = "The start date must be on or before {latest}."
 
@@ -53,14 +43,10 @@ class RuleInForce(Conflict):
 
 
 class SamePersonTwice(Forbidden):
-    """Raised when one person gives both approvals that a decision needs."""
-
     zh = "此事项是您发起或处理过的，须由另一位妇联干部确认。"
     en = "You have already acted on this. A second person must approve it."
 
 
 class RuleTakenBack(Conflict):
-    """Raised when confirming a withdrawn rule change."""
-
     zh = "这条规则已被撤回。"
     en = "This rule change has been withdrawn."

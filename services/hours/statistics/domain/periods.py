@@ -8,8 +8,6 @@ MAX_MONTHS = 120
 
 
 class PeriodInvalid(Invalid):
-    """Raised when a period ends before it begins or is too long."""
-
     zh = "请重新选择月份：结束月份不能早于开始月份，最长{months}个月。"
     en = "The period cannot end before it starts or be longer than {months} months."
 

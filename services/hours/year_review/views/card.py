@@ -23,8 +23,6 @@ _BARS_HEIGHT = 150
 
 
 class EmptyYear(NotFound):
-    """Raised when asking for the card of a year without hours."""
-
     zh = "这一年还没有服务记录。"
     en = "There are no hours in this year."
 

@@ -13,8 +13,6 @@ FIRST_YEAR = 1990
 
 
 class NoSuchYear(Invalid):
-    """Raised for a year that is not a number, too early or in the future."""
-
     zh = "请选择{first}年至今年之间的年份。"
     en = "Choose a year from {first} to this year."
 
