@@ -90,15 +90,11 @@ _SYSTEMS = {
 
 
 class PasswordTooShort(Invalid):
-    """Raised when a password has fewer than eight characters."""
-
     zh = "密码至少{shortest}个字符。"
     en = "Your password must be at least {shortest} characters."
 
 
 class PasswordTooLong(Invalid):
-    """Raised when a password exceeds the maximum length."""
-
     zh = "密码最多{longest}个字符。"
     en = "Your password must be {longest} characters or fewer."
 

@@ -13,8 +13,6 @@ from shared.storage.repeats import is_retry
 
 
 class ShareSetAbove(Forbidden):
-    """Raised when a branch's administrator tries to change its share of SMS codes."""
-
     zh = "每天的短信条数只能由最上级组织的系统管理员调整。"
     en = (
         "Only an administrator of the top organisation can change how many SMS codes an "

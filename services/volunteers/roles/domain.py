@@ -7,8 +7,6 @@ from shared.refusal import Conflict, Invalid
 
 
 class GrantorsAccount(Conflict):
-    """Raised when the account shares a contact or an earlier identity with the grantor."""
-
     zh = (
         "此账号与任命人的手机号、邮箱或身份信息相同，可能是同一人。请改填被任命人自己的信息，"
         "或请其他系统管理员任命。"

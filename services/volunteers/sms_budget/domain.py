@@ -15,8 +15,6 @@ COMMON = "common"
 
 
 class SharesAboveLimit(Invalid):
-    """Raised when the fixed shares would leave somebody without any codes."""
-
     zh = (
         "分给下级组织的短信合计{fixed}条，全站每天只有{total}条，其他组织将无短信可用。"
         "请减少分配的条数，或提高全站上限。"

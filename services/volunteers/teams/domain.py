@@ -11,29 +11,21 @@ MAX_TEAMS = 20
 
 
 class TeamDissolved(Conflict):
-    """Raised on an attempt to join or edit a dissolved team."""
-
     zh = "该服务队已解散。"
     en = "This team has been dissolved."
 
 
 class TeamExists(Conflict):
-    """Raised when the organisation has a team of this name."""
-
     zh = "该组织已有同名服务队。"
     en = "This organisation already has a team with this name."
 
 
 class NotActive(Conflict):
-    """Raised when a suspended or former volunteer would join or lead a team."""
-
     zh = "{name}的志愿者状态不是“正常”，不能加入服务队或担任队长。"
     en = "{name} is not an active volunteer and cannot join or lead a team."
 
 
 class Outsider(Conflict):
-    """Raised when a volunteer from another organisation would join the team."""
-
     zh = "该志愿者属于您管理范围以外的组织，您不能把她加入本队。"
     en = (
         "This volunteer belongs to an organisation that you do not manage, so you cannot add "
@@ -42,22 +34,16 @@ class Outsider(Conflict):
 
 
 class LeaderStays(Conflict):
-    """Raised when a leader would leave the team before another takes over."""
-
     zh = "队长不能直接退出或被移出本队，请先取消其队长职务。"
     en = "A leader cannot leave the team or be removed. Remove her as leader first."
 
 
 class TooManyLeaders(Invalid):
-    """Raised when a team would exceed the maximum number of leaders."""
-
     zh = "队长最多{most}人。"
     en = "A team can have up to {most} leaders."
 
 
 class TooManyTeams(Conflict):
-    """Raised when a volunteer would exceed the maximum number of teams."""
-
     zh = "一名志愿者最多加入{most}支服务队。"
     en = "A volunteer can join up to {most} teams."
 

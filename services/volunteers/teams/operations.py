@@ -28,8 +28,6 @@ from shared.storage.repeats import is_retry
 
 
 class NoSuchLeader(Invalid):
-    """Raised when the input names a leader who is not registered."""
-
     zh = "所选队长不是已注册的志愿者。"
     en = "The selected leader is not a registered volunteer."
 

@@ -46,8 +46,6 @@ _BY_NAME = paging.Keyset(ASCENDING, {"name": paging.unchecked, "_id": paging.unc
 
 
 class UnknownTeam(NotFound):
-    """Raised when there is no such team."""
-
     zh = "该服务队不存在。"
     en = "Team not found."
 

@@ -13,8 +13,6 @@ Secrets = dict[str, str]
 
 
 class SetOutside(Conflict):
-    """Raised when the channel is configured by environment variables, which take precedence."""
-
     zh = "该项已由运维人员通过环境变量设置，不能在此修改。"
     en = "This is set by environment variables on the server and cannot be changed here."
 
@@ -27,8 +25,6 @@ class SecretWanted(Invalid):
 
 
 class PushModeWanted(Invalid):
-    """Raised when a token or key is entered for a mode of WeChat's pushes that does not use it."""
-
     zh = "请选择“送达结果的加解密方式”。如果填写了 EncodingAESKey，须选“安全模式”。"
     en = "Choose a mode to use the token, and safe mode to use the EncodingAESKey."
 
@@ -41,8 +37,6 @@ class TypeItAgain(Invalid):
 
 
 class SecretLost(Conflict):
-    """Raised when the key that encrypted the stored secrets is missing."""
-
     zh = "保存的密码或密钥已无法读取（系统的 SENDING_KEYS 已更换），请全部重新填写。"
     en = (
         "The saved credentials cannot be read because SENDING_KEYS has changed. Enter "
@@ -51,8 +45,6 @@ class SecretLost(Conflict):
 
 
 class LibraryMissing(Conflict):
-    """Raised when the SMS provider's library is not installed."""
-
     zh = "未安装短信组件，请联系运维人员安装 kindhours[sms]。"
     en = "The SMS library is not installed. Ask your IT support to install kindhours[sms]."
 
@@ -129,15 +121,11 @@ class SendingHeld(Conflict):
 
 
 class NotSetUp(Conflict):
-    """Raised when the channel is not configured."""
-
     zh = "该通知渠道尚未设置，无法发送。"
     en = "This channel has not been set up, so messages cannot be sent."
 
 
 class NoAddress(Conflict):
-    """Raised when the user requesting a test has no address for the channel."""
-
     zh = "您的资料里还没有邮箱或手机号，请先在“我的资料”中填写。"
     en = "Add your email address or phone number in “My profile” first."
 
@@ -160,8 +148,6 @@ class PortClosed(NotTaken):
 
 
 class NoAnswer(NotTaken):
-    """Raised when the server does not respond."""
-
     zh = "发送失败：服务器没有应答，请检查地址、端口和加密方式。"
     en = "Sending failed: the server did not respond. Check the address, port and encryption."
 
@@ -174,8 +160,6 @@ class NoWayOut(NotTaken):
 
 
 class WrongSecurity(NotTaken):
-    """Raised when the mail server does not support the selected TLS mode."""
-
     zh = "发送失败：服务器不支持这种加密方式，请换一种，或检查端口。"
     en = (
         "Sending failed: the server does not support this encryption. Choose another, or "
@@ -213,22 +197,16 @@ class SenderRefused(NotTaken):
 
 
 class KeysWrong(NotTaken):
-    """Raised when the SMS provider rejects the API credentials."""
-
     zh = "发送失败：SecretId 或 SecretKey 不正确，或没有短信权限。"
     en = "Sending failed: the SecretId or SecretKey is incorrect or has no SMS permission."
 
 
 class ApplicationWrong(NotTaken):
-    """Raised when the SMS application ID is invalid."""
-
     zh = "发送失败：短信应用 ID 不正确。"
     en = "Sending failed: the SMS application ID is incorrect."
 
 
 class SignatureWrong(NotTaken):
-    """Raised when the SMS sender name is unknown or not approved."""
-
     zh = "发送失败：短信签名不正确，或尚未审核通过。"
     en = "Sending failed: the signature is wrong, or not approved yet."
 
@@ -253,15 +231,11 @@ class TemplateTestFailed(NotTaken):
 
 
 class RobotUnknown(NotTaken):
-    """Raised when WeCom does not recognise the bot's webhook key."""
-
     zh = "发送失败：企业微信群机器人不存在，请在群中重新复制 Webhook 地址。"
     en = "Sending failed: the WeCom bot was not found. Copy its webhook URL from the group again."
 
 
 class GroupAway(NotTaken):
-    """Raised when WeCom cannot be reached."""
-
     zh = "发送失败：无法连接企业微信。请稍后再试，或请运维人员检查服务器能否访问外网。"
     en = (
         "Sending failed: WeCom cannot be reached. Try again later, or ask your IT "
@@ -270,7 +244,5 @@ class GroupAway(NotTaken):
 
 
 class NothingLeft(NotTaken):
-    """Raised when the prepaid SMS allowance is used up."""
-
     zh = "发送失败：短信套餐已用完，请到腾讯云购买。"
     en = "Sending failed: your SMS allowance has run out. Buy more from Tencent Cloud."

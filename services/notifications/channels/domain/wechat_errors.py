@@ -106,8 +106,6 @@ class WechatTestFailed(Conflict):
 
 
 class WechatNotLinked(Conflict):
-    """Raised when WeChat accepts the credentials, but the administrator cannot receive a test."""
-
     zh = "AppID 和 AppSecret 正确。要收到测试消息，请先在微信里打开本站，在“我的资料”中绑定微信。"
     en = (
         "The app ID and secret work. To get a test message, open this site inside WeChat and "
@@ -116,7 +114,5 @@ class WechatNotLinked(Conflict):
 
 
 class NoWechatTemplate(Conflict):
-    """Raised when WeChat accepts the credentials, but there is no template to test."""
-
     zh = "AppID 和 AppSecret 正确，可以用微信登录。要发送通知，请至少填写一个模板。"
     en = "The app ID and secret work, so WeChat can sign people in. For messages, add a template."

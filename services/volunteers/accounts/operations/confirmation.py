@@ -24,8 +24,6 @@ _COLLEAGUE_FIRST = (
 
 
 class IssuerVouches(Forbidden):
-    """Raised when a coordinator tries to confirm a step that she took herself."""
-
     zh = (
         "您为此账号开过登录码、改过号码，或办过认领、合并，所以不能由您确认。"
         "请另一位妇联干部当面核对她的身份。"
@@ -37,22 +35,16 @@ class IssuerVouches(Forbidden):
 
 
 class VouchesForHerself(Forbidden):
-    """Raised when a coordinator tries to confirm their own account."""
-
     zh = "不能确认自己的身份，请另一位妇联干部为您确认。"
     en = "You cannot confirm your own identity. Ask another coordinator."
 
 
 class NothingToVouch(Conflict):
-    """Raised when the account has no unconfirmed step."""
-
     zh = "这位志愿者不需要核对身份，或已由他人核对。"
     en = "This volunteer's identity does not need confirming, or has already been confirmed."
 
 
 class EvidenceChanged(Conflict):
-    """Raised when the account had a further step or reset after the coordinator looked at it."""
-
     zh = "您打开本页后，此账号又有新的变动（如重设了密码）。请刷新页面，与本人重新核对后再确认。"
     en = (
         "This account changed after you opened the page, for example by a password reset. "
@@ -61,8 +53,6 @@ class EvidenceChanged(Conflict):
 
 
 class CheckNumberNeeded(Invalid):
-    """Raised when a confirmation lacks the account's check number."""
-
     zh = "还需填写核对码。请她当着您的面用密码登录，打开“我的资料”，照着填写上面的6位核对码。"
     en = (
         "A check number is needed. Watch the volunteer sign in with her password, then enter "

@@ -38,15 +38,11 @@ _RECENT_SIGN_IN = timedelta(minutes=10)
 
 
 class PasswordDiffers(Invalid):
-    """Raised when the current password is incorrect."""
-
     zh = "当前密码不正确。"
     en = "Your current password is incorrect."
 
 
 class CodeWrong(Invalid):
-    """Raised when a sign-in code does not match the volunteer number, has expired or was used."""
-
     zh = "志愿者编号或登录码不正确，或登录码已过期，请向妇联干部重新获取。"
     en = (
         "The volunteer number or code is incorrect, or the code has expired. Ask your "
@@ -224,8 +220,6 @@ def _reset_changes(person: Volunteer, reset: Reset, at: datetime) -> VolunteerCh
 
 
 class PasswordNeeded(Invalid):
-    """Raised when a change to phone, email or two-step verification lacks the password."""
-
     zh = "为了保护您的账号，请输入当前密码以确认此项更改。"
     en = "To protect your account, enter your current password to confirm this change."
 

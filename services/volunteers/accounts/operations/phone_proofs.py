@@ -22,8 +22,6 @@ _SUBJECT = "prove phone"
 
 
 class PhoneCannotBeProved(Conflict):
-    """Raised without SMS, and for a number that cannot receive it."""
-
     zh = "您不需要验证手机号：本站未开通短信验证码，或您的号码收不到短信。"
     en = (
         "You do not need to verify your phone: this site sends no codes, or your number cannot "

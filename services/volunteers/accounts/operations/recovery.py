@@ -37,8 +37,6 @@ from shared.storage.repeats import is_retry
 
 
 class NoCodesHere(Conflict):
-    """Raised when neither SMS nor email is configured."""
-
     zh = "本站未开通短信或邮件验证码。要重设密码，请带证件到所在的村（社区）妇联办理。"
     en = (
         "This site cannot send codes by SMS or email. Take your ID document to your "

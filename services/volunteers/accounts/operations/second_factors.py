@@ -28,8 +28,6 @@ class OneTimeCodeNeeded(Invalid):
 
 
 class OneTimeCodeWrong(Invalid):
-    """Raised when a one-time code is incorrect, expired or already used."""
-
     zh = "验证码不正确或已使用。请等验证器应用显示新的6位数字后再输入。"
     en = (
         "That code is incorrect or has already been used. Wait for your authenticator app to "
@@ -38,8 +36,6 @@ class OneTimeCodeWrong(Invalid):
 
 
 class NotForHerself(Forbidden):
-    """Raised when a coordinator tries to use the staff reset on their own account."""
-
     zh = "不能在这里关闭自己的两步验证。请到“我的资料”中凭密码关闭，或请另一位妇联干部办理。"
     en = (
         "You cannot turn off your own two-step verification here. Use your password under “My "
@@ -48,8 +44,6 @@ class NotForHerself(Forbidden):
 
 
 class SecondFactorRequired(Forbidden):
-    """Raised when a member of staff tries to turn off what the security baseline requires."""
-
     zh = "本单位要求工作人员使用两步验证，不能关闭。换手机的，请重新设置。"
     en = "This office requires two-step verification for staff. For a new phone, set it up again."
 

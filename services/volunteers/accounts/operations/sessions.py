@@ -48,8 +48,6 @@ class SignInFailed(NotSignedIn):
 
 
 class SeveralAccounts(Conflict):
-    """Raised when several accounts share the phone number and password."""
-
     zh = "有多人使用这个手机号和密码，请改用志愿者编号登录。"
     en = "More than one account uses these details. Sign in with your volunteer number."
 

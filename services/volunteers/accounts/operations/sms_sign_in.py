@@ -24,15 +24,11 @@ _WAIT = timedelta(seconds=RESEND_SECONDS)
 
 
 class SmsSignInOff(Conflict):
-    """Raised when the site cannot send codes by SMS."""
-
     zh = "本站尚未开通短信验证码，请用密码登录。"
     en = "This site cannot send codes by SMS. Sign in with your password."
 
 
 class MobileNeeded(Invalid):
-    """Raised for a number that cannot receive SMS, such as a landline."""
-
     zh = "这个号码收不到短信。请填写手机号，或用密码登录。"
     en = "This number cannot receive SMS. Enter a mobile number, or sign in with your password."
 

@@ -23,8 +23,6 @@ from shared.storage.repeats import is_retry
 
 
 class WechatOff(Conflict):
-    """Raised when no service account is set up."""
-
     zh = "本站尚未开通微信登录。"
     en = "This site has not set up WeChat sign-in."
 

@@ -62,8 +62,6 @@ class NotThisPair(Invalid):
 
 
 class PasswordsDiffer(Invalid):
-    """Raised when a new password and its confirmation differ."""
-
     zh = "两次输入的密码不一致，请重新输入。"
     en = "The passwords do not match. Enter them again."
 

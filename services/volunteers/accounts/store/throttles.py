@@ -17,8 +17,6 @@ INDEXES = [ExpiryIndex("expires_at", name="forgotten")]
 
 
 class TooManyTries(TooMany):
-    """Raised when an attempt is made before the backoff delay has passed."""
-
     zh = "尝试次数过多，请在{seconds}秒后再试。"
     en = "Too many attempts. Try again in {seconds} s."
 

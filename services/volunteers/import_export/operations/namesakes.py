@@ -19,8 +19,6 @@ from shared.time.births import can_be_same_birth, is_full_date
 
 
 class AlreadyEnteredByName(Invalid):
-    """Raised when a row's ID document may belong to a volunteer who was entered by name only."""
-
     zh = (
         "系统中已有同名的人（编号 {number}），但没有证件号码。如是同一人，"
         "请到她的档案中补填证件；如果不是，请用“代为登记”添加。"

@@ -95,8 +95,6 @@ class TeamUnclear(Invalid):
 
 
 class TeamRenamed(Invalid):
-    """Raised for a name that may mean the successor's team or the merged organisation's."""
-
     zh = (
         "组织合并后，同名的服务队已改名为{names}。如果指这支队，请改填新名称；如果指另一支，"
         "请填写它的所属组织。"

@@ -96,8 +96,6 @@ _ADDITION = "addition|"
 
 
 class RegisteredToAnother(Invalid):
-    """Raised when a row's ID is already registered under a different name."""
-
     zh = "此证件号码或原系统编号已登记在另一个姓名下，请核对。"
     en = (
         "This ID number or external ID is already registered under a different name. Check the row."
@@ -105,8 +103,6 @@ class RegisteredToAnother(Invalid):
 
 
 class RegisteredUnderOtherNumber(Invalid):
-    """Raised when an exported volunteer has meanwhile registered in this installation."""
-
     zh = "此人已在本系统注册，编号不同。请清空该行的证件号码后导入，再合并两份档案。"
     en = (
         "This person has registered here under another number. Import the row without its ID "

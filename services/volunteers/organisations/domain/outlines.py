@@ -41,22 +41,16 @@ class TooManyLines(Invalid):
 
 
 class LineRefused(Invalid):
-    """Raised with the number and text of a line that cannot be added, and the reason."""
-
     zh = "第{number}行“{text}”：{zh}"
     en = "Line {number}, “{text}”: {en}"
 
 
 class NameUnclear(Invalid):
-    """Raised when a line cannot be read as organisation names and codes."""
-
     zh = "每行请写一个名称（最多100字），后面只能跟一个区划代码或“单位”。"
     en = "Enter one name per line (up to 100 characters), followed only by an area code or “unit”."
 
 
 class LevelUnclear(Invalid):
-    """Raised when a name suggests a different level from its indent."""
-
     zh = (
         "从名称看，它不像这一级的组织（如镇排在了村的下面）。请检查行首的空格；如确实无误，"
         "请单独添加并选择层级。"
@@ -68,8 +62,6 @@ class LevelUnclear(Invalid):
 
 
 class CodeDiffers(Invalid):
-    """Raised when an existing organisation of that name has another area code."""
-
     zh = "已有同名组织，但区划代码与此不同。请去掉代码，或到该组织的页面修改。"
     en = (
         "This organisation already exists without this area code. Remove the code, or edit "

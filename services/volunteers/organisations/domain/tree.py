@@ -26,8 +26,6 @@ _AREA = re.compile(r"\d{6}|\d{9}|\d{12}")
 
 
 class LevelMisplaced(Invalid):
-    """Raised when a level is not allowed under the chosen parent."""
-
     zh = (
         "所选层级不能设在这个上级下面。层级从高到低是：市、区县、镇街、村（社区）、网格；"
         "“单位”的下级只能是“单位”。"
@@ -39,8 +37,6 @@ class LevelMisplaced(Invalid):
 
 
 class CodeUnknown(Invalid):
-    """Raised when a GB/T 2260 code is malformed or its district is unknown."""
-
     zh = "区划代码不正确：市6位、区县6位、镇街9位、村（社区）12位，且前6位须是现行行政区划代码。"
     en = (
         "Enter a valid area code: 6 digits for a city or county, 9 for a town or 12 for "
@@ -49,43 +45,31 @@ class CodeUnknown(Invalid):
 
 
 class AreaMissing(Invalid):
-    """Raised when a registration with an ID document has no area of residence."""
-
     zh = "请填写居住地的区划代码：区县6位、镇街9位或村（社区）12位。"
     en = "Enter the area code of the place of residence: 6, 9 or 12 digits."
 
 
 class OrganisationClosed(Conflict):
-    """Raised on an attempt to add something to a closed organisation."""
-
     zh = "该组织已停用，请选择其他组织。"
     en = "This organisation is closed. Choose another."
 
 
 class OrganisationMerged(Conflict):
-    """Raised on an attempt to move or reopen an organisation that has a successor."""
-
     zh = "该组织已合并到其他组织。如需移动或启用，请先在“机构合并承接”中撤销合并。"
     en = "This organisation was merged into another. To move or reopen it, revoke the merger first."
 
 
 class ParentClosed(Conflict):
-    """Raised when an organisation would be opened under a closed one."""
-
     zh = "上级组织已停用，请先启用上级组织。"
     en = "The parent organisation is closed. Reopen it first."
 
 
 class MovedUnderItself(Invalid):
-    """Raised when a node would become its own ancestor."""
-
     zh = "不能把组织移到它自己或它的下级之下。"
     en = "You cannot move an organisation under itself or one of its sub-organisations."
 
 
 class TreeTooDeep(Invalid):
-    """Raised when the tree would exceed its maximum depth."""
-
     zh = "组织层级过深，最多{deepest}级。"
     en = "Organisations can be nested up to {deepest} levels deep."
 
@@ -101,8 +85,6 @@ class TooManyBelow(Conflict):
 
 
 class OrganisationExists(Conflict):
-    """Raised when a sibling has the same name or the area code is already in use."""
-
     zh = "同一上级下已有同名组织，或该区划代码已被使用。"
     en = (
         "An organisation with this name already exists under this parent, or the area code "

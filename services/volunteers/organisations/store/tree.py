@@ -64,8 +64,6 @@ _TREE_ORDER = paging.Keyset(ASCENDING, {"path": str})
 
 
 class UnknownOrganisation(NotFound):
-    """Raised when there is no such organisation."""
-
     zh = "该组织不存在。"
     en = "Organisation not found."
 

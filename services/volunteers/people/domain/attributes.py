@@ -34,8 +34,6 @@ class Qualification(QualificationExpiry):
 
 
 class ExpiryUnmatched(Invalid):
-    """Raised when an expiry date is repeated or belongs to no attested qualification."""
-
     zh = "无法保存“{name}”的有效期：请先添加这项资格，且每项资格只填一个有效期。"
     en = (
         "The expiry of “{name}” cannot be saved. Add the qualification first, and give it only "

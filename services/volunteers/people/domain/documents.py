@@ -69,15 +69,11 @@ UNVERIFIED = "unverified"
 
 
 class UnknownDocumentKind(Invalid):
-    """Raised when the document type is not in KINDS."""
-
     zh = "证件类型不正确，请选择：{kinds}。"
     en = "Select one of these document types: {kinds}."
 
 
 class DocumentMisspelt(Invalid):
-    """Raised when an ID number has the wrong format for its document type."""
-
     zh = "证件号码的格式与所选证件不符：{expected_zh}。请对照证件重新输入。"
     en = (
         "The ID number does not match the format for this document: {expected_en}. Check it "
@@ -93,15 +89,11 @@ class DocumentMistyped(Invalid):
 
 
 class BirthDateDiffers(Invalid):
-    """Raised when the entered birth date does not match the ID number."""
-
     zh = "出生日期与证件号码不一致，请检查两者。"
     en = "The date of birth does not match the ID number. Check both."
 
 
 class SexDiffers(Invalid):
-    """Raised when the entered sex does not match the ID number."""
-
     zh = "性别与证件号码不一致，请检查两者。"
     en = "The gender does not match the ID number. Check both."
 
@@ -213,15 +205,11 @@ class AgeLimits:
 
 
 class TooYoung(Invalid):
-    """Raised when a child is under the minimum age."""
-
     zh = "未满{minimum}周岁不能注册为志愿者。"
     en = "Children under {minimum} cannot register as volunteers."
 
 
 class GuardianNeeded(Invalid):
-    """Raised when a child registers without a guardian's consent."""
-
     zh = "未满{below}周岁须经监护人同意：请填写监护人姓名、关系和电话。"
     en = (
         "Children under {below} need a guardian's consent. Enter the guardian's name, "
@@ -230,15 +218,11 @@ class GuardianNeeded(Invalid):
 
 
 class CompanionNeeded(Invalid):
-    """Raised when the guardian has not confirmed that a young child will be accompanied."""
-
     zh = "未满{below}周岁参加活动须由成年人陪同，请确认陪同。"
     en = "Children under {below} must be accompanied. Confirm that an adult will attend with them."
 
 
 class AgeUnknown(Invalid):
-    """Raised when a rule depends on the age, and the birth date is too imprecise to decide it."""
-
     zh = "无法确定是否年满{age}周岁，请补填完整的出生日期。"
     en = "It is not known whether this person is {age} or over. Enter the full date of birth."
 

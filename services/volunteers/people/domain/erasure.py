@@ -39,43 +39,31 @@ _EDITABLE_AFTER_ERASURE = frozenset({"organisation_id", "organisation_path", "ha
 
 
 class AccountDeleted(Conflict):
-    """Raised when changing an account that was deleted."""
-
     zh = "该账号已注销，不能修改或恢复。本人可以重新注册。"
     en = "This account was deleted and cannot be changed or restored. Its owner can register again."
 
 
 class RecordedAsDeceased(Conflict):
-    """Raised when reinstating a volunteer whose death is recorded."""
-
     zh = "该志愿者已登记去世。如登记有误，请先撤销去世登记。"
     en = "This volunteer is recorded as deceased. If that is a mistake, undo the record first."
 
 
 class NoDeathRecorded(Conflict):
-    """Raised when undoing a death that is not recorded."""
-
     zh = "该志愿者没有去世登记。"
     en = "No death is recorded for this volunteer."
 
 
 class OwnDeath(Forbidden):
-    """Raised when coordinators record their own death."""
-
     zh = "不能为本人登记去世。"
     en = "You cannot record your own death."
 
 
 class DeathDateImpossible(Invalid):
-    """Raised when the date of death is in the future or before the birth."""
-
     zh = "去世日期不能晚于今天，也不能早于出生日期。"
     en = "The date of death cannot be in the future or before the date of birth."
 
 
 class DeletionNotConfirmed(Invalid):
-    """Raised when the number entered as confirmation is not the volunteer's."""
-
     zh = "编号与该志愿者不符。请核对后重新输入。"
     en = "This is not the volunteer's number. Check it and enter it again."
 
@@ -95,15 +83,11 @@ class OwnDeletionNeedsPassword(Forbidden):
 
 
 class UseSurvivingRecord(Conflict):
-    """Raised for a duplicate that was merged into another record."""
-
     zh = "这份档案已并入另一份，请打开保留的档案办理。"
     en = "This profile was merged into another. Open the profile that was kept."
 
 
 class NoDownload(NotFound):
-    """Raised when no finished copy of the caller's data exists."""
-
     zh = "个人信息副本尚未生成或已过期，请在“我的个人信息”页面申请。"
     en = "The copy of your data is not ready or has expired. Request one on the My data page."
 

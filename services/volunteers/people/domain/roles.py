@@ -29,15 +29,11 @@ _SECOND_FACTOR_GRACE = timedelta(days=14)
 
 
 class RoleNotYours(Forbidden):
-    """Raised when the caller may not grant or revoke this role in this organisation."""
-
     zh = "您无权在该组织授予或撤销此角色。"
     en = "You do not have permission to assign or remove this role in this organisation."
 
 
 class OwnRole(Forbidden):
-    """Raised when the caller tries to grant themselves a role."""
-
     zh = "不能给自己授予角色，请由其他系统管理员操作。"
     en = "You cannot assign a role to yourself. Ask another administrator."
 
@@ -53,8 +49,6 @@ class RanksAbove(Forbidden):
 
 
 class RoleHolderTooYoung(Invalid):
-    """Raised when somebody who is or may be under 18 would hold a role."""
-
     problem_type = "administrator-too-young"
     zh = "未满18周岁的人员不能担任工作角色，请核对出生日期。如已有角色，请先撤销。"
     en = (
@@ -64,8 +58,6 @@ class RoleHolderTooYoung(Invalid):
 
 
 class LastAdministrator(Conflict):
-    """Raised when the root organisation would be left without an administrator."""
-
     zh = "这是最上级组织唯一的系统管理员。请先任命另一位系统管理员，再办理。"
     en = "This is the only top-level administrator. Appoint another one first."
 

@@ -26,8 +26,6 @@ class Period(NamedTuple):
 
 
 class RangeReversed(Invalid):
-    """Raised when a filter's upper bound is below its lower bound."""
-
     zh = "结束日期不能早于开始日期，最大值不能小于最小值。请改正后再查询。"
     en = (
         "The end date cannot be before the start, nor a maximum below its minimum. Correct it "
@@ -36,29 +34,21 @@ class RangeReversed(Invalid):
 
 
 class PeriodUnclear(Invalid):
-    """Raised for half a date range, or for dates together with a named period."""
-
     zh = "请选择一个统计期间，或同时填写开始和结束日期，两种方式只能选一种。"
     en = "Either choose a period, or enter both a start date and an end date."
 
 
 class TooManyResults(Conflict):
-    """Raised when a result is too large for an export, message or invitation."""
-
     zh = "此操作一次最多{most}人，请缩小筛选范围。"
     en = "This action is limited to {most} people at a time. Narrow down the search."
 
 
 class NoRecipients(Conflict):
-    """Raised when nobody in the result can receive a message."""
-
     zh = "没有可接收的志愿者，消息没有发出。"
     en = "No one in this result can receive the message, so it was not sent."
 
 
 class RecipientsChanged(Conflict):
-    """Raised when the number of recipients differs from the one that the sender saw."""
-
     zh = "接收人数已变为{count}人，消息没有发出。请核对后再次发送。"
     en = "The number of recipients is now {count}, so nothing was sent. Check it and send again."
 

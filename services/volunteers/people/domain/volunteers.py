@@ -68,8 +68,6 @@ class AlreadyRegistered(Conflict):
 
 
 class PhoneOverused(Conflict):
-    """Raised when too many accounts share a phone number."""
-
     zh = "使用该手机号注册的人数已达上限{most}人，请更换号码。"
     en = "This phone number has reached the limit on accounts ({most}). Enter a different number."
 
@@ -82,8 +80,6 @@ class ConsentMissing(Invalid):
 
 
 class EmailMissing(Invalid):
-    """Raised when email notifications are enabled without an email address."""
-
     zh = "要接收邮件，请先填写邮箱地址。"
     en = "Enter an email address to receive email notifications."
 
@@ -96,8 +92,6 @@ class TooManyWords(Invalid):
 
 
 class StandingUnfit(Conflict):
-    """Raised when the volunteer's current status does not allow the transition."""
-
     zh = "该志愿者目前的状态（正常、已停用或已退出）不能办理此项，请刷新页面查看。"
     en = (
         "This cannot be done in the volunteer's current status (active, suspended or left). "
@@ -106,15 +100,11 @@ class StandingUnfit(Conflict):
 
 
 class AlreadyMerged(Conflict):
-    """Raised when acting on a record that is merged into another."""
-
     zh = "{number}已并入另一份档案，请使用保留的档案，或先撤销合并。"
     en = "Volunteer {number} was merged into another profile. Use that one, or undo the merge."
 
 
 class OwnQualification(Forbidden):
-    """Raised when a coordinator tries to verify their own qualification."""
-
     zh = "不能为自己认定资格，请由另一位妇联干部操作。"
     en = "You cannot verify your own qualification. Ask another coordinator."
 

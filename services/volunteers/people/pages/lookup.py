@@ -10,8 +10,6 @@ from shared.web import current
 
 
 class SeveralFound(Invalid):
-    """Raised when a name matches more than one volunteer."""
-
     zh = "有多位志愿者符合，请在下面选择。"
     en = "More than one volunteer matches. Select one below."
 

@@ -94,8 +94,6 @@ INDEXES = [
 
 
 class UnknownVolunteer(NotFound):
-    """Raised when there is no such volunteer."""
-
     zh = "该志愿者不存在。"
     en = "Volunteer not found."
 

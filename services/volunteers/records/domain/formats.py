@@ -26,8 +26,6 @@ _EARLIEST = date(1900, 1, 1)
 
 
 class NameUnreadable(Invalid):
-    """Raised when the input is not a valid personal name."""
-
     zh = "请填写证件上的真实姓名：1至50个字，只含文字、间隔号、空格或连字符。"
     en = (
         "Enter the name as it appears on the ID document, using up to 50 letters, spaces, "
@@ -142,8 +140,6 @@ class NoSuchDay(Invalid):
 
 
 class DayInFuture(Invalid):
-    """Raised when a birth date is in the future."""
-
     zh = "出生日期不能晚于今天。"
     en = "The date of birth cannot be in the future."
 

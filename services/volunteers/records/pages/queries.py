@@ -9,8 +9,6 @@ from shared.refusal import Invalid
 
 
 class AddressUnreadable(Invalid):
-    """Raised when a URL has invalid query parameters."""
-
     zh = "链接中的查询条件无效，请重新搜索。"
     en = "The search filters in this link are not valid. Try searching again."
 

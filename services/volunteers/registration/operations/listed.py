@@ -36,8 +36,6 @@ class ConsentUndeclared(Invalid):
 
 
 class DeletedOnRequest(Invalid):
-    """Raised when a row would bring back the details of a deleted account."""
-
     zh = "此人的账号已注销，不能再导入，请删除该行。本人愿意的，可自行注册或由妇联干部代为登记。"
     en = (
         "This person's account was deleted, so a file cannot add them again. Remove the row. "
@@ -46,8 +44,6 @@ class DeletedOnRequest(Invalid):
 
 
 class MayBeDeleted(Invalid):
-    """Raised when a row agrees with the little that a list once said of a deleted account."""
-
     zh = "该组织曾有同名的人注销了账号。已注销的人不能再导入：如是同一人，请跳过这一行。"
     en = "Someone of this name and organisation deleted their account. If it is them, skip the row."
 

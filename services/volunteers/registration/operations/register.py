@@ -285,15 +285,11 @@ def _resolve_duplicate(person: Volunteer, holders: set[str], store: Store) -> Vo
 
 
 class BirthDateNeeded(Invalid):
-    """Raised when the birth date is neither entered nor encoded in the ID number."""
-
     zh = "该证件号码不含出生日期，请填写。"
     en = "Enter the date of birth. It is not part of this type of ID number."
 
 
 class SexNeeded(Invalid):
-    """Raised when the sex is neither entered nor encoded in the ID number."""
-
     zh = "该证件号码不含性别信息，请选择。"
     en = "Select the gender. It is not part of this type of ID number."
 

@@ -10,8 +10,6 @@ from shared.refusal import Invalid
 
 
 class RequiredWithoutIdentity(Invalid):
-    """Raised when birth date or sex is missing and no identity number supplies it."""
-
     zh = "未填写身份证号时，请填写出生日期和性别。"
     en = "Enter your date of birth and gender, or your ID number."
 
