@@ -1,4 +1,9 @@
-"""The pasted list of people below a sign-in sheet, and the choices for each line."""
+"""Read and display the list of extra people that an organiser types below a sign-in sheet.
+
+Each line, such as "Mary Li f 62", is shown again with radio buttons for whom it means. The form
+sends the line as ``row.<n>`` and the choice as ``who.<n>``: a volunteer's id, "new", "skip", or ""
+to match the line's text again.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -104,34 +109,52 @@ def _build_row(index: int, line: PersonLine, entry: LineOutcome, context: Contex
     refusal = entry.refusal
     parts = _describe_details(details) if details else []
     person = _describe_person(entry.person, None, context) if entry.person else ""
-    new_person = t("登记为新人员", "New person")
-    candidates = list(entry.candidates)
-    if line.volunteer_id and (chosen := context.store.people.get(line.volunteer_id)):
-        candidates = [dict(chosen)]
-    options = [(row["_id"], _describe_person(row, details, context)) for row in candidates]
     obstacle = _new_person_refusal(details, context.today) if details else None
-    if entry.person:
-        options.append(("", new_person if entry.is_new else person))
-    elif obstacle or (refusal and not details and not candidates):
-        options.append(("", t("我已修改上面的内容", "I have corrected the line above")))
-    elif not entry.candidates:
-        options.append(("", t("按上面填写的内容登记", "Use the line above")))
     can_be_new = details is not None and obstacle is None
-    if can_be_new and (line.new or ((candidates or entry.person) and not entry.is_new)):
-        options.append(("new", new_person))
+    options = _list_options(line, entry, person, can_be_new=can_be_new, context=context)
+    text = line.written
+    if details and details.has_identity_number:
+        text = ", ".join(parts)  # the same details, without the ID number
     return Row(
         index=index,
-        text=", ".join(parts) if details and details.has_identity_number else line.written,
+        text=text,
         entry=entry,
         understood=" · ".join(parts),
         person=person,
-        options=[*options, ("skip", t("跳过", "Skip"))],
+        options=options,
         choice="new" if line.new and can_be_new else line.volunteer_id or "",
         problem=refusal.problem_type if refusal else None,
         reason=refusal.text(language()) if refusal else None,
         notes=_notes(line, entry, obstacle, context.today),
         can_confirm_adult=can_confirm_adult(entry, context),
     )
+
+
+def _list_options(
+    line: PersonLine, entry: LineOutcome, match_label: str, *, can_be_new: bool, context: Context
+) -> list[tuple[str, str]]:
+    """Return (value, label) for each radio button. ``match_label`` describes ``entry.person``."""
+    details = entry.details
+    new_person = t("登记为新人员", "New person")
+    candidates = list(entry.candidates)
+    if line.volunteer_id and (chosen := context.store.people.get(line.volunteer_id)):
+        candidates = [dict(chosen)]
+    options = [(row["_id"], _describe_person(row, details, context)) for row in candidates]
+
+    has_unusable_details = details is not None and not can_be_new
+    is_unreadable = entry.refusal is not None and not details and not candidates
+    if entry.person:
+        options.append(("", new_person if entry.is_new else match_label))
+    elif has_unusable_details or is_unreadable:
+        options.append(("", t("我已修改上面的内容", "I have corrected the line above")))
+    elif not entry.candidates:
+        options.append(("", t("按上面填写的内容登记", "Use the line above")))
+
+    # A line that matches an existing volunteer may still mean somebody else of that name.
+    matches_existing = bool(candidates or entry.person) and not entry.is_new
+    if can_be_new and (line.new or matches_existing):
+        options.append(("new", new_person))
+    return [*options, ("skip", t("跳过", "Skip"))]
 
 
 def can_confirm_adult(outcome: LineOutcome, context: Context) -> bool:

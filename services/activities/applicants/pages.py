@@ -1,5 +1,6 @@
 """The organiser's page for an activity: view shifts, decide on sign-ups and send messages."""
 
+from datetime import datetime
 from typing import Any
 from urllib.parse import urlencode
 
@@ -13,7 +14,7 @@ from services.activities.messages.operations import SendMessage, send_message
 from services.activities.messages.schemas import MessageInput
 from services.activities.messages.views import list_sent_messages
 from services.activities.programme.domain.lifecycle import undo_deadline
-from services.activities.programme.domain.records import ActivityView
+from services.activities.programme.domain.records import Activity, ActivityView
 from services.activities.programme.pages import show_activity_tab
 from services.activities.programme.views import get_managed_activity, serialise_activity
 from services.activities.rosters.operations.rosters import RosterPage, read_roster_page
@@ -152,27 +153,17 @@ def render_page(activity_id: str, form: Form, context: Context) -> Response:
     now = context.clock()
     record = get_managed_activity(activity_id, caller, store=store)
     activity = serialise_activity(record, store)
-    filters: JsonDict = {key: request.args[key] for key in _FILTERS if request.args.get(key)}
-    wants_people = request.args.get("tab") == "people" or any(
-        key in request.args for key in _FILTERS
-    )
-    tab = "people" if wants_people and record["status"] != "draft" else "overview"
-    if tab == "overview":
-        filters = _pending_filters(activity)
+    tab, filters = _choose_tab(activity)
     roster: RosterPage = {"items": [], "next_cursor": None, "counts": {}, "counted_all": None}
     if tab == "people" or filters:
         filter_form = Form()
         if filter_form.attempt(lambda: _load_roster(activity_id, filters, context)):
             roster = filter_form.result
-        elif form.status == 200:
+        elif form.status == 200:  # an error of the submitted form takes precedence
             form = filter_form
     manages = caller.reaches("organiser", record["organisation_path"])
     has_ended = bool(record["ends_at"] and record["ends_at"] <= now)
-    running = [
-        store.on_site.counts(shift["shift_id"])
-        for shift in record["shifts"]
-        if tab == "overview" and not shift["cancelled"] and shift["start"] <= now < shift["end"]
-    ]
+    running = _count_on_site(record, now, context) if tab == "overview" else []
     url = f"/organise/{activity_id}"
     return show_activity_tab(
         f"applicants/{tab}.html",
@@ -197,6 +188,28 @@ def render_page(activity_id: str, form: Form, context: Context) -> Response:
         can_take_over=activity["needs_somebody"] and manages and not has_ended,
         labels=labels,
     )
+
+
+def _choose_tab(activity: ActivityView) -> tuple[str, JsonDict]:
+    """Return the tab to show, and the filters for its list of people.
+
+    Any filter in the URL selects the people tab, which a draft does not have. The overview lists
+    only pending applications.
+    """
+    args = request.args
+    wants_people = args.get("tab") == "people" or any(key in args for key in _FILTERS)
+    if wants_people and activity["status"] != "draft":
+        return "people", {key: args[key] for key in _FILTERS if args.get(key)}
+    return "overview", _pending_filters(activity)
+
+
+def _count_on_site(activity: Activity, now: datetime, context: Context) -> list[dict[str, int]]:
+    """Return the head counts of each shift that is running."""
+    return [
+        context.store.on_site.counts(shift["shift_id"])
+        for shift in activity["shifts"]
+        if not shift["cancelled"] and shift["start"] <= now < shift["end"]
+    ]
 
 
 def _build_filter_form(filters: JsonDict) -> Form:

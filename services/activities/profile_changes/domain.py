@@ -105,10 +105,30 @@ def can_combine(parts: Mapping[str, SignUp]) -> bool:
 
 
 def combine(parts: Mapping[str, SignUp], holder: str) -> SignUp:
-    """Build one sign-up for the kept profile (``holder``). At most one part may be checked in."""
+    """Build one sign-up for the kept profile (``holder``). At most one part may be checked in.
+
+    If the holder is waitlisted and her duplicate is accepted, the result is accepted. It also
+    records what each profile brought, so that ``split`` can undo the merge.
+    """
+    # The best place comes first. Between equal places, the holder's wins.
     ranked = sorted(parts, key=lambda origin: (*_rank(parts[origin]), origin != holder, origin))
     best = ranked[0]
     row = _without(parts[best], _ORIGINAL_ONLY_FIELDS)
+    _add_attendance(row, parts)
+    if any(part.get("shows_code") for part in parts.values()):
+        row["shows_code"] = True
+    if best != holder:
+        row["merged_from"] = best
+    others = {origin: part for origin, part in parts.items() if origin != holder}
+    if origins := {key: origin for origin, part in others.items() for key in _attendance_ids(part)}:
+        row["attendance_origins"] = origins
+    if others:
+        _add_originals(row, parts, ranked, holder)
+    return row
+
+
+def _add_attendance(row: SignUp, parts: Mapping[str, SignUp]) -> None:
+    """Put the attendance of all parts into ``row``. Whoever came is no longer absent or waiting."""
     intervals = [interval for part in parts.values() for interval in part["intervals"]]
     row["intervals"] = sorted(intervals, key=itemgetter("check_in_at", "attendance_id"))
     row["open"] = next((part["open"] for part in parts.values() if part["open"]), None)
@@ -120,23 +140,26 @@ def combine(parts: Mapping[str, SignUp], holder: str) -> SignUp:
         states = filter(None, (part.get("voided") for part in parts.values()))
         voided_ids = [key for state in states for key in state["attendance_ids"]]
         row["voided"] = {**voided, "attendance_ids": voided_ids}
-    if any(part.get("shows_code") for part in parts.values()):
-        row["shows_code"] = True
-    if best != holder:
-        row["merged_from"] = best
-    others = {origin: part for origin, part in parts.items() if origin != holder}
-    if origins := {key: origin for origin, part in others.items() for key in _attendance_ids(part)}:
-        row["attendance_origins"] = origins
-    if others:
-        brought = [originals.record(parts[origin], origin) for origin in ranked]
-        brought[0] |= originals.pick(originals.record(row, best), ("status", "queue"))
-        # The holder's responses come first.
-        row["originals"] = sorted(brought, key=lambda original: original["origin"] != holder)
-        row |= originals.combine_responses(row["originals"])
-        wanted = [part for part in brought if part is brought[0] or _is_wanted(part)]
-        guardian_id = next(filter(None, (part.get("guardian_id") for part in wanted)), None)
-        row["guardian_id"] = holder if guardian_id in parts else guardian_id
-    return row
+
+
+def _add_originals(
+    row: SignUp, parts: Mapping[str, SignUp], ranked: list[str], holder: str
+) -> None:
+    """Store in ``row`` what each profile brought, and combine their responses and guardians.
+
+    ``ranked`` lists the profiles' ids, beginning with the one that has the best place.
+    """
+    brought = [originals.record(parts[origin], origin) for origin in ranked]
+    best = brought[0]
+    # The combined attendance may have changed the status that the best part came with.
+    best |= originals.pick(originals.record(row, ranked[0]), ("status", "queue"))
+    # The holder's responses come first.
+    row["originals"] = sorted(brought, key=lambda original: original["origin"] != holder)
+    row |= originals.combine_responses(row["originals"])
+    wanted = [part for part in brought if part is best or _is_wanted(part)]
+    guardian_id = next(filter(None, (part.get("guardian_id") for part in wanted)), None)
+    # A guardian's own sign-up names herself as guardian, and her id is now the holder's.
+    row["guardian_id"] = holder if guardian_id in parts else guardian_id
 
 
 def _is_wanted(row: SignUp) -> bool:
@@ -155,6 +178,6 @@ def _attendance_ids(row: SignUp) -> list[str]:
 def _rank(row: SignUp) -> tuple[bool, int, bool, bool, int]:
     """Return a sort key that puts first the sign-up to keep: attended, then by status."""
     status = terminations.status_unless_cancelled(row)
-    order = (*_STATUS_ORDER, status).index(status)
+    order = (*_STATUS_ORDER, status).index(status)  # an unlisted status comes last
     is_ended = row["status"] in _ENDED_STATUSES
     return not _attendance_ids(row), order, is_ended, not row.get("guardian_id"), row["queue"] or 0

@@ -211,6 +211,7 @@ def list_offers(
     """
     store = context.store
     now = context.clock()
+    # A shift that starts before this time is past its cancellation deadline.
     public_until = now + timedelta(minutes=activity["withdrawal_minutes"])
     is_due = any(now < shift["start"] < public_until for shift in activity["shifts"])
     if not (is_due or link_id or may_be_waiting) or activity["status"] != "published":
@@ -220,16 +221,20 @@ def list_offers(
         return []
     generations = store.generations.get_many(row["volunteer_id"] for row in rows)
     own = store.own_sign_ups.in_activity(volunteer_id, activity["_id"]) if volunteer_id else {}
-    offers = (
-        _view(row, own.get(row["shift_id"]), activity)
-        for row in rows
-        if stand_ins.is_open(row, now, generations.get(row["volunteer_id"], 0))
-        and row["shift_id"] in active_shift_ids(activity)
-        and not list_party(row, store)[1:]
-    )
+    offers = []
+    for row in rows:
+        # An offer ends when the giver's account starts a new generation.
+        is_open = stand_ins.is_open(row, now, generations.get(row["volunteer_id"], 0))
+        if not is_open or row["shift_id"] not in active_shift_ids(activity):
+            continue
+        has_family_along = len(list_party(row, store)) > 1
+        if not has_family_along:
+            offers.append(_view(row, own.get(row["shift_id"]), activity))
     if link_id:
         return [offer for offer in offers if offer.offer_id == link_id]
-    return [row for row in offers if row.start < public_until or row.own_status == "waitlisted"]
+    return [
+        offer for offer in offers if offer.start < public_until or offer.own_status == "waitlisted"
+    ]
 
 
 def build_link(giver: SignUp, context: Context) -> str:

@@ -1,4 +1,10 @@
-"""The places of a shift: what its roster and its marks together say about each person."""
+"""Build the rows of the form on which an organiser records a shift's attendance afterwards.
+
+Each row is a *place*: one person at one shift. It combines her sign-up with her *mark*, which is
+what an earlier batch of back-entries said about her: present, absent or replaced. For example, a
+volunteer who checked in is "attended", one whose mark awaits approval is "pending", and one who was
+planned but has neither is "open", so that the organiser can tick her.
+"""
 
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
@@ -86,11 +92,11 @@ def build_places(
     """
     attendance_ids = list_attendance_ids(rows)
     rows_by_person = {row["volunteer_id"]: row for row in rows}
-    ranked = sorted(marks, key=lambda mark: (is_pending(mark, attendance_ids), mark["at"]))
-    marks_by_person = {mark["volunteer_id"]: mark for mark in ranked}
+    marks_by_person = _choose_marks(marks, attendance_ids)
     marks_by_id = {mark["_id"]: mark for mark in marks}
+    # The marks of the people who were replaced, by the id of their stand-in's mark.
     replaced = {mark["follows"]: mark for mark in marks if "follows" in mark}
-    places: list[Place | None] = []
+    places: list[Place | None] = []  # None for a person who is not shown
     for volunteer_id in {**rows_by_person, **marks_by_person}:
         row = rows_by_person.get(volunteer_id)
         mark = marks_by_person.get(volunteer_id)
@@ -103,13 +109,20 @@ def build_places(
             places.append(replace(place, state="coming") if place.is_planned else None)
         elif mark and is_pending(mark, attendance_ids):
             places.append(_as_pending(place, mark))
-        elif mark:
-            reopened = _reopen(place, mark, marks_by_id.get(mark.get("follows", "")))
+        elif mark:  # her batch was decided, but left her without attendance
+            stand_in = marks_by_id.get(mark.get("follows", ""))
+            reopened = _reopen(place, mark, stand_in)
             is_reversed = mark["batch_id"] in reversed_batch_ids
             places.append(_as_reversed(reopened) if reopened and is_reversed else reopened)
         elif row and place.is_planned:
             places.append(_as_rostered(place, row, trusts_no_shows))
     return [place for place in places if place]
+
+
+def _choose_marks(marks: Sequence[Mark], attendance_ids: Collection[str]) -> dict[str, Mark]:
+    """Return each person's pending mark, or else her latest, by volunteer id."""
+    ranked = sorted(marks, key=lambda mark: (is_pending(mark, attendance_ids), mark["at"]))
+    return {mark["volunteer_id"]: mark for mark in ranked}  # a person's last entry wins
 
 
 def _as_attended(place: Place, row: SignUp) -> Place | None:
@@ -134,6 +147,7 @@ def _as_marked(place: Place, mark: Mark) -> Place:
 
 
 def _as_rostered(place: Place, row: SignUp, trusts_no_shows: bool) -> Place:
+    """Prefill the place of a planned person without a mark. Any intervals of hers are void."""
     if row["status"] == "no_show" and (trusts_no_shows or row["intervals"]):
         return replace(place, came=False, note="absent")
     if row["intervals"]:

@@ -10,6 +10,7 @@ from services.activities.programme.domain.held_dates import get_held_dates
 from services.activities.programme.domain.records import Activity, Shift
 from services.activities.programme.domain.role_credits import SERVICE, TRAINING, get_credit_type
 from services.activities.programme.domain.validation import span
+from services.activities.sign_ups.domain.intervals import list_valid_intervals
 from services.activities.sign_ups.domain.records import SignUp
 from shared.contracts.activity_fields import is_withheld
 
@@ -19,7 +20,7 @@ _DAY_PARTS = (
     ("afternoon", time(12), time(18, 30)),
     ("evening", time(17, 30), time.max),
 )
-_INSTANT = timedelta(seconds=1)
+_INSTANT = timedelta(seconds=1)  # taken off an end, so that midnight belongs to the day before
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,7 +34,7 @@ class Turnout:
     uncredited: int = 0  # volunteers with attendance that it has not credited yet
     guests: int = 0
     goods: Mapping[str, int] = field(default_factory=dict)
-    fen: int = 0
+    fen: int = 0  # money, in hundredths of a yuan
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,7 +75,8 @@ def is_reportable(activity: Activity, now: datetime) -> bool:
 def limit_to_month(activity: Activity, month: str, zone: tzinfo) -> Activity | None:
     """Return the activity with only the shifts of a month (YYYY-MM), or None if it has none.
 
-    If that leaves some out, so are its results, of which the month's share is not known.
+    If it also has shifts in other months, its results are left out, because this month's share of
+    them is not known.
     """
 
     def is_within(start: datetime) -> bool:
@@ -150,25 +152,46 @@ def count_turnout(activities: Sequence[Activity], sign_ups: Iterable[SignUp]) ->
     shift_ids = {shift["shift_id"] for activity in activities for shift in activity["shifts"]}
     attended = [row for row in sign_ups if row["shift_id"] in shift_ids and has_attended(row)]
     served = [row for row in attended if get_credit_type(row) == SERVICE]
-    intervals = [(row, part) for row in served for part in row["intervals"] if not part["void"]]
-    waiting = {row["volunteer_id"] for row, part in intervals if "credited" not in part}
-    waiting |= {row["volunteer_id"] for row in served if row["open"]}
-    named_ids = {row["activity_id"] for row in served}
-    unnamed = [activity for activity in activities if activity["_id"] not in named_ids]
+    learned = [row for row in attended if get_credit_type(row) == TRAINING]
+    minutes, uncredited_ids = _sum_credits(served)
     results = [activity.get("results") or {} for activity in activities]
     goods: Counter[str] = Counter()
     for result in results:
         goods.update(result.get("goods", {}))
-    head_count = sum(row["count"] for rest in unnamed for row in rest.get("head_counts", ()))
     return Turnout(
         volunteer_ids=frozenset(row["volunteer_id"] for row in served),
-        head_count=head_count + len(served) if head_count else 0,
-        learner_ids=frozenset(
-            row["volunteer_id"] for row in attended if get_credit_type(row) == TRAINING
-        ),
-        minutes=sum(part.get("credited", 0) for _, part in intervals),
-        uncredited=len(waiting),
+        head_count=_count_heads(activities, served),
+        learner_ids=frozenset(row["volunteer_id"] for row in learned),
+        minutes=minutes,
+        uncredited=len(uncredited_ids),
         guests=sum(result.get("guests", 0) for result in results),
-        goods=+goods,
+        goods=+goods,  # a Counter's unary plus keeps only the positive counts
         fen=sum(result.get("fen", 0) for result in results),
     )
+
+
+def _sum_credits(served: Sequence[SignUp]) -> tuple[int, set[str]]:
+    """Return the credited minutes, and the ids of the volunteers who still await a credit."""
+    minutes = 0
+    uncredited_ids = {row["volunteer_id"] for row in served if row["open"]}
+    for row in served:
+        for interval in list_valid_intervals(row):
+            if "credited" in interval:
+                minutes += interval["credited"]
+            else:
+                uncredited_ids.add(row["volunteer_id"])
+    return minutes, uncredited_ids
+
+
+def _count_heads(activities: Sequence[Activity], served: Sequence[SignUp]) -> int:
+    """Return the total of attendances if some have no names, and otherwise 0.
+
+    An imported activity with "20 volunteers" and another with 5 named ones give 25. An activity's
+    imported count is ignored once it has named attendance, so that nobody counts twice.
+    """
+    ids_with_names = {row["activity_id"] for row in served}
+    unnamed = 0
+    for activity in activities:
+        if activity["_id"] not in ids_with_names:
+            unnamed += sum(row["count"] for row in activity.get("head_counts", ()))
+    return unnamed + len(served) if unnamed else 0

@@ -79,6 +79,7 @@ def pages(context: Context) -> Pages:
         """Search the list for a short text. Preview adding anything that it does not contain."""
         day = get_day(shift_id, current(), context=context)
         text = Form().value("text").strip()
+        # A search goes into the URL, so a text with an ID number is never searched for.
         if "\n" not in text and len(text) <= MAX_SEARCH_LENGTH and redact(text) == text:
             found = read_list(day, Search(text), current(), context=context)
             if not (text and day.can_add_people) or found.groups:
@@ -191,20 +192,10 @@ def build_row(index: int, line: PastedLine, context: Context) -> Row:
     outcome = line.outcome
     person = outcome.person
     details = outcome.details
-    options = [(row["_id"], _describe(row, details, context)) for row in outcome.candidates]
     is_question = outcome.status == "choose"
     obstacle = _find_obstacle(details, context) if is_question and details else None
-    if is_question and not obstacle:
-        options.append((NEW, t("新志愿者", "New volunteer")))
-    if person and outcome.is_remembered:
-        options.insert(0, (line.choice.who, _describe(person, details, context)))
-        if details and not _find_obstacle(details, context):
-            options.append((NEW, t("新志愿者", "New volunteer")))
-    elif person and outcome.status == "done":
-        options = [(line.choice.who, t("加入", "Add"))]
-        if details and not outcome.is_new and not _find_obstacle(details, context):
-            options.append((NEW, t("同名的另一人", "Someone else of this name")))
-    may_be_new = outcome.is_new or is_question
+    options = _list_options(line, obstacle, context)
+    may_be_new = (outcome.is_new or is_question) and not obstacle
     remark = t("备注已保留", "remark kept") if entry.remark and outcome.status == "done" else ""
     return Row(
         index=index,
@@ -213,18 +204,41 @@ def build_row(index: int, line: PastedLine, context: Context) -> Row:
         details=[part for part in (entry.village, remark) if part],
         badge=_choose_badge(line),
         question=_word_question(line) if is_question else "",
-        options=[*options, (SKIP, t("跳过", "Skip"))] if options or is_question else [],
+        options=options,
         notes=_list_notes(line, obstacle, context),
         reason=outcome.refusal.text(language()) if outcome.refusal else "",
         is_caller=isinstance(outcome.refusal, OwnAttendance),
         can_confirm_adult=can_confirm_adult(outcome, context),
-        needs_age=bool(
-            may_be_new and details and not obstacle and not details.birth_date(context.today)
-        ),
+        needs_age=bool(may_be_new and details and not details.birth_date(context.today)),
     )
 
 
+def _list_options(
+    line: PastedLine, obstacle: Refusal | None, context: Context
+) -> list[tuple[str, str]]:
+    """Return (value, label) for each radio button with which the organiser says who is meant."""
+    outcome = line.outcome
+    person = outcome.person
+    details = outcome.details
+    is_question = outcome.status == "choose"
+    options = [(row["_id"], _describe(row, details, context)) for row in outcome.candidates]
+    if is_question and not obstacle:
+        options.append((NEW, t("新志愿者", "New volunteer")))
+    if person and outcome.is_remembered:  # the office's earlier choice for this name comes first
+        options.insert(0, (line.choice.who, _describe(person, details, context)))
+        if details and not _find_obstacle(details, context):
+            options.append((NEW, t("新志愿者", "New volunteer")))
+    elif person and outcome.status == "done":
+        options = [(line.choice.who, t("加入", "Add"))]
+        if details and not outcome.is_new and not _find_obstacle(details, context):
+            options.append((NEW, t("同名的另一人", "Someone else of this name")))
+    if options or is_question:
+        options.append((SKIP, t("跳过", "Skip")))
+    return options
+
+
 def _find_obstacle(details: PersonDetails, context: Context) -> Refusal | None:
+    """Return the error that registering a new volunteer with these details would raise, if any."""
     try:
         check_new_person(details, context.today, is_adult=True)
     except Refusal as refusal:

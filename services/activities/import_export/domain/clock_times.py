@@ -13,6 +13,7 @@ from shared.parsing.numbers import MINUTES, number_in
 from shared.refusal import Invalid
 
 _HALF_DAY = 12 * 60
+_ONE_PM = 13 * 60
 _DAY = 24 * 60
 # The first and last hour of each period of the day. 晚上12点 means 24:00.
 _DAY_PERIODS = {
@@ -20,15 +21,17 @@ _DAY_PERIODS = {
     "中午": (11, 14), "下午": (12, 19), "午后": (12, 18), "傍晚": (16, 20), "晚上": (17, 24),
     "晚间": (17, 24), "早": (4, 11), "晚": (17, 24), "am": (0, 11), "pm": (12, 23),
 }  # fmt: skip
+# One time of day: "9", "9:30", "0930", "9:30 pm" or "下午2点半", but not "noon" or "12345".
 _CLOCK = re.compile(
-    rf"(?P<before>{'|'.join(_DAY_PERIODS)})?\s*"
-    r"(?:(?P<hour>\d\d?)(?:\s?[:.]\s?(?P<minute>\d\d)(?::[0-5]\d)?"
-    r"|[点时h]钟?整?(?:(?P<quarters>半|[13]刻)|(?P<minutes>\d\d?)分?)?)?"
-    r"|(?P<compact>\d?\d)(?P<last>\d\d))(?!\d)(?:\s*(?P<after>am|pm))?"
+    rf"(?P<before>{'|'.join(_DAY_PERIODS)})?\s*"  # 下午
+    r"(?:(?P<hour>\d\d?)(?:\s?[:.]\s?(?P<minute>\d\d)(?::[0-5]\d)?"  # 9:30, 9.30, 9:30:00
+    r"|[点时h]钟?整?(?:(?P<quarters>半|[13]刻)|(?P<minutes>\d\d?)分?)?)?"  # 9点半, 9点30分
+    r"|(?P<compact>\d?\d)(?P<last>\d\d))(?!\d)(?:\s*(?P<after>am|pm))?"  # 0930; then am or pm
 )
+# Joins two times: "9-11", "9至11", "9 to 11". A space does so in "9:00 11:00", but not in "9 11".
 _RANGE_SEPARATOR = re.compile(r"\s*(?:[-‐-―−~〜]+|至|到|to|until|till)\s*|\s+(?=\d\d?:)")
 _QUARTERS = {"半": 30, "1刻": 15, "3刻": 45}
-_EARLY = 6 * 60
+_EARLY = 6 * 60  # an earlier time, such as 2:00, may mean the afternoon
 _NUMERAL = re.compile("[零一二三四五六七八九十百]+")
 
 
@@ -68,6 +71,14 @@ def parse_times(text: str, _formats: Sequence[str] = ()) -> list[time]:
     """Return the start time, and the end time if the text gives an end or a duration.
 
     Raises NoTimes, TimesUnclear, SeveralPeriods, DayIsOver.
+
+    >>> for text in ("下午两点半", "9:00 2小时", "晚上7:00-9:00", "9-11 pm", "22:00-6:00"):
+    ...     print(*parse_times(text))
+    14:30:00
+    09:00:00 11:00:00
+    19:00:00 21:00:00
+    21:00:00 23:00:00
+    22:00:00 06:00:00
     """
     normalised = _normalise(text)
     first = _CLOCK.match(normalised)
@@ -85,6 +96,7 @@ def parse_times(text: str, _formats: Sequence[str] = ()) -> list[time]:
         raise NoTimes
     start, end = _resolve_range(_parse_time(first), _parse_time(second))
     suffix = rest[second.end() :]
+    # Only the matching duration may follow a range, as in "9:00-11:00 (2小时)".
     if suffix.strip() and _parse_trailing_duration(suffix) != (end - start) % _DAY:
         raise SeveralPeriods if ":" in suffix else NoTimes
     return [_to_start_time(start), _to_time(end)]
@@ -122,7 +134,8 @@ def _numeral_to_digits(numeral: re.Match[str]) -> str:
 
 def _parse_time(match: re.Match[str]) -> _ParsedTime:
     """Parse one matched time. Raises NoTimes for 25:00, 9:75 or 上午14点."""
-    hour = int(match["hour"] or match["compact"])
+    hour_text = match["hour"] or match["compact"]
+    hour = int(hour_text)
     minute = int(match["minute"] or match["minutes"] or match["last"] or 0)
     minutes = hour * 60 + minute + _QUARTERS.get(match["quarters"] or "", 0)
     if minute > 59 or minutes > _DAY:
@@ -130,22 +143,38 @@ def _parse_time(match: re.Match[str]) -> _ParsedTime:
     period = match["before"] or match["after"]
     if period in ("am", "pm") and not 1 <= hour <= 12:
         raise NoTimes
-    is_24_hour = hour > 12 or hour == 0 or (match["hour"] or match["compact"]).startswith("0")
     if period is None:
-        return _ParsedTime(minutes, False, False, is_24_hour)
-    earliest, latest = _DAY_PERIODS[period]
-    candidates = {minutes, minutes % _HALF_DAY, minutes % _HALF_DAY + _HALF_DAY}
-    candidates |= {_DAY} if minutes == _HALF_DAY else set()
+        is_24_hour = hour > 12 or hour == 0 or hour_text.startswith("0")
+        return _ParsedTime(minutes, has_period=False, period_follows=False, unambiguous=is_24_hour)
+    return _ParsedTime(
+        _move_into_period(minutes, period),
+        has_period=True,
+        period_follows=match["before"] is None,
+        unambiguous=True,
+    )
+
+
+def _move_into_period(minutes: int, period: str) -> int:
+    """Convert a time to the 24-hour clock, given its period of the day. Raises NoTimes.
+
+    >>> _move_into_period(2 * 60, "下午") // 60
+    14
+    >>> [_move_into_period(12 * 60, period) // 60 for period in ("am", "中午", "晚上")]
+    [0, 12, 24]
+    """
+    if minutes >= _ONE_PM:  # already on the 24-hour clock
+        candidates = {minutes}
+    else:
+        candidates = {minutes % _HALF_DAY, minutes % _HALF_DAY + _HALF_DAY}
+    if minutes == _HALF_DAY:
+        candidates.add(_DAY)
+    first_hour, last_hour = _DAY_PERIODS[period]
     in_period = [
-        candidate
-        for candidate in candidates
-        if earliest * 60 <= candidate < latest * 60 + 60 and candidate <= _DAY
+        candidate for candidate in candidates if first_hour <= candidate // 60 <= last_hour
     ]
-    if hour > 12:
-        in_period = [minutes] if minutes in in_period else []
     if len(in_period) != 1:
         raise NoTimes
-    return _ParsedTime(in_period[0], True, match["before"] is None, True)
+    return in_period[0]
 
 
 def _resolve_single(clock: _ParsedTime) -> int:
@@ -165,19 +194,27 @@ def _resolve_range(first: _ParsedTime, second: _ParsedTime) -> tuple[int, int]:
             candidate for candidate in range(end, 3 * _DAY, _HALF_DAY) if candidate > start
         )
     if second.has_period and not first.has_period and start <= _HALF_DAY:
-        candidates = [
-            candidate
-            for candidate in (start % _HALF_DAY, start % _HALF_DAY + _HALF_DAY)
-            if candidate < end
-        ]
-        if len(candidates) == 1 or (candidates and second.period_follows):
-            return candidates[-1], end  # 9-11 pm starts at the last 9:00 before the end
-        raise TimesUnclear
-    if first.has_period or second.has_period or start > _HALF_DAY + 59:
+        return _resolve_start(start, second), end
+    if first.has_period or second.has_period or start >= _ONE_PM:
         return start, end
-    if end <= start or (start < _EARLY and end <= _HALF_DAY and not first.unambiguous):
+    may_end_after_noon = end <= start  # 9:00-5:00
+    may_be_all_afternoon = start < _EARLY and end <= _HALF_DAY and not first.unambiguous
+    if may_end_after_noon or may_be_all_afternoon:  # the latter: 2:00-4:00, but not 02:00-04:00
         raise TimesUnclear
     return start, end
+
+
+def _resolve_start(start: int, end: _ParsedTime) -> int:
+    """Choose am or pm for the start of a range in which only the end names a period.
+
+    "9-1 pm" can only start at 9:00. "9-11 pm" starts at 21:00, because a trailing period covers
+    both times. "9点-晚上11点" could start at either, and raises TimesUnclear.
+    """
+    morning = start % _HALF_DAY
+    candidates = [minutes for minutes in (morning, morning + _HALF_DAY) if minutes < end.minutes]
+    if len(candidates) == 1 or (candidates and end.period_follows):
+        return candidates[-1]
+    raise TimesUnclear
 
 
 def _to_start_time(minutes: int) -> time:

@@ -16,7 +16,9 @@ from shared.time.periods import first_day, is_day, last_day, overlaps
 
 Values = Mapping[str, Any]
 Times = tuple[datetime, datetime]
-MOMENT_COLUMNS = ("date", "times", "starts", "ends", "end_date")
+_START_COLUMNS = ("date", "times", "starts")
+_END_COLUMNS = ("ends", "end_date")
+MOMENT_COLUMNS = (*_START_COLUMNS, *_END_COLUMNS)
 ARCHIVE = "archive"
 MAX_SHIFTS = 200
 _ROUNDING_HOURS = 0.06  # 1:20 is often written as 1.3
@@ -36,7 +38,12 @@ _SHARED_COLUMNS = [
 
 
 class Moment(NamedTuple):
-    """A cell's day, month or year, the ``last`` of a range, and its time text or part of day."""
+    """The date and time that one cell states. Each part may be empty.
+
+    ``first`` is a *period*: a day, month or year, such as "2024-03-08", "2024-03" or "2024".
+    ``last`` is the period that ends a range. ``clock`` is unparsed text such as "9:00-11:30", and
+    ``day_part`` is a word such as "morning".
+    """
 
     first: str = ""
     last: str = ""
@@ -135,14 +142,14 @@ def activity_from_rows(rows: Sequence[Values], zone: tzinfo, now: datetime) -> d
     zone = rows[0]["timezone"] or zone
     fields["point"] = _parse_point(fields.pop("latitude"), fields.pop("longitude"))
     first, last = _date_range(rows, zone)
-    periods = [period for row in rows for period in row["periods"]]
-    has_days = all(map(is_day, periods))
-    is_over = last <= now if has_days else first_day(max(periods)) <= now.astimezone(zone).date()
+    is_over = _is_over(rows, last, zone, now)
+    # An activity of today can be archived too, once all its shifts have ended.
     archived = rows[0]["past"] == ARCHIVE and (is_over or _have_ended(rows, zone, now))
     if is_over and not archived:
         raise NotArchived(field="date")
-    timed = [row for row in rows if row["times"] or not archived]
-    fields["shifts"] = _build_shifts(timed, zone, archived)
+    # Only an archived row may lack times. It then makes no shift.
+    shift_rows = [row for row in rows if row["times"] or not archived]
+    fields["shifts"] = _build_shifts(shift_rows, zone, archived)
     if len(fields["shifts"]) > MAX_SHIFTS:
         raise TooManyShifts(field="times", most=MAX_SHIFTS)
     starts = min((shift["start"] for shift in fields["shifts"]), default=first)
@@ -151,21 +158,51 @@ def activity_from_rows(rows: Sequence[Values], zone: tzinfo, now: datetime) -> d
     fields = {name: value for name, value in fields.items() if value is not None}
     if not archived:
         return fields | {"status": "draft"}
+
     ends = max((shift["end"] for shift in fields["shifts"]), default=min(last, now))
     if not fields["shifts"]:
-        fields |= {} if has_days else {"held_in": [min(periods), max(periods, key=last_day)]}
-        parts = {row["day_part"] for row in rows}
-        fields |= {"day_part": parts.pop()} if len(parts) == 1 and all(parts) else {}
-    if counts := [
-        {
-            "start": _shift_times(row, zone)[0] if row["times"] else starts,
-            "count": row["volunteers"],
-        }
-        for row in rows
-        if row.get("volunteers")
-    ]:
+        fields |= _describe_untimed(rows)
+    if counts := _list_head_counts(rows, starts, zone):
         fields["head_counts"] = counts
     return fields | {"status": "closed", "starts_at": starts, "ends_at": ends, "ended_at": ends}
+
+
+def _is_over(rows: Sequence[Values], last_midnight: datetime, zone: tzinfo, now: datetime) -> bool:
+    """Return whether the rows' dates are past. A bare month or year is past once it has begun."""
+    periods = [period for row in rows for period in row["periods"]]
+    if all(map(is_day, periods)):
+        return last_midnight <= now
+    return first_day(max(periods)) <= now.astimezone(zone).date()
+
+
+def _describe_untimed(rows: Sequence[Values]) -> dict[str, Any]:
+    """Return the fields that say roughly when an activity without shifts was held.
+
+    >>> _describe_untimed([{"periods": ["2024-03", "2024-05"], "day_part": ""}])
+    {'held_in': ['2024-03', '2024-05']}
+    >>> _describe_untimed([{"periods": ["2024-03-08"], "day_part": "morning"}])
+    {'day_part': 'morning'}
+    """
+    fields: dict[str, Any] = {}
+    periods = [period for row in rows for period in row["periods"]]
+    if not all(map(is_day, periods)):
+        fields["held_in"] = [min(periods), max(periods, key=last_day)]
+    day_parts = {row["day_part"] for row in rows}
+    if len(day_parts) == 1 and all(day_parts):
+        fields["day_part"] = day_parts.pop()
+    return fields
+
+
+def _list_head_counts(
+    rows: Sequence[Values], activity_start: datetime, zone: tzinfo
+) -> list[dict[str, Any]]:
+    """Return the number of volunteers that each row states, with the start that it belongs to."""
+    counts = []
+    for row in rows:
+        if row.get("volunteers"):
+            start = _shift_times(row, zone)[0] if row["times"] else activity_start
+            counts.append({"start": start, "count": row["volunteers"]})
+    return counts
 
 
 def list_unused_columns(rows: Sequence[Values]) -> list[str]:
@@ -180,30 +217,42 @@ def _have_ended(rows: Sequence[Values], zone: tzinfo, now: datetime) -> bool:
 
 def _parse_schedule(row: Values) -> dict[str, Any]:
     """Extract a row's date, end date and times from whichever columns hold them."""
-    begins = [row[name] or Moment() for name in MOMENT_COLUMNS[:3]]
-    ends = [row[name] or Moment() for name in MOMENT_COLUMNS[3:]]
+    begins = [row[name] or Moment() for name in _START_COLUMNS]
+    ends = [row[name] or Moment() for name in _END_COLUMNS]
     first = _agreed_period([moment.first for moment in begins])
-    last = _agreed_period([m.last for m in begins] + [m.last or m.first for m in ends])
+    # The last date is the end of a range in a start column, or the date in an end column.
+    range_ends = [moment.last for moment in begins]
+    end_dates = [moment.last or moment.first for moment in ends]
+    last = _agreed_period(range_ends + end_dates)
     if not first:
         raise DayMissing(field="date")
+    start_clocks = [moment.clock for moment in begins if moment.clock]
+    end_clocks = [moment.clock for moment in ends if moment.clock]
     try:
-        times = _agreed_times(
-            [m.clock for m in begins if m.clock], [m.clock for m in ends if m.clock]
-        )
+        times = _agreed_times(start_clocks, end_clocks)
     except Invalid as error:
         error.field = "times"
         raise
+    end_date = None
+    if last:
+        end_date = last_day(last)
+    elif not is_day(first):  # "2024-03" lasts until 31 March
+        end_date = last_day(first)
     return {
         "periods": [first, last] if last else [first],
         "date": first_day(first),
-        "end_date": last_day(last or first) if last or not is_day(first) else None,
+        "end_date": end_date,
         "times": times,
         "day_part": next((moment.day_part for moment in begins if moment.day_part), ""),
     }
 
 
 def _agreed_period(periods: Sequence[str]) -> str:
-    """Return the most precise of the columns' dates, or "" if none has one. Raises TimesDiffer."""
+    """Return the most precise of the columns' dates, or "" if none has one. Raises TimesDiffer.
+
+    >>> _agreed_period(["2024-03", "2024-03-08", ""])
+    '2024-03-08'
+    """
     fullest = max(periods, key=len)
     if not all(overlaps(period, fullest) for period in periods):
         raise TimesDiffer(field="times")
@@ -211,7 +260,11 @@ def _agreed_period(periods: Sequence[str]) -> str:
 
 
 def _agreed_times(starts: Sequence[str], ends: Sequence[str]) -> list[time] | None:
-    """Return the start and end on which all columns agree. Raises TimesDiffer."""
+    """Return the start and end on which all columns agree. Raises TimesDiffer.
+
+    >>> _agreed_times(["9:00-11:30", "9:00"], ["11:30"])
+    [datetime.time(9, 0), datetime.time(11, 30)]
+    """
     readings = []
     for text in starts:
         start = text
@@ -262,7 +315,8 @@ def _build_shifts(rows: Sequence[Values], zone: tzinfo, archived: bool) -> list[
         key = start, end, row["parallel_shift"] or 1
         shift = shifts.setdefault(key, {"start": start, "end": end, "roles": []})
         role = {"name": row["role"] or _DEFAULT_ROLE, "places": places}
-        role |= {"minimum": row["fewest_places"]} if row["fewest_places"] else {}
+        if row["fewest_places"]:
+            role["minimum"] = row["fewest_places"]
         shift["roles"].append(role | role_credits.credit_type_field(row))
     return list(shifts.values())
 
@@ -283,7 +337,8 @@ def _shift_times(row: Values, zone: tzinfo) -> Times:
         end = start + timedelta(minutes=round(hours * 60))
     else:
         end = datetime.combine(row["date"], times[1], zone)
-        end += timedelta(days=end <= start)
+        if end <= start:
+            end += timedelta(days=1)
     span = (end - start) / timedelta(hours=1)
     if hours and abs(span - hours) > _ROUNDING_HOURS:
         raise DurationDiffers(field="hours", hours=round(span, 2))

@@ -111,10 +111,15 @@ def _move_together(moves: list[_Move], context: Context, session: ClientSession)
 
 
 def _move_sign_up(move: _Move, context: Context, transaction: TransactionContext) -> list[SignUp]:
-    """Move the origin's part of a sign-up to its holder; return the sign-ups to announce."""
+    """Move the origin's part of a sign-up to its holder; return the sign-ups to announce.
+
+    A *part* is what one profile brought to a sign-up. Parts move from the ``source`` sign-up to the
+    ``target``, the holder's sign-up for the same shift, which may not exist yet. Both are then
+    rebuilt from their parts, and a source without any is deleted.
+    """
     store = context.store
     session = transaction.session
-    (key, origin) = move
+    key, origin = move
     holder = _lock_merge(origin, context, session).holder
     source = store.sign_ups.get(key, session)
     # If the holder is not replicated yet, its own event resumes the merge.
@@ -148,20 +153,22 @@ def _move_sign_up(move: _Move, context: Context, transaction: TransactionContext
     ]
     store.places.set_counts(activity["_id"], store.sign_up_sync.counts(activity, session), session)
 
+    # A combined sign-up shows the place of its best part, so that place goes where the part goes.
     has_moved_best = originals.best_origin(source) in parts
     changed: list[SignUp] = []
     if remaining:
         had_place = source["status"] == "accepted" and not has_moved_best
         changed += _review_status(remaining, [], activity, transaction, had_place=had_place)
     before = [source, target] if target else [source]
-    had_place = any(row["status"] == "accepted" for row in before[not has_moved_best :])
+    brought_place = source["status"] == "accepted" and has_moved_best
+    had_place = brought_place or (target is not None and target["status"] == "accepted")
     # A combined sign-up's messages reach only one of its people, so a separation notifies both.
     changed += _review_status(
         moved, [] if remaining else before, activity, transaction, had_place=had_place
     )
     for child in restored_children:
         changed += _review_status(child, [], activity, transaction, had_place=False)
-    for row in before:
+    for row in before:  # combining two sign-ups may have freed a place
         promote_next(records.counter_id(row["shift_id"], row["role_id"]), transaction)
     return changed
 

@@ -1,5 +1,6 @@
 """The lists of upcoming, unclosed and past activities. A person in charge needs no role."""
 
+from collections.abc import Iterable
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
@@ -22,6 +23,7 @@ from shared.web import allow, current
 
 PAGE_SIZE = 30
 _MAX_DRAFTS = 5
+_MAX_FILTER_LENGTH = 50
 _STAGE_LABELS: dict[Stage, Bilingual] = {
     "running": Bilingual("正在进行", "On now"),
     "draft": Bilingual("草稿", "Drafts"),
@@ -121,25 +123,24 @@ def _render(tab: _Tab, context: Context) -> Response:
     paths = caller.paths("organiser")
     owner = queries.owner_filter(caller.holder_id, None)
     if not paths and tab is not _PAST and not queries.has_any(owner):
+        # The caller is neither an organiser nor in charge of any activity.
         raise RoleMissing(role="organiser")
-    number = args.get("page", "0")
-    page = int(number) if number.isdecimal() and len(number) < 5 else 0
+
+    page = _read_page_number()
     chosen = next((stage for stage in tab.choices if stage == args.get("status")), None)
+    # An activity is listed as running from the moment that its check-in opens.
     starts_by = now + timedelta(minutes=context.settings.check_in_opens_minutes)
-    text, kind = (args.get(name, "").strip()[:50] for name in ("q", "kind"))
+    text = args.get("q", "").strip()[:_MAX_FILTER_LENGTH]
+    kind = args.get("kind", "").strip()[:_MAX_FILTER_LENGTH]
     query = StageQuery(chosen or tab.stage, now, starts_by, text, kind, tuple(stored_phrases(text)))
     leading = () if chosen or page else tab.leading
     shows_all = bool(paths) and args.get("all") != "0"
     if shows_all:
+        # Also list the activities of other organisations that she is in charge of.
         elsewhere = caller.holder_id and queries.leads_elsewhere(caller.holder_id, paths)
         owner = queries.office_filter(paths, caller.holder_id if elsewhere else None)
     listing = _load(owner, query, leading, page, context)
     counted = add_counts(listing.rows, context.store, now).values()
-    unstaffed_ids = [
-        activity["activity_id"]
-        for activity in counted
-        if activity["numbers"]["shifts"] and not activity["numbers"]["staffing"].places
-    ]
     unclosed = query._replace(stage="to_close")
     return show(
         "publishing/activities.html",
@@ -149,22 +150,40 @@ def _render(tab: _Tab, context: Context) -> Response:
             Link(item.href, str(item.label), item is tab) for item in (_UPCOMING, _TO_CLOSE, _PAST)
         ],
         rows=[_build_row(activity, now, starts_by) for activity in counted],
-        attended=queries.count_attended(unstaffed_ids) if unstaffed_ids else {},
+        attended=_count_attended(counted, context),
         form=Form({"q": text, "kind": kind, "status": chosen, "all": int(shows_all)}),
         scope=str(int(shows_all)),
         is_organiser=bool(paths),
         is_filtered=bool(text or kind or chosen or page),
         stages=[(stage, _STAGE_LABELS[stage]) for stage in tab.choices],
-        kinds=[
-            (name, name)
-            for name in dict.fromkeys([*(queries.kinds(paths) if paths else ()), kind])
-            if name
-        ],
+        kinds=_list_kind_options(paths, kind, context),
         shortened=[(stage, _STAGE_LABELS[stage]) for stage in listing.shortened],
         to_close=queries.count_in_stage(owner, unclosed) if leading else 0,
         page=page,
         has_next_page=listing.has_next_page,
     )
+
+
+def _read_page_number() -> int:
+    """Return the requested page, counted from 0. Anything but one to four digits means page 0."""
+    number = request.args.get("page", "0")
+    return int(number) if number.isdecimal() and len(number) < 5 else 0
+
+
+def _count_attended(activities: Iterable[CountedActivity], context: Context) -> dict[str, int]:
+    """Count the attendance of each activity that has shifts but no places to fill."""
+    ids = [
+        activity["activity_id"]
+        for activity in activities
+        if activity["numbers"]["shifts"] and not activity["numbers"]["staffing"].places
+    ]
+    return context.store.organiser_queries.count_attended(ids) if ids else {}
+
+
+def _list_kind_options(paths: list[str], chosen: str, context: Context) -> list[tuple[str, str]]:
+    """Return (value, label) for the kinds that these organisations use, and for the chosen kind."""
+    used = context.store.organiser_queries.kinds(paths) if paths else []
+    return [(name, name) for name in dict.fromkeys([*used, chosen]) if name]
 
 
 def _load(

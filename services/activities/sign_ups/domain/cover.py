@@ -1,7 +1,8 @@
-"""Decide what the person in charge must learn about a role's places.
+"""Decide when to notify the person in charge that a role has lost people, or is filled again.
 
-The capacity counter records what was last reported. Comparing that with the present state covers
-every cause of a vacancy, and of an offer's end.
+A *vacancy* arises when accepted volunteers drop out. An *offer* is a place that a volunteer has
+offered to a stand-in. The role's capacity counter stores what was last reported about both, as its
+``cover``. Comparing that with the present state finds every change, whatever caused it.
 """
 
 from collections.abc import Mapping
@@ -41,10 +42,27 @@ class Review(NamedTuple):
 
 
 def review(reported: Cover | None, state: RoleState) -> Review:
-    """Return the new record and messages. A drop-out counts if it is late or outdates a message."""
+    """Return the new record of what is reported, and the changes to report now.
+
+    A drop-out is reported if it comes after the cancellation deadline, or if the person in charge
+    has already been notified about this role. Here one of five volunteers drops out:
+
+    >>> late = RoleState(
+    ...     places=5, taken=4, taken_before=5, offers={}, is_late=True, recipient_id="li"
+    ... )
+    >>> review(None, late._replace(is_late=False)).changes
+    []
+    >>> first = review(None, late)
+    >>> first.changes
+    ['vacant']
+    >>> review(first.cover, late._replace(taken=5, taken_before=0)).changes
+    ['filled']
+    """
     old = reported.get("vacancy") if reported else None
     recipient_id = state.recipient_id
-    expected = min(state.places, max(state.taken_before, old["expected"] if old else 0))
+    # Only places that were once taken, and that the role still has, can be vacant.
+    most_taken = max(state.taken_before, old["expected"] if old else 0)
+    expected = min(state.places, most_taken)
     count = max(0, expected - state.taken)
     if reported is None and not (count and state.is_late):
         return Review(None, [])
@@ -52,18 +70,29 @@ def review(reported: Cover | None, state: RoleState) -> Review:
     cover: Cover = {"offers": offers}
     if count:
         cover["vacancy"] = {"expected": expected, "count": count, "recipient_id": recipient_id}
-    if recipient_id is None:
+    if recipient_id is None:  # keep the record until somebody is in charge again
         return Review(cover, [])
     cover["offers"] = {
         key: {"change": change, "recipient_id": recipient_id}
         for key, change in state.offers.items()
         if key in offers
     }
-    changes = sorted({row["change"] for key, row in cover["offers"].items() if row != offers[key]})
-    known = old["count"] if old and old["recipient_id"] == recipient_id else 0
-    ended = (offers[key] for key in offers.keys() - state.offers.keys())
-    if count <= known and any(row["recipient_id"] == recipient_id for row in ended):
+    return Review(cover, _list_changes(reported or {}, cover, recipient_id))
+
+
+def _list_changes(before: Cover, after: Cover, recipient_id: str) -> list[str]:
+    """Return what is news to the recipient. She does not know what a predecessor was told."""
+    old_offers = before.get("offers", {})
+    offers = after["offers"]
+    changes = sorted({offer["change"] for key, offer in offers.items() if offer != old_offers[key]})
+    vacant = after["vacancy"]["count"] if "vacancy" in after else 0
+    known_vacant = 0
+    if "vacancy" in before and before["vacancy"]["recipient_id"] == recipient_id:
+        known_vacant = before["vacancy"]["count"]
+    ended = [offer for key, offer in old_offers.items() if key not in offers]
+    # If an offer ends and more places are vacant, only the vacancy is reported.
+    if vacant <= known_vacant and any(offer["recipient_id"] == recipient_id for offer in ended):
         changes.append("offer_ended")
-    if count != known:
-        changes.append("vacant" if count else "filled")
-    return Review(cover, changes)
+    if vacant != known_vacant:
+        changes.append("vacant" if vacant else "filled")
+    return changes
