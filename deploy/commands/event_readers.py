@@ -58,9 +58,8 @@ def list_() -> None:
         line = f"rabbitmqctl list_users | grep -F {event_readers.PREFIX}"
         _print_for_broker("To list the readers", line)
         return
-    for user in json.loads(_run_rabbitmqctl(endpoints, "list_users", "--formatter=json")):
-        if user["user"].startswith(event_readers.PREFIX):
-            click.echo(user["user"].removeprefix(event_readers.PREFIX))
+    for name in _list_names(endpoints):
+        click.echo(name)
 
 
 @command.command()
@@ -72,11 +71,23 @@ def remove(name: str) -> None:
     # The queue goes first, so the reader receives nothing more even if its user remains.
     event_readers.delete_queue(endpoints.amqp_uri, reader)
     if endpoints.uses_own_rabbitmq():
+        # `delete_user` succeeds for any name, so a typing error would look like a removal.
+        if name not in _list_names(endpoints):
+            raise click.ClickException(f"there is no reader named {name}")
         _run_rabbitmqctl(endpoints, "delete_user", reader)
         click.echo(f"removed {name}")
     else:
         line = f"rabbitmqctl delete_user {reader}"
         _print_for_broker("The queue is deleted. To delete its user", line)
+
+
+def _list_names(endpoints: RunFile) -> list[str]:
+    users = json.loads(_run_rabbitmqctl(endpoints, "list_users", "--formatter=json"))
+    return sorted(
+        user["user"].removeprefix(event_readers.PREFIX)
+        for user in users
+        if user["user"].startswith(event_readers.PREFIX)
+    )
 
 
 def _to_user_name(name: str) -> str:
@@ -93,7 +104,7 @@ def _run_rabbitmqctl(endpoints: RunFile, *arguments: str, stdin: str = "") -> st
     try:
         return rabbitmq.run_rabbitmqctl(folder, endpoints.ports["epmd"], *arguments, stdin=stdin)
     except subprocess.CalledProcessError as error:
-        reason = (error.stderr or error.stdout).removeprefix("Error:").strip()
+        reason = (error.stderr or "no response").removeprefix("Error:").strip()
         raise click.ClickException(f"rabbitmqctl failed: {reason}") from None
 
 

@@ -91,7 +91,7 @@ def process(
 def run_rabbitmqctl(folder: Path, epmd_port: int, *arguments: str, stdin: str = "") -> str:
     """Run ``rabbitmqctl`` on the broker that runs in ``folder``, and return its output.
 
-    Raises subprocess.CalledProcessError if it fails.
+    Raises subprocess.CalledProcessError if it fails or takes over a minute.
     """
     prefix = _programs()
     environment = {
@@ -106,8 +106,11 @@ def run_rabbitmqctl(folder: Path, epmd_port: int, *arguments: str, stdin: str = 
         "RABBITMQ_CTL_ERL_ARGS": "+sbwt none -kernel inet_dist_use_interface {127,0,0,1}",
     }
     program = str(prefix / "lib/rabbitmq/sbin/rabbitmqctl")
+    # The program is a script, and `timeout` also ends the Erlang process that it starts. Add no
+    # option: with a second argument, `import_definitions` never receives its input.
+    command = ["timeout", "--signal=KILL", "60", program, *arguments]
     return subprocess.run(
-        [program, "--quiet", *arguments],
+        command,
         input=stdin,
         env=environment,
         cwd=folder,

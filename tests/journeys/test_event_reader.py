@@ -91,8 +91,9 @@ def test_reader_may_do_nothing_but_read_its_queue(reader: dict[str, str], action
             action(channel)
 
 
-def test_only_readers_are_listed(live_system: DemoStack, reader: dict[str, str]) -> None:
-    assert run(live_system.stack.folder, "list").output == "example\n"
+def test_a_service_is_not_a_reader_and_cannot_be_removed(live_system: DemoStack) -> None:
+    result = run(live_system.stack.folder, "remove", "hours")
+    assert result.output == "Error: there is no reader named hours\n"
 
 
 def test_uris_escape_the_virtual_host(live_system: DemoStack, reader: dict[str, str]) -> None:
