@@ -11,6 +11,22 @@ from rattler.package_streaming import extract
 
 from deploy.bundle.release import PACKAGES
 
+# A wheel's metadata names only the licence of its own source. These wheels also contain compiled
+# copyleft libraries, which the licence file named above each entry lists.
+_COPYLEFT_IN_WHEELS = {
+    # LICENSES.txt
+    "lxml": "iconv (LGPL-2.1)",
+    # LICENSE.txt
+    "numpy": (
+        "libgfortran (GPL-3.0-or-later WITH GCC-exception-3.1) "
+        "and, on x86-64, libquadmath (LGPL-2.1-or-later)"
+    ),
+    # LICENSES_bundled.txt
+    "pillow-heif": (
+        "libheif (LGPL-3.0), libde265 (LGPL-3.0) and x265 (GPL-2.0), and is GPL-2.0 as a whole"
+    ),
+}
+
 
 def collect(bundle: Path) -> None:
     """Write ``licences/index.csv``, and each package's licence texts into a folder beside it."""
@@ -44,11 +60,21 @@ def _python_packages(bundle: Path, folder: Path) -> list[tuple[str, ...]]:
                 if file.suffix not in (".py", ".pyc") and len(file.parts) > 1:
                     target.parent.mkdir(exist_ok=True)
                     shutil.copyfile(str(file.locate()), target)
-        rows.append((package.name, package.version, _licence_name(package), "PyPI"))
+        rows.append((package.name, package.version, _describe_licences(package), "PyPI"))
     return rows
 
 
+def _describe_licences(package: Distribution) -> str:
+    """Return the package's own licence, followed by the copyleft libraries in its wheel."""
+    own_licence = _licence_name(package)
+    libraries = _COPYLEFT_IN_WHEELS.get(package.name.lower().replace("_", "-"))
+    if libraries is None:
+        return own_licence
+    return f"{own_licence}; the wheel contains {libraries}"
+
+
 def _licence_name(package: Distribution) -> str:
+    """Return the licence from the most exact metadata field that the package has."""
     metadata = package.metadata
     classifiers = metadata.get_all("Classifier") or []
     names = [
