@@ -28,13 +28,17 @@ from services.registers.plans.domain.outline_text import (
     width_of,
 )
 
+# The end of a heading that shares its line with prose:
+# "加强培训。" or "加强培训:", but not "第一阶段:".
 _HEAD_END = re.compile(
     r"[。!]|(?<!第.阶段)(?<!第.步):|\.(?= )|(?<=[^\x00-\x7f]) (?=[^\x00-\x7f]|20)"
 )
+# Opening words that may be a schedule line: "3月:举办" or "第一季度 举办", but not 3月举办.
 _SCHEDULE_LEAD = re.compile(
     r"(?:^|(?<=[。; ]))([^。;:,]{2,24}?)(?::|(?<=[月份度年初底末旬日前后)]) )"
 )
 _AFTER_SENTENCE = re.compile("(?<=。)(?![”’）)])")
+# The wording of an introduction: 根据上级部署 or 特制定本计划, but not 举办培训班.
 _PREAMBLE = re.compile("^(?:为|根据|按照|[0-9]{4}年|新的一年)|制[定订]|如下")
 
 
@@ -86,9 +90,9 @@ def _cut_at_schedules(text: str, *, is_numbered: bool = False) -> Iterator[Block
         return
     start = 0
     for lead in _SCHEDULE_LEAD.finditer(mask_quotes(text)):
-        is_inside = text[max(lead.start() - 1, 0) : lead.start()].isspace() and not lead[
-            0
-        ].endswith(":")
+        # A month between spaces, without a colon, is part of its sentence.
+        follows_space = text[max(lead.start() - 1, 0) : lead.start()].isspace()
+        is_inside = follows_space and not lead[0].endswith(":")
         if is_schedule(lead[1]) and not is_inside and (lead.start() or not is_numbered):
             if before := text[start : lead.start()].strip():
                 yield Block("prose", before, is_run_in=start > 0)
@@ -99,11 +103,15 @@ def _cut_at_schedules(text: str, *, is_numbered: bool = False) -> Iterator[Block
 
 
 def _split_heading(piece: Piece, following: Piece) -> list[Block]:
-    """Return a piece as a heading, as prose, or as a heading and its prose."""
+    """Return a piece as a heading, as prose, or as a heading and its prose.
+
+    （一）加强培训。全年举办10期。 becomes a heading, and prose that is *run in*: on the same line.
+    """
     block = piece.block
     heading = block._replace(kind="heading")
     text = block.text
-    if piece.style in UNNUMBERED or (piece.styled_level and width_of(text) <= MAX_HEADING):
+    is_styled_in_word = piece.styled_level and width_of(text) <= MAX_HEADING
+    if piece.style in UNNUMBERED or is_styled_in_word:
         return [heading]
     if not block.level or piece.style in ("point", "bullet"):
         return [block]
@@ -111,21 +119,33 @@ def _split_heading(piece: Piece, following: Piece) -> list[Block]:
     if 0 < end < len(text):
         prose = Block("prose", text[end:].strip(), is_run_in=True)
         return [heading._replace(text=text[:end].strip()), prose]
+    if _is_whole_heading(piece, following, is_short_sentence=end == len(text)):
+        return [heading]
+    return [block]
+
+
+def _is_whole_heading(piece: Piece, following: Piece, *, is_short_sentence: bool) -> bool:
+    """Return whether all of a numbered line is a heading, and not an entry of a list."""
+    text = piece.block.text
     below = following.block
     has_text_below = below.kind in ("prose", "table", "schedule")
-    is_open = not text.endswith(("。", ".", "；", ";"))
     is_section = piece.style in SECTION_STYLES
-    is_lead = is_open or (is_section and end == len(text))
-    is_parent = has_text_below and following.style not in SECTION_STYLES
+    # A section's heading may be twice as long if it is one sentence with text below it.
+    may_be_long = is_section and has_text_below and "。" not in text[:-1]
+    max_width = 2 * MAX_HEADING if may_be_long else MAX_HEADING
+    if width_of(text) > max_width:
+        return False
+    lacks_full_stop = not text.endswith(("。", ".", "；", ";"))
+    if piece.style in OUTERMOST:
+        return lacks_full_stop or has_text_below
+    if is_section and lacks_full_stop:
+        return True
     if below.kind == "schedule":  # which usually begins the next month of a list
         is_parent = bool(STOCK_HEADING.search(text))
-    if piece.style in OUTERMOST:
-        is_heading = is_open or has_text_below
     else:
-        is_heading = (is_section and is_open) or (is_parent and (is_lead or below.is_run_in))
-    is_long_lead = is_section and has_text_below and "。" not in text[:-1]
-    limit = 2 * MAX_HEADING if is_long_lead else MAX_HEADING
-    return [heading if is_heading and width_of(text) <= limit else block]
+        is_parent = has_text_below and following.style not in SECTION_STYLES
+    reads_as_heading = lacks_full_stop or (is_section and is_short_sentence)
+    return is_parent and (reads_as_heading or below.is_run_in)
 
 
 def _heading_length(text: str) -> int:

@@ -28,27 +28,37 @@ _ORDINALS = ("first", "second", "third", "fourth")
 _PERIOD = re.compile(
     rf"(?<![0-9.一二三四五六七八九十每])(?P<by>\b(?:[Bb]y|[Bb]efore) (?:the end of )?)?"
     rf"(?:(?P<year>{_YEAR}) ?年 ?)?(?:"
+    # Months: 3月, 3至5月, 11月至次年2月.
     rf"(?:(?P<first>{_MONTH}) ?(?:月{_PART})?(?P<link>{_TO}|[、.])"
     rf"(?:(?P<next>[次明翌来]年)|(?P<end_year>{_YEAR})年)?)?(?P<last>{_MONTH}) ?月{_PART}"
+    # Quarters: 第二季度, 一至三季度.
     rf"|第?(?:(?P<first_quarter>[1-4一二三四])(?:季度)?(?:{_TO}|、)第?)?(?P<quarter>[1-4一二三四])季度[末底]?"
+    # Half a year, a whole year or its end: 上半年, 全年, 年底, but not 全年龄.
     rf"|(?P<half>[上下])半年|(?P<whole>全年(?![龄级])|常年(?![法顾])"
     rf"|\b(?:[Aa]ll|[Tt]hroughout the) year\b)"
     rf"|(?P<year_end>(?:(?<=年)|(?<![0-9_xX])年)(?:[底末]|内(?!容)))"
+    # English months and quarters: March to May 2026, Q2, second quarter.
     rf"|\b(?:(?P<first_name>{_NAME})(?: ?[-~] ?| to ))?(?P<name>{_NAME})\b(?: (?P<in>{_YEAR}))?"
     rf"|\bQ(?P<q>[1-4])\b|\b(?i:(?P<nth>{'|'.join(_ORDINALS)}) quarter)\b"
+    # A word that can make it a deadline or a start: 6月前, 6月起, but not 6月起草.
     rf")(?P<edge>前后|[以之]?前(?!往)|起(?!草)|开始|以后|以来)?"
 )
 _IN_DIGITS = rf"(?:({_YEAR})[-./])?(1[0-2]|0?[1-9])(?:[-./]([0-3]?[0-9]))?"
+# A date or a range in digits: 2026.10 or 4.15-5.20, but not 13.5.
 _DIGIT_PERIOD = re.compile(rf"{_IN_DIGITS}(?:{_TO}{_IN_DIGITS})?(前)?")
 _PAST = re.compile("(?:去|上|前|历|往)年?$")
 _LABEL = r"(?:完成|活动|实施|起止)?(?:时间|时限|期限|月份)(?:安排)?|[Ww]hen|[Dd]eadline|[Dd]ue"
+# A label directly before a period: "完成时限:" or "Deadline:", but not "地点:".
 _LABELLED = re.compile(rf"(?:{_LABEL}) ?: ?$")
 _AROUND_PERIODS = re.compile(
     rf"{_LABEL}|第.阶段|主要|重点|工作|活动|安排|计划|任务|完成|[ :()【】\[\]、,。.和及于]"
 )
 _ANY_YEAR = rf"(?<![0-9〔\[])({_YEAR})(?: ?年?{_TO}({_YEAR}))?(?![0-9〕\]])"
+# A year or a range, outside a document number: 2026年 or 2026-2030年, but not 〔2026〕5号.
 _TITLE_YEARS = re.compile(_ANY_YEAR)
 _DONE = "(?<![为除])了(?!解)|以来|过去|回顾|已经?[结完接]|即将结束|圆满完成|成[绩效]显著"
+# The ways in which an introduction states the plan's years, in the order in which they are tried:
+# 规划期为2026-2030年; 2026年工作要点; 做好2026年; 2026年,我们将; "In 2026, we will".
 _PLANNED_YEARS = (
     re.compile(rf"规划期限?[为是:]?{_ANY_YEAR}"),
     re.compile(rf"{_ANY_YEAR}年度?[^,。;0-9]{{0,12}}(?:计划|要点|安排|打算|总体要求|思路)"),
@@ -74,7 +84,15 @@ class Period(NamedTuple):
 
 
 def find_periods(text: str) -> list[Period]:
-    """Return the periods that a text names, except past ones and those inside quoted names."""
+    """Return the periods that a text names, except past ones and those inside quoted names.
+
+    >>> def months(text):
+    ...     return [(period.first, period.last) for period in find_periods(text)]
+    >>> months("3至5月"), months("第二季度"), months("3、9月")
+    ([(3, 5)], [(4, 6)], [(3, 3), (9, 9)])
+    >>> months("6月底前"), months("6月起"), months("去年6月")
+    ([(None, 6)], [(6, None)], [])
+    """
     return list(_iter_periods(text))
 
 
@@ -162,20 +180,27 @@ def _position_in(written: str, position: int) -> int:
 
 
 def _read(match: re.Match[str]) -> Iterator[Period]:
+    """Yield the periods in a match of ``_PERIOD``. An end that is not stated is None."""
     first, last = _read_months(match)
     year = int(match["year"] or match["in"] or 0) or None
-    if match["link"] == "." and first and last != first + 1:  # 3.8月 names no two months
-        return
-    if match["link"] == "、" and first and last != first + 1:  # 3、9月 are two periods
-        yield Period(*match.span(), first, first, year)
-        first = last
+    # Consecutive months form one period however they are linked: 3、4月 and 3.4月.
+    if first and last != first + 1:
+        if match["link"] == ".":  # 3.8月 names no two months
+            return
+        if match["link"] == "、":  # 3、9月 are two periods
+            yield Period(*match.span(), first, first, year)
+            first = last
     years_later = int(match["end_year"]) - year if year and match["end_year"] else 0
-    ends_next_year = bool(match["next"] or years_later == 1 or (first and last < first))
-    edge = match["edge"] or ""
-    if first == last and (match["by"] or edge.endswith("前")):
-        first = None
-    is_open = years_later > 1 or (first == last and edge in ("起", "开始", "以后"))
-    yield Period(*match.span(), first, None if is_open else last, year, ends_next_year)
+    wraps_around = first and last < first  # 11月至2月
+    ends_next_year = bool(match["next"] or years_later == 1 or wraps_around)
+    has_open_end = years_later > 1  # a period cannot express an end after next year
+    if first == last:
+        edge = match["edge"] or ""
+        if match["by"] or edge.endswith("前"):  # a deadline: by June, 6月前
+            first = None
+        elif edge in ("起", "开始", "以后"):  # a start: 6月起
+            has_open_end = True
+    yield Period(*match.span(), first, None if has_open_end else last, year, ends_next_year)
 
 
 def _read_months(match: re.Match[str]) -> tuple[int | None, int]:

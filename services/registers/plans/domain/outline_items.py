@@ -1,4 +1,13 @@
-"""Propose the items of a plan: its innermost numbered parts, paragraphs and table rows."""
+"""Propose the items of a plan: its innermost numbered parts, paragraphs and table rows.
+
+    一、指导思想          no item: it states principles
+    二、重点工作          no item: it only groups the parts below it
+    1.举办家政培训班。    an item
+    责任部门：发展部      a detail, which continues that item
+
+``_gather_parts`` groups the blocks, ``_choose_items`` picks the groups that are work, and
+``_propose`` gives each a title and months. Blocks are referred to by their index, named ``at``.
+"""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -24,29 +33,37 @@ from services.registers.plans.domain.outline_text import (
 )
 from services.registers.plans.domain.outline_titles import cut_title, explains, skip_explanation
 
+# A heading that looks back: 工作回顾 or 存在的问题, but not 重点工作.
 _REVIEW = re.compile(
     "回顾|工作总结$|(?:主要|取得的?)(?:成[绩效就])|存在的?(?:问题|不足)|发展(?:基础|现状)|基本情况|背景"
     "|^(?:去年|上年|过去).{0,8}工作|(?i:^background|^review of)"
 )
+# A single year that begins a heading: 2025年工作, but not 2025年至2030年.
 _YEAR_OF_SECTION = re.compile("(20[0-9]{2}) ?年(?![-~至—])")
+# A heading of a section without work: 指导思想 or 基本原则, but not 主要任务.
 _PRINCIPLES = re.compile(
     "指导思想|指導思想|(?:总体|工作)(?:要求|思路)|(?:几点|有关)要求|基本原则|结束语"
     r"|^前\s*言|^目\s*录|^附\s*则|^附件[:：]$|(?i:^introduction|principles)"
 )
+# A line about the document, or left from a web page: 抄送 or 打印本页, but not 联系群众.
 _REMARK = re.compile(
     r"总之|综上|特此|以上|附件|附表|抄[送报]|备?注:|联系(?:人|电话)"
     r"|\(此件|\[[0-9]|-? ?[0-9]{1,3} ?-?$"
     r"|【?(?:分享到|[上下]一[篇条]:|打印本页|关闭窗口|返回顶部|扫一扫|责任编辑|\(?共印)"
 )
+# A closing formula: 本计划自印发之日起实施 or 请遵照执行, but not 本计划包括三项工作.
 _CLOSING = re.compile(
     "本(?:实施|工作|行动)?(?:规划|计划|方案|要点|纲要|意见|办法|细则|通知)"
     "[^。]{0,30}(?:起(?:实施|施行|执行|生效)|解释)"
     "|未尽事宜|[此请]?[予以]?遵照执行|This plan (?:takes effect|comes into)"
 )
+# A labelled detail of the item above: "责任部门:发展部", but not 负责组织培训.
 _DETAIL = re.compile(r"\(?(?:责任|牵头|配合|负责|承办|地点|对象|内容|目标)[^:。,]{0,4}:")
+# A closing wish or appeal: 让我们携手 or 为此而努力奋斗, but not 举办培训班.
 _WISH = re.compile(
     "^(?:展望|各位|同志们|姐妹们|谢谢|在?新的一年|在?今后)|让我们|相信|一定[会能]|而.{0,4}奋斗|!$"
 )
+# Words that announce a list: 抓好三项工作 or 如下, but not 抓好培训.
 _COUNTS_POINTS = re.compile("[两三四五六七八九十几0-9][项件个点方大]|如下|以下|下列")
 _DAY_IN_DIGITS = re.compile(r"(1[0-2]|[1-9])[./][0-3]?[0-9](?![0-9]| ?[万亿%元倍个月])")  # 3.8
 _MAX_TOPIC = 30
@@ -98,32 +115,42 @@ def find_reviews(blocks: Sequence[Block], first_year: int | None) -> set[int]:
 def find_items(blocks: Sequence[Block]) -> Iterator[ItemProposal]:
     """Yield the items outside tables."""
     for part in _gather_parts(blocks):
-        headings = [
-            blocks[at] for at in (*part.parents, part.first) if blocks[at].kind == "heading"
-        ]
-        if any(len(block.text) <= 16 and _PRINCIPLES.search(block.text) for block in headings):
+        if _states_principles(blocks, part):
             continue
-        block = blocks[part.first]
-        if part.is_parent or is_schedule(block.text):
-            # The text above numbered parts only introduces them, unless it has its own targets.
-            chosen = [part] if _has_targets(blocks, part) else []
-            chosen += [
-                below
-                for below in part.paragraphs
-                if _has_targets(blocks, below) or _stands_alone(blocks, below, part)
-            ]
-        elif block.kind == "heading" and _only_groups(blocks, part):
-            chosen = [part] * (part.last > part.first) + [
-                below
-                for below in part.paragraphs
-                if skip_explanation(blocks[below.first].text) or _has_targets(blocks, below)
-            ]
-        else:
-            part.last = max(below.last for below in (part, *part.paragraphs))
-            chosen = [part]
-        for item in chosen:
-            if (text := blocks[item.first].text) and not _CLOSING.match(text):
+        for item in _choose_items(blocks, part):
+            text = blocks[item.first].text
+            if text and not _CLOSING.match(text):
                 yield _propose(blocks, item)
+
+
+def _states_principles(blocks: Sequence[Block], part: _Part) -> bool:
+    """Return whether a part is, or lies below, a short heading such as 指导思想."""
+    headings = [blocks[at] for at in (*part.parents, part.first) if blocks[at].kind == "heading"]
+    return any(len(block.text) <= 16 and _PRINCIPLES.search(block.text) for block in headings)
+
+
+def _choose_items(blocks: Sequence[Block], part: _Part) -> list[_Part]:
+    """Return the items within a part: the part itself, some of its paragraphs, or both."""
+    block = blocks[part.first]
+    if part.is_parent or is_schedule(block.text):
+        # The text above numbered parts only introduces them, unless it has its own targets.
+        own = [part] if _has_targets(blocks, part) else []
+        return own + [
+            below
+            for below in part.paragraphs
+            if _has_targets(blocks, below) or _stands_alone(blocks, below, part)
+        ]
+    if block.kind == "heading" and _only_groups(blocks, part):
+        has_own_text = part.last > part.first
+        own = [part] if has_own_text else []
+        return own + [
+            below
+            for below in part.paragraphs
+            if skip_explanation(blocks[below.first].text) or _has_targets(blocks, below)
+        ]
+    # The part is a single item, so extend it over its paragraphs.
+    part.last = max(below.last for below in (part, *part.paragraphs))
+    return [part]
 
 
 def _only_groups(blocks: Sequence[Block], section: _Part) -> bool:
@@ -221,45 +248,81 @@ def _has_targets(blocks: Sequence[Block], part: _Part) -> bool:
     return any(target for source in own for target in find_targets(source))
 
 
-def _gather_parts(blocks: Sequence[Block]) -> list[_Part]:
-    parts: list[_Part] = []
-    above: list[_Part] = []
+@dataclass
+class _PartCollector:
+    """The parts found so far, and the place in the outline that reading has reached."""
+
+    blocks: Sequence[Block]
+    parts: list[_Part] = field(default_factory=list)
+    above: list[_Part] = field(default_factory=list)  # the open parts, outermost first
     latest: _Part | None = None  # the part that the next block may continue
-    schedule = None
-    schedule_depth = 0
+    schedule: int | None = None  # the schedule line, such as 3月, that dates the next parts
+    schedule_depth: int = 0  # the number of open parts above that line
+
+    def add_numbered(self, at: int) -> None:
+        """Open a heading or a numbered block, closing the open parts of its level or deeper."""
+        level = self.blocks[at].level
+        self.above = [part for part in self.above if self.blocks[part.first].level < level]
+        if len(self.above) < self.schedule_depth:  # the schedule line's section has ended
+            self.schedule = None
+        if self.above and self.schedule is None:
+            self.above[-1].last_numbered = at
+        self.latest = _Part(at, at, _start_below(self.above), self.schedule)
+        self.parts.append(self.latest)
+        self.above.append(self.latest)
+
+    def add_schedule(self, at: int) -> None:
+        """Start a schedule line. It closes list entries, and all below the previous such line."""
+        if self.schedule is not None:
+            del self.above[self.schedule_depth :]
+        self.above = [part for part in self.above if self.blocks[part.first].kind == "heading"]
+        _start_below(self.above)
+        self.schedule = at
+        self.schedule_depth = len(self.above)
+        self.latest = None
+
+    def add_paragraph(self, at: int) -> None:
+        """Add a paragraph to the open part. Directly below a schedule line, it stands alone."""
+        self.above = [part for part in self.above if not _ends_list(self.blocks, part, at)]
+        self.latest = _Part(at, at, tuple(part.first for part in self.above), self.schedule)
+        is_scheduled = self.schedule is not None and len(self.above) == self.schedule_depth
+        if self.above and not is_scheduled:
+            self.above[-1].paragraphs.append(self.latest)
+        else:
+            self.parts.append(self.latest)
+
+    def skip(self, at: int) -> None:
+        """Pass over a block. A heading directly above a table becomes a parent."""
+        self.latest = None
+        if self.blocks[at].kind == "table" and self.above:
+            innermost = self.above[-1]
+            if not innermost.paragraphs:
+                innermost.is_parent = self.blocks[innermost.first].kind == "heading"
+
+
+def _gather_parts(blocks: Sequence[Block]) -> list[_Part]:
+    """Group the blocks before the closing wishes into parts, in the order of the text."""
+    collector = _PartCollector(blocks)
     end = _find_end(blocks)
-    trailing = _find_trailing_schedules(blocks) | (steps := _find_steps(blocks, end))
+    steps = _find_steps(blocks, end)
+    trailing = _find_trailing_schedules(blocks) | steps  # these belong to the work before them
     for at, block in enumerate(blocks[:end]):
         if is_page_number(block.text) and not block.marker:
             continue
-        if latest and (at in trailing or _continues(block, blocks[latest.first], len(above))):
+        latest = collector.latest
+        depth = len(collector.above)
+        is_letterhead = not collector.parts and _has_title(blocks, at)
+        if latest and (at in trailing or _continues(block, blocks[latest.first], depth)):
             latest.last = at
         elif block.level:
-            above = [part for part in above if blocks[part.first].level < block.level]
-            schedule = schedule if len(above) >= schedule_depth else None
-            if above and schedule is None:
-                above[-1].last_numbered = at
-            latest = _Part(at, at, _start_below(above), schedule)
-            parts.append(latest)
-            above.append(latest)
+            collector.add_numbered(at)
         elif block.kind == "schedule":
-            if schedule is not None:
-                del above[schedule_depth:]
-            above = [part for part in above if blocks[part.first].kind == "heading"]
-            _start_below(above)
-            schedule = at
-            schedule_depth = len(above)
-            latest = None
-        elif at + 1 in steps or _is_work(block, is_framed=not parts and _has_title(blocks, at)):
-            above = [part for part in above if not _ends_list(blocks, part, at)]
-            latest = _Part(at, at, tuple(part.first for part in above), schedule)
-            is_scheduled = schedule is not None and len(above) == schedule_depth
-            (above[-1].paragraphs if above and not is_scheduled else parts).append(latest)
+            collector.add_schedule(at)
+        elif at + 1 in steps or _is_work(block, is_framed=is_letterhead):
+            collector.add_paragraph(at)
         else:
-            latest = None
-            if block.kind == "table" and above and not above[-1].paragraphs:
-                above[-1].is_parent = blocks[above[-1].first].kind == "heading"
-    return parts
+            collector.skip(at)
+    return collector.parts
 
 
 def _start_below(above: Sequence[_Part]) -> tuple[int, ...]:
@@ -324,6 +387,8 @@ def _propose(blocks: Sequence[Block], part: _Part) -> ItemProposal:
     ]
     lines = [source for source in own if is_schedule(source.words)]
     nearer = [above for above in headings if scheduled and above[0].block > scheduled[0].block]
+    # The first of these that names a period dates the item: its own schedule lines, headings below
+    # the schedule line above it, that line, its own words, and then any heading, innermost first.
     choices = (lines, *nearer, scheduled, _dating_all(blocks, own), *headings)
     months = next(filter(None, map(find_months, choices)), None)
     if scheduled and (day := _DAY_IN_DIGITS.match(fold(own[0].words[:8]))):

@@ -1,4 +1,9 @@
-"""Decide which lines of a plan are headings, and their levels, by comparing each with its like."""
+"""Decide which lines of a plan are headings, and their levels, by comparing similar lines.
+
+A *marker* is the number or bullet that begins a line, and its *style* is the way of numbering:
+一、 and 二、 have the style "han". A heading without a number is given one of the ``UNNUMBERED``
+styles. A *stock heading* is one that many plans use, such as 指导思想.
+"""
 
 import re
 from collections import Counter
@@ -23,12 +28,14 @@ _BARE = "bare"
 UNNUMBERED = (_PART, _GROUP, _BARE)
 MAX_HEADING = 90  # printed width
 _MAX_LONE_HEADING = 50  # printed width
+# A heading that many plans use: 指导思想 or 保障措施, but not 家庭教育.
 STOCK_HEADING = re.compile(
     "指导思想|(?:总体|工作)(?:要求|思路|目标)|基本原则|主要(?:目标|任务|工作|措施)|目标任务"
     "|重点(?:工作|任务)|工作重点|(?:保障|工作|具体)措施"
     "|(?:具体|时间|活动|工作|月[度份]|[每各逐]月|进度)安排"
     "|(?i:schedule|timetable|calendar)"
 )
+# Words that announce what follows: 安排如下 or 特制定本计划, but not "控制在5%以下。".
 ANNOUNCES = re.compile("如下|以下(?![。，])|下列|制[定订]本|(?i:as follows)")
 
 
@@ -73,6 +80,7 @@ def _separate_digits(pieces: Sequence[Piece]) -> list[Piece]:
 
 
 def _link(pieces: Sequence[Piece]) -> list[Piece]:
+    """Give each piece the number of the next marker of its style."""
     following: dict[str, int] = {}
     linked = []
     for piece in reversed(pieces):
@@ -83,32 +91,59 @@ def _link(pieces: Sequence[Piece]) -> list[Piece]:
 
 def _mark_unnumbered(pieces: Sequence[Piece]) -> list[Piece]:
     """Give a style to the lines that head something, and to doubtful lines that resemble them."""
+    # The candidates, by their index in ``pieces``. The two sets hold such indexes too.
     lines = dict(_open_lines(pieces))
     below = [*pieces[1:], END]
-    stock = {at for at, text in lines.items() if len(text) <= 12 and STOCK_HEADING.search(text)}
-    leading = {at for at in lines if _begins_text(below[at])}
-    shapes = Counter(shape for at in leading - stock for shape in _shapes(lines[at]))
-    has_parts = sum((piece.style, piece.number) == ("han", 1) for piece in pieces) > 1
+    stock = {at for at, text in lines.items() if _is_stock_heading(text)}
+    above_text = {at for at in lines if _begins_text(below[at])}
+    shapes = Counter(shape for at in above_text - stock for shape in _shapes(lines[at]))
+    has_parts = sum(map(_is_first_section, pieces)) > 1  # the numbering starts again at 一、
     styles: dict[int, str] = {}
+    # Go upwards, because a stock heading's style depends on that of the line below it.
     for at, text in reversed(lines.items()):
         is_short = width_of(text) <= _MAX_LONE_HEADING
-        has_like = any(shapes[shape] > (at in leading) for shape in _shapes(text))
-        is_above_list = below[at].style not in ("", *OUTERMOST)
-        if has_parts and is_short and (below[at].style, below[at].number) == ("han", 1):
+        if has_parts and is_short and _is_first_section(below[at]):
             styles[at] = _PART
         elif at in stock:
-            styles[at] = _GROUP if styles.get(at + 1) == _BARE and at + 1 not in stock else _BARE
-        elif (is_short or has_like) if at in leading else (has_like and is_above_list):
-            styles[at] = _BARE
-    if _GROUP in styles.values():
+            is_above_subheading = styles.get(at + 1) == _BARE and at + 1 not in stock
+            styles[at] = _GROUP if is_above_subheading else _BARE
+        elif at in above_text:
+            # ``shapes`` has counted this line itself, so a similar line makes the count 2.
+            if is_short or any(shapes[shape] > 1 for shape in _shapes(text)):
+                styles[at] = _BARE
+        else:
+            is_above_list = below[at].style not in ("", *OUTERMOST)
+            if is_above_list and any(shapes[shape] for shape in _shapes(text)):
+                styles[at] = _BARE
+    if _GROUP in styles.values():  # keep the stock headings on one level
         styles |= {at: _GROUP for at in stock if styles[at] == _BARE}
-    first = next((at for at, piece in enumerate(pieces) if piece.style or at in styles), 0)
-    plain = [at for at, style in styles.items() if style == _BARE and at not in stock]
-    if first in plain and _is_motto(pieces[first:], lines[first], shapes):
-        del styles[first]
-    elif len(plain) == 1 and first in stock and _lacks_full_stop(pieces, plain[0]):
-        del styles[plain[0]]
+    _unmark_false_heading(styles, pieces, lines, stock, shapes)
     return [piece._replace(style=styles.get(at, piece.style)) for at, piece in enumerate(pieces)]
+
+
+def _unmark_false_heading(
+    styles: dict[int, str],
+    pieces: Sequence[Piece],
+    lines: dict[int, str],
+    stock: set[int],
+    shapes: Counter[str],
+) -> None:
+    """Remove from ``styles`` an opening motto, or a lone sentence that only lacks its full stop."""
+    first = next((at for at, piece in enumerate(pieces) if piece.style or at in styles), 0)
+    freely_worded = [at for at, style in styles.items() if style == _BARE and at not in stock]
+    if first in freely_worded and _is_motto(pieces[first:], lines[first], shapes):
+        del styles[first]
+    elif len(freely_worded) == 1 and first in stock and _lacks_full_stop(pieces, freely_worded[0]):
+        del styles[freely_worded[0]]
+
+
+def _is_first_section(piece: Piece) -> bool:
+    """Return whether a piece is numbered 一、."""
+    return piece.style == "han" and piece.number == 1
+
+
+def _is_stock_heading(text: str) -> bool:
+    return len(text) <= 12 and bool(STOCK_HEADING.search(text))
 
 
 def _open_lines(pieces: Sequence[Piece]) -> Iterator[tuple[int, str]]:
@@ -123,7 +158,7 @@ def _open_lines(pieces: Sequence[Piece]) -> Iterator[tuple[int, str]]:
             is_scheduled = is_scheduled or is_schedule(block.text)
         elif block.kind == "prose" and not block.is_run_in and _is_open(block.text):
             text = mask_quotes(block.text).removesuffix(":")
-            is_stock = len(text) <= 12 and STOCK_HEADING.search(text)
+            is_stock = _is_stock_heading(text)
             is_scheduled = is_scheduled and not is_stock
             is_lead = below.is_run_in and not (is_stock or text == "附件")
             if not (is_scheduled or is_lead or below.kind in ("date", "signature")):
@@ -131,6 +166,7 @@ def _open_lines(pieces: Sequence[Piece]) -> Iterator[tuple[int, str]]:
 
 
 def _is_open(line: str) -> bool:
+    """Return whether a line could be a heading: it is short, and is not a sentence."""
     if width_of(line) > MAX_HEADING or is_page_number(line):
         return False
     if is_greeting(line) or is_credit(line):
@@ -150,7 +186,11 @@ def _begins_text(piece: Piece) -> bool:
 
 
 def _shapes(text: str) -> set[str]:
-    """Return what parallel headings may share: their first or last word, or their clauses."""
+    """Return what parallel headings may share: their first or last word, or their clauses.
+
+    >>> sorted(_shapes("加强组织建设"))  # one clause, the last word and the first word
+    ['1', '…建设', '加强…']
+    """
     clauses = len(re.split("[, ]+", text))
     is_plain_and_long = clauses == 1 and width_of(text) > _MAX_LONE_HEADING
     return {f"{text[:2]}…", f"…{text[-2:]}", *([] if is_plain_and_long else [str(clauses)])}

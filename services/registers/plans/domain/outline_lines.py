@@ -18,9 +18,8 @@ _MIN_WRAP = 36
 _MAX_WRAP = 160
 _MAX_PASTED_COLUMNS = 30
 _ENDED = re.compile(r"[。!?:;.][”\")]?$")
-_QUANTITY = re.compile(
-    "[0-9]+ ?[^0-9 年月日、.]{1,2}[,。;]"
-)  # which ends a wrapped clause: 200 人次。
+# A quantity that ends a wrapped clause: "200 人次。", but not "3月,".
+_QUANTITY = re.compile("[0-9]+ ?[^0-9 年月日、.]{1,2}[,。;]")
 _PUNCTUATED = re.compile("[,。;、]")
 
 
@@ -62,7 +61,7 @@ def _wrap_width(lines: Sequence[Paragraph]) -> float | None:
     """Return the width of a full line, if several lines break off mid-sentence at one width."""
     texts = [line.text.rstrip() for line in lines if line.text.strip()]
     widths = sorted(map(width_of, texts))
-    width = widths[len(widths) * 9 // 10] if widths else 0
+    width = widths[len(widths) * 9 // 10] if widths else 0  # the 90th percentile
     if not _MIN_WRAP <= width <= _MAX_WRAP:
         return None
     full = [pair for pair in pairwise(texts) if width_of(pair[0]) >= 0.8 * width]
@@ -70,7 +69,7 @@ def _wrap_width(lines: Sequence[Paragraph]) -> float | None:
     broken = [
         text + following
         for text, following in full
-        if not _ENDED.search(fold(text[-2:]))
+        if not _has_ended(text)
         and not _starts_paragraph(following)
         and not (following.endswith("。") and _is_heading(text.lstrip(), beginnings))
     ]
@@ -97,30 +96,46 @@ def _starts_paragraph(text: str) -> bool:
 
 
 def _join_wrapped(lines: Sequence[Paragraph]) -> list[Paragraph]:
+    """Join each full line that breaks off mid-sentence with the next, and drop blank lines."""
     full_width = _wrap_width(lines)
     blanks = sum(not (line.text.strip() or line.rows) for line in lines)
+    # Where about every second line is blank, a blank line does not end a paragraph.
     is_double_spaced = blanks >= 0.45 * len(lines)
     joined: list[Paragraph] = []
-    is_open = False
+    is_open = False  # whether the last paragraph may continue on this line
     for line in lines:
         text = line.text.strip()
         if not text and not line.rows:
             is_open = is_open and is_double_spaced
             continue
         is_plain = not (line.rows or line.level or line.is_title)
-        if (
-            joined
-            and _QUANTITY.match(fold(text[:16]))
-            and _PUNCTUATED.search(fold(joined[-1].text))
-        ):
-            is_open = not _ENDED.search(fold(joined[-1].text[-2:]))
+        if joined and _is_stranded_quantity(text, joined[-1].text):
+            is_open = not _has_ended(joined[-1].text)  # even if the line above was not full
         if is_open and is_plain and not _starts_paragraph(line.text):
-            before = joined[-1].text
-            space = " " if before[-1].isascii() and text[0].isascii() else ""
-            is_inside_number = before[-1].isdigit() and text[0] in "0123456789.%"
-            joined[-1] = Paragraph(before + ("" if is_inside_number else space) + text)
+            joined[-1] = Paragraph(_join_lines(joined[-1].text, text))
         else:
             joined.append(line._replace(text=text))
         is_full = full_width is not None and width_of(line.text.rstrip()) >= full_width
-        is_open = is_plain and is_full and not _ENDED.search(fold(text[-2:]))
+        is_open = is_plain and is_full and not _has_ended(text)
     return joined
+
+
+def _has_ended(text: str) -> bool:
+    return bool(_ENDED.search(fold(text[-2:])))
+
+
+def _is_stranded_quantity(text: str, above: str) -> bool:
+    """Return whether a line below running text begins with a quantity such as 200人次。"""
+    return bool(_QUANTITY.match(fold(text[:16])) and _PUNCTUATED.search(fold(above)))
+
+
+def _join_lines(first: str, second: str) -> str:
+    """Join two lines, with a space between English words, but not in Chinese or in a number.
+
+    >>> _join_lines("visit", "families"), _join_lines("培训12", "00人")
+    ('visit families', '培训1200人')
+    """
+    is_inside_number = first[-1].isdigit() and second[0] in "0123456789.%"
+    if first[-1].isascii() and second[0].isascii() and not is_inside_number:
+        return f"{first} {second}"
+    return first + second

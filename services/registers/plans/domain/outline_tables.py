@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from services.registers.plans.domain.outline import (
+    Bound,
     ItemProposal,
     Months,
     Rows,
@@ -19,13 +20,22 @@ from services.registers.plans.domain.outline_titles import cut_title
 from shared.parsing.numbers import number_in
 
 _TIME = re.compile("时间|时限|期限|月份|季度|进度|日期|(?i:when|month|date|deadline|time)")
+# Headings of the column of work, in order of preference: 任务名称 before 主要内容.
 _WORK = (
     re.compile("名称|事项|任务|项目|指标$|(?i:task|activity|item|indicator)"),
     re.compile("内容|工作|活动|措施|安排|(?i:work|action)"),
 )
 _GOAL = re.compile("目标|数量|(?i:target)")
+# The heading of a column of past values: 基期值 or 2025年实际, but not 目标值.
 _BASELINE = re.compile("基[期数]|现状|完成值|实际|(?i:baseline)")
 _UNIT = re.compile("(?:计量)?单位|(?i:unit)")
+_BOUND_BY_SIGN: dict[str, Bound] = {
+    "≥": "at_least",
+    ">": "at_least",
+    "≤": "at_most",
+    "<": "at_most",
+}
+# A unit at the end of a heading or a name: 目标(万人), but not (一)目标.
 _BRACKETED = re.compile(r"\(([^()]{1,4})\)$")
 
 Row = tuple[ItemProposal | None, list[TargetProposal]]
@@ -33,34 +43,50 @@ Row = tuple[ItemProposal | None, list[TargetProposal]]
 
 def read_table(rows: Rows, block: int, section: int | None) -> Iterator[Row]:
     """Yield each item with its targets. A table that lists no work yields only targets."""
-    header = next((at for at, row in enumerate(rows[:3]) if _is_header([c.text for c in row])), -1)
-    headings = ["".join(fold(cell.text).split()) if header >= 0 else "" for cell in rows[header]]
-    time, work = _find_columns(rows[header + 1 :], headings)
-    merged: dict[int, tuple[int, Source]] = {}
-    for at in range(header + 1, len(rows)):
+    first_row, headings = _read_header(rows)
+    time_column, work_column = _find_columns(rows[first_row:], headings)
+    time_cells: list[Source] = []  # the cell that dates the current row, if there is one
+    time_end = 0  # the first row below that cell, which may be merged over several rows
+    for at in range(first_row, len(rows)):
         cells = [Source(block, 0, cell.text, (at, column)) for column, cell in enumerate(rows[at])]
-        merged |= {
-            column: (at + cell.rows, cells[column])
-            for column, cell in enumerate(rows[at])
-            if cell.text
-        }
-        when = [merged[time][1]] if time in merged and at < merged[time][0] else []
-        others = [
-            cell
-            for column, cell in enumerate(cells)
-            if column != work and not _BASELINE.search(headings[column])
-        ]
-        targets = [target for cell in others for target in find_targets(cell)]
-        if work is None or not cells[work].words or cells[work].words in ("合计", "总计"):
+        if time_column >= 0 and cells[time_column].words:
+            time_cells = [cells[time_column]]
+            time_end = at + rows[at][time_column].rows
+        if at >= time_end:
+            time_cells = []
+        targets = _find_targets_beside(work_column, cells, headings)
+        if work_column is None or cells[work_column].words in ("", "合计", "总计"):
             yield None, targets
             continue
-        targets += _read_goals(cells, headings, cells[work].words)
-        for source in _split_cell(cells[work]):
-            months = find_months(when) or _months_in_digits(when) or find_months([source])
+        work = cells[work_column]
+        targets += _read_goals(cells, headings, work.words)
+        for source in _split_cell(work):
+            months = (
+                find_months(time_cells) or _months_in_digits(time_cells) or find_months([source])
+            )
             item = ItemProposal(cut_title(source.words), source, block, section, months)
             named = [target._replace(subject=target.subject or item.title) for target in targets]
             yield item, [*find_targets(source), *named]
-            targets = []
+            targets = []  # the other cells' targets go to the row's first item only
+
+
+def _read_header(rows: Rows) -> tuple[int, list[str]]:
+    """Return the index of the first row of data, and the headings, which are "" if it has none."""
+    for at, row in enumerate(rows[:3]):
+        if _is_header([cell.text for cell in row]):
+            return at + 1, ["".join(fold(cell.text).split()) for cell in row]
+    return 0, [""] * len(rows[-1])
+
+
+def _find_targets_beside(
+    work_column: int | None, cells: Sequence[Source], headings: Sequence[str]
+) -> list[TargetProposal]:
+    """Return the targets in a row's cells, except in the work's own cell and in baselines."""
+    targets: list[TargetProposal] = []
+    for column, cell in enumerate(cells):
+        if column != work_column and not _BASELINE.search(headings[column]):
+            targets.extend(find_targets(cell))
+    return targets
 
 
 def _months_in_digits(cells: Sequence[Source]) -> Months | None:
@@ -128,7 +154,7 @@ def _read_goals(
                 unit.removeprefix("万"),
                 cut_title(name),
                 cell,
-                bound="at_least" if sign in "≥>" else "at_most" if sign in "≤<" else "exact",
+                bound=_BOUND_BY_SIGN.get(sign, "exact"),
                 by_year=int(year[0]) if year else None,
                 quantity=cell.words + unit,
             )

@@ -7,6 +7,7 @@ from services.registers.plans.domain.outline_dates import find_periods
 from services.registers.plans.domain.outline_targets import find_targets
 from services.registers.plans.domain.outline_text import has_chinese, mask_quotes
 
+# Words before the work itself: "为了促进就业," or 我们将, but not 要求各村参加.
 _LEAD_IN = re.compile(
     r"(?:为了?|结合|围绕|按照|根据|依托|通过|利用|针对|借(?![阅鉴])|在|以|到20|今年|In |By )"
     r"[^,]{0,40}, ?|要(?!求)"
@@ -17,13 +18,16 @@ _TASK_AFTER_LEAD = re.compile(  # 在社区新建妇女之家 is the work itself
     "(?:在|结合|围绕|依托|利用|针对).+(?:开展|举办|召开|新建|建立|成立|设立|组建|创建|发放)"
     "[^,的]{2,}(?<![中上下时后]),"
 )
+# The end of a sentence, or the start of its details: "。" or (责任部门, but not 1.5.
 _TITLE_END = re.compile(r"[。;!?\n]|\.(?= |$)|\((?=责任|牵头|完成|时间)|:$")
 _SHORT_TITLE = 30
+# A sentence that states a fact: 家庭是社会的细胞 or 近年来, but not 一是举办培训.
 _STATEMENT = re.compile(
     "^(?:眼下|当前|目前|如今|现在|近[几些]?年|随着|由于|长期以来|众所周知|只有)"
     "|^[^,]*(?:(?<![一二三四五六七八九十别其凡求点要标务])是|越来越|关系[到着]|事关|离不开|至关重要"
     "|[具有].{0,6}意义)"
 )
+# A word of intent: 要 or 计划, but not 重要.
 _INTENTION = re.compile("(?<![重主需必])要(?!求)|将|计划|打算|开展|举办")
 
 
@@ -41,31 +45,57 @@ def skip_explanation(text: str) -> str:
 
 
 def cut_title(text: str) -> str:
-    """Return the first words that name the work, ending where a sentence or clause does."""
+    """Return the first words that name the work, ending where a sentence or clause does.
+
+    >>> cut_title("3月，为了促进就业，举办家政培训班。各村组织报名。")
+    '举办家政培训班'
+    >>> cut_title("家庭是社会的细胞。评选最美家庭。")
+    '评选最美家庭'
+    """
     text = skip_explanation(text) or text
     masked = mask_quotes(text[:400])
-    periods = find_periods(text[:40])
+    start = _find_title_start(text, masked)
+    preferred_length = _SHORT_TITLE if has_chinese(text) else MAX_TITLE_LENGTH
+    end = _find_title_end(masked, start, preferred_length)
+    return text[start:end].strip(" ,，、") or text[:MAX_TITLE_LENGTH]
+
+
+def _find_title_start(text: str, masked: str) -> int:
+    """Return the position after an opening date and after the clauses that only lead in."""
     start = 0
-    if periods and not periods[0].start and masked[periods[0].end :].strip(" :,。"):
-        start = len(masked) - len(masked[periods[0].end :].lstrip(" :,"))
-    while (lead := _LEAD_IN.match(masked, start)) and not _TITLE_END.search(lead[0]):
-        if len(masked) - lead.end() < 5 or not _only_leads_in(lead[0]):
+    periods = find_periods(text[:40])
+    if periods and periods[0].start == 0:
+        after_date = masked[periods[0].end :]
+        if after_date.strip(" :,。"):
+            start = len(masked) - len(after_date.lstrip(" :,"))
+    while lead := _LEAD_IN.match(masked, start):
+        leaves_too_little = len(masked) - lead.end() < 5
+        if _TITLE_END.search(lead[0]) or leaves_too_little or not _only_leads_in(lead[0]):
             break
         start = lead.end()
+    return start
+
+
+def _find_title_end(masked: str, start: int, preferred_length: int) -> int:
+    """Return the end of the sentence or, if that is too far away, the best earlier break."""
     stop = _TITLE_END.search(masked, start + 1)
     end = stop.start() if stop else len(masked)
-    limit = _SHORT_TITLE if has_chinese(text) else MAX_TITLE_LENGTH
-    for separators, length in ((",:", limit), (",:", MAX_TITLE_LENGTH), ("、( ", MAX_TITLE_LENGTH)):
-        cuts = [at for at in range(start + 6, min(end, start + length)) if masked[at] in separators]
-        if end - start > length and cuts:
-            end = cuts[-1] if length == limit else cuts[0 if "," in separators else -1]
-    while masked[end : end + 1] == "," and (comma := masked.rfind(",", start, end)) > start:
-        if not _only_leads_in(masked[comma + 1 : end + 1].lstrip()):
+    # Each attempt applies only while the title is longer than the attempt's length.
+    attempts = ((",:", preferred_length), (",:", MAX_TITLE_LENGTH), ("、( ", MAX_TITLE_LENGTH))
+    for separators, length in attempts:
+        if end - start <= length:
+            continue
+        cuts = [at for at in range(start + 6, start + length) if masked[at] in separators]
+        if cuts:
+            # Beyond the preferred length, stop at the first clause. Otherwise keep all that fits.
+            takes_first = length != preferred_length and "," in separators
+            end = cuts[0] if takes_first else cuts[-1]
+    while masked[end : end + 1] == ",":
+        comma = masked.rfind(",", start, end)
+        if comma <= start or not _only_leads_in(masked[comma + 1 : end + 1].lstrip()):
             break
-        end = comma  # the clause leads into words that were cut off
-    return (
-        text[start : min(end, start + MAX_TITLE_LENGTH)].strip(" ,，、") or text[:MAX_TITLE_LENGTH]
-    )
+        end = comma  # the last clause only leads into words that were cut off
+    return min(end, start + MAX_TITLE_LENGTH)
 
 
 def _only_leads_in(clause: str) -> bool:

@@ -1,4 +1,9 @@
-"""Find the parts of a file: a covering notice, last year's review, and one or several plans."""
+"""Find the parts of a file: a covering notice, last year's review, and one or several plans.
+
+A file titled 2030年工作总结 may go on to a heading 2031年工作计划. It then has two parts, a review
+and a plan, so that last year's results need not be read as targets. A block's *marker* is its
+number, such as 一、, and ``at`` is always the index of a block.
+"""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -16,22 +21,29 @@ _MAX_HEADING_WIDTH = 100
 _MAX_OPENING = 200  # characters between a title and the heading that names the same part
 _END = r"(?: ?\([^()]{1,20}\))?[:。]?$"
 _SAMPLE = "(?:篇|范文) ?[0-9一二三四五六七八九十]{1,2}[】)]?"
+# The title of a plan or of a numbered sample: 2031年工作计划(草案) or 范文二, but not 计划生育服务.
 _DOCUMENT = re.compile(
     rf"(?:计划|规划|要点|方案|(?i:\bplan(?: for)?))[ 0-9一二三四五六七八九十]*{_END}"
     rf"|{_SAMPLE}$|^[【(]?{_SAMPLE}[: ]"
 )
+# The ending of a heading that may look ahead: 明年工作思路 or 下一步打算, but not 工作总结.
 _OUTLOOK = re.compile(f"(?:思路|打算|安排|任务|重点|工作|目标|设想|建议|部署|展望|方向){_END}")
+# The ending of a heading that may look back: 工作总结 or 完成情况, but not 总结经验.
 _REVIEW = re.compile(f"(?:总结|回顾|情况|成[绩效就]){_END}|(?i:^review of|in review$)")
 _REPORT = re.compile("总结|回顾|报告|汇报|述职|(?i:report|review)")
+# A further section of a review: 存在的问题 or 主要做法, but not 重点任务.
 _STILL_REVIEW = re.compile("问题|不足|困难|体会|经验|成[绩效就]|做法|亮点")
 # 二三年工作回顾 is dated, although its year has lost both 〇 and cannot be read.
 _YEAR = re.compile(
     "20[0-9xX×_]{2}|二[〇○零][〇○零一二三四五六七八九]{2}|二[一二三四](?=年度?(?:工作|主要))"
 )
+# A heading that may look back or ahead: 2030年主要工作, but not 2030年工作计划.
 _WORK_OF_YEAR = re.compile(f"(20[0-9]{{2}})年[^0-9]{{0,8}}(?:工作|做法|亮点){_END}")
 _PAST = re.compile("回顾|去年|上半?年|过去|年来")
 _AHEAD = re.compile("下一?步|下一?阶段|明年|来年|今后|未来|下半?年|新一年|今年")
+# The verb that begins a piece of work: 制定明年工作计划, but not 明年工作计划.
 _TASK = re.compile("制[定订]|做好|完成|开展|撰写|[上汇]报|报送|召开|落实|实施|谋划|总结|起草|研究")
+# The end of a paragraph that announces a list: "做好以下工作:", but not "做好工作。".
 _ANNOUNCES = re.compile("(?:以下|如下|下列)[^。]{0,12}[:。]$")
 
 
@@ -51,9 +63,11 @@ def find_parts(blocks: Sequence[Block]) -> list[Part]:
     review_level = 0  # of the numbered heading that began the current review
     for at, block in enumerate(blocks):
         current = parts[-1]
-        if block.is_run_in or block.rows or (not block.marker and block.text == title and at < 4):
+        is_file_title = not block.marker and block.text == title and at < 4
+        if block.is_run_in or block.rows or is_file_title:
             continue
         if 0 < block.level <= review_level and block.marker:
+            # After 一、去年工作回顾, section 二、 begins the plan unless it also looks back.
             is_past = _STILL_REVIEW.search(block.text) or _is_review(_plain(block.text))
             kind: PartKind | None = None if is_past else "plan"
         else:
@@ -61,20 +75,24 @@ def find_parts(blocks: Sequence[Block]) -> list[Part]:
         if not kind:
             continue
         review_level = block.level if kind == "review" and block.marker else 0
-        part = Part(
-            kind=kind,
-            title=_label(block.marker + " " * block.marker[-1:].isalnum() + block.text),
-            first=at,
-            last=0,
-        )
-        is_opening = kind == current["kind"] == "review" or _is_opening(blocks, current, at)
-        if is_opening and current["kind"] != "notice":
-            part["first"] = parts.pop()["first"]
-        parts.append(part)
-    for part, end in zip(parts, [*(part["first"] for part in parts[1:]), len(blocks)], strict=True):
-        part["last"] = end - 1
+        _begin_part(parts, kind, blocks, at)
+    for part, following in pairwise(parts):
+        part["last"] = following["first"] - 1
+    parts[-1]["last"] = len(blocks) - 1
     has_plan = any(part["kind"] == "plan" for part in parts)
     return parts if has_plan and 1 < len(parts) <= _MAX_PARTS else []
+
+
+def _begin_part(parts: list[Part], kind: PartKind, blocks: Sequence[Block], at: int) -> None:
+    """Append a part. It absorbs the one before if that is only an opening, or both are reviews."""
+    block = blocks[at]
+    space = " " if block.marker[-1:].isalnum() else ""  # after 第一部分, but not after 一、
+    part = Part(kind=kind, title=_label(block.marker + space + block.text), first=at, last=0)
+    previous = parts[-1]
+    are_both_reviews = kind == previous["kind"] == "review"
+    if previous["kind"] != "notice" and (are_both_reviews or _is_opening(blocks, previous, at)):
+        part["first"] = parts.pop()["first"]
+    parts.append(part)
 
 
 def dates_only_a_review(years: Years, blocks: Sequence[Block], parts: Sequence[Part]) -> bool:
@@ -92,18 +110,28 @@ def divide_range(parts: Sequence[Part], first: int, last: int) -> Iterator[tuple
 def standing_alone(blocks: Sequence[Block]) -> list[Block]:
     """Return a part's blocks as a plan of their own, with its title and introduction."""
     head, *body = blocks
-    text = _plain(head.text)
-    has_peers = head.marker and any(0 < block.level <= head.level for block in body)
-    is_named = _DOCUMENT.search(text) or _is_review(text) or _is_outlook(text)
-    if body and not has_peers and (head.kind == "title" or (_is_heading(text) and is_named)):
+    if body and _can_be_title(head, body):
         head = head._replace(kind="title", level=0)
+        # The prose between the title and a first heading or number is the introduction.
         count = next((at for at, row in enumerate(body) if row.kind != "prose" or row.level), 0)
         if body[count].level:
             body[:count] = [block._replace(kind="introduction") for block in body[:count]]
-    elif _ANNOUNCES.search(text) and not head.marker:
+    elif _ANNOUNCES.search(_plain(head.text)) and not head.marker:
         head = head._replace(kind="introduction", level=0)
+    # Shift the levels so that the outermost remaining one is 1.
     depth = min((block.level for block in (head, *body) if block.level), default=1) - 1
     return [block._replace(level=max(block.level - depth, 0)) for block in (head, *body)]
+
+
+def _can_be_title(head: Block, body: Sequence[Block]) -> bool:
+    """Return whether a part's first block names all of it. 二、 does not if 三、 follows."""
+    if head.marker and any(0 < block.level <= head.level for block in body):
+        return False
+    if head.kind == "title":
+        return True
+    text = _plain(head.text)
+    names_part = bool(_DOCUMENT.search(text)) or _is_review(text) or _is_outlook(text)
+    return _is_heading(text) and names_part
 
 
 def _plain(text: str) -> str:
@@ -121,30 +149,55 @@ def _opening_kind(title: str) -> PartKind:
 
 
 def _kind_begun_at(blocks: Sequence[Block], at: int, current: Part) -> PartKind | None:
+    """Return the kind of part that a block begins, or None if it continues the current one."""
     block = blocks[at]
     text = _plain(block.text)
-    is_after_review = current["kind"] == "review"
-    if at + 1 == len(blocks) or (at and blocks[at - 1].kind == "schedule"):
+    is_last = at + 1 == len(blocks)
+    is_scheduled_work = at > 0 and blocks[at - 1].kind == "schedule"
+    if is_last or is_scheduled_work:
         return None
+    is_after_review = current["kind"] == "review"
     if is_after_review and not block.marker and _announces_plan(text):
         return None if _is_opening(blocks, current, at) else "plan"
     if not _is_heading(text):
         return None
-    is_apart = not block.marker and _starts_afresh(blocks, at)
-    if _names_last_years_work(blocks, at):
-        return "review"
-    if _is_review(text) and (is_apart or not any(row.marker for row in blocks[:at])):
+    if _begins_review(blocks, at, text):
         return "review"
     if is_after_review:
-        is_outer = not block.marker or block.level == 1
-        is_outer = is_outer or all(
-            row.level >= block.level for row in blocks[current["first"] : at] if row.marker
-        )
-        is_plan = _is_outlook(text) or (is_apart and _DOCUMENT.search(text))
-        return "plan" if is_outer and is_plan else None
-    is_named = _YEAR.search(text) or re.search(f"妇联|{_SAMPLE}", text)
-    is_titled = is_apart and is_named and _DOCUMENT.search(text)
-    return "plan" if is_titled or block.kind == "title" else None
+        begins_plan = _ends_review(blocks, at, text, current)
+    else:
+        begins_plan = block.kind == "title" or _is_plan_title(blocks, at, text)
+    return "plan" if begins_plan else None
+
+
+def _stands_apart(blocks: Sequence[Block], at: int) -> bool:
+    """Return whether a heading has no number, and no numbering continues across it."""
+    return not blocks[at].marker and _starts_afresh(blocks, at)
+
+
+def _begins_review(blocks: Sequence[Block], at: int, text: str) -> bool:
+    """Return whether a heading looks back, and is not just a later section of a plan."""
+    if _names_last_years_work(blocks, at):
+        return True
+    if not _is_review(text):
+        return False
+    return _stands_apart(blocks, at) or not any(block.marker for block in blocks[:at])
+
+
+def _ends_review(blocks: Sequence[Block], at: int, text: str, review: Part) -> bool:
+    """Return whether a heading such as 明年工作打算 names a plan, at the review's outer level."""
+    heading = blocks[at]
+    if heading.marker and heading.level != 1:
+        numbered = (block for block in blocks[review["first"] : at] if block.marker)
+        if any(block.level < heading.level for block in numbered):
+            return False
+    return _is_outlook(text) or (_stands_apart(blocks, at) and bool(_DOCUMENT.search(text)))
+
+
+def _is_plan_title(blocks: Sequence[Block], at: int, text: str) -> bool:
+    """Recognise a further plan by its year, federation or number. 培训计划 alone is a section."""
+    is_specific = _YEAR.search(text) or re.search(f"妇联|{_SAMPLE}", text)
+    return bool(is_specific and _DOCUMENT.search(text)) and _stands_apart(blocks, at)
 
 
 def _names_last_years_work(blocks: Sequence[Block], at: int) -> bool:

@@ -97,24 +97,34 @@ def _proposed_item(
     )
 
 
+def _is_trackable(target: TargetProposal, span: Span | None) -> bool:
+    """Return whether a target is a total for the whole organisation to reach by the plan's end."""
+    is_ceiling = target.bound == "at_most"  # 不超过5%
+    is_growth = target.unit in ("%", "个百分点") and not _CHANGES.isdisjoint(target.qualifiers)
+    is_per_unit = any(map(_PER_UNIT.match, target.qualifiers))  # 每村1个
+    last_year = span.years[-1] if span else None
+    is_for_other_year = target.by_year not in (None, last_year)
+    is_for_unknown_years = target.is_yearly and not span
+    return not (is_ceiling or is_growth or is_per_unit or is_for_other_year or is_for_unknown_years)
+
+
 def _proposed_target(
     target: TargetProposal, position: int, item_key: str, span: Span | None, measure: Measure | None
 ) -> ProposedTarget:
+    """Build a proposal that names an existing measure, a kind of new indicator, or neither."""
     amount = target.amount
     unit = target.unit
     kind = "" if measure else new_kind(target)
-    is_other_period = target.by_year not in (None, span and span.years[-1])
-    is_share = any(map(_PER_UNIT.match, target.qualifiers))
-    is_growth = unit in ("%", "个百分点") and not _CHANGES.isdisjoint(target.qualifiers)
-    is_partial = is_share or is_other_period or (target.is_yearly and not span)
-    if target.bound == "at_most" or is_growth or is_partial:
+    if not _is_trackable(target, span):
         measure = None
         kind = ""
     if measure and (measure.unit, unit) == ("万元", "元"):
         amount = amount / 10_000
         unit = measure.unit
+    # 每年10期 in a plan of five years is a target of 50, if the measure adds up over the years.
     adds_up = measure.adds_up if measure else kind == "amount"
     years = len(span.years) if span and target.is_yearly and adds_up else 1
+    # Point at the quantity if it occurs once in the clause, and otherwise at the whole clause.
     words = target.source.words
     quantity = target.quantity if target.quantity and words.count(target.quantity) == 1 else ""
     before = words[: words.index(quantity)]

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from urllib.parse import parse_qsl
 
 from flask import Response, make_response, redirect, request
@@ -214,6 +214,24 @@ def _entered_span(form: Form, draft: Draft) -> Span:
         return Span.of(draft)
 
 
+def _group_items_by_block(
+    draft: Draft, existing: Mapping[str, Mapping[str, Any]]
+) -> defaultdict[str, list[ReviewItem]]:
+    """Return the proposed items with their targets, by the id of the block that states them.
+
+    ``existing`` has the saved item that each proposal matches. A finished item gets no targets.
+    """
+    targets: defaultdict[str, list[tuple[str, ProposedTarget]]] = defaultdict(list)
+    for key, target in draft["targets"].items():
+        if existing.get(target["item"], {}).get("status") != "done":
+            targets[target["item"]].append((key, target))
+    items: defaultdict[str, list[ReviewItem]] = defaultdict(list)
+    for key, proposal in draft["items"].items():
+        title = existing.get(key, {}).get("title", "")
+        items[proposal["block"]].append(ReviewItem(key, proposal, targets[key], title))
+    return items
+
+
 def _show_review(
     form: Form,
     draft: Draft,
@@ -228,16 +246,10 @@ def _show_review(
     current_blocks = plans.get(home, span)["blocks"] if has_year else []
     current_items = plans.items(home["_id"], span) if has_year else []
     existing = review.match_existing(draft, current_items, current_blocks)
-    targets: defaultdict[str, list[tuple[str, ProposedTarget]]] = defaultdict(list)
-    for key, target in draft["targets"].items():
-        if existing.get(target["item"], {}).get("status") != "done":
-            targets[target["item"]].append((key, target))
-    beside: defaultdict[str, list[ReviewItem]] = defaultdict(list)
-    for key, proposal in draft["items"].items():
-        title = existing.get(key, {}).get("title", "")
-        beside[proposal["block"]].append(ReviewItem(key, proposal, targets[key], title))
-    items = [item for group in beside.values() for item in group]
+    items_by_block = _group_items_by_block(draft, existing)
+    items = [item for group in items_by_block.values() for item in group]
     blocks = draft["blocks"]
+    # A message's subject is the block or item beside which it appears, if that still exists.
     subjects = [f"block-{row['id']}" for row in blocks] + [f"item-{item.key}" for item in items]
     if message and message.subject not in subjects:
         message = message._replace(subject="")
@@ -245,9 +257,10 @@ def _show_review(
     boxes = review_form.target_boxes(draft, _may_define(home))
     target_keys = [key for item in items for key, _ in item.targets]
     is_long = len(draft["items"]) + len(draft["targets"]) > _MAX_FULL_MENUS
+    # A passage with a suggestion, an error, open tools or a message never counts as unchanged.
     marked = {f"block-{key}" for key in draft["similar"]} | {*map(_subject_of, form.errors)}
     marked |= {feedback.subject for feedback in (tools, message) if feedback}
-    passages = _passages(review.chosen_blocks(draft), beside)
+    passages = _passages(review.chosen_blocks(draft), items_by_block)
     passages = [*_compared(passages, form, marked, repr((span, is_long, measures)))]
     return show(
         "plans/review.html",
