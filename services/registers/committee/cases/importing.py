@@ -525,30 +525,43 @@ def _settle_joining(row: ParsedRow, note: str, term: Record, today: str) -> Docu
 
 
 def _ask_about_unused(layout: Layout, chairs: int) -> None:
-    """Ask about a column that states each row's post or committee, against one for the table.
+    """Find an unused column that may give each row its own post or committee, and ask about it.
 
     ``chairs`` counts the names under a heading 主席.
     """
     posts = [text for heading in layout.headings_of("post") for text in layout.texts(heading)]
-    has_chairs = chairs + sum(bool(re.search("(?<!副)主席", text)) for text in posts) > 1
-    is_of_several = has_chairs or re.search("[村各]|社区", _findings(layout).title)
-    places = []
-    for heading in layout.headings_of("") + layout.headings_of("workplace") * has_chairs:
-        texts = set() if layout.is_chosen(heading) else set(layout.texts(heading)) - {""}
-        fits = {domain.is_post(name_key(text).removeprefix("妇联")) for text in texts}
-        is_likely = fits == {True} and not (
-            layout.sections or re.search("[原曾拟前届]", heading.label)
-        )
-        if is_likely and layout.is_on_page and not posts:
-            layout.assign(heading, "post")
-            layout.stated.pop("post", None)
-        elif not posts and any(fits):
-            layout.ask(_ask_about_column(layout, heading, "post", "妇联职务", "post"))
-        elif len(texts) > 1 and (heading.name in VILLAGE_HEADINGS or all(map(level_of, texts))):
-            places.append((len(texts), heading))
-    if places and is_of_several and not layout.headings_of("organisation"):
-        heading = max(places, key=lambda place: place[0])[1]
+    chairs += sum(bool(re.search("(?<!副)主席", text)) for text in posts)  # not 副主席, a deputy
+    # Several chairs, or a title such as 各村妇联执委名单, suggest a list of several committees.
+    has_several_committees = chairs > 1 or re.search("[村各]|社区", _findings(layout).title)
+    candidates = layout.headings_of("")
+    if chairs > 1:
+        candidates = candidates + layout.headings_of("workplace")
+    place_columns = []
+    for heading in candidates:
+        if layout.is_chosen(heading):
+            continue
+        texts = set(layout.texts(heading)) - {""}
+        if not posts and _propose_post_column(layout, heading, texts):
+            continue
+        if len(texts) > 1 and (heading.name in VILLAGE_HEADINGS or all(map(level_of, texts))):
+            place_columns.append((len(texts), heading))
+    if place_columns and has_several_committees and not layout.headings_of("organisation"):
+        _, heading = max(place_columns, key=lambda column: column[0])  # names the most places
         layout.ask(_ask_about_column(layout, heading, "organisation", "任职妇联", "committee"))
+
+
+def _propose_post_column(layout: Layout, heading: Heading, texts: set[str]) -> bool:
+    """Use a column for the posts, or ask about it. Return False if none of its texts is a post."""
+    are_posts = [domain.is_post(name_key(text).removeprefix("妇联")) for text in texts]
+    if not any(are_posts):
+        return False
+    is_of_other_time = re.search("[原曾拟前届]", heading.label)  # 原任职务, 拟任职务
+    if all(are_posts) and layout.is_on_page and not (layout.sections or is_of_other_time):
+        layout.assign(heading, "post")
+        layout.stated.pop("post", None)
+    else:
+        layout.ask(_ask_about_column(layout, heading, "post", "妇联职务", "post"))
+    return True
 
 
 def _ask_about_column(layout: Layout, heading: Heading, field: str, zh: str, en: str) -> Question:

@@ -118,6 +118,18 @@ def blueprints(context: Context) -> list[Pages]:
     ]
 
 
+def _choose_term(
+    terms: Sequence[CaseView], day: str | None, term_id: str | None
+) -> CaseView | None:
+    """Return the term in office on ``day``. Without a day, return the named or the latest term."""
+    if day:
+        return rosters.term_on(terms, day)
+    for term in terms:
+        if term["_id"] == term_id:
+            return term
+    return terms[0] if terms else None
+
+
 def _roster_page(context: Context) -> Response:
     by = current()
     args = load_query(CommitteeRosterArgs())
@@ -125,13 +137,14 @@ def _roster_page(context: Context) -> Response:
     organisation = resolve_organisation(args["organisation_id"], by, context=context)
     terms = rosters.list_terms(organisation["_id"], by, context)
     day = args["day"]
-    chosen = [term for term in terms if term["_id"] == request.args.get("term_id")]
-    term = rosters.term_on(terms, day) if day else next(iter(chosen or terms), None)
+    term = _choose_term(terms, day, request.args.get("term_id"))
     members = rosters.list_members(term["_id"], by, context, day) if term else []
+    # The current term's roster also lists those who have left, but its counts leave them out.
     serving = members
     if term and term["status"] == "open" and not day:
         serving = [member for member in members if domain.holds_office(member, today)]
-    year = int((day or (term and domain.ended_on(term)) or today)[:4])
+    ended_on = domain.ended_on(term) if term else None
+    year = int((day or ended_on or today)[:4])
     filters = {"organisation_id": organisation["_id"], "term_id": term and term["_id"], "day": day}
     return show(
         "committee/roster.html",
@@ -142,7 +155,7 @@ def _roster_page(context: Context) -> Response:
         terms=[(row["_id"], t(*domain.term_label(row["ordinal"]))) for row in terms],
         term=term,
         term_name=term and papers.term_title(term, context),
-        last_day=term and (domain.ended_on(term) or term["ends"]),
+        last_day=term and (ended_on or term["ends"]),
         has_current_term=any(row["status"] == "open" for row in terms),
         chosen_day=day,
         year=year,

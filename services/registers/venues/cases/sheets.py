@@ -335,20 +335,34 @@ class PlaceImporter(RegisterImporter):
         return False
 
 
+def _type_from_name(title: str, types: Mapping[str, domain.VenueType]) -> str | None:
+    """Return the type that a venue's name contains, such as 妇女之家 in 东村妇女之家."""
+    custom_types = [value for value, kind in types.items() if kind.id and value in title]
+    # Any sign of a shelter comes first, because a shelter's address must never be stored.
+    for value in custom_types:
+        if types[value].is_shelter:
+            return value
+    if domain.SHELTER_NAME.search(title):
+        return "shelter"
+    if len(custom_types) == 1:
+        return custom_types[0]
+    if label := _type_in(title):
+        return next(value for value, kind in types.items() if kind.zh == label)
+    return None
+
+
 def _type_of(row: ParsedRow, types: Mapping[str, domain.VenueType]) -> str:
-    """Take the type from its column, or else from the venue's name before a caption."""
+    """Return a venue's type, or raise an error that asks for it.
+
+    The order of preference is the row's own cell, the venue's name, a caption of the table, and the
+    user's answer for all venues without a type.
+    """
     title = row.values["title"]
     stated = row.values["type"]
     key = "venues without type"
-    if not stated or "type" in row.captioned:
-        own = [value for value, kind in types.items() if kind.id and value in title]
-        shelters = [value for value in own if types[value].is_shelter]
-        if shelters or domain.SHELTER_NAME.search(title):
-            return next(iter(shelters), "shelter")
-        if len(own) == 1:
-            return own[0]
-        if named := _type_in(title):
-            return next(value for value, kind in types.items() if kind.zh == named)
+    has_own_cell = stated and "type" not in row.captioned
+    if not has_own_cell and (named_type := _type_from_name(title, types)):
+        return named_type
     chosen = normalise_code(stated or row.answers.get(key) or "").casefold()
     for value in types:
         if normalise_code(value).casefold() == chosen:

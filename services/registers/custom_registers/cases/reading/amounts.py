@@ -1,7 +1,12 @@
-"""Settle the unit of a column of numbers, and doubt money whose size contradicts its unit.
+"""Decide the unit of an imported column of numbers, and ask if amounts of money do not fit it.
 
-The shared reader takes a unit from the heading, the title or a note. The rules here cover a column
-of units, rates such as 元/人, and 850000 in a register that keeps 万元 where nothing says 元.
+The shared reader takes a unit from the heading, the title or a note. This module adds three cases:
+
+- A neighbouring column 单位 gives each row's unit.
+- The heading states a rate, such as 元/人.
+- The size contradicts the unit: 850000 is probably yuan, although the register stores 万元.
+
+The *native* unit is that of the register's column. 万元 is 10,000 yuan.
 """
 
 import re
@@ -43,11 +48,17 @@ from shared.spreadsheets.number_formats import Money
 
 TEN_THOUSAND_YUAN = "万元"
 _LABELS = {YUAN: "yuan", TEN_THOUSAND_YUAN: "× 10,000 yuan"}
+# A heading's final bracket, as unit and divisor:
+# "金额(单位:万元)" or 补贴(元/人), but not (一)金额.
 _BRACKET = re.compile(r"\((?:单位:?)?([^()/]+)(/[^()]+)?\)\W*$")
+# Text in that bracket that is no unit: 含税 or 2026年, but not 万元.
 _REMARK = re.compile(r"[含不税实预约合总截填选大小\d]|[年月]$|[^\x00-\x7f]{4}")
+# The heading of a column of units: 单位 or 计量单位, but not 工作单位.
 _UNIT_HEADING = re.compile("(?:计量|金额|货币|数量)?单位")
 _COUNT_HEADING = re.compile("[人户件份]数|数量|人次")
+# Money that is usually counted in 万元: 贷款金额 or 产值, but not 贷款利息.
 _LARGE_SUM = re.compile("[贷借]款(?!贴息|利息)|授信|产值|投[资入]|营业额|销售额|注册资")
+# Money that is usually counted in yuan: 慰问金 or 贷款利息, but not 贷款金额.
 _SMALL_SUM = re.compile("慰问|[救补资]助|补贴|[贴利]息|奖|助学|单价")
 # As 万元, the usual amount of a row is suspect from the first number, and absurd from the second.
 _SUSPECT = Decimal(1_000)
@@ -90,33 +101,45 @@ class AmountReader:
             assume(layout, Choices(units={name: self._native}))
 
     def _asks_about_bracket(self) -> bool:
-        """Read a rate such as 万元/年, and ask about a unit that does not convert."""
+        """Read a rate such as 万元/年, and ask about a unit that does not convert.
+
+        Return whether the user was asked.
+        """
         layout = self._layout
         heading = self._heading
-        bracket = _BRACKET.search(name_key(heading.parts[-1])) if heading.parts else None
-        stated = unit_for(heading.parts, self._native)
-        is_remark = bracket and bracket[1] != stated and _REMARK.search(bracket[1])
-        unit = bracket[1] if bracket and not is_remark else stated
-        per = bracket[2] if bracket and bracket[2] else ""
-        is_own = unit + per in (
-            name_key(self._native),
-            *re.split("[()]", name_key(self._own["name"])),
-        )
-        if not unit or is_own or layout.answers.get(self._key) == self._native:
+        unit, per = self._read_bracket()
+        # The register's column may state the same, as its unit or in brackets in its name.
+        own_units = (name_key(self._native), *re.split("[()]", name_key(self._own["name"])))
+        is_confirmed = layout.answers.get(self._key) == self._native
+        if not unit or unit + per in own_units or is_confirmed:
             return False
         if not converts(unit, self._native):
             if size_of(unit, self._native) and self._native != PEOPLE:
                 return False
             self._ask_if_in(self._native)
             return True
-        is_count = any(_COUNT_HEADING.search(item.name) for item in layout.headings)
-        if per and per != "/年" and is_count and self._own["kind"] == "number":
+        # Beside a column 人数, an amount in 元/人 may be a price and not the row's total.
+        has_count_column = any(_COUNT_HEADING.search(item.name) for item in layout.headings)
+        is_summed = self._own["kind"] == "number"
+        if per and per != "/年" and has_count_column and is_summed:
             self._ask_if_in(unit)
             return True
-        is_unseen = not units_in_heading(heading, self._column) and size_of(unit, self._native)
-        if per or is_unseen:
+        is_found_by_shared_reader = bool(units_in_heading(heading, self._column))
+        if per or (not is_found_by_shared_reader and size_of(unit, self._native)):
             assume(layout, Choices(units={heading.name: unit}))
         return False
+
+    def _read_bracket(self) -> tuple[str, str]:
+        """Return the heading's unit and its divisor: 元 and /人 for 补贴（元/人）."""
+        parts = self._heading.parts
+        bracket = _BRACKET.search(name_key(parts[-1])) if parts else None
+        stated = unit_for(parts, self._native)
+        if not bracket:
+            return stated, ""
+        per = bracket[2] or ""
+        if _REMARK.search(bracket[1]):
+            return stated, per
+        return bracket[1], per
 
     def _ask_if_in(self, unit: str) -> None:
         name = self._heading.name
@@ -147,30 +170,37 @@ class AmountReader:
                     line.cells[position] = with_unit(text, unit)
 
     def _check_money(self, units: set[str], *, is_in_heading: bool) -> None:
+        """Ask about a column of money if its unit is in doubt, or else about its outliers.
+
+        ``units`` holds the unit that the user chose, or else all that the table states.
+        """
         layout = self._layout
         cells = dict(filled_cells(layout, self._heading))
-        sizes = {size_of(unit, YUAN) for unit in units}
-        is_open = self._heading.name not in layout.choices.units
-        if None in sizes:  # dollars, or a chosen unit that only the shared reader knows
-            if is_open:
+        sizes_in_yuan = {size_of(unit, YUAN) for unit in units}
+        is_chosen = self._heading.name in layout.choices.units
+        if None in sizes_in_yuan:  # dollars, or a chosen unit that only the shared reader knows
+            if not is_chosen:
                 self._ask_if_in(self._native)
             return
         unit = min(units, default=self._native)
-        if len(units) == 1 and sizes != {1}:
+        if len(units) == 1 and sizes_in_yuan != {1}:
             self._read_signs_as(unit, cells)
         numbers = read_plain_numbers(cells)
         if not numbers:
             return
+
         likely = guess_money_unit([self._heading.label, *layout.titles], [*cells.values()])
-        is_scaled = size_of(unit, YUAN) != 1
-        is_unstated = is_open and not (units or is_scaled)
+        is_scaled = size_of(unit, YUAN) != 1  # such as 万元
+        looks_too_large = is_scaled and likely == YUAN  # 850000 as 万元
+        looks_too_small = not is_scaled and likely == TEN_THOUSAND_YUAN  # a loan of 5 yuan
+        is_unstated = not is_chosen and not units
         may_ask = layout.is_on_page or any("万" in text for text in cells.values())
-        if len(units) > 1:
+        if len(units) > 1:  # the table states several units
             self._ask_for_unit(likely or self._native, cells, numbers)
-        elif is_open and is_scaled and likely == YUAN and self._doubts_scale(units, is_in_heading):
+        elif looks_too_large and not is_chosen and self._doubts_scale(units, is_in_heading):
             self._ask_for_unit(YUAN, cells, numbers)
-        elif is_unstated and may_ask and likely == TEN_THOUSAND_YUAN:
-            self._ask_for_unit(likely, cells, numbers)
+        elif looks_too_small and is_unstated and may_ask:
+            self._ask_for_unit(TEN_THOUSAND_YUAN, cells, numbers)
         elif is_scaled:
             self._offer_own_unit(cells[next(iter(numbers))], is_stated=bool(units))
             self._doubt_large_numbers(unit, cells, numbers)
@@ -276,6 +306,13 @@ def guess_money_unit(captions: Sequence[str], texts: Sequence[str]) -> str:
 
     500, 800 and 1000 are yuan, and so is a 慰问金 of 260. A loan of 5, or a 10 beside 8万, is 万元.
     The first of the ``captions`` that says what the money is for counts.
+
+    >>> guess_money_unit(["金额"], ["500", "800", "1000"])
+    '元'
+    >>> guess_money_unit(["贷款金额"], ["5", "8"])
+    '万元'
+    >>> guess_money_unit(["金额"], ["5", "8"])
+    ''
     """
     numbers = [*read_plain_numbers(dict(enumerate(texts))).values()]
     if not numbers:

@@ -1,4 +1,11 @@
-"""Complete a table's dates from its title and from each other, and ask where that is not enough."""
+"""Complete a table's dates from its title and from each other, and ask where that is not enough.
+
+``settle_dates`` deals with three kinds of doubt:
+
+- 3月5日 has no year. The title or the other cells may state one.
+- 3.1 may be 1 March, or 10 March after the spreadsheet dropped the zero of 3.10.
+- 1月5日 below 12月20日 may be in the following year.
+"""
 
 import re
 from collections import Counter
@@ -32,11 +39,17 @@ from shared.refusal import Invalid
 from shared.time.periods import first_day
 
 YEAR_HEADINGS = (YEAR.zh, *YEAR.also)
+# A year that is not part of a longer number: 2026年, but not 20260308.
 _YEAR = re.compile(r"(?<!\d)(?:19|20)\d\d(?!\d)")
+# The day on which the table was filled in: 填表日期：2026年1月5日, but not 2026年台账.
 _FILING_DAY = re.compile(r"(?:日期|时间)[:：] *(\d{4}\D\d\d?\D\d\d?)")
+# A day that may have lost a final zero: 3.1 or 12.3, but not 3.8.
 _SHORT_DAY = re.compile(r"(\d\d?)\.([123])")
+# January, or October without its zero: 2025.1, but not 2025.2.
 _SHORT_MONTH = re.compile(r"(\d{4})\.1")
+# A date whose year may stand first or last: 25.3.8, but not 2025.3.8.
 _SHORT_YEAR = re.compile(r"(\d\d)[-/.](\d\d?)[-/.](\d\d?)")
+# A sign of a range of dates: 3月5日至8日 or 3.5-3.8, but not 2026-03-05.
 _RANGE = re.compile(r"[~〜至到‐-―]|[./年月日号].*-|-.*-.*-")
 _LEAP_YEAR = 2000
 _YEARS_OFFERED = 3
@@ -137,7 +150,7 @@ def _settle_year(
     named = _YEAR.findall(_FILING_DAY.sub("", captions))
     recent = map(str, range(latest.year, latest.year - _YEARS_OFFERED, -1))
     years = dict.fromkeys([*(year for year, _ in written.most_common(3)), *named[:3], *recent])
-    # In January, 3月5日 is of last year.
+    # Years that would put a date in the future go last: in January, 3月5日 means last year.
     last = max(filter(None, map(_read_day, set(yearless))), default=date(_LEAP_YEAR, 1, 1))
     ranked = sorted(years, key=lambda year: f"{year}-{last:%m-%d}" > str(latest))
     options = [answer(key, year, f"{year}年", year) for year in ranked]
@@ -177,7 +190,13 @@ def _read_day(text: str) -> date | None:
 
 
 def _list_readings(text: str, today: date) -> list[str]:
-    """List what a cell may mean if a spreadsheet dropped its last zero, or its year is short."""
+    """List what a cell may mean if a spreadsheet dropped its last zero, or its year is short.
+
+    >>> _list_readings("3.1", date(2026, 6, 1))
+    ['3月1日', '3月10日']
+    >>> _list_readings("3.8", date(2026, 6, 1))
+    []
+    """
     if match := _SHORT_DAY.fullmatch(text):
         days = [f"{match[1]}月{match[2]}日", f"{match[1]}月{match[2]}0日"]
         return [day for day in days if _read_day(day)]
@@ -288,32 +307,64 @@ def _ask_about_new_year(layout: Layout, heading: Heading, cells: Cells, today: d
     """Ask about a January that follows December in a list that states one year."""
     years = {statement.text for statement in layout.stated.get(YEAR.name, ())}
     key = f"new year in {layout.address(layout.header[-1].number, heading.position)}"
-    if len(years) != 1 or YEAR.name in layout.section_fields or key in layout.answers:
+    has_one_year = len(years) == 1 and YEAR.name not in layout.section_fields
+    if not has_one_year or key in layout.answers:
         return
-    if not all(map(lacks_year, cells.values())) or not (year := min(years)).isdecimal():
+    [year] = years
+    if not all(map(lacks_year, cells.values())) or not year.isdecimal():
         return
     days = {text: _read_day(text) for text in set(cells.values())}
     months = {number: day.month for number, text in cells.items() if (day := days[text])}
-    turns = [later for earlier, later in pairwise(months) if months[later] < months[earlier]]
-    before = {n: cells[n] for n in months if turns and n < turns[0]}
-    after = {n: cells[n] for n in months if turns and n >= turns[0]}
-    if len(turns) != 1 or months[max(before)] not in _LAST_MONTHS or months[turns[0]] > 2:
+    turn = _find_turn_of_year(months)
+    if turn is None:
         return
-    moves = []
+    before = {number: cells[number] for number in months if number < turn}
+    after = {number: cells[number] for number in months if number >= turn}
+
+    # Either the later rows are in the next year, or the earlier rows are in the previous one.
+    corrections = []
     if all(months[number] in _FIRST_MONTHS for number in after) and int(year) < today.year:
-        moves.append({number: f"{int(year) + 1}年{text}" for number, text in after.items()})
+        corrections.append(_prefix_year(int(year) + 1, after))
     if all(months[number] in _LAST_MONTHS for number in before):
-        is_festival = re.search("春节|元旦|两节|新春", " ".join(layout.titles))
-        earlier_year = {number: f"{int(year) - 1}年{text}" for number, text in before.items()}
-        moves.insert(0 if is_festival else len(moves), earlier_year)
-    if not moves:
+        in_previous_year = _prefix_year(int(year) - 1, before)
+        if re.search("春节|元旦|两节|新春", " ".join(layout.titles)):
+            # A title such as 2026年春节慰问 names the new year, so this option comes first.
+            corrections.insert(0, in_previous_year)
+        else:
+            corrections.append(in_previous_year)
+    if not corrections:
         return
-    options = [_offer_dates(layout, heading, cells, dates) for dates in moves]
+
+    options = [_offer_dates(layout, heading, cells, dates) for dates in corrections]
     options.append(answer(key, KEEP, f"都是{year}年", f"All are in {year}"))
     last = before[max(before)]
-    zh = f"{after[turns[0]]} 排在 {last} 之后。这张表跨年了吗？"
-    en = f"{after[turns[0]]} follows {last}. Does the list cross New Year?"
+    zh = f"{after[turn]} 排在 {last} 之后。这张表跨年了吗？"
+    en = f"{after[turn]} follows {last}. Does the list cross New Year?"
     question = Question(key, zh, en, options)
-    for number in {number for dates in moves for number in dates}:
+    for number in {number for dates in corrections for number in dates}:
         error = RegisterYearUnclear(field=layout.fields[heading.name])
         findings_of(layout).add_doubt(number, error, question)
+
+
+def _find_turn_of_year(months: Mapping[int, int]) -> int | None:
+    """Return the row at which a new year seems to begin. ``months`` has each row's month.
+
+    The months must go backwards exactly once, from November or December to January or February.
+
+    >>> _find_turn_of_year({4: 11, 5: 12, 6: 1, 7: 2})
+    6
+    >>> _find_turn_of_year({4: 9, 5: 1}) is None
+    True
+    """
+    turns = [later for earlier, later in pairwise(months) if months[later] < months[earlier]]
+    if len(turns) != 1:
+        return None
+    [turn] = turns
+    row_before = max(number for number in months if number < turn)
+    if months[row_before] in _LAST_MONTHS and months[turn] <= 2:
+        return turn
+    return None
+
+
+def _prefix_year(year: int, cells: Cells) -> Cells:
+    return {number: f"{year}年{text}" for number, text in cells.items()}

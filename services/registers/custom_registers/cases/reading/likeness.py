@@ -1,4 +1,12 @@
-"""Judge whether a column of a sheet is a register's column under another heading."""
+"""Judge whether a column of a sheet is a register's column under another heading.
+
+A register may have a column 妇女人数 where an uploaded sheet has the heading 其中妇女. ``judge``
+compares the two names and looks at the cells. Throughout, *own* refers to the register's column
+and *other* to the sheet's heading.
+
+``vocabulary`` finds three things in a name: its *measure* (such as money or people), its *subject*
+(such as a loan), and its *qualifiers*, which narrow it (such as women only).
+"""
 
 import re
 from collections.abc import Callable, Sequence
@@ -21,6 +29,7 @@ from shared.imports.units import amount_in, is_plain_number
 from shared.people.names import is_full_name
 from shared.refusal import Invalid
 
+# A number with a short unit, or in bankers' numerals: ¥500 or 3万元 or 伍佰元整, but not 3月5日.
 _AMOUNT = re.compile(
     r"[¥￥]? ?(\d[\d,，.]*) ?[^\d]{0,4}|[零壹贰叁肆伍陆柒捌玖拾佰仟万元圆角分整]{2,}"
 )
@@ -28,7 +37,9 @@ _MAX_DIGITS = 9
 _PLAIN_AMOUNTS = ("金额", "总金额", "人数", "总人数", "数量")
 _TELLING_UNIT = re.compile("[床岁亩年]|个?月|[学课小]时|分钟|天")
 """Units of which a table seldom has two columns, unlike 元, 人, 公斤 and 箱."""
+# Text with punctuation, or of 12 characters or more: "已走访，情况良好", but not 王芳.
 _PROSE = re.compile("[，,。；;]|.{12}")
+# A character too common in headings to relate two of them: 发 or 量, but not 米.
 _PLAIN_WORD = re.compile("[发放领取慰问物资品数量名称类型别情况人员金额]")
 _ACCOUNTS = {"topic", "account"}
 
@@ -42,12 +53,18 @@ class Certainty(IntEnum):
 
 
 class Likeness(NamedTuple):
+    """The verdict on one column and one heading. A higher ``score`` means a closer match."""
+
     certainty: Certainty
     score: int
 
 
 def is_amount(text: str) -> bool:
-    """Check for a number with any unit, but not a phone number or a code such as 007."""
+    """Check for a number with any unit, but not a phone number or a code such as 007.
+
+    >>> [is_amount(text) for text in ("1,200元", "13800000000", "007")]
+    [True, False, False]
+    """
     match = _AMOUNT.fullmatch(text)
     whole = re.sub(r"\..*|\D", "", match[1] or "") if match else ""
     return bool(match) and len(whole) <= _MAX_DIGITS and not re.match(r"0\d", whole)
@@ -120,6 +137,7 @@ class _Pair:
         own_qualifiers = words.find_all(words.QUALIFIERS, name_key(column["name"]))
         qualifiers = words.find_all(words.QUALIFIERS, name_key("".join(heading.parts)))
         self.shared_qualifiers = (own_qualifiers & qualifiers) - {"part"}
+        # The qualifiers that only one of the two names has.
         self.differences = own_qualifiers ^ qualifiers
         if self.shared_qualifiers:  # 其中妇女 is 妇女人数
             self.differences.discard("part")
@@ -136,7 +154,13 @@ class _Pair:
         return any(len(short) > 1 and short in long for short, long in pairs)
 
     @property
+    def is_related(self) -> bool:
+        """Whether one name contains the other, or both have a subject in common."""
+        return self.is_contained or bool(self.own_subjects & self.other_subjects)
+
+    @property
     def shared_words(self) -> int:
+        """The number of two-character sequences of the column's name that the heading has too."""
         return sum(first + second in self.other for first, second in pairwise(self.own))
 
     @property
@@ -171,48 +195,119 @@ def _is_other_article(pair: _Pair) -> bool:
     return is_goods and not (is_plain or pair.is_contained or pair.shares_letter)
 
 
+class _UnitEvidence(NamedTuple):
+    """The result of comparing a heading's measure and unit with those of a column of numbers."""
+
+    own_measure: str
+    other_measure: str
+    has_convertible_unit: bool
+    """The heading states a unit that converts into the column's, as 万元 does into 元."""
+    has_telling_unit: bool
+    """That unit is also rare enough to identify the column. See ``_TELLING_UNIT``."""
+    is_alike: bool
+    """Both count the same kind of thing, judged by the measure or by the unit."""
+
+
+def _compare_units(pair: _Pair) -> _UnitEvidence:
+    own_unit = pair.column["unit"]
+    own_measure = words.measure_of_unit(own_unit)
+    other_measure = words.measure_of_heading(pair.heading.parts)
+    if not other_measure and pair.other.endswith("日期"):
+        # ``unify`` has turned 时间 into 日期. A number such as 2.5 under 服务时间 is a duration.
+        other_measure = "lessons"
+    other_unit = words.unit_for(pair.heading.parts, own_unit) if own_unit else ""
+    has_convertible_unit = bool(other_unit) and words.converts(other_unit, own_unit)
+    # A general heading such as 数量 can count anything except money.
+    is_general_count = other_measure == "things" and own_measure != "money"
+    return _UnitEvidence(
+        own_measure=own_measure,
+        other_measure=other_measure,
+        has_convertible_unit=has_convertible_unit,
+        has_telling_unit=has_convertible_unit and bool(_TELLING_UNIT.fullmatch(own_unit)),
+        is_alike=other_measure == own_measure or is_general_count or has_convertible_unit,
+    )
+
+
 def _judge_amount(pair: _Pair, texts: Sequence[str]) -> Likeness | None:
-    column = pair.column
-    is_summed = column["kind"] == "number"
-    own_measure = words.measure_of_unit(column["unit"])
-    measure = words.measure_of_heading(pair.heading.parts)
-    measure = measure or ("lessons" if pair.other.endswith("日期") else "")  # 2.5 under 服务时间
-    is_other = words.NOT_AMOUNT.search(words.subject_of("".join(pair.heading.parts[-1:])))
-    is_alike = measure == own_measure or (measure == "things" and own_measure != "money")
-    is_related = pair.is_contained or bool(pair.own_subjects & pair.other_subjects)
-    unit = words.unit_for(pair.heading.parts, column["unit"]) if column["unit"] else ""
-    has_unit = bool(unit) and words.converts(unit, column["unit"])
-    is_alike |= has_unit
-    is_told = has_unit and bool(_TELLING_UNIT.fullmatch(column["unit"]))
-    if not pair.is_equal:
-        is_unfit = mostly(texts, lambda text: not _is_amount_in(text, column["unit"]))
-        is_blank = not texts and not pair.other.endswith("男")  # it leaves 女 as the whole
-        if is_unfit or is_blank or (is_other and is_summed) or _has_other_unit(pair, texts):
-            return None
-        if measure and own_measure and not is_alike and pair.own not in pair.parts[-1]:
-            return None
-        if not is_summed and not (pair.is_contained or (pair.shared_qualifiers and is_alike)):
-            certainty = Certainty.LIKELY if is_told and not pair.differences else Certainty.UNKNOWN
-            is_possible = has_unit or pair.shared_words
-            return Likeness(certainty, is_related + pair.shared_words) if is_possible else None
+    """Judge a heading for a column of numbers. A heading of the same name is never ruled out."""
+    units = _compare_units(pair)
+    if pair.is_equal:
+        return _rate_amount(pair, units)
+    if _is_ruled_out_as_amount(pair, units, texts):
+        return None
+    is_summed = pair.column["kind"] == "number"
+    if is_summed or pair.is_contained or (pair.shared_qualifiers and units.is_alike):
+        return _rate_amount(pair, units)
+
+    # This leaves a number that is not summed, such as an age or a price, under a different name.
+    if not (units.has_convertible_unit or pair.shared_words):
+        return None
+    score = pair.is_related + pair.shared_words
+    if units.has_telling_unit and not pair.differences:
+        return Likeness(Certainty.LIKELY, score)
+    return Likeness(Certainty.UNKNOWN, score)
+
+
+def _is_ruled_out_as_amount(pair: _Pair, units: _UnitEvidence, texts: Sequence[str]) -> bool:
+    """Check whether the cells, the unit or the measure contradict a column of numbers."""
+    if mostly(texts, lambda text: not _is_amount_in(text, pair.column["unit"])):
+        return True
+    # An empty column 男 stays a candidate, because it leaves the 女 beside it as the whole.
+    if not texts and not pair.other.endswith("男"):
+        return True
+    is_summed = pair.column["kind"] == "number"
+    if is_summed and words.NOT_AMOUNT.search(words.subject_of("".join(pair.heading.parts[-1:]))):
+        return True
+    if _has_other_unit(pair, texts):
+        return True
+    are_measures_known = bool(units.other_measure and units.own_measure)
+    return are_measures_known and not units.is_alike and pair.own not in pair.parts[-1]
+
+
+def _rate_amount(pair: _Pair, units: _UnitEvidence) -> Likeness:
+    """Rate a heading that may be the column of numbers. The first rule that applies decides."""
     is_total = bool(words.TOTAL.search(pair.other))
-    score = 4 * pair.is_equal + 3 * pair.is_contained + 2 * is_related + 2 * is_alike + is_total
-    score += 4 * len(pair.shared_qualifiers) + min(pair.shared_words, 2) - 2 * len(pair.differences)
-    score += pair.shares_letter
-    subgroup = words.find_all(words.QUALIFIERS, pair.parts[-1]) if pair.parts[1:] else set()
-    is_subgroup = (subgroup & pair.differences) or re.fullmatch("[男女]性?", pair.other)
-    if not pair.differences <= words.MILD_QUALIFIERS or (is_subgroup and pair.differences):
+    is_related = pair.is_related
+    # A weighted sum of the evidence, in which a condition that holds counts as 1.
+    score = (
+        4 * pair.is_equal
+        + 4 * len(pair.shared_qualifiers)
+        + 3 * pair.is_contained
+        + 2 * is_related
+        + 2 * units.is_alike
+        + is_total
+        + min(pair.shared_words, 2)
+        + pair.shares_letter
+        - 2 * len(pair.differences)
+    )
+    if _has_conflicting_qualifier(pair):
         return Likeness(Certainty.UNKNOWN if pair.is_contained else Certainty.UNLIKELY, score)
     if _is_other_article(pair):
         return Likeness(Certainty.UNKNOWN, score)
-    if is_total and pair.own in _PLAIN_AMOUNTS:  # 合计 rather than 慰问金 beside 物资折价
+    if is_total and pair.own in _PLAIN_AMOUNTS:
+        # Of the headings 慰问金, 物资折价 and 合计, a column named only 金额 takes the total.
         return Likeness(Certainty.SURE, score + 5)
     if is_related or pair.shared_qualifiers:
         return Likeness(Certainty.SURE, score)
-    if pair.own_subjects and pair.other_subjects and not is_told:
+    if pair.own_subjects and pair.other_subjects and not units.has_telling_unit:
+        # Both name a subject, but not the same one: 贴息金额 for 贷款金额.
         return Likeness(Certainty.UNLIKELY, score)
-    is_likely = is_alike or (is_total and not measure)
-    return Likeness(Certainty.LIKELY if is_likely else Certainty.UNKNOWN, score)
+    if units.is_alike or (is_total and not units.other_measure):
+        return Likeness(Certainty.LIKELY, score)
+    return Likeness(Certainty.UNKNOWN, score)
+
+
+def _has_conflicting_qualifier(pair: _Pair) -> bool:
+    """Check whether a qualifier in only one of the names makes them different figures."""
+    if not pair.differences:
+        return False
+    if not pair.differences <= words.MILD_QUALIFIERS:
+        return True
+    # Even a mild qualifier conflicts where it marks a subgroup: 女 below 人数, or 女 alone.
+    has_upper_heading = len(pair.parts) > 1
+    if has_upper_heading and words.find_all(words.QUALIFIERS, pair.parts[-1]) & pair.differences:
+        return True
+    return bool(re.fullmatch("[男女]性?", pair.other))
 
 
 def _judge_date(
@@ -221,7 +316,7 @@ def _judge_date(
     is_named = pair.is_equal or (pair.is_contained and not texts)
     if not (is_named or holds_dates(pair.heading, texts)):
         return None
-    is_related = pair.is_contained or bool(pair.own_subjects & pair.other_subjects)
+    is_related = pair.is_related
     score = 5 + 2 * pair.is_contained + is_related + pair.shared_words + bool(pair.other_subjects)
     score = 3 if re.search("年份|年度", pair.heading.name) else score
     if is_needed or is_related or pair.shared_qualifiers:
@@ -257,6 +352,10 @@ def _judge_choice(pair: _Pair, texts: Sequence[str]) -> Likeness | None:
 
 
 def _judge_text(pair: _Pair, texts: Sequence[str]) -> Likeness | None:
+    """Judge a heading for a column of text, first by the names and then by the cells.
+
+    ``own`` and ``other`` are the meanings of the two names, such as "phone" or "staff", or "".
+    """
     own = words.meaning_of_text(pair.own)
     other = words.meaning_of_text(pair.other)
     if not pair.is_equal and _contradicts(own, other, texts):
@@ -272,16 +371,24 @@ def _judge_text(pair: _Pair, texts: Sequence[str]) -> Likeness | None:
         return Likeness(Certainty.SURE, score)
     if not is_text or holds_dates(pair.heading, texts):
         return None
+    certainty = _guess_text_certainty(pair, own, other, texts)
+    return None if certainty is None else Likeness(certainty, score)
+
+
+def _guess_text_certainty(
+    pair: _Pair, own: str, other: str, texts: Sequence[str]
+) -> Certainty | None:
+    """Weigh the weaker signs: shared words, and cells that hold villages, names or prose."""
     if words.VILLAGE.fullmatch(pair.own):
         has_villages = mostly(texts, lambda text: level_of(text) == "village")
-        return Likeness(Certainty.LIKELY, score) if has_villages else None
+        return Certainty.LIKELY if has_villages else None
     if {own, other} == _ACCOUNTS and pair.shared_words:  # 走访内容 for 走访情况
-        return Likeness(Certainty.LIKELY, score)
+        return Certainty.LIKELY
     if own in words.PEOPLE or other in words.PEOPLE:
         is_possible = own in words.PEOPLE and holds_names(texts)
     else:
         is_possible = bool(pair.shared_words) or (own == "account" and holds_prose(texts))
-    return Likeness(Certainty.UNKNOWN, score) if is_possible else None
+    return Certainty.UNKNOWN if is_possible else None
 
 
 def _contradicts(own: str, other: str, texts: Sequence[str]) -> bool:

@@ -22,7 +22,9 @@ from shared.parsing.numbers import YUAN
 from shared.people.names import is_full_name
 
 MAX_NAME_LENGTH = 40
+# A heading over digits that are no amounts: 编号 or 年份, but not 人数.
 _CODE = re.compile(f"号$|号码|[编代]码|期次|批次|组别?$|[年月]份|年度|{words.PHONE.pattern}")
+# A heading over a few fixed options: 困难类型 or 学历, but not 姓名.
 _CATEGORY = re.compile("类[别型]|种类|[级性]别|[等星]级|是否|状态|[病癌]种|形式|面貌|学历|文化程度")
 _USUAL_UNITS = {"people": "人", "households": "户", "sessions": "场", "things": "件"}
 _UNITS_IN_NAMES = ("人次", "户次", "学时", "课时", "期", "次", "天", "亩", "份", "套", "册")
@@ -48,6 +50,7 @@ def name_of(heading: Heading, *, with_group: bool) -> str:
 
 def _without_unit(part: str) -> str:
     text = " ".join(part.split()).strip("*")
+    # Remove the spaces beside Chinese characters: 金 额 becomes 金额.
     text = re.sub(r"(?<=[^\x00-\x7f]) | (?=[^\x00-\x7f])", "", text)
     if (unit := words.unit_in(text)) and not re.search(r"[(（].*[/／]", text):
         ending = (
@@ -89,32 +92,64 @@ def suggest_column(
 def _suggest_unit(heading: Heading, texts: Sequence[str], captions: Sequence[str]) -> str:
     """Take the unit from the heading, the captions or the cells, or else from what is counted."""
     measure = words.measure_of_heading(heading.parts)
-    for part in reversed(heading.parts):
-        if (unit := words.unit_in(part)) and words.measure_of_unit(unit) == measure:
+    for part in reversed(heading.parts):  # the lowest heading row first
+        unit = words.unit_in(part)
+        if unit and words.measure_of_unit(unit) == measure:
             return TEN_THOUSAND_YUAN if unit == "万" else unit.replace("m2", "平方米")
+    cell_units = _list_units_in_cells(texts)
+    # A bare 万 (ten thousand) means money unless the heading counts something else.
+    has_bare_wan = "万" in cell_units and not measure
+    if measure == "money" or has_bare_wan or any(map(is_money, cell_units)):
+        return _suggest_money_unit(heading, texts, captions)
+    if cell_units:
+        return cell_units[0]
+    for usual_unit in _CAPTION_UNITS.get(measure, ()):
+        caption_units = stated_units(captions, usual_unit)
+        if len(caption_units) == 1:
+            return min(caption_units)
+    return _guess_unit_from_name(heading.name, measure) if measure else ""
+
+
+def _list_units_in_cells(texts: Sequence[str]) -> list[str]:
+    """Return the units written beside the numbers, the most frequent first.
+
+    >>> _list_units_in_cells(["¥500", "3万元", "1.5万元", "80"])
+    ['万元', '元']
+    """
     endings = Counter(re.sub(r"^[\d,，. ]+", "", re.sub("^[¥￥].*", YUAN, text)) for text in texts)
-    written = [unit for unit, _ in endings.most_common() if unit and is_unit(unit)]
-    if measure == "money" or any(
-        is_money(unit) or (unit == "万" and not measure) for unit in written
-    ):
-        stated = [unit for unit in stated_units(captions, YUAN) if size_of(unit, YUAN)]
-        if len(stated) == 1:
-            return TEN_THOUSAND_YUAN if stated[0] == "万" else stated[0]
-        is_large = all("万" in text for text in texts) and texts
-        return TEN_THOUSAND_YUAN if is_large else guess_money_unit([heading.label], texts) or YUAN
-    if written:
-        return written[0]
-    for native in _CAPTION_UNITS.get(measure, ()):
-        if len(units := stated_units(captions, native)) == 1:
-            return min(units)
-    subject = words.subject_of(heading.name).removesuffix("数")
-    named = (unit for unit in _UNITS_IN_NAMES if subject.endswith(unit) and "场" not in subject)
-    return next(named, _USUAL_UNITS.get(measure, "")) if measure else ""
+    return [unit for unit, _ in endings.most_common() if unit and is_unit(unit)]
+
+
+def _suggest_money_unit(heading: Heading, texts: Sequence[str], captions: Sequence[str]) -> str:
+    """Take the unit from a caption such as 单位：万元, or else from the cells and their size."""
+    stated = [unit for unit in stated_units(captions, YUAN) if size_of(unit, YUAN)]
+    if len(stated) == 1:
+        return TEN_THOUSAND_YUAN if stated[0] == "万" else stated[0]
+    if texts and all("万" in text for text in texts):
+        return TEN_THOUSAND_YUAN
+    return guess_money_unit([heading.label], texts) or YUAN
+
+
+def _guess_unit_from_name(name: str, measure: str) -> str:
+    """Return the unit that ends a heading, or else the usual unit of its measure.
+
+    >>> _guess_unit_from_name("培训期数", "sessions")
+    '期'
+    >>> _guess_unit_from_name("活动场次", "sessions")
+    '场'
+    """
+    subject = words.subject_of(name).removesuffix("数")
+    if "场" not in subject:  # 场次 ends in 次, but is counted in 场
+        for unit in _UNITS_IN_NAMES:
+            if subject.endswith(unit):
+                return unit
+    return _USUAL_UNITS.get(measure, "")
 
 
 def _suggest_choices(subject: str, texts: Sequence[str]) -> list[str]:
     """Return the options of a column of categories. Later rows can have no others."""
     counts = Counter(texts)
+    # Of the spellings of one option, keep the most frequent.
     values = [*{name_key(text): text for text, _ in reversed(counts.most_common())}.values()][::-1]
     if values and set(values) <= _TICKS:
         return [*_PAIRS[0]]

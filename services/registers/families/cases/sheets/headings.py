@@ -1,4 +1,16 @@
-"""Decide whom each column of a family table describes, and which columns mark its households."""
+"""Decide whom each column of a family table describes, and which columns mark its households.
+
+One row can describe several people:
+
+    儿童姓名 | 性别 | 父亲姓名 | 父亲电话
+
+The child is the row's *own person*. A heading's *owner* is the person whom it names (父亲), and its
+*detail* is what it holds (a phone number). A heading without an owner, such as 性别, is judged by
+the name column to its left. Where that leaves doubt, the user is asked.
+
+In a ``Layout``, the field "" means that a column is unused, and a *chosen* column is one whose
+field the user has set.
+"""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -39,6 +51,7 @@ from shared.refusal import Invalid
 _SUBJECT = "对象"
 _MEMBER = "成员"
 _RELATIVE = "relative_"
+# The words for each owner. Under the key "", the matching word itself is the owner, such as 奶奶.
 _OWNERS = {
     _SUBJECT: "(?:结对|受助|被?帮扶|关爱|慰问|走访|服务|[资补]助)?"
     "(?:(?:农村)?(?:留守|困境|残疾|流动)?儿童|孤儿|孩子|受[助益]人|被(?:慰问|帮扶|走访)人"
@@ -64,14 +77,17 @@ _DETAILS = {
     "phone": "(?:联系)?(?:电话|手机)(?:号码?)?|联系方式|phone",
 }
 _NUMBER = r"\(?([\d一二三四五六七八九十]{1,2})\)?"
+# The heading of a household's size: 家庭人口 or 全家人数, but not 人数.
 _SIZE = re.compile("(?:家庭|户籍?|全家)总?(?:人口数?|人数|成员数)|人口数?|householdsize")
 _HAMLET = re.compile("组别?|村民小组|村组|自然村|小组")
+# The question that begins a tick column's heading: 是否享受低保, but not 低保.
 _TICK = re.compile("^是否(?:为|是|属于|享受|纳入|患有?)?")
 _HELPER = re.compile(
     "(?:干部|领导|执委|网格员|志愿者|责任人|(?:爱心|代理|结对|临时)(?:妈妈|家长|人士?)|帮扶[人者]|社工)"
     "(?!.*(?:儿童|对象|学生|家庭|户))"
 )
 """An upper heading about whoever helps the family, unlike 爱心妈妈结对儿童 or 干部联系户."""
+# A heading about the person who looks after a child: 照料人 or 跟谁生活, but not 监护情况.
 _CARER = re.compile("(?:照[看顾料护管]|看[护管]|[抚代寄]养|监护)[人者]|谁(?:[照看抚监带]|生活|住)")
 _KIN = re.compile("家|成员|人口|亲属")
 _PRIVATE_DETAILS = ("identity_number", "birth_date", "sex", "age")
@@ -107,7 +123,8 @@ def interpret(layouts: Sequence[Layout], today: date) -> None:
         layout.offers += (*propose_inexact(layout, "types"), *propose_inexact(layout, "more_types"))
     if any("types" in layout.stated for layout in layouts):
         for layout in layouts:  # ask about the rows of a sheet whose name states no situation
-            layout.section_fields.update(["types"] * (not layout.headings_of("types")))
+            if not layout.headings_of("types"):
+                layout.section_fields.add("types")
 
 
 def ticked_type(heading: Heading) -> str | None:
@@ -162,7 +179,11 @@ def _assign_serial(layout: Layout, heading: Heading) -> None:
     texts = layout.texts(heading)
     numbered = [(at, int(text)) for at, text in enumerate(texts) if text.isdecimal()]
     steps = pairwise([*numbered, (len(texts), 0)])
-    spans = [b > a + 1 and second <= first + 1 for (a, first), (b, second) in steps]
+    # In "1, blank, 2" the first number spans two rows. In "1, blank, 3" a number was left out.
+    spans = [
+        next_row > row + 1 and next_number <= number + 1
+        for (row, number), (next_row, next_number) in steps
+    ]
     repeats = any(first == second for (_, first), (_, second) in pairwise(numbered))
     has_marks = layout.headings_of("relation") or layout.headings_of("head")
     is_sparse = numbered and 4 * texts.count("") >= len(texts)
@@ -199,24 +220,58 @@ def _owner_in(text: str) -> tuple[str, str]:
 
 
 def _read_heading(heading: Heading, field: str) -> _Meaning | None:
+    """Read a heading's owner and detail, falling back on the ``field`` proposed for it."""
     *groups, title = [*map(normalise_heading, heading.parts)] or [""]
-    owner, rest = _owner_in(re.sub(r"^(.+)\((\D+)\)$", r"\2\1", title))
-    if owner and title.endswith(("情况", "信息")) and not rest:
+    owner_first = re.sub(r"^(.+)\((\D+)\)$", r"\2\1", title)  # 电话(父亲) becomes 父亲电话
+    owner, rest = _owner_in(owner_first)
+    if owner and title.endswith(("情况", "信息")) and not rest:  # 父亲情况 names no one detail
         return None
+    # Without an owner of its own, a heading takes that of the nearest heading above it.
     for group_owner, remainder in map(_owner_in, reversed(groups)):
-        owner = owner or ("" if remainder else group_owner)
+        if not owner and not remainder:
+            owner = group_owner
+    if owner and not rest:  # 父亲 alone stands for his name
+        rest = "姓名"
     for detail, words in _DETAILS.items():
-        if match := re.fullmatch(f"(?:{words})(?:{_NUMBER})?", rest or ("姓名" if owner else "")):
-            is_to_head = detail == "relation" and HEAD in rest and owner == HEAD
-            if match[1] and detail == "phone" and not owner:
-                return None
-            suffix = match[1] or ""
-            return _Meaning(
-                "" if is_to_head else (owner or _MEMBER * bool(suffix)) + suffix, detail
-            )
+        if match := re.fullmatch(f"(?:{words})(?:{_NUMBER})?", rest):
+            if detail == "relation" and HEAD in rest and owner == HEAD:
+                return _Meaning("", detail)  # 与户主关系 cannot describe the head
+            return _numbered_meaning(owner, detail, match[1] or "")
     if field == "guardian":
         return _Meaning("监护人", "name")
     return _Meaning("", field) if field in PERSON_FIELDS else None
+
+
+def _numbered_meaning(owner: str, detail: str, number: str) -> _Meaning | None:
+    """Apply the number that ends a heading: 姓名2 is a second member, but 电话2 only a phone.
+
+    >>> _numbered_meaning("", "name", "2")
+    _Meaning(owner='成员2', detail='name')
+    >>> _numbered_meaning("", "phone", "2") is None
+    True
+    """
+    if owner or not number:
+        return _Meaning(owner + number, detail)
+    if detail == "phone":
+        return None
+    return _Meaning(_MEMBER + number, detail)
+
+
+def _chosen_meaning(field: str, from_heading: _Meaning | None) -> _Meaning | None:
+    """Return the meaning of a field that the user chose. The heading only says which relative."""
+    if field == "head":
+        return _Meaning(HEAD, "name")
+    if field in ("name", "member"):
+        return _Meaning(_SUBJECT, "name")
+    if field in PERSON_FIELDS:
+        return _Meaning(_SUBJECT, field)
+    relative = ""
+    if from_heading and from_heading.owner != _SUBJECT:
+        relative = from_heading.owner
+    if field == "guardian" and from_heading:
+        return _Meaning(relative, "name")
+    detail = field.removeprefix(_RELATIVE)
+    return _Meaning(relative, detail) if detail in PERSON_FIELDS else None
 
 
 class _People:
@@ -284,32 +339,34 @@ class _People:
                 yield heading, (None if is_unused else person, meaning.detail)
 
     def _read_meanings(self) -> Iterator[tuple[Heading, _Meaning]]:
+        """Yield the columns about the family's people, and mark those about helpers as unused."""
         layout = self._layout
         of_helpers = _list_of_helpers(layout)
         for heading in layout.headings:
             field = layout.fields.get(heading.name, "")
             meaning = _read_heading(heading, field)
             if layout.is_chosen(heading):
-                owner = meaning.owner if meaning else ""
-                detail = field.removeprefix(_RELATIVE)
-                if field in ("name", "member", "head"):
-                    yield heading, _Meaning(HEAD if field == "head" else _SUBJECT, "name")
-                elif field in PERSON_FIELDS:
-                    yield heading, _Meaning(_SUBJECT, field)
-                elif detail in PERSON_FIELDS or (field == "guardian" and meaning):
-                    owner = "" if owner == _SUBJECT else owner
-                    yield heading, _Meaning(owner, "name" if field == "guardian" else detail)
+                if chosen := _chosen_meaning(field, meaning):
+                    yield heading, chosen
             elif meaning and heading in of_helpers:
                 layout.assign(heading, "")
                 layout.covered.add(heading.name)
-            elif meaning and (field in ("", "head", "member", "guardian", *PERSON_FIELDS)):
-                texts = [text for text in layout.texts(heading) if has_text(text) and text != "无"]
-                is_bare = not field and not re.search("名|name", heading.name, re.I)
-                is_guessed = is_bare and meaning.detail == "name"
-                if meaning.owner and len(heading.parts) == 1 and not is_guessed:
-                    layout.covered.add(heading.name)  # 父亲电话 leaves nothing to infer
-                if not is_guessed or self._holds_names(texts):
-                    yield heading, meaning
+            elif meaning and self._accept_meaning(heading, field, meaning):
+                yield heading, meaning
+
+    def _accept_meaning(self, heading: Heading, field: str, meaning: _Meaning) -> bool:
+        """Return whether a heading's meaning holds, and mark a fully explicit one as covered."""
+        layout = self._layout
+        if field not in ("", "head", "member", "guardian", *PERSON_FIELDS):
+            return False
+        says_name = re.search("名|name", heading.name, re.I)
+        if meaning.detail == "name" and not field and not says_name:
+            # The heading is only a role, such as 母亲, so the cells must show that they are names.
+            texts = [text for text in layout.texts(heading) if has_text(text) and text != "无"]
+            return self._holds_names(texts)
+        if meaning.owner and len(heading.parts) == 1:
+            layout.covered.add(heading.name)  # 父亲电话 leaves nothing to infer
+        return True
 
     @staticmethod
     def _holds_names(texts: Sequence[str]) -> bool:
@@ -320,46 +377,65 @@ class _People:
         return 2 * sum(1 for _ in names) > len(texts)
 
     def _find_names(self) -> bool:
-        """Choose the name column of the row's own person. Returns False if there is none."""
-        layout = self._layout
+        """Give each name column its person. Return False if none names the row's own person."""
         owners = {
-            h: meaning.owner for h, meaning in self._meanings.items() if meaning.detail == "name"
+            heading: meaning.owner
+            for heading, meaning in self._meanings.items()
+            if meaning.detail == "name"
         }
-        is_relative = [
-            h for h in owners if layout.is_chosen(h) and _RELATIVE in layout.fields[h.name]
+        own, field = self._choose_own_names(owners)
+        for heading, owner in owners.items():
+            if heading in own:
+                self._names[heading] = ""
+                continue
+            person = _MEMBER if owner in ("", _SUBJECT) else owner
+            if person in self._names.values():  # tell two of one role apart by the column's letter
+                person = f"{person} {heading.letter}"
+            self._names[heading] = person
+        for heading in own:
+            self._layout.assign(heading, field)
+        return bool(own)
+
+    def _choose_own_names(self, owners: dict[Heading, str]) -> tuple[list[Heading], str]:
+        """Return the name columns of the row's own person, and the field to assign to them.
+
+        The order of preference is 儿童姓名 or a plain 姓名, a column with one member in each row,
+        the head, and the first of several numbered people.
+        """
+        layout = self._layout
+        chosen_as_relatives = [
+            heading
+            for heading in owners
+            if layout.is_chosen(heading) and _RELATIVE in layout.fields[heading.name]
         ]
 
-        def named(*wanted: str) -> list[Heading]:
-            return [h for h, owner in owners.items() if owner in wanted and h not in is_relative]
+        def columns_of(*people: str) -> list[Heading]:
+            return [
+                heading
+                for heading, owner in owners.items()
+                if owner in people and heading not in chosen_as_relatives
+            ]
 
-        own = named(_SUBJECT, "")
-        members = named(_MEMBER)
-        heads = named(HEAD)
-        may_be_kin = all(_KIN.search(h.label) for h in own if h.parts[1:])
+        own = columns_of(_SUBJECT, "")
         if chosen := [heading for heading in own if layout.is_chosen(heading)]:
-            own = chosen
-        elif heads and len(own) > 1 and may_be_kin and not named(_SUBJECT):
-            own = []
-        elif len({tuple(texts) for texts in map(layout.texts, own) if any(texts)}) > 1:
-            self._ask_for_own_person(own)
-            own = own[:1]
-        field = "name"
-        if not own and len(members) == 1 and self._has_a_row_per_member(members[0], owners):
-            own = members
-            field = "member"
+            return chosen, "name"
+        # Several plain 姓名 beside 户主 are the head's relatives, if their upper headings allow it.
+        heads = columns_of(HEAD)
+        may_be_kin = all(_KIN.search(heading.label) for heading in own if len(heading.parts) > 1)
+        are_relatives = heads and len(own) > 1 and may_be_kin and not columns_of(_SUBJECT)
+        if own and not are_relatives:
+            distinct_contents = {tuple(texts) for texts in map(layout.texts, own) if any(texts)}
+            if len(distinct_contents) > 1:
+                self._ask_for_own_person(own)
+                own = own[:1]
+            return own, "name"
+        members = columns_of(_MEMBER)
+        if len(members) == 1 and self._has_a_row_per_member(members[0], owners):
             self._own_owners.add(_MEMBER)
-        elif not own:
-            own = heads or named(f"{_SUBJECT}1") or named(f"{_MEMBER}1")
-            self._own_owners = {owners[heading] for heading in own}
-        for heading, owner in owners.items():
-            person = owner if owner not in ("", _SUBJECT) else _MEMBER
-            is_taken = person in self._names.values()
-            self._names[heading] = (
-                "" if heading in own else person + f" {heading.letter}" * is_taken
-            )
-        for heading in own:
-            layout.assign(heading, field)
-        return bool(own)
+            return members, "member"
+        own = heads or columns_of(f"{_SUBJECT}1") or columns_of(f"{_MEMBER}1")
+        self._own_owners = {owners[heading] for heading in own}
+        return own, "name"
 
     def _has_a_row_per_member(self, heading: Heading, owners: dict[Heading, str]) -> bool:
         is_alone = not any(re.search(r"\d", owner) or not owner for owner in owners.values())
@@ -383,25 +459,40 @@ class _People:
     def _person_by_position(
         self, heading: Heading, meaning: _Meaning, left: Sequence[Heading]
     ) -> str | None:
+        """Decide whom a detail without an owner describes, from the name columns to its ``left``.
+
+        Return "" for the row's own person, a relative's role, or None to leave the column unused.
+        """
+        detail = meaning.detail
         nearest = self._names[left[-1]] if left else ""
         if not nearest:
-            rivals = (_Meaning(owner, meaning.detail) for owner in self._own_owners)
-            others = [name for name, person in self._names.items() if person]
-            if others and any(map([*self._meanings.values()].count, rivals)):
-                self._ask_whose(heading, meaning.detail, others[0])
+            # If the table also has 儿童性别, a plain 性别 may be somebody else's.
+            relatives = [name for name, person in self._names.items() if person]
+            if relatives and self._count_columns(detail, self._own_owners):
+                self._ask_whose(heading, detail, relatives[0])
             return ""
-        hers = {_Meaning(owner, meaning.detail) for owner in ("", *self._own_owners)}
-        is_repeated = sum(other in hers for other in self._meanings.values()) > 1
-        if meaning.detail == "relation":
+
+        # From here on, the nearest name is a relative's.
+        name_column = left[-1]
+        if detail == "relation":
             is_own = nearest == HEAD or (HEAD in heading.name and _MEMBER not in nearest)
-            return "" if is_own else self._judge_relation(heading, left[-1])
-        if is_repeated or (meaning.detail != "phone" and "" not in map(self._names.get, left)):
+            return "" if is_own else self._judge_relation(heading, name_column)
+        is_repeated = self._count_columns(detail, {"", *self._own_owners}) > 1
+        is_before_own_name = all(self._names[name] for name in left)
+        if is_repeated or (detail != "phone" and is_before_own_name):
             return nearest
-        if meaning.detail in _PRIVATE_DETAILS:
-            return self._judge(heading, meaning.detail, left[-1])
-        if heading.position == left[-1].position + 1 or meaning.detail == "phone":
+        if detail in _PRIVATE_DETAILS:
+            return self._judge(heading, detail, name_column)
+        if heading.position == name_column.position + 1 or detail == "phone":
             self._layout.uncertain.add(heading.name)
         return ""
+
+    def _count_columns(self, detail: str, owners: set[str]) -> int:
+        """Count the columns that hold this detail for any of these owners."""
+        return sum(
+            meaning.detail == detail and meaning.owner in owners
+            for meaning in self._meanings.values()
+        )
 
     def _judge_relation(self, heading: Heading, name: Heading) -> str | None:
         """Leave out 奶奶 after a column of fathers. A page asks, if nothing else settles it."""

@@ -1,10 +1,19 @@
-"""Sort the rows of a family table into households, and ask where the table leaves that open."""
+"""Sort the rows of a family table into households, and ask where the table leaves that open.
+
+A row finds its household by its household number, or else by the name of the head (户主), or else
+by its position below another row. These signs are the row's *marks*. A value is *inherited* if it
+comes from the row above, through a merged cell or 同上.
+
+In the ``_find…`` methods, ``previous`` is the household of the row above, and ``own`` is the new
+household that the row starts if it joins no other. A *doubt* becomes a question to the user,
+unless later rows resolve it.
+"""
 
 import re
 from collections import defaultdict
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from services.registers.families.cases.sheets.people import relatives_in
 from services.registers.families.cases.sheets.relations import HEAD, is_head_word
@@ -16,7 +25,9 @@ from shared.refusal import Invalid
 
 _SAME = "same"
 _SEPARATE = "separate"
+# The address of one dwelling: 中山路12号 or 3栋201, but not 东村三组.
 _DOOR = re.compile(r"\d[号室栋幢]?$|[号室]$")
+# An address that many households share: 东村三组 or 阳光小区, but not 中山路12号.
 _AREA = re.compile("(?:[村组镇乡屯庄队]|社区|小区|街道)$")
 _MAX_CANDIDATES = 5
 _KINDS = {
@@ -134,29 +145,52 @@ def _differ(first: str, second: str) -> bool:
 def _read_marks(row: ParsedRow) -> _Marks:
     values = row.values
     relatives = relatives_in(row)
-    name = name_key(values["name"] or values["member"] or "")
     head = name_key(values["head"] or "")
-    relation = values["relation"] or ""
-    is_named_head = head and (name == head or not (name or "head" in row.inherited))
-    is_head = is_head_word(relation) if relation else bool(is_named_head or values["is_head"])
-    head_id = relatives.get(HEAD, {}).get("identity_number") or (
-        is_head and values["identity_number"]
-    )
+    is_head = _describes_head(row, head)
+    head_id = relatives.get(HEAD, {}).get("identity_number")
+    if not head_id and is_head:
+        head_id = values["identity_number"]
     if "head" not in row.present and not (is_head or values["household"]):
-        parents = (relatives.get(role, {}).get("name", "") for role in ("父亲", "母亲"))
-        head = "/".join(filter(None, map(name_key, parents)))
-        carers = (relatives.get(role, {}) for role in ("父亲", "母亲", "监护人"))
-        head_id = next(filter(None, (carer.get("identity_number") for carer in carers)), "")
-        head = head or head_id or ""
+        head, head_id = _identify_by_carers(relatives)
+    # A name that is merged over several rows makes only the first of them the head's row.
+    is_name_inherited = "name" in row.inherited or "member" in row.inherited
+    states_relation = bool(values["relation"]) or values["is_head"] is False
     return _Marks(
-        row,
-        name_key(values["household"] or ""),
-        head,
-        head_id or "",
-        name_key(values["address"] or ""),
-        is_head and "name" not in row.inherited and "member" not in row.inherited,
-        (bool(relation) or values["is_head"] is False) and not is_head,
+        row=row,
+        number=name_key(values["household"] or ""),
+        head=head,
+        head_id=head_id or "",
+        address=name_key(values["address"] or ""),
+        is_head=is_head and not is_name_inherited,
+        is_relative=states_relation and not is_head,
     )
+
+
+def _describes_head(row: ParsedRow, head: str) -> bool:
+    """Check whether the row's person is the head. A stated relation overrides the other signs."""
+    values = row.values
+    if values["relation"]:
+        return is_head_word(values["relation"])
+    if values["is_head"]:
+        return True
+    name = name_key(values["name"] or values["member"] or "")
+    if name:
+        return name == head
+    return bool(head) and "head" not in row.inherited  # the row names nobody but the head
+
+
+def _identify_by_carers(relatives: Mapping[str, Mapping[str, Any]]) -> tuple[str, str]:
+    """Return stand-ins for the head's name and ID number, for a table that names no heads.
+
+    >>> _identify_by_carers({"父亲": {"name": "王强"}, "母亲": {"name": "李梅"}})
+    ('王强/李梅', '')
+    """
+    parents = (relatives.get(role, {}).get("name", "") for role in ("父亲", "母亲"))
+    names = "/".join(filter(None, map(name_key, parents)))
+    for role in ("父亲", "母亲", "监护人"):
+        if identity_number := relatives.get(role, {}).get("identity_number"):
+            return names or identity_number, identity_number
+    return names, ""
 
 
 class Households:
@@ -298,49 +332,61 @@ class Households:
     def _find_by_returning_number(
         self, marks: _Marks, earlier: list[_Household], own: _Household
     ) -> _Household | None:
-        """Distinguish an unsorted list, or a sheet of members, from numbers that start again."""
+        """Distinguish an unsorted list, or a sheet of members, from numbers that start again.
+
+        In 1, 2, 3, 2 the last row joins household 2. In 1, 2, 3, 1 it may begin a new list.
+        """
         other = earlier[-1]
-        is_near = other.scope == self._scope
-        first = self._first_numbers[other.scope]
-        restarts = marks.number == first
-        has_restarted = not is_near and self._first_numbers.get(self._scope) == first
-        if not (other.has_other_head(marks) or _differ(other.address, marks.address)):
+        is_same_scope = other.scope == self._scope
+        first_number = self._first_numbers[other.scope]
+        is_first_number = marks.number == first_number
+        # This scope has a numbering of its own if it began with the same number as the other.
+        has_restarted = not is_same_scope and self._first_numbers.get(self._scope) == first_number
+        is_contradicted = other.has_other_head(marks) or _differ(other.address, marks.address)
+        if not is_contradicted:
             is_same_head = marks.head and marks.head == other.head and not has_restarted
-            if other.is_proven(marks) or is_same_head or (is_near and not restarts):
+            is_unsorted = is_same_scope and not is_first_number
+            if other.is_proven(marks) or is_same_head or is_unsorted:
                 return other
             choice = marks.row.answers.get(_key("number", marks.row))
             is_member = marks.is_relative and other.has_head_row and not has_restarted
-            if is_member and not choice and (is_near or len(earlier) == 1):
+            if is_member and not choice and (is_same_scope or len(earlier) == 1):
+                # Join for now. ``_find_by_number`` asks if another head with this number follows.
                 other.returning = marks.row, other.last.row
                 return other
-            may_continue = not (
-                has_restarted or (restarts and self._scope not in self._first_numbers)
-            )
-            if (is_near or is_member or may_continue) and self._doubt("number", other, own):
+            restarts_here = is_first_number and self._scope not in self._first_numbers
+            may_continue = not (has_restarted or restarts_here)
+            if (is_same_scope or is_member or may_continue) and self._doubt("number", other, own):
                 return other
-        self._restarts += is_near and restarts
+        if is_same_scope and is_first_number:
+            self._restarts += 1  # this begins a new scope
         return None
 
     def _find_by_head(
         self, marks: _Marks, previous: _Household | None, own: _Household
     ) -> _Household | None:
-        above = previous.last.row.values["name"] if previous and not previous.head else None
-        if above and name_key(above) == marks.head and not marks.is_head:
-            return previous  # the head's own row left the column blank
+        """Place a row by its head's name, allowing for two heads who have the same name."""
+        if previous and not previous.head and not marks.is_head:
+            name_above = previous.last.row.values["name"]
+            if name_above and name_key(name_above) == marks.head:
+                return previous  # the head's own row left the column blank
         namesakes = self._by_head[*self._scope, marks.head][-_MAX_CANDIDATES:]
         candidates = [other for other in reversed(namesakes) if not other.has_other_head(marks)]
         if proven := [other for other in candidates if other.is_proven(marks)]:
             return proven[0]
         for other in candidates:
-            moves = _differ(other.address, marks.address)
-            if other is previous and not moves:
+            is_adjacent = other is previous
+            if _differ(other.address, marks.address):
+                # Another address means another household. Only ask where the rows are adjacent
+                # and the head's own row is among them.
+                if not (is_adjacent and (other.has_head_row or marks.is_head)):
+                    continue
+            elif is_adjacent:
+                # Where a household names its head only once, a repeated name may be a namesake's.
                 is_named_once = "head" in other.last.row.inherited or not other.last.head
-                if not is_named_once and (
-                    len(candidates) == 1 or other.last.is_head or other.has_head_row
-                ):
+                is_unambiguous = len(candidates) == 1 or other.last.is_head or other.has_head_row
+                if is_unambiguous and not is_named_once:
                     return other
-            elif moves and not (other is previous and (other.has_head_row or marks.is_head)):
-                continue
             if self._doubt("", other, own):
                 return other
         return None
@@ -352,21 +398,24 @@ class Households:
         row = marks.row
         sheet = self._sheets[marks.row.sheet]
         if marks.is_head:
-            is_late = not previous.has_head_row and previous.last.is_relative
-            return previous if is_late and previous.is_proven(marks) else None
+            # A head starts a household, unless the rows above are proven to be her relatives.
+            follows_relatives = not previous.has_head_row and previous.last.is_relative
+            return previous if follows_relatives and previous.is_proven(marks) else None
         if _differ(previous.address, marks.address):
-            is_away = marks.is_relative and previous.has_head_row
-            return (
-                self._doubt("", previous, own, lambda: sheet.lists_members and not own.has_head_row)
-                if is_away
-                else None
+            may_live_away = marks.is_relative and previous.has_head_row
+            if not may_live_away:
+                return None
+            return self._doubt(
+                "", previous, own, lambda: sheet.lists_members and not own.has_head_row
             )
         if "address" in row.inherited and _DOOR.search(marks.address):
             return previous
         if marks.is_relative:
             return self._place_relative(marks, previous, own)
         size = previous.last.row.values["size"] or 0
-        if previous.is_marked or (size > 1 and not row.values["size"]):
+        expects_members = size > 1 and not row.values["size"]
+        if previous.is_marked or expects_members:
+            # In a table that repeats the mark for each member, a row without one is no member.
             return self._doubt("blank", previous, own, lambda: not sheet.repeats_marks)
         shares_address = "address" in row.inherited and not _AREA.search(marks.address)
         if shares_address or "phone" in row.inherited:
@@ -411,6 +460,7 @@ class Households:
     ) -> _Household | None:
         """Follow the user's answer. Without one, note the doubt, and join only if ``joins``.
 
+        ``kind`` is a key of ``_KINDS``, or "" to ask about these two rows alone.
         By default the doubt ends if each household turns out to have a head of its own.
         """
         row = own.last.row

@@ -221,6 +221,27 @@ def _own_person(row: ParsedRow, today: date) -> Document:
     return _with_birth_date(person, "birth_date", row, today)
 
 
+def _names_of_relative(
+    row: ParsedRow, key: str, role: str, details: Document
+) -> Sequence[tuple[str, str]]:
+    """Return the names in one relative's cell, which may list several, with any stated relation."""
+    text = details.get("name")
+    if not text and key == _GUARDIAN:
+        text = row.values["guardian"]
+    identifying_details = details.keys() & {"phone", "identity_number", "birth_date"}
+    if not (text or identifying_details):
+        return []
+    if key == HEAD and text:
+        return [(text, "")]
+    names = split_people(text or role)
+    if not names:
+        raise CellMissing(field="relative_name")
+    # A phone or a date of birth beside several names could belong to any of them.
+    if len(names) > 1 and details.keys() - {"name", "relation"}:
+        raise DetailsOfSeveral(field="relative_name", row=row.number)
+    return names
+
+
 def _relatives(row: ParsedRow, head_name: str, today: date) -> Iterator[Document]:
     """Yield the head and the people in further columns. One without a name is called by role."""
     relatives = relatives_in(row)
@@ -228,19 +249,11 @@ def _relatives(row: ParsedRow, head_name: str, today: date) -> Iterator[Document
     if head_name or head:
         relatives = {HEAD: {"name": head_name, **head}} | relatives
     for key, details in relatives.items():
-        role = re.sub(r"[\d ].*", "", key)
+        role = re.sub(r"[\d ].*", "", key)  # 成员2 and "成员 F" both have the role 成员
         role = "" if role in _ROLES_WITHOUT_RELATION else role
-        if "differs" in details:
+        if "differs" in details:  # two columns give this person different values for one detail
             raise HouseholdRowsDiffer(field=details["differs"], row=row.number)
-        text = details.get("name") or (row.values["guardian"] if key == _GUARDIAN else "")
-        if not (text or details.keys() & {"phone", "identity_number", "birth_date"}):
-            continue
-        names = [(text, "")] if key == HEAD and text else split_people(text or role)
-        if not names:
-            raise CellMissing(field="relative_name")
-        if len(names) > 1 and details.keys() - {"name", "relation"}:
-            raise DetailsOfSeveral(field="relative_name", row=row.number)
-        for name, stated in names:
+        for name, stated in _names_of_relative(row, key, role, details):
             if len(name) > BY_NAME["name"].maximum:
                 raise CellTooLong(field="relative_name", most=BY_NAME["name"].maximum)
             relation = stated or details.get("relation") or role
