@@ -4,6 +4,9 @@ An entry with a ``first`` day gives the whole figure for the span from that day:
 or the answer for a period. It replaces the organisation's other stated entries in that span. A
 *total* also replaces everything below the organisation, and what is counted from the records.
 
+An entry's *meaning* is an amount (30 women trained in May), a running total (80 so far this year),
+or a *stock*: a level on one day (12 centres exist), of which only the latest counts.
+
 An entry without a meaning comes from an earlier release. It is added in the period of its day.
 """
 
@@ -132,31 +135,50 @@ class _Piece:
 def combine_amounts(entries: Iterable[Entry], period: Period) -> Combined:
     """Combine one subtree's amounts and running totals for a period within a year.
 
-    ``entries`` must hold the whole year, because a later half-year is a difference.
+    ``entries`` must hold the whole year, because a later half-year is a difference:
+
+    >>> june = Entry("/town/", "2026-06-30", Decimal(30), "running", first="2026-01-01")
+    >>> december = june._replace(day="2026-12-31", value=Decimal(80))
+    >>> second_half = Period("2026-07-01", "2026-12-31")
+    >>> combine_amounts([june, december], second_half).value
+    Decimal('50')
+    >>> combine_amounts([december], second_half)
+    Combined(value=None, is_unknown=True)
     """
+    counted = [
+        piece for piece in _cut_into_pieces(entries) if period.first <= piece.last <= period.last
+    ]
+    value = sum_of(piece.value for piece in counted)
+    reaches_back = any(piece.lacks_base and piece.first < period.first for piece in counted)
+    if reaches_back or (value or 0) < 0:
+        return Combined(None, is_unknown=True)
+    return Combined(value)
+
+
+def _cut_into_pieces(entries: Iterable[Entry]) -> list[_Piece]:
+    """Turn entries that may include each other into pieces that can simply be added."""
     by_path: dict[str, list[Entry]] = defaultdict(list)
     for entry in entries:
         by_path[entry.path].append(entry)
     pieces: dict[str, list[_Piece]] = {}
     parents = _parents(by_path)
+    # Lower organisations come first, because a total adds only what their pieces do not explain.
     for path in sorted(by_path, key=len, reverse=True):
         pieces[path] = _own_pieces(by_path[path], pieces)
-        groups: dict[tuple[str, ...], list[Entry]] = defaultdict(list)
-        for total in (entry for entry in by_path[path] if entry.is_total):
-            groups[total.excludes].append(total)
-        for totals in sorted(groups.values(), key=lambda group: min(entry.at for entry in group)):
+        for totals in _group_totals_by_area(by_path[path]):
             candidates = pieces if path in parents else (path,)
             below = [piece for key in candidates if totals[0].covers(key) for piece in pieces[key]]
             pieces[path] += _apply_spans(totals, [], below)
-    counted = [
-        piece
-        for group in pieces.values()
-        for piece in group
-        if period.first <= piece.last <= period.last
-    ]
-    value = sum_of(piece.value for piece in counted)
-    is_unknown = any(piece.lacks_base and piece.first < period.first for piece in counted)
-    return Combined(None, True) if is_unknown or (value or 0) < 0 else Combined(value)
+    return [piece for group in pieces.values() for piece in group]
+
+
+def _group_totals_by_area(entries: Iterable[Entry]) -> list[list[Entry]]:
+    """Separate an organisation's totals from before and after each merger, the earliest first."""
+    groups: dict[tuple[str, ...], list[Entry]] = defaultdict(list)
+    for entry in entries:
+        if entry.is_total:
+            groups[entry.excludes].append(entry)
+    return sorted(groups.values(), key=lambda group: min(entry.at for entry in group))
 
 
 def _parents(paths: Iterable[str]) -> set[str]:
@@ -187,6 +209,7 @@ def _own_pieces(entries: Sequence[Entry], lower: Mapping[str, list[_Piece]]) -> 
 
 def _apply_spans(spans: list[Entry], series: list[_Piece], below: list[_Piece]) -> list[_Piece]:
     """Add to ``series`` the pieces that make each span add up to its entry, and return it."""
+    # Three stable sorts: by last day, then the shorter span first, then in the order of entry.
     spans = sorted(spans, key=lambda entry: (entry.at, entry.value))
     spans.sort(key=lambda entry: entry.first, reverse=True)
     for entry in sorted(spans, key=lambda entry: entry.day):
@@ -254,33 +277,54 @@ def counted_stocks(
 ) -> list[Entry]:
     """Return the entries that make up a stock.
 
-    A total lapses once an organisation below reports in a later year. A merged organisation's stock
-    lapses when its successor's includes it. ``closures`` has the others' closing days, by path.
+    A merged organisation's stock lapses when its successor's includes it. ``closures`` has the
+    closing days of other closed organisations, by path. A total replaces the entries below it,
+    until one of those is from a later year:
+
+    >>> town = Entry("/town/", "2025-12-31", Decimal(12), "stock", is_total=True)
+    >>> village = Entry("/town/village/", "2025-06-30", Decimal(3), "stock")
+    >>> period = Period("2026-01-01", "2026-12-31")
+    >>> counted_stocks([town, village], period, {}) == [town]
+    True
+    >>> newer = village._replace(day="2026-06-30")
+    >>> counted_stocks([town, newer], period, {}) == [newer]
+    True
     """
     known = [entry for entry in entries if entry.day <= period.last]
-    in_order = sorted(known, key=lambda entry: (entry.day, entry.at, entry.value))
+    latest = _latest_stocks(known)
+    closed_paths = {path for path, day in closures.items() if day <= period.last}
+    for path in closed_paths | _recounted([*latest.values()]):
+        latest.pop(path, None)
+    added = [entry for entry in known if entry.meaning != "stock" and entry.day >= period.first]
+    counted = [*latest.values(), *added]
+    # Only a total with another entry at or below its path has anything to replace.
+    covering = _parents(entry.path for entry in counted) | {entry.path for entry in added}
+    totals = [entry for entry in latest.values() if entry.is_total and entry.path in covering]
+    for total in sorted(totals, key=lambda entry: len(entry.path)):  # the highest first
+        counted = _apply_stock_total(total, counted)
+    return counted
+
+
+def _latest_stocks(entries: Iterable[Entry]) -> dict[str, Entry]:
+    """Return each path's latest stock, unless it has another kind of entry in a later year."""
     latest: dict[str, Entry] = {}
-    for entry in in_order:
+    for entry in sorted(entries, key=lambda entry: (entry.day, entry.at, entry.value)):
         if entry.meaning == "stock":
             latest[entry.path] = entry
         elif entry.path in latest and latest[entry.path].day[:4] < entry.day[:4]:
             del latest[entry.path]
-    lapsed = {path for path, day in closures.items() if day <= period.last}
-    for path in lapsed | _recounted([*latest.values()]):
-        latest.pop(path, None)
-    added = [entry for entry in known if entry.meaning != "stock" and entry.day >= period.first]
-    counted = [*latest.values(), *added]
-    covering = _parents(entry.path for entry in counted) | {entry.path for entry in added}
-    totals = [entry for entry in latest.values() if entry.is_total and entry.path in covering]
-    for total in sorted(totals, key=lambda entry: len(entry.path)):
-        covered = [entry for entry in counted if total.covers(entry.path)]
-        counted = [entry for entry in counted if not total.covers(entry.path)]
-        is_outdated = any(entry.day[:4] > total.day[:4] for entry in covered)
-        if is_outdated or total not in covered:
-            counted += [entry for entry in covered if entry != total]
-        else:
-            counted.append(total)
-    return counted
+    return latest
+
+
+def _apply_stock_total(total: Entry, counted: Sequence[Entry]) -> list[Entry]:
+    """Keep either a total or the entries that it covers, and all entries outside it."""
+    covered = [entry for entry in counted if total.covers(entry.path)]
+    outside = [entry for entry in counted if not total.covers(entry.path)]
+    is_outdated = any(entry.day[:4] > total.day[:4] for entry in covered)
+    is_replaced_from_above = total not in covered
+    if is_outdated or is_replaced_from_above:
+        return outside + [entry for entry in covered if entry != total]
+    return [*outside, total]
 
 
 def _recounted(stocks: Sequence[Entry]) -> set[str]:

@@ -2,6 +2,10 @@
 
 A total excludes the units that a merger brought in later, and gives up those that one took away.
 A successor's own running total or stock includes the units that had merged into it by its day.
+
+For example, a town enters a total of 100, which includes a village's 20. The village then merges
+into a village of another town. The first town's total now counts as 80. A total that the second
+town entered before the merger *excludes* the village, whose 20 are added to it.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -70,14 +74,21 @@ class Mergers:
             return entry._replace(excludes=tuple(paths))
         if entry.is_total:
             entry, departed = self._fit_total(entry, entries_of)
-        else:
-            revoked = [] if is_confidential else [row for row in merged if not entry.covers(row)]
-            departed = [
-                row
-                for path in revoked
-                for row in entries_of(path)
-                if row.path == path and row.is_stated
-            ]
+            return self._deduct(entry, departed)
+        if is_confidential:
+            return entry
+        # A unit that had merged in, but no longer lies below, has had its merger revoked.
+        revoked_paths = [path for path in merged if not entry.covers(path)]
+        departed = [
+            row
+            for path in revoked_paths
+            for row in entries_of(path)
+            if row.path == path and row.is_stated
+        ]
+        return self._deduct(entry, departed)
+
+    def _deduct(self, entry: Entry, departed: Sequence[Entry]) -> Entry:
+        """Subtract the entries of the units that have left, but never go below zero."""
         if not departed:
             return entry
 
@@ -90,6 +101,7 @@ class Mergers:
 
     @cached_property
     def _once_below(self) -> dict[str, list[Unit]]:
+        """The units that have ever been below each organisation, by its id."""
         below: dict[str, list[Unit]] = {}
         for unit in self.units.values():
             for key in {key for row in unit.history for key in row.ancestors}:
@@ -142,6 +154,7 @@ class Mergers:
 
 
 def _changed_since(entry: Entry, units: Iterable[Unit]) -> list[Unit]:
+    """Return the units whose parent or merged status has changed since the entry was made."""
     return [unit for unit in units if unit.placement_at(entry.at).link != unit.history[-1].link]
 
 

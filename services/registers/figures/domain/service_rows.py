@@ -40,6 +40,21 @@ IMPORTED = "imported"
 """The ``kind`` of these presence rows."""
 
 
+def _counted_shifts(activity: EventData, event_time: str) -> list[EventData]:
+    """Return the shifts that count in the statistics, in order of their start."""
+    shifts: list[EventData] = sorted(
+        activity["shifts"], key=lambda shift: (shift["start"], shift["shift_id"])
+    )
+    if "duty_id" in activity:
+        shifts = [shift for shift in shifts if shift["shift_id"] in activity["staffed_shift_ids"]]
+    if activity["status"] in _COUNTED_STATUSES:
+        return shifts
+    if activity["status"] == "cancelled":
+        cancelled_at = activity.get("cancelled_at", event_time)
+        return [shift for shift in shifts if shift["end"] <= cancelled_at]
+    return []
+
+
 def activity_rows(activity: EventData, event_time: str, zone: tzinfo) -> list[Line]:
     """Build the rows for an activity's latest state.
 
@@ -48,14 +63,9 @@ def activity_rows(activity: EventData, event_time: str, zone: tzinfo) -> list[Li
     """
     if activity.get("voided"):
         return []
-    event_time = activity.get("cancelled_at", event_time)
-    shifts = sorted(activity["shifts"], key=lambda shift: (shift["start"], shift["shift_id"]))
-    if "duty_id" in activity:
-        shifts = [shift for shift in shifts if shift["shift_id"] in activity["staffed_shift_ids"]]
+    shifts = _counted_shifts(activity, event_time)
     held_at: str = activity.get("held_at") or ""
     if activity["status"] not in _COUNTED_STATUSES:
-        cancelled = activity["status"] == "cancelled"
-        shifts = [shift for shift in shifts if cancelled and shift["end"] <= event_time]
         held_at = ""
     if not (shifts or held_at):
         return []
@@ -64,9 +74,11 @@ def activity_rows(activity: EventData, event_time: str, zone: tzinfo) -> list[Li
     if others := len(ids) - 1 - len(_summed_ids(activity)):
         common["other_links"] = others  # the teams and the venue, which end ``ids``
     if not shifts:
+        # An activity that was held without shifts counts as one session.
         day = activity.get("held_in") or day_of(held_at, zone)
         session = {"_id": activity["activity_id"], "what": "session", "day": day}
         return [{**session, "ends": held_at, **common, **_results(activity)}]
+    # A course's lessons count together as one course. Its other shifts are sessions.
     lessons = [shift for shift in shifts if activity.get("course") and is_lesson(shift)]
     lines = [
         {"_id": shift["shift_id"], "what": "session", **shift_dates(shift, zone), **common}

@@ -112,6 +112,7 @@ def read_indicators(
         keys = [indicator.key for indicator in wanted]
         return {row["_id"]: dict.fromkeys(keys, Reading()) for row in organisations}
     known = {indicator.key: indicator for indicator in wanted}
+    # A ratio's parts are its numerator and denominator. Any other indicator is its own only part.
     needed = {key for indicator in wanted for key in indicator.parts}
     known |= context.store.indicators.get_many(needed - known.keys())
     parts = [known[key] for key in needed]
@@ -124,6 +125,8 @@ def read_indicators(
     readings: dict[str, dict[str, Reading]] = {}
     for organisation in organisations:
         values = {part.key: _over_years(part, organisation, years) for part in parts}
+        # Suppress the parts before dividing them, so that a ratio cannot reveal a hidden value.
+        # Only the coordinators of this very organisation are exempt, and not those above it.
         for key, reading in values.items():
             is_guarded = known[key].confidential and organisation["path"] not in own_paths
             if is_guarded and could_identify_people(
@@ -131,12 +134,15 @@ def read_indicators(
             ):
                 values[key] = Reading(is_suppressed=True)
         readings[organisation["_id"]] = {
-            indicator.key: _ratio(indicator, *(values[key] for key in indicator.parts))
-            if indicator.kind == "ratio"
-            else values[indicator.key]
-            for indicator in wanted
+            indicator.key: _reading_from_parts(indicator, values) for indicator in wanted
         }
     return readings
+
+
+def _reading_from_parts(indicator: Indicator, parts: dict[str, Reading]) -> Reading:
+    if indicator.kind == "ratio":
+        return _ratio(indicator, *(parts[key] for key in indicator.parts))
+    return parts[indicator.key]
 
 
 def replaced_rows(

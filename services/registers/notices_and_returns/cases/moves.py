@@ -1,4 +1,8 @@
-"""Hand the answer of an organisation that has moved to the one that now lies above it."""
+"""Hand the answer of an organisation that has moved to the one that now lies above it.
+
+A *collector* is a return that adds the answers of lower organisations to its own. If a village
+moves from town A to town B, then B collects its answer, unless A has already answered for it.
+"""
 
 from functools import partial
 
@@ -17,34 +21,44 @@ def reassign_collectors(context: Context) -> None:
 
 
 def _reassign(original_id: str, context: Context, session: ClientSession) -> None:
+    """Correct the collectors among the returns of one notice and of its passed-on copies."""
     writes = Writes(context, session)
-    found = context.store.returns.of_original(original_id, session)
-    returns = {record["organisation_id"]: record for record in found}
-    collectors = [record for record in found if record["collects"]]
-    covers = {
-        key: {*answer["covers"]}
-        for key, record in returns.items()
-        if (answer := current_answer(record)) and answer["covers"]
-    }
+    related = context.store.returns.of_original(original_id, session)
+    returns = {record["organisation_id"]: record for record in related}
+    collectors = [record for record in related if record["collects"]]
+    covers = _covered_ids_by_answerer(returns)
     for key, organisation in context.store.copies.organisations(returns).items():
-        above = [part for part in organisation["path"].split("/")[:-2] if part in returns]
-        is_sent_elsewhere = any(key in ids for holder, ids in covers.items() if holder not in above)
-        if not above or organisation["status"] != "active" or is_sent_elsewhere:
+        # The ancestors that received the notice too, the nearest last.
+        above = [
+            ancestor for ancestor in organisation["path"].split("/")[:-2] if ancestor in returns
+        ]
+        is_answered_elsewhere = any(
+            key in ids for answerer, ids in covers.items() if answerer not in above
+        )
+        if not above or organisation["status"] != "active" or is_answered_elsewhere:
             continue
         record = returns[key]
         parent = returns[above[-1]]
-        former = [
+        former_collectors = [
             row
             for row in collectors
             if record["_id"] in row["collects"] and row["organisation_id"] not in above
         ]
+        for collector in former_collectors:
+            _toggle_collected(writes, collector, record)  # removes the return
         is_left_out = parent["status"] == "answered" and key not in covers.get(above[-1], ())
-        if former or is_left_out:
-            for row in former:
-                _toggle_collected(writes, row, record)
-            if record["_id"] not in parent["collects"]:
-                _toggle_collected(writes, parent, record)
+        if (former_collectors or is_left_out) and record["_id"] not in parent["collects"]:
+            _toggle_collected(writes, parent, record)  # adds the return
     writes.restate_totals(original_id)
+
+
+def _covered_ids_by_answerer(returns: dict[str, Return]) -> dict[str, set[str]]:
+    """Map each organisation to the others that its current answer is for, if there are any."""
+    return {
+        key: set(answer["covers"])
+        for key, record in returns.items()
+        if (answer := current_answer(record)) and answer["covers"]
+    }
 
 
 def _toggle_collected(writes: Writes, collector: Return, record: Return) -> None:

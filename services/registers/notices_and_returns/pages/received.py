@@ -295,6 +295,7 @@ def _return_page(opened: OpenReturn, form: Form, rejection: Form, context: Conte
     people = [receipt["by"] for receipt in record["readers"]]
     names = names_of([*people, *(row.answer["author_id"] for row in opened.versions)], context)
     versions = [_shown_version(version, opened, names, context) for version in opened.versions]
+    # A work report is submitted from its own page, and not through this form.
     can_answer = bool(opened.answerer) and record["needs_answer"] and not record["report"]
     is_due = standing.is_missing or status.is_outdated(record)
     is_own = opened.answerer == "own"
@@ -304,13 +305,19 @@ def _return_page(opened: OpenReturn, form: Form, rejection: Form, context: Conte
     row_count = forms.count_rows(form, opened)
     carried = read_carried_file() if asks["needs_file"] else None
     form.error_labels = forms.cell_labels(asks, row_count)
+    # Once the return is answered, the form appears only while the caller corrects the answer.
+    is_editing = bool(form.sent or carried or "correct" in request.args)
+    # A notice is passed on only once, and a plan item is assigned from its own page instead.
+    can_pass_on = is_own and has_below and not (record["passed_on_id"] or record["task_id"])
+    if opened.is_sender and not is_own:
+        back = (f"{NOTICES_URL}/{record['notice_id']}", t("报送情况", "All recipients"))
+    else:
+        back = (RETURNS_URL, t("收到的通知", "Received notices"))
     return show(
         "notices_and_returns/return.html",
         title=record["title"],
         status=max(form.status, rejection.status),
-        back=(RETURNS_URL, t("收到的通知", "Received notices"))
-        if is_own or not opened.is_sender
-        else (f"{NOTICES_URL}/{record['notice_id']}", t("报送情况", "All recipients")),
+        back=back,
         url=f"{RETURNS_URL}/{record['_id']}",
         opened=opened,
         record=record,
@@ -329,12 +336,12 @@ def _return_page(opened: OpenReturn, form: Form, rejection: Form, context: Conte
         has_rate_check="is_rate_checked" in form.errors or form.ticked("is_rate_checked"),
         rejection=rejection,
         can_answer=can_answer,
-        has_form=can_answer and bool(is_due or form.sent or carried or "correct" in request.args),
+        has_form=can_answer and (is_due or is_editing),
         carried=carried,
         attach_url=attach_table_url(
             record["_id"], record["organisation_id"], asks["first"], asks["last"]
         ),
-        can_pass_on=is_own and has_below and not (record["passed_on_id"] or record["task_id"]),
+        can_pass_on=can_pass_on,
         has_below=has_below,
         units=opened.own_part.units,
         fields=[_field(question, opened, form) for question in opened.questions],

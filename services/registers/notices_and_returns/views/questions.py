@@ -97,34 +97,44 @@ class _Figures:
     units: Sequence[MergedUnit]
 
     def question(self, record: Return, part: OwnPart, collected: Decimal | None) -> AskedIndicator:
-        """Suggest all that the answer will replace.
+        """Suggest a value for the own part that includes everything the answer will replace.
 
-        That is the value last sent, or the new count if the earlier one was sent unchanged, with
-        the changes by mergers. An earlier stock says nothing of today's, unless one is taken over.
+        The suggestion is a base value plus the shares of merged units (see ``mergers``). The base
+        is counted from the records, unless the recipient has sent or entered another value.
         """
-        key = self.indicator.key
-        previous = part.previous
-        joined = self._shares(1)
+        merged_shares = self._shares(1)
         own_units = [unit for unit in self.units if unit.is_own]
         base = self._counted([unit for unit in own_units if not unit.change])
         source: Source | None = None if base is None else "records"
-        sent = previous["own_figures"].get(key) if previous else None
-        if previous and sent and (base is None or sent != previous["counted"].get(key)):
-            base = Decimal(sent)
+        sent = self._value_to_repeat(part, has_count=base is not None)
+        if sent is not None:
+            base = sent
             source = "answer"
-            joined = joined | self._shares(-1)
+            merged_shares |= self._shares(-1)  # the sent value includes the units that have left
         elif self.indicator.kind == "stock" and not any(unit.share for unit in own_units):
-            joined = {}
+            merged_shares = {}  # an earlier stock says nothing about today's
         elif not record["answer"]:
+            # A first answer replaces the figures entered for the period, so it starts from them.
             own = self._alone(self.home_id)
-            if own.value not in (None, base) and (joined or _not_negative(own.value)):
+            if own.value not in (None, base) and (merged_shares or _not_negative(own.value)):
                 base = own.value
                 source = "entries" if own.has_entries else "records"
-        suggested = _not_negative(sum_of([base, *joined.values()]))
+        suggested = _not_negative(sum_of([base, *merged_shares.values()]))
         counted = self._counted(own_units)
-        if joined and source != "answer" and suggested != counted:
+        if merged_shares and source != "answer" and suggested != counted:
             source = "entries"
-        return AskedIndicator(self.indicator, collected, counted, suggested, source, joined)
+        return AskedIndicator(self.indicator, collected, counted, suggested, source, merged_shares)
+
+    def _value_to_repeat(self, part: OwnPart, *, has_count: bool) -> Decimal | None:
+        """Return the value last sent, unless it was just a count that can now be made afresh."""
+        if not part.previous:
+            return None
+        sent = part.previous["own_figures"].get(self.indicator.key)
+        if not sent:
+            return None
+        if has_count and sent == part.previous["counted"].get(self.indicator.key):
+            return None
+        return Decimal(sent)
 
     def _alone(self, key: str) -> Reading:
         """Return an organisation's reading without those of the others below it."""

@@ -166,12 +166,33 @@ def _repeated_shares(
             for holder, answer in answers.items()
             if key in answer["covers"]
         )
+        # The last holder keeps the share: the one now above the unit, or else the latest to answer.
         for *_, holder in holders[:-1]:
             repeated[holder][key] = shares.parts_of([holder]).get(key, {})
     return repeated
 
 
+def _asked_figures(answer: Answer | None, asked: Sequence[Indicator]) -> dict[str, str]:
+    """Return an answer's figures for the indicators that are asked of its organisation."""
+    stored = answer["figures"] if answer else {}
+    return {item.key: stored[item.key] for item in asked if item.key in stored}
+
+
+def _counted_elsewhere(figures: dict[str, str], shares: Iterable[Figures]) -> Figures:
+    """Sum the shares that another answer includes, each figure up to the value answered.
+
+    >>> _counted_elsewhere({"trained": "10"}, [{"trained": Decimal(4)}, {"trained": Decimal(8)}])
+    {'trained': Decimal('10')}
+    """
+    return {
+        key: min(value, Decimal(figures[key]))
+        for key, value in sum_figures(shares).items()
+        if value and key in figures
+    }
+
+
 def _tally(returns: Sequence[Return], asks: Asks, context: Context) -> Tally:
+    """Build a line for each recipient as it answered, and totals that count nothing twice."""
     standings = standings_of(returns, context)
     threshold = context.settings.privacy_threshold
     indicators = indicators_of(asks, context)
@@ -186,14 +207,10 @@ def _tally(returns: Sequence[Return], asks: Asks, context: Context) -> Tally:
     for standing in standings:
         asked = asked_of(standing.organisation, indicators, threshold)
         answer = standing.answer
-        stored = answer["figures"] if answer else {}
-        figures = {item.key: stored[item.key] for item in asked if item.key in stored}
+        figures = _asked_figures(answer, asked)
+        # A village that has moved may be in the answers of both its old and its new town.
         shares = repeated.get(standing.organisation["_id"], {})
-        elsewhere = {
-            key: min(value, Decimal(figures[key]))
-            for key, value in sum_figures(shares.values()).items()
-            if value and key in figures
-        }
+        elsewhere = _counted_elsewhere(figures, shares.values())
         if answer and not standing.included_in:
             counted.append({key: Decimal(figures[key]) - elsewhere.get(key, 0) for key in figures})
             rows += (row for row in answer["rows"] if row["organisation_id"] not in shares)
