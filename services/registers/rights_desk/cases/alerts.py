@@ -156,16 +156,24 @@ class Alerts:
     def _due_desks(
         self, change: CaseChange, chain: Sequence[Desk], alerts: dict[str, Alert]
     ) -> list[Desk]:
+        """Return the desks that this change must alert.
+
+        ``chain`` has the case's desk and those above it, nearest first. ``alerts`` is by desk id.
+        """
         recipients = self.recipients(chain)
         if _has_new_danger(change) and not change.record.get("alerted_at"):
+            # No alert is waiting to be acknowledged, so the desks alerted earlier hear again too.
             return [desk for desk in chain if desk in recipients or desk.id in alerts]
         due = [desk for desk in recipients if desk.id not in alerts]
-        if change.transition == "escalate":
-            return due or [desk for desk in chain if desk.id not in alerts][:1]
+        if change.transition == "escalate" and not due:
+            not_alerted = [desk for desk in chain if desk.id not in alerts]
+            return not_alerted[:1]
         if change.transition == UNDELIVERED:
-            failed = {key for key, alert in alerts.items() if alert.get("is_undelivered")}
-            above = (upper for lower, upper in pairwise(chain) if lower.id in failed)
-            due += [desk for desk in above if desk.id not in alerts and desk not in due]
+            # Add the desk above each one that the messages did not reach.
+            failed_ids = {key for key, alert in alerts.items() if alert.get("is_undelivered")}
+            for lower, upper in pairwise(chain):
+                if lower.id in failed_ids and upper.id not in alerts and upper not in due:
+                    due.append(upper)
         return due
 
     def _notify_members(

@@ -50,6 +50,11 @@ _REGISTER_FORM = input_schema("help_register_form", exports.REGISTER_INPUTS)
 _RECORD_FORM = input_schema("help_record_form", exports.RECORD_INPUTS)
 
 
+def _change_field(fields: Sequence[CaseField], name: str, **changes: Any) -> list[CaseField]:
+    """Return the fields, with the named one replaced by a changed copy."""
+    return [replace(field, **changes) if field.name == name else field for field in fields]
+
+
 class HelpRequestPages(CasePages):
     """The standard pages, with a short intake form, safety prompts and the two exports."""
 
@@ -155,38 +160,40 @@ class HelpRequestPages(CasePages):
     def show_form(
         self, form: Form, title: str, fields: Sequence[CaseField], key: str = "", **variables: Any
     ) -> Response:
-        case = self.cases.find_by_id(key, by=current())
-        if case and is_dangerous(case):
-            fields = [
-                replace(field, choices=_WITHOUT_MEDIATION) if field.name == "outcome" else field
-                for field in fields
-            ]
-        if case and case.get("category") and request.path.endswith("/accept"):
-            fields = [field for field in fields if field.name != "category"]
-        if case and case.has_content and request.path.endswith("/referral_reply"):
-            awaited = self.cases.get(key, by=current()).get("awaited_agencies") or ()
-            agencies = {name: (name, name) for name in awaited}
-            fields = [
-                replace(field, kind="choice", radios=True, choices=agencies)
-                if field.name == "body"
-                else field
-                for field in fields
-            ]
+        """Fit a form to the help request and the caller. ``key`` is the id of a saved request."""
+        if case := self.cases.find_by_id(key, by=current()):
+            fields = self._fit_fields_to_case(fields, case, key)
         variables |= self._desk_context()
         if request.path.endswith(("/new", "/accept")):
+            # A desk member must classify the request. Anyone else must describe it for the desk.
             needed = "category" if variables["is_member"] else "story"
-            fields = [
-                replace(field, required=True) if field.name == needed else field for field in fields
-            ]
+            fields = _change_field(fields, needed, required=True)
+        hidden: set[str] = set()
         if request.path.endswith("/new"):
             title = t("登记求助", "Record a request")
-            unasked = [] if variables["is_member"] else ["petition", "petition_number"]
-            if not current().has("organiser"):  # who cannot look people up
-                unasked.append("excluded_people")
-            fields = [field for field in fields if field.name not in unasked]
+            if not variables["is_member"]:
+                hidden.update(("petition", "petition_number"))
+            if not current().has("organiser"):  # the caller cannot look people up
+                hidden.add("excluded_people")
         if key:  # saved exclusions cannot be edited, and a transition adds new ones
-            fields = [field for field in fields if field.name not in EXCLUSION_LISTS]
+            hidden.update(EXCLUSION_LISTS)
+        fields = [field for field in fields if field.name not in hidden]
         return super().show_form(form, title, fields, key, **variables)
+
+    def _fit_fields_to_case(
+        self, fields: Sequence[CaseField], case: CaseView, key: str
+    ) -> Sequence[CaseField]:
+        """Remove the fields and choices that do not apply to a saved help request."""
+        if is_dangerous(case):
+            fields = _change_field(fields, "outcome", choices=_WITHOUT_MEDIATION)
+        if case.get("category") and request.path.endswith("/accept"):
+            fields = [field for field in fields if field.name != "category"]
+        if case.has_content and request.path.endswith("/referral_reply"):
+            # Only an agency with an open referral can reply.
+            awaited = self.cases.get(key, by=current()).get("awaited_agencies") or ()
+            agencies = {name: (name, name) for name in awaited}
+            fields = _change_field(fields, "body", kind="choice", radios=True, choices=agencies)
+        return fields
 
     def register_page(self) -> Response:
         today = self.context.today
