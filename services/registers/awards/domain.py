@@ -276,13 +276,22 @@ def unmet_rules(award: Record, nomination: Record, held: Sequence[HeldHonour]) -
     if (nomination["minutes"] or 0) < (award["min_hours"] or 0) * 60:
         yield NomineeHoursTooLow(hours=award["min_hours"])
     if award["min_age"] or award["max_age"]:
-        age = age_range(nomination["birth_date"] or "", date.fromisoformat(award["nominate_by"]))
-        lowest = award["min_age"] or 0
-        highest = award["max_age"] or age.oldest
-        if age.oldest < lowest or age.youngest > highest:
-            yield NomineeAgeOutside(age=age.label)
-        elif age.youngest < lowest or age.oldest > highest:
-            yield NomineeAgeUnknown()
+        yield from _unmet_age_limits(award, nomination["birth_date"] or "")
+
+
+def _unmet_age_limits(award: Record, birth_date: str) -> Iterator[Refusal]:
+    """Check the age on the closing date. An incomplete date of birth gives a range of ages.
+
+    With a maximum of 35, a nominee aged 36 or 37 is too old. For one aged 35 or 36, the full date
+    of birth is needed.
+    """
+    age = age_range(birth_date, date.fromisoformat(award["nominate_by"]))
+    lowest = award["min_age"] or 0
+    highest = award["max_age"] or age.oldest
+    if age.oldest < lowest or age.youngest > highest:
+        yield NomineeAgeOutside(age=age.label)
+    elif age.youngest < lowest or age.oldest > highest:
+        yield NomineeAgeUnknown()
 
 
 def max_officials(award: Record) -> int:

@@ -29,23 +29,33 @@ class SheetCell(NamedTuple):
     style: str
 
 
+def _format_cell(value: Cell, head: str) -> tuple[str, str]:
+    """Return a cell's text and its CSS class.
+
+    >>> _format_cell(1200, "金额（元）"), _format_cell("2026-03-08", "日期")
+    (('1,200.00', 'number'), ('2026-03-08', 'text-nowrap'))
+    """
+    text = "" if value is None else str(value)
+    if isinstance(value, int | float):
+        if "元" in head or "yuan" in head:
+            text = f"{value:,.2f}"
+        return text, "number"
+    if text[4:5] == "-":  # a date
+        return text, "text-nowrap"
+    if text[:1].isdigit() and "人次" in text:
+        return text, "quantities"
+    if 0 < len(text) <= 4:  # a name or a state
+        return text, "short"
+    return text, ""
+
+
 def sheet_cells(
     table: Table, row: Sequence[Cell], *, is_total: bool = False, title_column: int = 1
 ) -> list[SheetCell]:
     """Format a row. A total row labels only its sums. ``title_column`` heads it on a phone."""
     cells = []
     for position, (head, value) in enumerate(zip(table.heads, row, strict=False)):
-        text = "" if value is None else str(value)
-        style = ""
-        if isinstance(value, int | float):
-            text = f"{value:,.2f}" if "元" in head or "yuan" in head else text
-            style = "number"
-        elif text[4:5] == "-":  # a date
-            style = "text-nowrap"
-        elif text[:1].isdigit() and "人次" in text:
-            style = "quantities"
-        elif 0 < len(text) <= 4:  # a name or a state
-            style = "short"
+        text, style = _format_cell(value, head)
         style += _width_style(text)
         is_labelled = not is_total or (text and (style == "number" or position > 1))
         if position == (0 if is_total else title_column) and style != "number":

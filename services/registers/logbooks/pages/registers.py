@@ -5,6 +5,8 @@ A layout is a saved selection of columns; its ``heads`` pair each heading with a
 
 import re
 from collections.abc import Sequence
+from datetime import date
+from typing import Any
 
 from flask import Response, request
 from marshmallow import fields
@@ -77,11 +79,30 @@ def pages(context: Context) -> Pages:
     return routes
 
 
+def _numbered_cells(rows: Sequence[Row], columns: Sequence[str]) -> list[list[Any]]:
+    """Return each row's values for these columns, numbering the rows from 1."""
+    numbered = ({**row, NUMBER.name: number} for number, row in enumerate(rows, 1))
+    return [[row.get(column, "") for column in columns] for row in numbered]
+
+
+def _year_just_ended(shown_year: int, today: date) -> int | None:
+    """Return last year if the page shows this year while last year is still being reported on.
+
+    >>> _year_just_ended(2027, date(2027, 1, 15)), _year_just_ended(2027, date(2027, 3, 1))
+    (2026, None)
+    """
+    reviewed_year = year_in_review(today)
+    if shown_year == today.year and reviewed_year < today.year:
+        return reviewed_year
+    return None
+
+
 def _register_page(context: Context, name: str) -> Response:
     home = selected_organisation(context)
     args = load_query(RegisterArgs())
     definition = register_of(name).with_custom_columns(home["path"], context)
     year = args["year"] or context.today.year
+    # A caller who wants the unmasked rows of a confidential register must give a reason.
     unmask = Form()
     reason = ""
     if unmask.sent and unmask.attempt(lambda: unmask.load(RegisterExport())):
@@ -98,6 +119,7 @@ def _register_page(context: Context, name: str) -> Response:
     else:
         heads = _page_headings(definition, heads)
         rows = [_page_row(row) for row in rows]
+    columns = [head["column"] for head in heads]
     halves = ("", t("上半年", ", 1st half"), t("下半年", ", 2nd half"))
     when = t(f"{year}年", f" {year}") + halves[args["half"] or 0]
     table = Table(
@@ -106,19 +128,15 @@ def _register_page(context: Context, name: str) -> Response:
             f"{home['name']}: {en_title}{when}",
         ),
         [head["head"] for head in heads],
-        [
-            [{**row, NUMBER.name: number}.get(head["column"], "") for head in heads]
-            for number, row in enumerate(rows, 1)
-        ],
+        _numbered_cells(rows, columns),
         _source_note(definition, heads),
         footer=export_footer(FAMILIES, current(), context) if reason else "",
-        signature_column=next(
-            (index for index, head in enumerate(heads) if head["column"] == "signature"), None
-        ),
+        signature_column=columns.index("signature") if "signature" in columns else None,
     )
-    summed = [index for index, head in enumerate(heads) if head["column"] in definition.summed]
-    if not definition.is_truncated(rows):
+    summed = [index for index, column in enumerate(columns) if column in definition.summed]
+    if not definition.is_truncated(rows):  # a sum of only some rows would be wrong
         table = table.with_total(summed, language())
+    title_columns = [index for index, column in enumerate(columns) if column in _TITLE_COLUMNS]
     subject = re.sub(r"(台账|记录|表)$", "", zh_title)  # 执委代表台账 keeps its 表
     return table_response(
         table.with_signatures(home["name"], language()),
@@ -129,12 +147,8 @@ def _register_page(context: Context, name: str) -> Response:
         empty_title=t(f"{when}还没有{subject}记录", f"{en_title}: no records for{when}"),
         blank_columns=[] if selected else _blank_columns(table),
         entry_url=entry_url(name),
-        title_column=next(
-            (index for index, head in enumerate(heads) if head["column"] in _TITLE_COLUMNS), -1
-        ),
-        ended_year=year - 1
-        if year_in_review(context.today) == year - 1 != context.today.year
-        else None,
+        title_column=title_columns[0] if title_columns else -1,
+        ended_year=_year_just_ended(year, context.today),
         status=unmask.status,
         years=_year_options(year, context.today.year),
         unmask=unmask if definition.unmasked_rows else None,

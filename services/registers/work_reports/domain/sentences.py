@@ -1,17 +1,27 @@
-"""Sentence templates, which define a report's figures and state them in the fewest words.
+"""Templates that define the work report's figures, and state them in short sentences.
 
-A sentence has one clause for each figure, and leaves out those that are zero. With
+A ``Sentence`` has one ``Clause`` for each figure. The figure's name joins those of both, as in
+``help.calls``. Composing gives a list of *pieces*: literal text, and references to figures, whose
+current values are filled in when the text is rendered.
 
-    Sentence("help", [
-        Clause("visits", "接待来信来访{}人次", "{} by letter or in person", "人次", ...),
-        Clause("calls", "来电{}人次", "{} by phone", "人次", ..., joint="、"),
-    ])
+>>> from services.registers.work_reports.domain.pieces import render_text
+>>> sentence = Sentence("help", [
+...     Clause("visits", "接待来访{}人次", "{} visit[s]", "人次", Figure()),
+...     Clause("calls", "来电{}人次", "{} call[s]", "人次", Figure(), joint="、"),
+... ])
+>>> def write(visits, calls, language):
+...     numbers = {"help.visits": Number(visits, "人次"), "help.calls": Number(calls, "人次")}
+...     pieces = compose_sentence(sentence, numbers, language)
+...     return render_text(pieces, numbers, language, threshold=5)
+>>> write(3, 4, "zh")
+'接待来访3人次、来电4人次。'
+>>> write(3, 1, "en")
+'3 visits, 1 call.'
+>>> write(3, 0, "zh")  # a figure of zero is left out
+'接待来访3人次。'
 
-3 visits and 4 calls read 接待来信来访3人次、来电4人次。 and no calls read 接待来信来访3人次。
-The figures are named ``help.visits`` and ``help.calls``.
-
-The API's ``sentences`` and the Excel file list these. The page and the Word file have the
-paragraphs that ``prose`` writes from the same figures.
+The API's ``sentences`` and the Excel file list these sentences. The page and the Word file show
+longer paragraphs, which the ``prose`` module writes from the same figures.
 """
 
 from collections.abc import Mapping, Sequence
@@ -40,18 +50,21 @@ class Clause:
     joint: str = "，"
     """The Chinese separator from the previous clause."""
     is_shown: bool | None = None
-    """Overrides the rule that omits zero, for a figure that tells zero from no answer."""
+    """True or False shows or hides the clause whatever its value, so that a zero can be shown."""
     en_object: str = ""
     """The English wording after a verb, if ``en`` cannot stand there."""
     statement: Words | None = None
     """The wording with a subject and a verb of its own, for an indicator."""
     register: str = ""
-    """The id of the custom register that it counts or sums."""
+    """The id of the custom register whose rows the figure counts or sums, if any."""
     subject: str = ""
-    """The Chinese name of what it counts, which its register's next clauses do not repeat."""
+    """The Chinese name of the thing counted. Later clauses about the same register omit it."""
 
     def is_reportable(self, number: Number) -> bool:
-        """Reject zero, and rates above 100%, whose denominator has not been fully reported."""
+        """Return whether the report should state this value.
+
+        It omits zero. It also omits a rate above 100%, whose denominator is not fully reported.
+        """
         if self.is_shown is not None:
             return self.is_shown
         is_impossible = number.unit == PERCENT and (number.value or 0) > _MAX_PERCENT
@@ -85,22 +98,32 @@ def compose_sentence(sentence: Sentence, numbers: Mapping[str, Number], language
     ``numbers`` has the values by figure name.
     """
     is_english = language == "en"
+    chinese_lead, english_lead = sentence.lead
     pieces: Text = []
     for name, clause in sentence.by_figure_name.items():
         if not clause.is_reportable(numbers[name]):
             continue
         if not pieces:
-            pieces.append(sentence.lead[is_english])
+            pieces.append(english_lead if is_english else chinese_lead)
+        elif is_english:
+            pieces.append(", ")
         else:
-            pieces.append(", " if is_english else clause.joint)
-        pieces += fill_template(name, clause.en if is_english else clause.zh, numbers, language)
+            pieces.append(clause.joint)
+        template = clause.en if is_english else clause.zh
+        pieces += fill_template(name, template, numbers, language)
     if pieces:
         pieces.append("." if is_english else "。")
     return [piece for piece in pieces if piece]
 
 
 def fill_template(name: str, template: str, numbers: Mapping[str, Number], language: str) -> Text:
-    """Put a figure in place of the template's {}, making English words agree with its value."""
+    """Put a figure in place of the template's {}, making English words agree with its value.
+
+    If the words after the figure are singular, the figure also stores their plural form:
+
+    >>> fill_template("courses", "held {} course[s]", {"courses": Number(1, "期")}, "en")
+    ['held ', {'figure': 'courses', 'about': False, 'plural': ' courses'}, ' course']
+    """
     figure = figure_piece(name)
     if language != "en":
         before, _, after = template.partition("{}")
