@@ -1,12 +1,13 @@
 """Check a job's file: validate its rows, and store its review and its open questions."""
 
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from itertools import chain
 
 from shared.ids import new_id
 from shared.imports import jobs
 from shared.imports.choices import SKIP, Choices
+from shared.imports.extraction import ExtractedTable
 from shared.imports.importer import Entry, Importer
 from shared.imports.mapping import read_rules
 from shared.imports.masking import mask_ids
@@ -31,56 +32,44 @@ _ANSWERS = ("answers", "confirmed")
 def check_file(
     importer: Importer, job: Document, database: Db, clock: Clock
 ) -> tuple[list[Entry], Document]:
-    """Return the new entries, and the results to store in the job."""
+    """Read and validate the file. Return the new entries, and the results to store in the job.
+
+    The entries are not written here. The review, which the preview page shows, is saved.
+    """
     upload = jobs.unseal_upload(importer, job)
     table = jobs.extract(importer, upload, jobs.is_from_page(job), importer.known_places(job))
     choices = read_rules(upload.mapping, importer.columns)[1]
     is_preview = job["dry_run"] and job.get("preview")
     recorder = ReviewRecorder(table, importer.columns) if is_preview else None
-    overview: Overview = {
-        "tables": recorder.tables if recorder else [],
-        "choices": list(list_choices(choices, table, importer.columns, upload.labels)),
-        "constants": {name: mask_ids(text) for name, text in choices.constants.items()},
-        "defaults": [masked_text(*words) for words in table.defaults.values()],
-        "unused": [*table.unused.values()],
-        "problem": error_text(table.problem) if table.problem else None,
-    }
+    overview = _build_overview(importer, table, choices, upload.labels, recorder)
     if recorder:
-        overview["filters"] = list_filters(table, importer.columns, choices)
         for doubted in find_doubted_rows(table.proposals, table.rows):
             recorder.add_doubt(*doubted)
     sealed = same_file.seal_choices(
         importer, job["_id"], upload.file[1], upload.mapping, upload.labels
     )
-    reasons = (
-        reason for item in table.layouts if not item.problem for reason in item.skipped.values()
-    )
-    skipped_by_choice = sum(reason == BY_CHOICE for reason in reasons)
-    skipped_by_choice += sum(len(layout.uncounted) for layout in table.layouts)
+    skipped_by_choice = _count_skipped_by_choice(table)
+    # Drop the other references to the file's content, so that each row's cells are freed as soon
+    # as the row is validated.
     del upload
-    table.layouts.clear()  # so that each row's cells are freed once it is checked
+    table.layouts.clear()
+
     validation = ImportValidation(importer, job, recorder)
     if table.problem:
         validation.questions.add(table.problem.questions)
     else:
         validation.run(table.rows, _progress_recorder(job["_id"], database))
     validation.questions.add(table.proposals)
+
     outcome = validation.outcome() | {"unmapped": True if table.problem else None}
     outcome["ignored"] = table.ignored  # a register may have gained a column since the upload
     outcome["skipped_by_choice"] = skipped_by_choice
     outcome["unconfirmed"] = True if table.proposals and jobs.is_strict(job) else None
     if not importer.confidential:
         outcome["edits"] = _list_edits(overview, choices)
-    questions = validation.questions.to_json()
-    if job.get("preview") and not recorder:  # once confirmed, it can no longer be answered
-        questions = [item for item in questions if item["is_proposal"] and not item["count"]]
-    if recorder or questions:
-        outcome["review"] = new_id()
-        until = clock() + jobs.PREVIEW_LIFETIME
-        # The overview is last, as the pages count each table's refused rows.
-        pages = chain(recorder.pages(validation.known), [(OVERVIEW, overview)]) if recorder else ()
-        parts: Iterator[tuple[str, object]] = chain([(QUESTIONS, questions)], pages)
-        reviews.save(database, importer, job["_id"], outcome["review"], parts, until)
+    if review_id := _save_review(validation, overview, database, clock):
+        outcome["review"] = review_id
+
     is_imported = not (job["dry_run"] or is_refused(job, outcome))
     if is_imported and validation.entries:
         outcome |= sealed
@@ -89,6 +78,58 @@ def check_file(
     if is_imported and job.get("layout"):
         remembered.remember(database, importer, job["layout"], choices, clock())
     return validation.entries, outcome
+
+
+def _build_overview(
+    importer: Importer,
+    table: ExtractedTable,
+    choices: Choices,
+    labels: Mapping[str, list[str]],
+    recorder: ReviewRecorder | None,
+) -> Overview:
+    """Summarise how the file was read. Only a preview has a ``recorder``, tables and filters."""
+    overview: Overview = {
+        "tables": recorder.tables if recorder else [],
+        "choices": list(list_choices(choices, table, importer.columns, labels)),
+        "constants": {name: mask_ids(text) for name, text in choices.constants.items()},
+        "defaults": [masked_text(*words) for words in table.defaults.values()],
+        "unused": [*table.unused.values()],
+        "problem": error_text(table.problem) if table.problem else None,
+    }
+    if recorder:
+        overview["filters"] = list_filters(table, importer.columns, choices)
+    return overview
+
+
+def _count_skipped_by_choice(table: ExtractedTable) -> int:
+    """Count the rows that the uploader left out, one by one or by the value in a column."""
+    count = 0
+    for layout in table.layouts:
+        if not layout.problem:
+            count += sum(reason == BY_CHOICE for reason in layout.skipped.values())
+        count += len(layout.uncounted)
+    return count
+
+
+def _save_review(
+    validation: ImportValidation, overview: Overview, database: Db, clock: Clock
+) -> str | None:
+    """Store the open questions and a preview's pages, if there are any. Return the review's id."""
+    job = validation.job
+    recorder = validation.recorder
+    questions = validation.questions.to_json()
+    is_confirmed_preview = job.get("preview") and not recorder
+    if is_confirmed_preview:  # its questions can no longer be answered
+        questions = [item for item in questions if item["is_proposal"] and not item["count"]]
+    if not (recorder or questions):
+        return None
+    review_id = new_id()
+    until = clock() + jobs.PREVIEW_LIFETIME
+    # The overview is last, as the pages count each table's refused rows.
+    pages = chain(recorder.pages(validation.known), [(OVERVIEW, overview)]) if recorder else ()
+    parts: Iterator[tuple[str, object]] = chain([(QUESTIONS, questions)], pages)
+    reviews.save(database, validation.importer, job["_id"], review_id, parts, until)
+    return review_id
 
 
 def _progress_recorder(job_id: str, database: Db) -> Callable[[int], None]:
@@ -119,7 +160,9 @@ def _list_edits(overview: Overview, made: Choices) -> list[Document]:
     listed = sorted(choices, key=lambda choice: choice["path"][0] != "cells")
     edits: list[Document] = []
     for item in listed[:_MAX_EDITS]:
-        (part, name, *_), zh, en = item["path"], item["zh"], item["en"]
+        part, name = item["path"][:2]
+        zh = item["zh"]
+        en = item["en"]
         if part == "counted" and SKIP in made.counted[name].values():
             zh = f"“{name}”：部分行不导入"
             en = f"“{name}”: some rows left out"

@@ -1,4 +1,9 @@
-"""Extract the rows from the sheets of an uploaded file, and account for everything else."""
+"""Extract the rows from the sheets of an uploaded file, and report everything that is left out.
+
+``extract_table`` is the entry point. It finds the tables of the file, each a ``Layout``, decides
+which field each column holds, and builds the rows. Their cells are still text: ``validation``
+parses them afterwards.
+"""
 
 import re
 from collections import Counter
@@ -47,6 +52,7 @@ from shared.spreadsheets import NotATable, Sheet, iter_sheets
 from shared.spreadsheets.sheets import MAX_ROWS, too_long
 from shared.storage.mongo import Document
 
+# The name of a sheet without records: 填表说明 (instructions), 封面 (cover), 目录 (contents).
 _NOT_DATA = re.compile("说明|封面|目录|guide|instructions|read ?me", re.I)
 _SAMPLE_LINES = 40
 _MAX_EXAMPLES = 3
@@ -138,34 +144,55 @@ def extract_table(
     release_free_memory()  # the reader's buffers are as large as the rows built from here on
     for sheet in filter(lambda sheet: sheet.hidden, sheets):
         table.record_skipped(sheet.name, HIDDEN_SHEET)
+
     layouts = list(reader.find_layouts(sheets, table.replaced, on_page=on_page))
     wanted = [layout for layout in layouts if not layout.problem]
-    reader.settle(wanted, interpret, places)
+    reader.settle(wanted, interpret, places)  # gives a ``problem`` to tables that lack a column
     read = [(layout, list(reader.rows(layout))) for layout in wanted if not layout.problem]
     table.rows = [row for _, rows in read for row in rows]
     if len(table.rows) > max_rows:
         raise too_long(max_rows)
-    if for_review and not read:  # so that everything is asked in one round
+
+    if for_review and not read:
+        # No table is complete. Read those that answers can complete, so that the uploader gets
+        # their proposals in the same round as their questions.
         read = [(item, _read_waiting(item, columns)) for item in wanted if _awaits_columns(item)]
-    inferred = [(t, rows) for t, rows in read if rows and not (t.is_mapped or t.is_verbatim)]
-    for layout, rows in inferred:
-        table.defaults = dict(review_defaults(layout, rows, columns, places)) | table.defaults
-        table.defaults |= layout.assumed
-    table.proposals = list_proposals([layout for layout, _ in inferred], columns)
-    table.proposals += list_facets(inferred, columns)
-    tables = Counter(layout.sheet for layout in layouts)
+    _add_defaults_and_proposals(table, read, columns, places)
+    tables_per_sheet = Counter(layout.sheet for layout in layouts)
     for layout in layouts:
         layout.fields |= find_remarks(layout, columns)
-        _report_unused(table, layout, is_alone=tables[layout.sheet] == 1)
+        _report_unused(table, layout, is_alone=tables_per_sheet[layout.sheet] == 1)
+
     problem = _find_problem(layouts)
     if not (problem or table.rows):
         problem = NotATable(name=file[0], zh="没有数据行", en="it has no data rows", field="file")
-    if problem and not (for_review and any(layout.below for layout in layouts)):
+    can_be_reviewed = for_review and any(layout.below for layout in layouts)
+    if problem and not can_be_reviewed:
         raise problem
     if for_review:
         table.layouts = layouts
         table.problem = problem
     return table
+
+
+def _add_defaults_and_proposals(
+    table: ExtractedTable,
+    read: Sequence[tuple[Layout, list[Row]]],
+    columns: Sequence[Column],
+    places: KnownPlaces | None,
+) -> None:
+    """Collect the guesses to confirm. A mapping file or a Kindhours export needs no guessing."""
+    inferred = [
+        (layout, rows)
+        for layout, rows in read
+        if rows and not (layout.is_mapped or layout.is_verbatim)
+    ]
+    for layout, rows in inferred:
+        defaults = dict(review_defaults(layout, rows, columns, places))
+        table.defaults = defaults | table.defaults  # an earlier table's example stays
+        table.defaults |= layout.assumed
+    table.proposals = list_proposals([layout for layout, _ in inferred], columns)
+    table.proposals += list_facets(inferred, columns)
 
 
 def _awaits_columns(layout: Layout) -> bool:
@@ -350,37 +377,58 @@ def _build_field_map(layout: Layout, columns: Sequence[Column], rules: FieldMap 
 
 
 def _report_unused(table: ExtractedTable, layout: Layout, *, is_alone: bool) -> None:
-    if error := layout.problem:
-        lines = [] if is_alone else (*layout.above, *layout.header, *layout.below)
-        reason = error.text("zh"), error.text("en")
-        if layout.label or lines or not error.questions:
-            table.record_skipped(layout.label, reason, [line.number for line in lines])
+    """Record the parts of a table that are not imported. ``is_alone``: its sheet has no other."""
+    error = layout.problem
+    if not error:
+        _report_skipped_lines(table, layout)
+        _report_unused_columns(table, layout)
         return
+    lines = [] if is_alone else [*layout.above, *layout.header, *layout.below]
+    is_whole_file = not (layout.label or lines)
+    if is_whole_file and error.questions:
+        return  # the questions say what is wrong
+    reason = error.text("zh"), error.text("en")
+    table.record_skipped(layout.label, reason, [line.number for line in lines])
+
+
+def _report_skipped_lines(table: ExtractedTable, layout: Layout) -> None:
+    """Record the lines above the header, and each run of lines that is skipped for one reason."""
     if layout.above:
         numbers = [line.number for line in layout.above]
         table.record_skipped(layout.label, ABOVE_HEADER, numbers, next(iter(layout.titles), ""))
     skipped = (line for line in layout.below if line.number in layout.skipped)
     for reason, group in groupby(skipped, key=lambda line: layout.skipped[line.number]):
         lines = list(group)
-        names = (heading.text_in(lines[0]) for heading in layout.headings_of("name"))
-        cells = (*filter(is_full_name, names), *lines[0].cells)
-        text = "" if lines[0].hidden else next(filter(has_text, cells), "")
-        if text or lines[0].hidden:
+        first = lines[0]
+        # Quote the person's name, or else the first filled cell. A hidden line is not quoted.
+        names = (heading.text_in(first) for heading in layout.headings_of("name"))
+        cells = (*filter(is_full_name, names), *first.cells)
+        text = "" if first.hidden else next(filter(has_text, cells), "")
+        if text or first.hidden:
             numbers = [line.number for line in lines]
             has_others = any(text not in line.cells for line in lines)
             table.record_skipped(layout.label, reason, numbers, text, has_others=has_others)
+
+
+def _report_unused_columns(table: ExtractedTable, layout: Layout) -> None:
+    """Name the columns without a field, and quote those that the review shows nowhere else."""
     filters = table.rows[0].field_map.where if table.rows else {}
-    offered = {name for tick in layout.offers for name in tick.on.headings} | filters.keys()
+    offered = {name for tick in layout.offers for name in tick.on.headings}
     for heading in layout.headings_of(""):
+        if heading.name in filters:
+            continue  # the mapping file uses it to select rows
         name = mask_long_numbers(heading.name)
         is_filled = heading.parts or any(layout.texts(heading))
-        if is_filled and name not in table.ignored and heading.name not in filters:
+        if is_filled and name not in table.ignored:
             table.ignored.append(name)
-        is_shown = name in table.unused or heading.name in offered or is_serial_heading(name)
-        is_shown = is_shown or is_settled_name(layout, heading)
-        if not is_shown and (values := _quote_rarest(layout, heading)):
-            letter = f" ({heading.letter})" * (heading.parts[-1:] not in ((), (heading.name,)))
-            table.unused[name] = f"{mask_long_numbers(heading.label)}{letter}: {values}"
+        is_shown = name in table.unused or heading.name in offered
+        if is_shown or is_serial_heading(name) or is_settled_name(layout, heading):
+            continue
+        if values := _quote_rarest(layout, heading):
+            label = mask_long_numbers(heading.label)
+            if heading.parts and heading.parts[-1] != heading.name:  # such as a repeated heading
+                label += f" ({heading.letter})"
+            table.unused[name] = f"{label}: {values}"
 
 
 def _quote_rarest(layout: Layout, heading: Heading) -> str:
@@ -403,8 +451,10 @@ def _find_problem(layouts: Sequence[Layout]) -> Invalid | None:
         return min(errors, key=lambda error: len(str(error)), default=None)
     if not any(layout.is_verbatim and not layout.problem for layout in wanted):
         asked += (q for layout in wanted for q in _ask_about_unread(layout, len(layouts) == 1))
-    first: dict[str, Question] = {}
-    questions = [first.setdefault(q.key, q) for q in asked if q.key not in first]
+    first_by_key: dict[str, Question] = {}
+    for question in asked:
+        first_by_key.setdefault(question.key, question)
+    questions = list(first_by_key.values())
     zh = " ".join(q.zh for q in questions[:3])
     en = " ".join(q.en for q in questions[:3])
     return FileAmbiguous(field="file", zh=zh, en=en).asking(*questions) if questions else None

@@ -1,4 +1,9 @@
-"""Let the user settle whom a row names, where its cells do not prove it."""
+"""Ask the uploader which volunteer a row means, where its cells do not prove it.
+
+A row may say only 王芳, and two volunteers may have that name (*namesakes*). The row's village,
+its team and any *masked* number, such as 138****8000, narrow the candidates. One answer applies to
+all rows with the same name and details, unless the uploader asks to choose row by row.
+"""
 
 import re
 from collections import defaultdict
@@ -24,7 +29,8 @@ from shared.storage.subtrees import in_subtrees
 
 SKIP = "skip"
 BY_ROW = "by row"
-_DETAILS = ("number", "identity_number", "phone", "organisation", "team")
+_NUMBERS = ("number", "identity_number", "phone")
+_PLACES = ("organisation", "team")
 _FIELDS = ("name", "number", "birth_date", "phone", "organisation_path", "team_ids", "merged_into")
 _MAX_SIMILAR = 5
 _CONFIRM_ALL = ("确认所有仅按姓名找到的人", "Confirm everyone who was found by name alone")
@@ -50,7 +56,8 @@ class NumberNotInScope(Invalid):
 
 
 def is_name_only(row: ParsedRow) -> bool:
-    return all(not text or is_masked(text) for text in map(row.values.get, _DETAILS[:3]))
+    """Check that a row has no complete volunteer number, ID number or phone number."""
+    return all(not text or is_masked(text) for text in map(row.values.get, _NUMBERS))
 
 
 def _fits_masks(person: Document, row: ParsedRow) -> bool:
@@ -58,23 +65,40 @@ def _fits_masks(person: Document, row: ParsedRow) -> bool:
 
     Questions show no more than these, so trying other digits must not change the result.
     """
-    phone, number = (
-        re.sub(r"^\+?86|[ -]", "", normalise_code(text)) if is_masked(text) else ""
-        for text in (row.values.get(name) or "" for name in ("phone", "identity_number"))
-    )
-    own = mask_phone(person.get("phone") or None) or ""
+    phone = _read_masked(row, "phone")
+    identity_number = _read_masked(row, "identity_number")
+    own_phone = mask_phone(person.get("phone") or None) or ""
     born = person.get("birth_date") or ""
-    start, *_, end = re.split(r"\D", phone or "*")
-    pairs = (start, own), (end[::-1], own[::-1]), (number[6:10] * (len(number) == 18), born)
-    signs = (pair for given, known in pairs for pair in zip(given, known, strict=False))
-    return all(first == second for first, second in signs if (first + second).isdecimal())
+    start, *_, end = re.split(r"\D", phone or "*")  # 138 and 8000 of 138****8000
+    birth_year = identity_number[6:10] if len(identity_number) == 18 else ""
+    return (
+        _digits_agree(start, own_phone)
+        and _digits_agree(end[::-1], own_phone[::-1])  # reversed, to align the last digits
+        and _digits_agree(birth_year, born)
+    )
+
+
+def _read_masked(row: ParsedRow, field: str) -> str:
+    """Return a masked number without +86, spaces and dashes, or "" if it is not masked."""
+    text = row.values.get(field) or ""
+    return re.sub(r"^\+?86|[ -]", "", normalise_code(text)) if is_masked(text) else ""
+
+
+def _digits_agree(given: str, known: str) -> bool:
+    """Compare two texts from the left, wherever both have a digit.
+
+    >>> _digits_agree("19**", "1985-03-12"), _digits_agree("197*", "1985-03-12")
+    (True, False)
+    """
+    pairs = zip(given, known, strict=False)
+    return all(first == second for first, second in pairs if (first + second).isdecimal())
 
 
 def with_place_above(row: ParsedRow, previous: ParsedRow | None) -> ParsedRow:
     """Give a row that has its name from the row above that row's village and team too."""
     if not (previous and "name" in row.inherited and previous.values["name"] == row.values["name"]):
         return row
-    places = {name: row.values.get(name) or previous.values.get(name) for name in _DETAILS[3:]}
+    places = {name: row.values.get(name) or previous.values.get(name) for name in _PLACES}
     return row._replace(values={**row.values, **places})
 
 
@@ -88,7 +112,7 @@ class Namesakes:
         self._questions: dict[str, Question] = {}
 
     def named(self, row: ParsedRow) -> list[Document]:
-        """List those who have the row's name: if any fit its masks, village and team, only them."""
+        """List the people with the row's name, narrowed by its other cells unless none is left."""
         people = self._by_name.get(normalise_name(row.values["name"] or ""), [])
         people = [person for person in people if _fits_masks(person, row)] or people
         return [person for person in people if self._is_placed(person, row)] or people
@@ -133,25 +157,27 @@ class Namesakes:
         if row.answers.get(key) == BY_ROW:
             origin = row._replace(number=row.inherited.get("name", row.number))
             key = f"person in row {origin.reference}"
-            key += f" ({row.share.position + 1})" * (row.share.people > 1)
+            if row.share.people > 1:  # the cell lists several names
+                key += f" ({row.share.position + 1})"
         if (chosen := row.answers.get(key, "")) == SKIP:
             return None
         if chosen and (person := self._holder_of(chosen)):
             return person
         if key not in self._questions:
             self._questions[key] = self._ask(key, row)
-        masked = [name for name in _DETAILS[:3] if is_masked(row.values.get(name))]
+        masked = [name for name in _NUMBERS if is_masked(row.values.get(name))]
         if masked and isinstance(error, NameUnconfirmed):
             fits = any(_fits_masks(person, row) for person in self.named(row))
             error = (NumberMasked if fits else MaskDisagrees)(field=masked[0])
         raise (NumberNotInScope(field="name") if chosen else error).asking(self._questions[key])
 
     def _key(self, row: ParsedRow) -> str:
-        """Name the person as the file does, without repeating her phone or ID number."""
-        details = [row.values.get(name) or "" for name in _DETAILS]
-        mark = f" #{id_from(*details)[:6]}" if any(details[:3]) else ""
-        words = filter(None, (row.values["name"], *details[3:]))
-        return redact(f"person: {', '.join(words)}") + mark
+        """Return the question's key, as in "person: 王芳, 红星村". Numbers are hashed."""
+        numbers = [row.values.get(name) or "" for name in _NUMBERS]
+        places = [row.values.get(name) or "" for name in _PLACES]
+        fingerprint = f" #{id_from(*numbers, *places)[:6]}" if any(numbers) else ""
+        words = filter(None, (row.values["name"], *places))
+        return redact(f"person: {', '.join(words)}") + fingerprint
 
     def _holder_of(self, number: str) -> Document | None:
         if number not in self._holders:
@@ -263,7 +289,11 @@ class Namesakes:
 
 
 def _shortened(name: str) -> Iterator[str]:
-    """Yield a name, and its forms without one character that keep at least two."""
+    """Yield a name, and its forms without one character that keep at least two.
+
+    >>> list(_shortened("王秀英"))
+    ['王秀英', '秀英', '王英', '王秀']
+    """
     yield name
     positions: Sequence[int] = range(len(name)) if 2 < len(name) < 30 else ()
     yield from (name[:at] + name[at + 1 :] for at in positions)

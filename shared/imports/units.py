@@ -1,4 +1,13 @@
-"""Find the units that a table states in its headings, titles and notes."""
+"""Find the units that a table states in its headings, titles and notes.
+
+A field's *native* unit is the one that a plain number counts, such as hours or yuan. A table may
+state another, such as 万元 (10,000 yuan), and its numbers are then converted:
+
+>>> stated_units(["金额单位：万元"], native=YUAN)
+{'万元'}
+>>> int(size_of("万元", native=YUAN))
+10000
+"""
 
 import re
 import unicodedata
@@ -26,12 +35,15 @@ _MEASURES = (
 )
 _ANY_UNIT = f"(?:(?:人民币)?{_UNIT}|{_MEASURES})"
 _LABEL = "(?:单位[:为是]?|units?:?|in|[以按])"
+# A unit at the end of a heading: 时长(分钟), 金额/元, 服务小时数, but not 单元 (a stairwell).
 _ENDING = re.compile(
     rf"(?:[(\[【]{_LABEL}?({_UNIT})(?:计算?)?[)\]】]|(?:[/_,-]|单位:?)({_UNIT})"
     rf"|(?:in)?({_DURATIONS}|万元|(?<=[额值款金费入价])[千亿]?元)数?)[*:]?$"
 )
 _SPANS = r"半个?小时|\d+分钟|天数"
 _UNKNOWN_UNITS = r"(?:[^\W\d]{1,2}、){0,3}"
+# A unit in a title or note: after a label (单位:万元、人), in a rule (按分钟计), or in brackets.
+# 单位 also means an office, so 单位:青山镇 does not match.
 _STATEMENT = re.compile(
     r"(?:单位均?[:为是]?|units?:)\(?"
     rf"((?:{_UNKNOWN_UNITS}(?:{_SPANS}|{_ANY_UNIT}|年|个?月)(?:[、,/;]|(?!\w))){{1,12}})"
@@ -39,12 +51,15 @@ _STATEMENT = re.compile(
     rf"|\(({_DURATIONS}|(?:人民币)?[千万亿]?元|天|[学课]时|{_MEASURES})\)|in(minutes|hours)\b"
 )
 _SPACE_AFTER_UNIT = re.compile(rf"(?<=[:、 ])(?![千万个] )({_ANY_UNIT}) +(?=\w)")
+# The subject of a rule for some amounts only: 不足1小时 (less than an hour), 补贴 (allowances).
 _SPECIAL_CASE = re.compile("不[足满到]|未满|超[过出]|[余零][数头]|补[贴助]")
+# Words that do not narrow a rule to one column: 本表 (this table), 一律 (always).
 _ANY_AMOUNT = re.compile(
     r"志愿者?|服务|时[长间数]|工时|金额|[本此]?表[中内格]?|数[字据值]|以上|所有|一律|统一|[均请的注]|\d"
     r"|各[月年项列]|[累合]计|活动|实际"
 )
 _ONLY_UNIT = re.compile(rf"\(?{_LABEL}?({_UNIT}|{_MEASURES})\)?")
+# A multiplier and a unit: 万元, 千人, but not 千克 (kilogram).
 _SCALED = re.compile("(亿|[百千]?万|千(?![克米瓦]))(.+)")
 _SCALES = {"亿": 10**8, "千万": 10**7, "百万": 10**6, "万": 10**4, "千": 1000}
 # Units that convert into each other, as whole multiples of a common part.
@@ -57,6 +72,7 @@ _CONVERSIONS = (
 )
 _ATTENDANCES = {"人次": PEOPLE, "户次": "户"}
 _PLAIN_NUMBER = re.compile(r"[-+−]?[\d,]*\.?\d+|[零一二两三四五六七八九十百]+")
+# From 6:00 to 23:59. 2:30 is taken for a duration.
 _TIME_OF_DAY = re.compile(r"(?:0?[6-9]|1\d|2[0-3])(?:[:：][0-5]\d){1,2}")
 _LABELS = {
     HOURS: ((HOURS, "hours"), (MINUTES, "minutes")),
@@ -117,16 +133,19 @@ def stated_units(texts: Iterable[str], native: str, heading: str = "") -> set[st
     is_duration = native in (HOURS, MINUTES)
     for text in map(_clauses, texts):
         for match in _STATEMENT.finditer(text):
+            # A rule's subject is the start of its clause: 培训 (training) in 培训按学时计.
             subject = re.split("[,;。:(、]", text[: match.start()])[-1] if match["rule"] else ""
             if _SPECIAL_CASE.search(subject):
                 continue
             subject = _ANY_AMOUNT.sub("", subject)
+            # It applies if it has no subject, or shares two adjacent characters with the heading.
             is_own = len(subject) < 2 or any(a + b in heading for a, b in pairwise(subject))
             for word in filter(None, re.split("[、,/;]", next(filter(None, match.groups())))):
                 size = size_of(word, native)
                 is_other_span = is_duration and re.fullmatch(f"{_OTHER_DURATIONS}|{_SPANS}", word)
                 if size or is_other_span or (word.endswith("美元") and is_money(native)):
-                    (own if is_own else others)[size or word] = word.removeprefix("人民币")
+                    units = own if is_own else others
+                    units[size or word] = word.removeprefix("人民币")
     if others and not own:
         own = {size_of(native, native): native} | others
     return set(own.values())

@@ -224,6 +224,7 @@ class ImportValidation:
     def _reject_row(self, row: Row, error: Refusal, headings: Sequence[str] = ()) -> None:
         """Report an error at the cells of ``headings``, or else at those of its field."""
         is_asked = self.questions.add(error.questions, row)
+        # A row only awaits answers if every one of its errors has a question.
         self.refused[row.key] = is_asked and self.refused.get(row.key, True)
         self._reported.setdefault(row.key, set()).update(filter(None, (error.field, str(error))))
         column = self._column((error.field or "").replace(".", "_"))
@@ -240,21 +241,32 @@ class ImportValidation:
             if is_asked:
                 for question in error.questions:
                     self.recorder.add_doubt(row, question.key, headings)
-        room = _MAX_JOB_BYTES - len(self.job.get("file", b"")) - len(self.job.get("mapping") or b"")
-        if len(self.problems) >= MAX_PROBLEMS or self._problem_bytes > room:
+        if not self._has_room_for_problem():
             return
-        value = " ".join(row.cells[place] for place in headings)[:80]
+        title = ", ".join(headings)
+        if not title:  # the file has no column for the field
+            title = column.zh if column else error.field or ""
+        value = self._quote_cells(row, headings, column)
+        stored: Document = {"row": row.number, "column": title, "value": value, **text}
+        if row.sheet:
+            stored["sheet"] = row.sheet
+        stored["cell"] = cell
+        self.problems.append(stored)
+        self._problem_bytes += len(bson.encode(stored))
+
+    def _has_room_for_problem(self) -> bool:
+        """Check that the job's document, which also holds the file, can list another error."""
+        room = _MAX_JOB_BYTES - len(self.job.get("file", b"")) - len(self.job.get("mapping") or b"")
+        return len(self.problems) < MAX_PROBLEMS and self._problem_bytes <= room
+
+    def _quote_cells(self, row: Row, headings: Sequence[str], column: Column | None) -> str:
+        """Return the rejected text for the error report, without confidential or secret values."""
         if self.importer.confidential:
-            value = ""
-        elif column and column.secret:
+            return ""
+        value = " ".join(row.cells[heading] for heading in headings)[:80]
+        if column and column.secret:
             value = mask_secret(value)
-        title = ", ".join(headings) or (column.zh if column else error.field or "")
-        self.problems.append(
-            {"row": row.number, "column": title, "value": mask_long_numbers(value), **text}
-            | ({"sheet": row.sheet} if row.sheet else {})
-            | {"cell": cell}
-        )
-        self._problem_bytes += len(bson.encode(self.problems[-1]))
+        return mask_long_numbers(value)
 
     def _column(self, name: str) -> Column | None:
         """Find the column of an error by name, or by prefix: "guardian" matches guardian_name."""

@@ -1,8 +1,15 @@
-"""Show what is stored where no cell says it, and propose whatever in the file may say otherwise."""
+"""Describe the defaults that an import will use, and point out what in the file contradicts them.
+
+A row without an organisation, for example, gets a default one. The review page says so. If the
+title or an unused column names a village, the page also offers to use that instead. Each such
+offer is a ``Tick`` in ``layout.offers``, and changes nothing until the uploader accepts it.
+
+Notes and section titles that speak against importing a row are pointed out in the same way.
+"""
 
 import re
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import cache
 from itertools import islice, pairwise, product
@@ -23,11 +30,15 @@ from shared.imports.reading.void_values import Subject, Verdict, find_subject, j
 from shared.imports.rows import HOME, Row
 
 _PLACES = ("organisation", "parent_id")
+# The end of a signature or its date, which mentions no row: 填表人：王芳, 日期：2026-03-01.
 _SIGNED = re.compile(r"(?:[人字名]|日期|时间)[:：]\s*[\w./-]+")
+# A label with nothing but names: "领队：王兰、李梅" (leaders), but not "王兰提前离开" (left early).
 _CREDIT = re.compile(r"\w{1,8}[:：][\w、，, ]{2,4}(?:[、，, ]+\w{2,4})*")
+# A section of people who may not belong on the list: 候补 (reserves), 往届 (former members).
 _SET_APART = re.compile(
     "外出|[候替]补|[后储预]备|[拟待原未不非暂停]|[往上历]届|历任|受助|儿童|老人"
 )
+# A heading whose values only look like a field's: 邮编 (postcode), 籍贯 (place of origin).
 _OTHER_MEANING = re.compile("邮|[短编工卡学]号|(?:服务|活动|值班)地|籍贯|娘家|出生地")
 _MAX_VALUES = 500
 _MAX_NOTES = 50
@@ -49,11 +60,19 @@ def propose_home(layout: Layout, places: KnownPlaces) -> None:
     elif named[1:]:
         zh = f"“{caption[:40]}”导入哪个组织？"
         en = f"Which organisation is “{caption[:40]}” for?"
-        (layout.ask if layout.is_on_page else layout.propose)(ask_to_choose(key, zh, en, labels))
+        question = ask_to_choose(key, zh, en, labels)
+        if layout.is_on_page:
+            layout.ask(question)
+        else:
+            layout.propose(question)
     else:
-        (own, name), (off, on) = labels.values(), (Choices(answers={key: at}) for at in labels)
-        zh = f"按表格标题，导入{name}，而不是{own}"
-        en = f"Import into {name}, as the title says, rather than into {own}"
+        root_id, named_id = labels
+        on = Choices(answers={key: named_id})
+        off = Choices(answers={key: root_id})
+        zh = f"按表格标题，导入{labels[named_id]}，而不是{labels[root_id]}"
+        en = (
+            f"Import into {labels[named_id]}, as the title says, rather than into {labels[root_id]}"
+        )
         layout.offers.append(Tick(zh, en, on, off, layout.is_on_page))
     layout.title_place = layout.home if named[1:] else named[0]["_id"]
 
@@ -61,39 +80,57 @@ def propose_home(layout: Layout, places: KnownPlaces) -> None:
 def review_defaults(
     layout: Layout, rows: Sequence[Row], columns: Sequence[Column], places: KnownPlaces | None
 ) -> Iterator[tuple[str, Words]]:
-    """Yield by field each default with a row that gets it, and add its rivals to ``offers``."""
+    """Yield the name of each field whose default some row gets, with a sentence that says so.
+
+    Alternatives that the file suggests are added to ``layout.offers``.
+    """
     layout.offers += (*_offer_texts(layout, rows, columns), *_offer_corrections(layout, columns))
     if places and any(column.name == "organisation" for column in columns):
         layout.offers += _settle_other_places(layout, rows, columns, places)
-    subjects = layout.headings_of("name") or layout.headings_of("title")
-    for column in (c for c in columns if c.default or c.looks_like):
+    for column in columns:
         name = column.name
-        needed = layout.headings_of(*column.default_with)
-        sources = layout.headings_of(name)
+        is_decided = name in layout.covered or name in layout.choices.constants
+        if is_decided or not (column.default or column.looks_like):
+            continue
+        row = _find_row_without(layout, column, rows)
+        if row is None:
+            continue
         is_place = name in _PLACES
-        concerned = (row for h in needed for row in rows if row.cells[h.name])
-        lacking = (
-            row
-            for row in (concerned if column.default_with else rows)
-            if not any(has_text(row.cells[h.name]) for h in sources)
-        )
-        if name in {*layout.covered, *layout.choices.constants} or not (row := next(lacking, None)):
-            continue
         is_stated = name in {*layout.stated, *layout.section_fields} or (is_place and layout.home)
-        if not (default := ("按标题", "as in the title") if is_stated else column.default):
+        default = ("按标题", "as in the title") if is_stated else column.default
+        if not default:
             continue
-        for tick in _list_rivals(
-            layout, column, name_row(row, columns), places if is_place else None
-        ):
+        who = name_row(row, columns)
+        for tick in _list_rivals(layout, column, who, places if is_place else None):
             zh = f"{_end_sentence(tick.zh, '。')}如不是，则为：{default[0]}。"
             en = f"{_end_sentence(tick.en, '.')} If not: {default[1]}."
             layout.offers.append(Tick(zh, en, tick.on, tick.off, is_on=False, is_open=True))
         if not is_stated:
-            who = "".join(f" {mask_ids(row.cells[h.name])}" for h in subjects[:1])
-            zh = f"未填“{column.zh}”的行（如{row.place:zh}{who[:20]}），默认为：{default[0]}"
-            example = f"such as row {row.place}{who[:20]}"
-            en = f"Default for rows without “{column.en}”, {example}: {default[1]}"
-            yield name, (zh, en)
+            yield name, _describe_default(layout, column, default, row)
+
+
+def _find_row_without(layout: Layout, column: Column, rows: Sequence[Row]) -> Row | None:
+    """Return the first row that has no value for the field and so gets its default."""
+    candidates: Iterable[Row] = rows
+    if column.default_with:  # the default applies only to rows that have one of those fields
+        needed = layout.headings_of(*column.default_with)
+        candidates = (row for heading in needed for row in rows if row.cells[heading.name])
+    sources = layout.headings_of(column.name)
+    for row in candidates:
+        if not any(has_text(row.cells[heading.name]) for heading in sources):
+            return row
+    return None
+
+
+def _describe_default(layout: Layout, column: Column, default: Words, row: Row) -> Words:
+    """Word a default, with the row's number and its name or title as an example."""
+    subjects = layout.headings_of("name") or layout.headings_of("title")
+    who = ""
+    if subjects:
+        who = f" {mask_ids(row.cells[subjects[0].name])}"[:20]
+    zh = f"未填“{column.zh}”的行（如{row.place:zh}{who}），默认为：{default[0]}"
+    en = f"Default for rows without “{column.en}”, such as row {row.place}{who}: {default[1]}"
+    return zh, en
 
 
 def _end_sentence(text: str, stop: str) -> str:
@@ -106,12 +143,16 @@ def _settle_other_places(
     """Ask about the rows that name another place than their caption, and move them if told to."""
     headings = layout.headings_of("address") + layout.headings_of("")
     find = cache(places.matches)
+    # (The caption's place, the id to move to or "") -> (a quoted cell, the rows).
     groups: dict[tuple[str, str], tuple[str, list[Row]]] = {}
     for row in rows:
         caption = row.stated.get("organisation", "")
         homes = find(caption or layout.title_place)
-        for heading in headings if len(homes) == 1 else ():
-            others = places.named_in(text := row.cells[heading.name], homes[0]["path"])
+        if len(homes) != 1:
+            continue
+        for heading in headings:
+            text = row.cells[heading.name]
+            others = places.named_in(text, homes[0]["path"])
             # An unused column of bare names is offered as a whole.
             if others and (heading.name in layout.fields or not places.is_below(text)):
                 target = "" if caption or others[1:] else others[0]["_id"]
@@ -165,7 +206,10 @@ def _list_rivals(
 
 
 def _find_value(texts: Sequence[str], suits: Callable[[str], object]) -> Iterator[str]:
-    return islice(filter(suits, islice(filter(None, dict.fromkeys(texts)), _MAX_VALUES)), 1)
+    """Yield the first text that suits, if it is among the first ``_MAX_VALUES`` distinct ones."""
+    distinct = filter(None, dict.fromkeys(texts))
+    suitable = filter(suits, islice(distinct, _MAX_VALUES))
+    return islice(suitable, 1)
 
 
 def list_free(layout: Layout) -> list[Heading]:
@@ -179,7 +223,9 @@ def list_free(layout: Layout) -> list[Heading]:
 def is_twin(layout: Layout, used: Heading, other: Heading) -> bool:
     """Check whether a column mostly repeats another."""
     texts = layout.texts(used)
-    return 2 * sum(map(str.__ne__, texts, layout.texts(other))) <= sum(map(bool, texts))
+    differing = sum(map(str.__ne__, texts, layout.texts(other)))
+    filled = sum(map(bool, texts))
+    return 2 * differing <= filled
 
 
 def _offer_corrections(layout: Layout, columns: Sequence[Column]) -> Iterator[Tick]:
@@ -204,30 +250,56 @@ def _offer_corrections(layout: Layout, columns: Sequence[Column]) -> Iterator[Ti
 
 def _offer_texts(layout: Layout, rows: Sequence[Row], columns: Sequence[Column]) -> Iterator[Tick]:
     """Ask about the rows that an unread section title or a note may speak against."""
-    subject = find_subject(columns)
-    lines = (line for line in layout.below if line.number in layout.skipped and not line.hidden)
-    notes = ["".join(line.cells) for line in lines if sum(map(bool, line.cells)) == 1]
+    rows_by_quote: dict[str, list[Row]] = defaultdict(list)
+    is_beside_another_table = layout.label != layout.sheet
+    if is_beside_another_table and layout.above:  # this one may list the relatives
+        table_title = layout.headings[0].text_in(layout.above[-1])
+        if ANOTHERS.search(table_title):
+            rows_by_quote[f"“{table_title}”"] += rows
+    if titles := _find_doubtful_sections(layout, columns):
+        for row in rows:
+            for title in titles.intersection(row.section.split(" / ")):
+                rows_by_quote[f"“{title}”"].append(row)
+    for quote, row in _find_rows_in_notes(layout, rows, columns):
+        rows_by_quote[quote].append(row)
+    for quote, quoted_rows in rows_by_quote.items():
+        yield from _offer_rows(layout, quote, quoted_rows, columns)
+
+
+def _find_doubtful_sections(layout: Layout, columns: Sequence[Column]) -> set[str]:
+    """Return the section titles that give no field a value, and that set their rows apart."""
     titles = {*layout.sections.values()}
-    notes = [text for text in notes if text not in titles][-_MAX_NOTES:]
-    for column in (c for c in columns if c.name in layout.section_fields):
-        is_chosen = layout.choices.headings.get(SECTION_TITLE) == column.name
-        titles = {text for text in titles if not read_caption(column, text, is_chosen)}
-    titles = {text for text in titles if _sets_apart(text, subject)}
-    mentioned: dict[str, list[Row]] = defaultdict(list)
-    if layout.label != layout.sheet:  # of tables side by side, one may list relatives
-        for title in filter(ANOTHERS.search, map(layout.headings[0].text_in, layout.above[-1:])):
-            mentioned[f"“{title}”"] += rows
-    for row in rows if titles else ():
-        for title in titles.intersection(row.section.split(" / ")):
-            mentioned[f"“{title}”"].append(row)
+    for column in columns:
+        if column.name in layout.section_fields:
+            is_chosen = layout.choices.headings.get(SECTION_TITLE) == column.name
+            titles = {text for text in titles if not read_caption(column, text, is_chosen)}
+    subject = find_subject(columns)
+    return {text for text in titles if _sets_apart(text, subject)}
+
+
+def _find_rows_in_notes(
+    layout: Layout, rows: Sequence[Row], columns: Sequence[Column]
+) -> Iterator[tuple[str, Row]]:
+    """Yield (quote, row) where a note mentions a row's name or date, as in 注：王芳已退出."""
+    notes = _list_notes(layout)
     about_people = [text for text in (*layout.titles, *notes) if _may_matter(text, columns)]
     for field, texts in (("name", about_people), ("date", notes)):
-        for heading in layout.headings_of(field)[:1] if texts else ():
-            found = _find_mentions({row.cells[heading.name] for row in rows}, texts)
-            for row in (row for row in rows if row.cells[heading.name] in found):
-                mentioned[found[row.cells[heading.name]]].append(row)
-    for text, own in mentioned.items():
-        yield from _offer_rows(layout, text, own, columns)
+        headings = layout.headings_of(field)
+        if not (texts and headings):
+            continue
+        heading = headings[0]
+        quotes = _find_mentions({row.cells[heading.name] for row in rows}, texts)
+        for row in rows:
+            if row.cells[heading.name] in quotes:
+                yield quotes[row.cells[heading.name]], row
+
+
+def _list_notes(layout: Layout) -> list[str]:
+    """List the last visible lines of one cell that are neither records nor section titles."""
+    lines = (line for line in layout.below if line.number in layout.skipped and not line.hidden)
+    texts = ["".join(line.cells) for line in lines if sum(map(bool, line.cells)) == 1]
+    section_titles = {*layout.sections.values()}
+    return [text for text in texts if text not in section_titles][-_MAX_NOTES:]
 
 
 def _sets_apart(title: str, subject: Subject) -> bool:
@@ -248,7 +320,7 @@ def _may_matter(note: str, columns: Sequence[Column]) -> bool:
         return True
     if subject is Subject.SERVICE:
         return bool(re.match("备?注|说明", note)) or not _CREDIT.fullmatch(note)
-    return mask_numbers(note) != note  # her new number
+    return mask_numbers(note) != note  # it has a long number, perhaps the person's new phone
 
 
 def _find_mentions(cells: set[str], texts: Sequence[str]) -> dict[str, str]:

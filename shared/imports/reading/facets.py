@@ -1,4 +1,9 @@
-"""Ask which rows count, where an unused column is a status or suggests that a row is void."""
+"""Ask which rows to import, where an unused column suggests that some should be left out.
+
+A list of volunteers may have a column 状态 (status) that no field uses, with the values 在册
+(enrolled) and 已退出 (has left). Each value with its rows is a *facet*. ``void_values`` gives it a
+``Verdict``, ``list_facets`` asks the uploader about it, and ``keep_counted`` applies the answers.
+"""
 
 import re
 from collections import Counter, defaultdict
@@ -21,6 +26,7 @@ _MAX_STATUSES = 12
 _MAX_LISTED = 100
 _MAX_QUOTED = 200
 _NUMBER = "(number)"
+# An amount, a date or a time: ¥200, 2026年3月1日, 上午8:30, but not a single digit.
 _NUMERIC = re.compile(r"(?:[¥￥]|[上中下]午|[早晚]上)?\d[\d\s.,:：/*xX~年月日元岁分%-]+")
 _LABELS = {"": ("未填写", "(blank)"), _NUMBER: ("填有数字或日期", "(a number or date)")}
 
@@ -111,30 +117,43 @@ def _find_facets(name: str, rows: Sequence[Row], subject: Subject, tables: Table
     counts = Counter[str]()
     for text, count in texts.items():
         counts[values[text]] += count
-    chosen = tables[0][0].choices.counted.get(name, {})
+    first_layout, _ = tables[0]
+    chosen = first_layout.choices.counted.get(name, {})
     judge = ColumnJudge.for_heading(name, subject, list(counts))
-    verdicts = {value: judge.judge(value) for value in counts if not choice_for(chosen, value)}
-    if judge.records_leaving and counts.keys() == {_NUMBER}:
-        return []  # as for the end of a term, which everybody has
-    if _has_amounts_side_by_side(tables) and not judge.is_status:  # 请假 is about some of them
-        verdicts = {
-            v: min(own, Verdict.UNCLEAR) if "假" in v else own for v, own in verdicts.items()
-        }
-    is_listed_whole = len(counts) <= _MAX_STATUSES and (judge.is_status or _was_filtered(chosen))
-    if is_listed_whole and (judge.is_status or not judge.is_prose):
-        for value in _list_unknown(counts, judge, is_filtered=_was_filtered(chosen)):
-            if verdicts.get(value) is Verdict.HARMLESS:
-                verdicts[value] = Verdict.UNCLEAR
-    if not any(verdicts.values()):
+    verdicts = _judge_values(counts, judge, chosen, tables)
+    if all(verdict is Verdict.HARMLESS for verdict in verdicts.values()):
         return []
+    # A status column with few values is shown whole, with its harmless values too.
+    shows_all = judge.is_status and len(counts) <= _MAX_STATUSES
     listed: dict[str, list[Row]] = {
-        value: [] for value in verdicts if verdicts[value] or (judge.is_status and is_listed_whole)
+        value: [] for value in verdicts if shows_all or verdicts[value] is not Verdict.HARMLESS
     }
     for row in rows:
         if (value := values[row.cells[name]]) in listed:
             listed[value].append(row)
     facets = (_Facet(name, value, verdicts[value], own) for value, own in listed.items())
     return sorted(facets, key=lambda facet: -facet.verdict)
+
+
+def _judge_values(
+    counts: Counter[str], judge: ColumnJudge, chosen: Mapping[str, str], tables: Tables
+) -> dict[str, Verdict]:
+    """Judge the values of a column about which the uploader has not decided yet."""
+    if judge.records_leaving and counts.keys() == {_NUMBER}:
+        return {}  # a leaving date in every row is rather the end of a term
+    verdicts = {value: judge.judge(value) for value in counts if not choice_for(chosen, value)}
+    if _has_amounts_side_by_side(tables) and not judge.is_status:
+        # In a row with several amounts, 请假 (on leave) is about only some of them.
+        for value in verdicts:
+            if "假" in value:
+                verdicts[value] = min(verdicts[value], Verdict.UNCLEAR)
+    was_filtered = _was_filtered(chosen)
+    serves_as_status = judge.is_status or (was_filtered and not judge.is_prose)
+    if serves_as_status and len(counts) <= _MAX_STATUSES:
+        for value in _list_unknown(counts, judge, is_filtered=was_filtered):
+            if verdicts.get(value) is Verdict.HARMLESS:
+                verdicts[value] = Verdict.UNCLEAR
+    return verdicts
 
 
 def _has_amounts_side_by_side(tables: Tables) -> bool:
@@ -157,7 +176,9 @@ def _list_unknown(counts: Counter[str], judge: ColumnJudge, *, is_filtered: bool
     if len(unknown) == len(counts):  # the usual one must be the one that counts
         usual = max(harmless, key=counts.__getitem__)
         unknown = [v for v in unknown if v != usual or 2 * counts[usual] <= counts.total()]
-    return unknown + [""] * ("" in counts and judge.needs_entry)
+    if "" in counts and judge.needs_entry:
+        unknown.append("")
+    return unknown
 
 
 def value_of(text: str) -> str:
@@ -168,7 +189,10 @@ def value_of(text: str) -> str:
 
 
 def choice_for(chosen: Mapping[str, str], value: str) -> str | None:
-    return chosen.get(value) or chosen.get(digest(value)) if chosen else None
+    """Return KEEP, SKIP or None. A choice from an earlier file is under the value's digest."""
+    if not chosen:
+        return None
+    return chosen.get(value) or chosen.get(digest(value))
 
 
 def _word(facet: _Facet, columns: Sequence[Column]) -> Words:

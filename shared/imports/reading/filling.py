@@ -20,6 +20,7 @@ from shared.parsing.numbers import HOURS, MINUTES
 from shared.refusal import Invalid
 from shared.spreadsheets import Line
 
+# Line number -> heading -> (the line that a merged value comes from, its text).
 _Merged = dict[int, dict[str, tuple[int, str]]]
 _DITTO = frozenset(("同上", "同前", "同上。", "ditto", "Ditto", "''", "’’", *'〃″々"”“＂〞〝'))
 _KEEP = {KEEP: ("一条记录，要导入", "A record to import")}
@@ -48,6 +49,11 @@ class MayBeTotal(Invalid):
 
 def is_ditto(text: str) -> bool:
     return text in _DITTO
+
+
+def _has_own_text(row: Row, headings: Sequence[str]) -> bool:
+    """Check whether one of these cells is filled in itself, and not from a row above."""
+    return any(row.cells[name] and name not in row.origins for name in headings)
 
 
 class RowBuilder:
@@ -137,23 +143,28 @@ class RowBuilder:
                 row.doubt(NothingAbove(), (name,))
 
     def _continue_person(self, row: Row, previous: Row) -> None:
-        """Fill in who a row is about, if it names nobody of its own."""
-        names = self._identity
-        if any(row.cells[name] and name not in row.origins for name in names):
+        """Copy the person from the row above, where a list names her only in her first row::
+
+        王芳 | 3月1日 | 2
+             | 3月8日 | 3    <- also 王芳
+        """
+        headings = self._identity
+        if _has_own_text(row, headings):
             return
-        if any(row.cells[name] not in ("", previous.cells[name]) for name in names):
+        if any(row.cells[name] not in ("", previous.cells[name]) for name in headings):
+            return  # a merged cell names someone else
+        if not any(previous.cells[name] for name in headings) or not row.is_filled():
             return
-        if not any(previous.cells[name] for name in names) or not row.is_filled():
-            return
-        choice = next((self._blanks[name] for name in names if name in self._blanks), None)
-        if not any(row.cells[name] for name in names):
+        names_nobody = not any(row.cells[name] for name in headings)
+        if names_nobody:
+            choice = next((self._blanks[name] for name in headings if name in self._blanks), None)
             if choice == EMPTY:
                 return
             # A line with nothing but an amount may be a subtotal.
-            has_details = any(row.cells[name] and name not in row.origins for name in self._details)
-            if choice is None and not (self._blank_is_same_person and has_details):
-                row.doubt(NameBlank().asking(_ask_about_blanks(names[0])), (names[0],))
-        for name in names:
+            is_same_person = self._blank_is_same_person and _has_own_text(row, self._details)
+            if choice is None and not is_same_person:
+                row.doubt(NameBlank().asking(_ask_about_blanks(headings[0])), (headings[0],))
+        for name in headings:
             if previous.cells[name] and not row.cells[name]:
                 row.inherit(name, previous.origin_of(name), previous.cells[name])
 

@@ -16,8 +16,11 @@ _SEARCHED_LINES = 50
 _MAX_LINES = 5
 _MAX_GROUP_LENGTH = 16
 _NUMBER = re.compile(r"[\d\s.,:/+-]+")
+# A period under the title: （2026年上半年）, 2026年第一季度.
 _SUBTITLE = re.compile(r"[(（].*(?:\d{4}|季度|半年).*[)）]|\d{4}年度?第?[一二三四1-4]季度")
+# An upper heading for a relative or contact: 监护人信息 (guardian), 配偶 (spouse).
 _OTHER_PERSON = re.compile(r"(?:监护人|家长|紧急联系人|配偶|推荐人|父亲|母亲)(?:信息|情况)?")
+# An upper heading for any one person: 留守儿童基本情况, 爱心妈妈, but not 基本情况 alone.
 _PERSON_GROUP = re.compile(
     r"(?:.{0,4}儿童|学生|本人|户主|(?:家庭)?成员.?|.{0,2}监护人|家长|配偶|父亲|母亲"
     r"|.{0,4}(?:妈妈|志愿者|对象|干部|联系人|保险人|受益人|帮扶[人者]|结对人|责任人|爱心人士))"
@@ -45,29 +48,48 @@ class HeaderFinder:
             self._merges[merge.top][merge.left] = merge
 
     def first_header(self) -> Header:
-        """Return the header that matches most fields.
-
-        Without any match, it is the first line that is more than half as full as the fullest,
-        and is not a form's line such as 填报单位：青山镇妇联, 单位：元.
-        """
+        """Return the header of the sheet's first table, usually the line with most known fields."""
         widths = [len(set(line.cells) - {""}) for line in self._lines[:_SEARCHED_LINES]]
-        wide = [index for index, width in enumerate(widths) if 2 * width > max(widths)]
-        first = next((index for index in wide if not _has_blanks(self._lines[index].cells)), None)
-        first = min(wide, default=0) if first is None else first
-        best = Header(first, first)
-        best_score = (0, False)
+        fallback = self._find_first_wide_line(widths)
+        # The labels of a form above the table can look like headings, so rule their lines out.
         forms = {*filter(self._is_form, range(len(widths)))}
-        captions = (index for index in range(first) if widths[index] == 1)  # 金额单位：元
+        captions = (index for index in range(fallback) if widths[index] == 1)  # 金额单位：元
         forms.update(index for index in captions if _has_blanks(self._lines[index].cells))
-        for index in range(len(widths)):
-            for header in (Header(index, last) for last in range(index, len(self._lines))[:2]):
-                known = len(self.fields_in(header)) if forms.isdisjoint(header) else 0
-                if known and (score := (known, header.first == header.last)) > best_score:
+
+        best = self._find_best_match(len(widths), forms) or Header(fallback, fallback)
+        # The best match may head a later table that has more columns than the first.
+        for index in range(best.first):
+            if index not in forms and self.is_header(index):
+                return self.extend(Header(index, index), floor=0)
+        return self.extend(best, floor=0)
+
+    def _find_first_wide_line(self, widths: Sequence[int]) -> int:
+        """Return the index of the line to take for the header if no heading is known.
+
+        It is the first line that is more than half as full as the fullest, and if possible is not
+        a form's line such as 填报单位：青山镇妇联, 单位：元.
+        """
+        wide = [index for index, width in enumerate(widths) if 2 * width > max(widths)]
+        for index in wide:
+            if not _has_blanks(self._lines[index].cells):
+                return index
+        return min(wide, default=0)
+
+    def _find_best_match(self, line_count: int, excluded: set[int]) -> Header | None:
+        """Return the first line or pair of lines with most known fields. One line wins a tie."""
+        best = None
+        best_score = (0, False)
+        for first in range(line_count):
+            for last in range(first, min(first + 2, len(self._lines))):
+                if first in excluded or last in excluded:
+                    continue
+                header = Header(first, last)
+                field_count = len(self.fields_in(header))
+                score = (field_count, first == last)
+                if field_count and score > best_score:
                     best = header
                     best_score = score
-        earlier = (at for at in range(best.first) if at not in forms and self.is_header(at))
-        start = next(earlier, None)  # a first table with fewer columns than a later one
-        return self.extend(best if start is None else Header(start, start), floor=0)
+        return best
 
     def _is_form(self, index: int) -> bool:
         """Check for labels and their values in turn, shortly above a header of other fields."""

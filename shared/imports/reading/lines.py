@@ -5,7 +5,7 @@ A doubtful line counts as a record, so that it is imported or refused, and never
 
 import re
 import time
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from functools import cached_property
 
 from shared.imports.captions import numbering_style, stated_year, without_numbering
@@ -31,22 +31,32 @@ _PLACEHOLDERS = ("只有占位符", "only placeholders")
 
 # A quick test, as every cell is checked.
 _TOTAL_WORD = re.compile("[计总共均最]|total|sum|average", re.I)
+# A certain label of a total: 合计, "总计：35", 平均 (average), but not 会计 (accountant).
 _PLAIN_TOTAL = re.compile(
     r"([合总小共]\s*计|总人?数|总时长|(sub|grand )?totals?\b|sum\b)\s*([:：\d(（].*)?"
     r"|([平人]均|最[高低])(值|数|时长)?[:：]?|average",
     re.I,
 )
+# Less certain labels: "累计：120" (cumulative), 共12人 (12 people in all).
 _TOTAL_OPENING = re.compile(r"(累计|汇总)\s*([:：\d(（].*)?|共\s*\d+\s*[人户名条场].{0,20}")
+# The word for total, alone or with its scope: 小计, 3月合计 (total for March), but not 王芳合计.
 _TOTAL_CELL = re.compile(r"(\d{4}年度?|\d\d?月|个人|本[页月年]|全年)?\s*[合总小]\s*计[:：]?")
+# Anything short that ends in such a word: 王芳合计, 红星村小计, 全年累计.
 _TOTAL_ENDING = re.compile(
     r"(.{1,12}[合总小]\s*计|(\d{4}年度?|[个本]人|本[页月年]|全年|以上)?([累共]计|汇总))[:：]?"
 )
+# The text that a total row may have where a name belongs: 12人 (12 people), 红星村 (a village).
 _COUNT_OR_GROUP = re.compile(
     r"共?[\d.]{1,5}\s*[人户名条场次个项]{0,2}|.*(?:[村镇乡队组]|社区|街道)"
 )
+# 2026-03-01 or 3月1日, but not the month 2026年3月.
 _DAY = re.compile(r"\d{4}[-/.]\d\d?[-/.]\d|\d月\d\d?日")
+# Two or three Chinese characters: 王秀英, "王 芳".
 _NAME = re.compile(r"[\u4e00-\u9fff]\s*[\u4e00-\u9fff]{1,2}")
+# A short numbered item, which may be a name or a note: "1. 王芳", "2、自带水".
 _NUMBERED = re.compile(r"\d{1,2}[.、．]\s*(\D{2,4})")
+# A signature or the start of a note: 填表人：王芳, 单位（盖章）, 负责人签名, "注：…".
+# 万人签名 (a signature campaign) does not match.
 _SIGNATURE = re.compile(
     r"(?:[填制]表人|审[核批]人?|经办人|负责人|填报人|联系人|主席|领导|prepared by|checked by)"
     r"[^:：]{0,6}[:：]|.{0,20}(?:签字|盖章|公章)[)）]?[:：]?$"
@@ -54,19 +64,29 @@ _SIGNATURE = re.compile(
     r"|(?:注|备注|说明|填表说明|notes?)\s*[:：\d]|以下空白$",
     re.I,
 )
+# A label of a form: "填报单位：青山镇" (reporting office), or any text that ends in a colon.
 _BLANK_OF_FORM = re.compile(
     r"[^:：\d]{0,8}(?:单位|日期|时间|电话|年度|date)\S{0,4}[:：]|.*[:：]$", re.I
 )
 # A quick test, as every line is checked. Each form of the two patterns above contains one of these.
 _FORM_WORD = re.compile("[:：签章注]|说明|空白|note", re.I)
+# Prose: it has a full stop, a label with a colon, a list number, or more than 30 characters.
 _SENTENCE = re.compile(r".*[。；]|[^:：\d]{1,20}[:：]|\d{1,2}[.、．]\s*\D|.{31}", re.S)
+# The date under a list, filled in or not: 2026年3月1日, 二〇二六年三月, "年 月 日".
 _DATE = re.compile(r"[\d〇零一二三四五六七八九]{4}\s*[-/.年].{1,8}|[年月日\s]{3,}")
+# The office that issued the list: 青山镇妇联, 青山镇人民政府.
 _ISSUER = re.compile(r"妇联$|联合会$|委员会$|政府$|办公室$|办事处$|制$")
+# The mark of a template's example row: 例, （示例）, "e.g.", but not 例会 (regular meeting).
 _EXAMPLE_MARK = re.compile(r"[(（]?(?:例如?|[示样范举]例|example|e\.g\.)[)）:：]?", re.I)
 _PHONE_OR_ID = re.compile(r"(?:\d[ -]?){11}")
 
 
 def is_total(text: str) -> bool:
+    """Check whether a cell could be the label of a total.
+
+    >>> is_total("合计"), is_total("红星村小计"), is_total("会计")
+    (True, True, False)
+    """
     forms = _PLAIN_TOTAL, _TOTAL_OPENING, _TOTAL_ENDING
     return bool(_TOTAL_WORD.search(text)) and any(form.fullmatch(text) for form in forms)
 
@@ -80,10 +100,15 @@ def is_form_line(texts: Sequence[str]) -> bool:
     if not _FORM_WORD.search(" ".join(texts)):
         return False
     labels = [text for text in texts if is_signature(text) or _BLANK_OF_FORM.match(text)]
-    if not labels or (labels[0] != texts[0] and any(map(_PHONE_OR_ID.search, texts))):
+    if not labels:
         return False
-    values = sum(label.endswith((":", "：")) for label in labels)
-    return len(texts) <= len(labels) + values + (labels[0] == texts[0])
+    starts_with_label = labels[0] == texts[0]
+    if not starts_with_label and any(map(_PHONE_OR_ID.search, texts)):
+        return False  # a person's record with a remark
+    # A label that ends in a colon may have its value in the next cell.
+    value_cells = sum(label.endswith((":", "：")) for label in labels)
+    spare_cells = 1 if starts_with_label else 0
+    return len(texts) <= len(labels) + value_cells + spare_cells
 
 
 def sort_again(layout: Layout, columns: Sequence[Column]) -> None:
@@ -95,38 +120,60 @@ def sort_again(layout: Layout, columns: Sequence[Column]) -> None:
     LineSorter(layout, columns).run()
 
 
+def _find_positions(layout: Layout, field_names: Collection[str]) -> set[int]:
+    """Return the positions of the columns that hold one of these fields."""
+    return {heading.position for heading in layout.headings_of(*field_names)}
+
+
+def _find_lines_merged_across(layout: Layout, width: int) -> set[int]:
+    """Return the numbers of the lines in which one cell spans more than half of the table."""
+    return {
+        merge.top
+        for merge in layout.merges
+        if merge.top == merge.bottom and width > 1 and 2 * (merge.right - merge.left + 1) > width
+    }
+
+
+def _find_lines_merged_upward(layout: Layout) -> set[int]:
+    """Return the numbers of the lines that share a merged cell with the line above.
+
+    Such a line continues a record, however few cells of its own it has.
+    """
+    return {
+        number
+        for merge in layout.merges
+        if merge.top < merge.bottom < merge.top + len(layout.below)
+        for number in (merge.bottom, *range(merge.top + 1, merge.bottom)[:1000])
+    }
+
+
 class LineSorter:
     """Fills in a layout's ``data``, ``skipped``, ``sections`` and its doubtful lines."""
 
     def __init__(self, layout: Layout, columns: Sequence[Column]) -> None:
         self._layout = layout
+        # The functions that recognise a field's value in a section title.
         self._readers = [column.stated_in for column in columns if column.stated_in]
-        keys = {
+        required = {
             name for column in columns if column.required for name in (column.name, *column.unless)
         }
-        fields = {item.position: layout.fields.get(item.name) for item in layout.headings}
-        self._used = {position for position, field in fields.items() if field}
-        self._keys = {position for position, field in fields.items() if field in keys}
         amounts = {column.name for column in columns if column.unit or column.repeats}
-        self._subjects = {position for position in self._keys if fields[position] not in amounts}
         people = {column.name for column in columns if column.names_person}
-        self._names = {position for position, field in fields.items() if field in people}
+
+        # Positions of columns. The subjects say whom or what a record is about.
+        self._used = {item.position for item in layout.headings if layout.fields.get(item.name)}
+        self._keys = _find_positions(layout, required)
+        self._subjects = _find_positions(layout, required - amounts)
+        self._names = _find_positions(layout, people)
+
         self._titles = {item.position: set(item.parts) for item in layout.headings}
         self._width = sum(bool(item.parts) for item in layout.headings)
-        self._across = {
-            merge.top
-            for merge in layout.merges
-            if merge.top == merge.bottom and 2 * (merge.right - merge.left + 1) > self._width > 1
-        }
-        self._joined = {
-            number
-            for merge in layout.merges
-            if merge.top < merge.bottom < merge.top + len(layout.below)
-            for number in (merge.bottom, *range(merge.top + 1, merge.bottom)[:1000])
-        }
+        self._across = _find_lines_merged_across(layout, self._width)
+        self._joined = _find_lines_merged_upward(layout)
 
     def run(self) -> None:
         layout = self._layout
+        # Sparse lines wait here. They are records if a full record follows them.
         tail = list[Line]()
         layout.possible_totals = set()
         for line in layout.below:
@@ -150,6 +197,7 @@ class LineSorter:
         return rows.get(self._layout.reference(line.number)) if rows else None
 
     def _reason(self, line: Line, filled: dict[int, str], choice: str | None) -> Reason | None:
+        """Return why a line is no record, or None. ``filled`` has its texts by position."""
         if choice:
             return {SKIP: BY_CHOICE, SECTION: _SECTION, KEEP: None, HEADER: None}[choice]
         if line.hidden:
@@ -192,6 +240,8 @@ class LineSorter:
         labels = {at: text for at, text in filled.items() if is_total(text)}
         if not labels:
             return False
+
+        # 合计 | | 35: a certain label in the first filled cell, or in the first that is imported.
         first_used = min(self._used.intersection(filled), default=-1)
         leading = [labels[at] for at in (min(filled), first_used) if at in labels]
         if any(map(_PLAIN_TOTAL.fullmatch, leading)):
@@ -202,18 +252,26 @@ class LineSorter:
             for at, text in filled.items()
             if at in self._subjects and at not in labels and not _COUNT_OR_GROUP.fullmatch(text)
         }
+        # 红星村小计 | 12人 | 35: the line is about nobody.
         if not subjects:
             return is_plain or bool(leading)
+        # 王芳 | 小计 | 6: a subtotal, provided that 王芳 has other lines to add up.
         has_details = subjects <= self._subjects_of_details
         if is_plain and has_details:
             return True
-        used = [text for at, text in labels.items() if at in self._used or at == min(filled)]
-        is_dated = any(map(_DAY.search, filled.values()))
-        if any(map(_TOTAL_CELL.fullmatch, used)) or (
-            has_details and not is_dated and any(map(_TOTAL_ENDING.fullmatch, used))
-        ):
+        if self._may_be_total(filled, labels, has_details=has_details):
             self._layout.possible_totals.add(line.number)
         return False
+
+    def _may_be_total(
+        self, filled: dict[int, str], labels: dict[int, str], *, has_details: bool
+    ) -> bool:
+        """Check whether a line with a subject and a word for total is worth a question."""
+        relevant = [text for at, text in labels.items() if at in self._used or at == min(filled)]
+        if any(map(_TOTAL_CELL.fullmatch, relevant)):
+            return True
+        is_dated = any(map(_DAY.search, filled.values()))  # a day suggests a single record
+        return has_details and not is_dated and any(map(_TOTAL_ENDING.fullmatch, relevant))
 
     @cached_property
     def _subjects_of_details(self) -> set[tuple[int, str]]:
@@ -266,13 +324,11 @@ class LineSorter:
         """Classify the sparse lines after the last full record."""
         layout = self._layout
         has_full_records = bool(layout.data)
-        last = layout.data[-1].number if layout.data else 0
-        closings = (n for n, reason in layout.skipped.items() if reason in (_NOTE, TOTAL_ROW))
-        closing = min((number for number in closings if number > last), default=None)
-        notes = (n for n, reason in layout.skipped.items() if reason == _NOTE and n > last)
-        first_note = min(notes, default=None)
+        first_note = self._find_after_records(_NOTE)
+        first_note_or_total = self._find_after_records(_NOTE, TOTAL_ROW)
         for line in tail:
-            end = first_note if self._is_lone_name(line) else closing
+            # A note or a total ends the list, but a name alone still counts under a total.
+            end = first_note if self._is_lone_name(line) else first_note_or_total
             is_closed = has_full_records and end is not None and line.number > end
             if layout.data and (is_closed or self._is_closing(line)):
                 layout.skipped[line.number] = _BELOW
@@ -281,11 +337,19 @@ class LineSorter:
             if has_full_records and self._follows_gap(line) and not layout.sections:
                 layout.doubtful.add(line.number)
             layout.data.append(line)
+        # A section title with no record under it heads nothing.
         last = layout.data[-1].number if layout.data else 0
         for number, reason in layout.skipped.items():
             if number > last and reason in (_NOTE, _SECTION):
                 layout.skipped[number] = _BELOW
                 layout.sections.pop(number, None)
+
+    def _find_after_records(self, *reasons: Reason) -> int | None:
+        """Return the number of the first line under the records that has one of these reasons."""
+        layout = self._layout
+        last_record = layout.data[-1].number if layout.data else 0
+        numbers = (number for number, reason in layout.skipped.items() if reason in reasons)
+        return min((number for number in numbers if number > last_record), default=None)
 
     def _is_lone_name(self, line: Line) -> bool:
         filled = [(at, text) for at, text in enumerate(line.cells) if has_text(text)]

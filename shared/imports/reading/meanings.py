@@ -1,4 +1,12 @@
-"""Give a table's columns their fields and units, and ask where that is not clear."""
+"""Decide where each field of an import comes from, and ask where that is not clear.
+
+A field comes from a column of the sheet (a ``Heading``), or from a *caption*: the sheet's name, a
+title above the header, or a section title between the rows. The title 2025年志愿服务时长 gives all
+rows the year 2025. Such a value is a ``Statement``. A ``Column`` is the definition of a field.
+
+``propose_fields`` and ``propose_statements`` collect the candidates. After the importer has
+corrected them, ``settle_fields`` leaves one for each field, and ``settle_units`` finds the units.
+"""
 
 import re
 from collections.abc import Sequence
@@ -23,8 +31,11 @@ from shared.imports.units import size_of, split_unit, stated_units, unit_caption
 from shared.people.names import is_full_name
 from shared.refusal import Invalid
 
+_CAPTION_ORDER = (SHEET_NAME, TITLE, SECTION_TITLE)
 _SAMPLE_SIZE = 50
+# A mobile number, perhaps masked: "138 0013 8000", "138****8000", but not "0571-88886666".
 _MOBILE = re.compile(r"(?:\+?86)?[ -]?1(?:[ -]?[\d*]){10}")
+# The answers to what a month under the title means: the rows' period, or when the list was made.
 _PERIOD = "period"
 _MADE = "made"
 
@@ -41,7 +52,8 @@ def propose_fields(layout: Layout, index: HeadingIndex) -> None:
     for heading in layout.headings:
         title = _title(heading)
         if heading.name in chosen:
-            layout.fields |= {heading.name: chosen[heading.name]} if chosen[heading.name] else {}
+            if chosen[heading.name]:  # "" means that the column is not used
+                layout.fields[heading.name] = chosen[heading.name]
         elif (match := index.find(title)) and not (
             title == WENJUANXING_CHANNEL and WENJUANXING_MARK in names
         ):
@@ -55,26 +67,29 @@ def propose_statements(layout: Layout, columns: Sequence[Column]) -> None:
     months = _find_bare_months(layout)
     titles = [text for text in layout.titles if months.get(text) != _MADE]
     unconfirmed = {text for text, meaning in months.items() if meaning not in (_PERIOD, _MADE)}
-    texts = {SHEET_NAME: [layout.sheet_name], TITLE: titles}
+    # The field to which the user assigned the title comes first.
     for column in sorted(columns, key=lambda item: item.name != chosen.get(TITLE)):
-        captions = [name for name in (*texts, SECTION_TITLE) if chosen.get(name) == column.name]
+        captions = [name for name in _CAPTION_ORDER if chosen.get(name) == column.name]
         is_chosen = bool(captions)
         if not is_chosen and column.stated_in and column.name not in present:
-            captions = [name for name in (*texts, SECTION_TITLE) if name not in chosen]
-            if layout.is_on_page and chosen.get(TITLE) and column.name in ("date", "year", "month"):
-                captions.append(TITLE)  # it dates the rows, whatever else it states
-        stating = [text for text in titles if read_caption(column, text, False)]
-        texts[TITLE] = stating or titles
-        if {*map(months.get, stating)} == {_PERIOD} and TITLE in captions:
-            layout.covered.add(column.name)
+            captions = _list_free_captions(layout, column)
+
+        stating_titles = [text for text in titles if read_caption(column, text, False)]
+        is_confirmed_period = {months.get(text) for text in stating_titles} == {_PERIOD}
+        if is_confirmed_period and TITLE in captions:
+            layout.covered.add(column.name)  # the user has answered, so propose nothing more
         if SECTION_TITLE in captions and any(
             read_caption(column, text, is_chosen) for text in layout.sections.values()
         ):
             layout.section_fields.add(column.name)
+
+        texts = {SHEET_NAME: [layout.sheet_name], TITLE: stating_titles or titles}
+        if is_chosen:  # a chosen title may count whole, so take only one of its lines
+            texts[TITLE] = texts[TITLE][:1]
         statements = [
             Statement(caption, value, text if caption == TITLE and text in unconfirmed else "")
             for caption in captions
-            for text in texts.get(caption, [])[: 1 if is_chosen else None]
+            for text in texts.get(caption, [])
             if (value := read_caption(column, text, is_chosen))
         ]
         if statements:
@@ -82,14 +97,28 @@ def propose_statements(layout: Layout, columns: Sequence[Column]) -> None:
     _drop_declined(layout)
 
 
+def _list_free_captions(layout: Layout, column: Column) -> list[str]:
+    """List the captions that may state a field: those for which the user chose no meaning."""
+    chosen = layout.choices.headings
+    captions = [name for name in _CAPTION_ORDER if name not in chosen]
+    if layout.is_on_page and chosen.get(TITLE) and column.name in ("date", "year", "month"):
+        captions.append(TITLE)  # a title dates the rows, whatever else it states
+    return captions
+
+
 def _drop_declined(layout: Layout) -> None:
     """Remove the statements whose proposals the user declined."""
+    # A key is "<caption> <field>". Assigning a caption to the field overrides an earlier no.
     declined = {key for key, value in layout.choices.confirmed.items() if not value}
     declined -= {f"{caption} {name}" for caption, name in layout.choices.headings.items()}
     layout.section_fields -= {key.removeprefix(f"{SECTION_TITLE} ") for key in declined}
-    for name in list(layout.stated) if declined else ():
-        if kept := [s for s in layout.stated.pop(name) if f"{s.caption} {name}" not in declined]:
-            layout.stated[name] = kept
+    if not declined:
+        return
+    for name in list(layout.stated):
+        statements = layout.stated.pop(name)
+        remaining = [item for item in statements if f"{item.caption} {name}" not in declined]
+        if remaining:
+            layout.stated[name] = remaining
 
 
 def _find_bare_months(layout: Layout) -> dict[str, str]:
@@ -110,31 +139,54 @@ def settle_fields(layout: Layout, columns: Sequence[Column], index: HeadingIndex
     """Leave each field one column and one statement, or ask. Sets ``problem`` if any is missing."""
     _drop_declined(layout)
     for column in columns:
-        if column.is_hint:
-            for heading in layout.headings_of(column.name)[1:]:
-                layout.assign(heading, "")
-            del layout.stated.get(column.name, [])[1:]
-        if not column.repeats and len(rivals := layout.headings_of(column.name)) > 1:
-            _choose_column(layout, column, rivals, index)
-        statements = layout.stated.get(column.name, ())
-        certain = {statement.text for statement in statements if not statement.unconfirmed}
-        if months := [item.unconfirmed for item in statements if item.text not in certain]:
-            layout.ask(_ask_about_month(months[0]))
-        elif len(certain) > 1:
-            _choose_statement(layout, column)
+        _settle_field(layout, column, index)
     present = {*layout.fields.values(), *layout.stated, *layout.section_fields}
     present |= layout.choices.constants.keys()
-    missing = [c for c in columns if c.required and present.isdisjoint({c.name, *c.unless})]
-    if missing and isinstance(layout.problem, ColumnsMissing | None):
-        needed = [c for c in missing if not any(other.name in c.unless for other in missing)]
-        named = needed or missing
-        zh = "、".join(c.zh for c in named)
-        en = ", ".join(c.en for c in named)
-        own = layout.problem.questions if layout.problem else ()  # the importer's, about amounts
-        asked = (_ask_for_missing(layout, c) for c in named if not (own and c.unit))
-        layout.problem = ColumnsMissing(field="file", zh=zh, en=en).asking(*asked, *own)
-    elif any(heading.name == WENJUANXING_MARK for heading in layout.headings):
+    missing = [
+        column
+        for column in columns
+        if column.required and present.isdisjoint({column.name, *column.unless})
+    ]
+    is_survey_export = any(heading.name == WENJUANXING_MARK for heading in layout.headings)
+    if missing and isinstance(layout.problem, ColumnsMissing | None):  # keep any other problem
+        _report_missing(layout, missing)
+    elif is_survey_export:
         _refuse_option_numbers(layout, columns)
+
+
+def _settle_field(layout: Layout, column: Column, index: HeadingIndex) -> None:
+    """Choose among a field's competing columns, and then among its competing statements."""
+    if column.is_hint:  # not worth a question: the first of each will do
+        for heading in layout.headings_of(column.name)[1:]:
+            layout.assign(heading, "")
+        del layout.stated.get(column.name, [])[1:]
+    rivals = layout.headings_of(column.name)
+    if len(rivals) > 1 and not column.repeats:
+        _choose_column(layout, column, rivals, index)
+
+    statements = layout.stated.get(column.name, ())
+    certain = {statement.text for statement in statements if not statement.unconfirmed}
+    # A month under the title needs no question if another caption states the same value.
+    unclear_months = [item.unconfirmed for item in statements if item.text not in certain]
+    if unclear_months:
+        layout.ask(_ask_about_month(unclear_months[0]))
+    elif len(certain) > 1:
+        _choose_statement(layout, column)
+
+
+def _report_missing(layout: Layout, missing: list[Column]) -> None:
+    """Set the table's ``problem``, with a question about where to find each missing field."""
+    # Leave out a field that another missing one would replace, unless none would be left.
+    missing_names = {column.name for column in missing}
+    needed = [column for column in missing if missing_names.isdisjoint(column.unless)] or missing
+    zh = "、".join(column.zh for column in needed)
+    en = ", ".join(column.en for column in needed)
+    # The importer may have asked about the amounts already, in its own words.
+    earlier = layout.problem.questions if layout.problem else ()
+    questions = [
+        _ask_for_missing(layout, column) for column in needed if not (earlier and column.unit)
+    ]
+    layout.problem = ColumnsMissing(field="file", zh=zh, en=en).asking(*questions, *earlier)
 
 
 def settle_units(layout: Layout, columns: Sequence[Column]) -> None:
@@ -168,25 +220,38 @@ def _title(heading: Heading) -> str:
 def _choose_column(
     layout: Layout, column: Column, rivals: list[Heading], index: HeadingIndex
 ) -> None:
-    """Drop columns that add nothing, and for a text propose the template's heading."""
-    remaining = [heading for heading in rivals if layout.is_chosen(heading)] or list(rivals)
-    texts = {heading: layout.texts(heading) for heading in remaining}
-    for heading in reversed(list(remaining)):
-        others = (texts[other] for other in remaining if other != heading)
-        if any(_adds_nothing(texts[heading], other) for other in others):
-            remaining.remove(heading)
-    own = [item for item in remaining if (match := index.find(_title(item))) and match.is_own_name]
-    if own and not column.unit and not layout.is_chosen(remaining[0]):
-        if len(own) == 1 < len(remaining):
-            layout.propose(_ask_for_column(column, list(dict.fromkeys(own + remaining))))
-        remaining = own
+    """Narrow several columns with one field down to one, or else ask which to use."""
+    chosen = [heading for heading in rivals if layout.is_chosen(heading)]
+    remaining = _drop_redundant(layout, chosen or rivals)
+    # The template's own heading wins over a synonym, but an amount is never chosen that way.
+    exact = [
+        item for item in remaining if (match := index.find(_title(item))) and match.is_own_name
+    ]
+    if exact and not column.unit and not chosen:
+        if len(exact) == 1 and len(remaining) > 1:
+            synonyms = [heading for heading in remaining if heading not in exact]
+            layout.propose(_ask_for_column(column, exact + synonyms))
+        remaining = exact
     for heading in rivals:
         if heading not in remaining:
             del layout.fields[heading.name]
-    if len(remaining) > 1 and column.name == "phone" and layout.awaits_person:
-        layout.covered.add(column.name)
-    elif len(remaining) > 1:
+    if len(remaining) == 1:
+        return
+    if column.name == "phone" and layout.awaits_person:
+        layout.covered.add(column.name)  # which phone it is depends on whom the row is about
+    else:
         layout.ask(_ask_for_column(column, _likeliest_first(layout, column, remaining)))
+
+
+def _drop_redundant(layout: Layout, headings: Sequence[Heading]) -> list[Heading]:
+    """Leave out each column whose filled cells repeat another's. Of two equals, the left stays."""
+    remaining = list(headings)
+    texts = {heading: layout.texts(heading) for heading in headings}
+    for heading in reversed(headings):
+        others = (texts[other] for other in remaining if other != heading)
+        if any(_adds_nothing(texts[heading], other) for other in others):
+            remaining.remove(heading)
+    return remaining
 
 
 def _likeliest_first(layout: Layout, column: Column, headings: Sequence[Heading]) -> list[Heading]:
@@ -200,6 +265,7 @@ def _likeliest_first(layout: Layout, column: Column, headings: Sequence[Heading]
             bool(is_full_name(split_phone(t)[0]) if column.names_person else _MOBILE.match(t))
             for t in texts
         )
+        # Someone else's column, such as 家长电话 (parent's phone), scores 1 at most.
         return count / _SAMPLE_SIZE if ANOTHERS.search(heading.label) else count
 
     return sorted(headings, key=score, reverse=True)
@@ -236,9 +302,12 @@ def _choose_statement(layout: Layout, column: Column) -> None:
         layout.stated[column.name] = [statements[text]]
         return
     name = layout.sheet_name
-    zh = f"工作表“{name}”的名称和标题"
-    en = f"The name and title of sheet “{name}”"
-    zh, en = (zh, en) if name else ("表格标题", "The lines of the title")
+    if name:
+        zh = f"工作表“{name}”的名称和标题"
+        en = f"The name and title of sheet “{name}”"
+    else:
+        zh = "表格标题"
+        en = "The lines of the title"
     zh += f"中的“{column.zh}”不一致：{'、'.join(statements)}。以哪个为准？"
     en += f" disagree on “{column.en}”: {', '.join(statements)}. Which is right?"
     layout.ask(Question(key, zh, en, [answer(key, text, text, text) for text in statements]))
@@ -292,14 +361,14 @@ def _could_hold(layout: Layout, heading: Heading, column: Column) -> bool:
         return False
     for text in [*filter(has_text, layout.texts(heading))][:_SAMPLE_SIZE]:
         is_long_number = text.isdecimal() and len(text) > 5
-        if (column.unit and is_long_number) or (
-            column.name == "name" and not re.search(r"[^\W\d]", text)
-        ):
+        if column.unit and is_long_number:
             continue
+        if column.name == "name" and not re.search(r"[^\W\d]", text):  # no letter
+            continue
+        if column.has_options and not column.same_for_all:
+            return True
         with suppress(Invalid):
-            if (column.has_options and not column.same_for_all) or column.value(
-                text, ()
-            ) is not None:
+            if column.value(text, ()) is not None:
                 return True
     return False
 
@@ -307,7 +376,9 @@ def _could_hold(layout: Layout, heading: Heading, column: Column) -> bool:
 def _refuse_option_numbers(layout: Layout, columns: Sequence[Column]) -> None:
     """Refuse a survey export in which a column of options holds nothing but numbers."""
     for column in columns:
-        for heading in layout.headings_of(column.name) if column.has_options else ():
+        if not column.has_options:
+            continue
+        for heading in layout.headings_of(column.name):
             answers = list(filter(has_text, layout.texts(heading)))
             if answers and all(text.removeprefix("-").isdecimal() for text in answers):
                 layout.problem = AnswersAreNumbers(field="file", name=heading.name)

@@ -23,33 +23,44 @@ from shared.refusal import Invalid
 LIST_HEADINGS = ("参加人员", "参与人员", "志愿者名单", "服务人员")
 _CHINESE = re.compile(f"[{HAN}、;；]")
 _SHORT = re.compile(f"[{HAN}]{{1,3}}")
+# Chinese words between spaces: "王秀英 李桂兰", but not "欧阳 娜娜", where 欧阳 is a surname.
 _SPACED = re.compile(rf"(?!(?:{DOUBLE_SURNAMES})\s)[{HAN}]{{2,3}}(?:\s+[{HAN}]{{2,3}})+")
+# The sign between two names: 王芳/李梅, 王芳和李梅, but not the 和 (and) in the name 王和平.
 _JOINER = re.compile(r" ?[/／&＆+＋] ?|(?<=\S\S)[和及与](?=\S\S)|\s+")
+# A name of two characters that is spaced out to line up: "王 芳".
 _PADDED = re.compile(r"(?<!\S)(\S)\s+(\S)(?!\S)")
+# Characters of transcribed names, in which a space may separate parts of one name: 扎西 卓玛.
 _TRANSCRIBED = re.compile("[玛嘎措姆尔提]|古丽")
+# No person: 暂缺 (vacant), 12人 (a count), 王*芳 (masked), 副主席 (a post), 村妇联 (an office).
 _NOBODY = re.compile(
     r"(?!暂无$)[暂待拟].+|.*(?:缺|待[定补]|[。；：:*＊]).*|空[位岗额白]|未[定知配设选].*|不详|无人|姓名|若干.?"
     r"|.*[\d两二三四五六七八九十][人名户]|.{2,}等人?|全体.*|(?:[专兼挂]职)?副?(?:主席|[执常]委|队长)"
     r"|.*(?:妇联|委员?会|服务队|社区|公司|学校)|[\W\d_年月日至x]+|vacan(?:t|cy)|tb[adc]|unknown",
     re.I | re.S,
 )
+# A sex, ethnicity or post, which can be dropped from a name: 女, 回族, 队长 (team leader).
 _ROLE = re.compile(
     r"[男女兼挂]|(?:女[，,、 ]?)?.{1,4}族|副?(?:[队组站]长|主席)|[队党]员|[专兼挂]职|户主"
 )
+# A name and a remark in brackets, a role or a long number: 王芳（已退出）, "王芳 队长".
 _REMARK = re.compile(
     rf"([^(（]+?)(?:\s*[(（](?=.+[)）]$)|(?<=\S\S)[\s，,/-]+(?=(?:{_ROLE.pattern})$)|\s*(?=\d{{7}}))"
     r"([^()（）]+)[)）]?"
 )
+# A name and a phone number: 王芳：13800138000, 王芳（电话13800138000）.
 _WITH_PHONE = re.compile(
     rf"([{HAN}] {{0,2}}[{HAN}·]{{1,15}}?)[\s:：,，/／(（—-]{{0,9}}"
     "(?:(?:联系)?(?:电话|手机)号?码?[:： ]*)?"
     r"(1[3-9]\d(?:[ -]?\d{4}){2}|0\d{2,3}-?\d{7,8})[)）]?"
 )
+# A relative of the named person, whose phone is not her own: 王芳丈夫 (王芳's husband).
 _RELATIVE = re.compile("..(?:丈夫|老[公伴]|爱人|家[属长人]|[父母]亲|儿子|女儿|[爸妈爷奶婆])")
 _SAYS_NOTHING = ("男", "女", "队员")
 _REMARKS = "remarks after names"
 _MAX_NAME_LENGTH = 200
+# A remark that tells namesakes apart: 大 (the elder), 2, 红星村.
 _DISTINCTION = re.compile(r"[大小老甲乙A-Z]|\d{1,4}|.+[村组区]")
+# A row that fills one of these fields is about one person, and is not split among several.
 _PERSONAL = ("number", "identity_number", "phone", "birth_date", "workplace", "volunteer_id")
 
 
@@ -69,21 +80,37 @@ class NameWithRemark(Invalid):
 
 
 def split_names(text: str) -> list[str]:
-    """Split 王秀英、李桂兰 or 王秀英 李桂兰, but not 王 芳, 欧阳 娜娜, 扎西 卓玛 or "Smith, Jo"."""
+    """Split a cell that lists several people. One name with a space or comma stays whole.
+
+    >>> split_names("王秀英、李桂兰"), split_names("王秀英 李桂兰")
+    (['王秀英', '李桂兰'], ['王秀英', '李桂兰'])
+    >>> [split_names(name) for name in ("王 芳", "欧阳 娜娜", "扎西 卓玛", "Smith, Jo")]
+    [['王 芳'], ['欧阳 娜娜'], ['扎西 卓玛'], ['Smith, Jo']]
+    """
     items = split_list(re.sub(r"\s?·\s?", "·", text)) if _CHINESE.search(text) else [text]
     if any(len(item) < 2 or _ROLE.fullmatch(item) for item in items):
-        return [text]
+        return [text]  # one person with a detail: 王芳，女
     names: list[str] = []
     for item in items:
         joiner = _JOINER if _CHINESE.search(item) else r" ?[&/,] ?| and "
         words = re.split(joiner, _PADDED.sub(r"\1\2", item))
-        is_name = [is_full_name(w) and not re.fullmatch(DOUBLE_SURNAMES, w) for w in words]
-        is_list = all(is_name)
-        if _SPACED.fullmatch(item) and not _ROLE.fullmatch(words[-1]):
-            is_pair = is_list or (any(is_name) and len("".join(words)) > 4)
-            is_list = len(words) > 2 or (is_pair and not _TRANSCRIBED.search(item))
-        names += words if is_list and len(words) > 1 else [item]
+        if len(words) > 1 and _are_separate_names(item, words):
+            names += words
+        else:
+            names.append(item)
     return names
+
+
+def _are_separate_names(text: str, words: Sequence[str]) -> bool:
+    """Check whether the words of ``text`` are several people rather than parts of one name."""
+    is_name = [is_full_name(word) and not re.fullmatch(DOUBLE_SURNAMES, word) for word in words]
+    if not _SPACED.fullmatch(text) or _ROLE.fullmatch(words[-1]):
+        return all(is_name)
+    # Short Chinese words between spaces may be a list even if some are not recognised as names.
+    if len(words) > 2:
+        return True
+    is_pair = all(is_name) or (any(is_name) and len("".join(words)) > 4)
+    return is_pair and not _TRANSCRIBED.search(text)
 
 
 def split_phone(text: str) -> tuple[str, str]:
@@ -127,6 +154,8 @@ def split_rows(rows: Iterable[Row], layout: Layout, columns: Sequence[Column]) -
 
 
 class _NameColumn:
+    """A reader of one column of names, which trims, splits or questions each row's cell."""
+
     def __init__(
         self, layout: Layout, column: Column, subject: Subject, *, has_phone: bool, has_note: bool
     ) -> None:
@@ -142,9 +171,12 @@ class _NameColumn:
         self._takes_phones = has_phone and not (layout.is_mapped or is_declined)
         self._map_with_phone: FieldMap | None = None
         self._trimmed: dict[str, str] = {}
+        # The cells of each bare name. 王芳（大） beside 王芳（小） may be two people.
         self._spellings: dict[str, set[str]] = defaultdict(set)
         for text in set(layout.texts(heading)):
-            self._spellings[match[1] if (match := _find_remark(text)) else text].add(text)
+            match = _find_remark(text)
+            name = match[1] if match else text
+            self._spellings[name].add(text)
 
     def read(self, rows: Iterable[Row]) -> Iterator[Row]:
         can_split = self._column.lists_people and not self._layout.is_mapped
@@ -207,6 +239,7 @@ class _NameColumn:
             yield self._check(self._take_phone(own))
 
     def _check(self, row: Row) -> Row:
+        """Check a single name: trim a harmless remark from it, and ask about any other."""
         column = self._column
         text = row.field_map.replace(column.name, self._text(row))
         if not has_text(text) or text.startswith(OPENING):
@@ -231,7 +264,7 @@ class _NameColumn:
     def _ask(self, row: Row, error: type[Invalid], name: str = "") -> Row:
         text = self._text(row)
         field = self._column.name
-        options = [Option(name, name, self._replacing({text: name}))] * bool(name)
+        options = [Option(name, name, self._replacing({text: name}))] if name else []
         options.append(Option("跳过该行", "Skip the row", Choices(rows={row.reference: SKIP})))
         is_void = name and judge_text(text.partition(name)[2], self._subject) >= Verdict.DOUBTFUL
         if is_void:  # 杨丽（已退出）
@@ -249,9 +282,9 @@ class _NameColumn:
             if is_skipped
             else ("都去掉备注", "Drop every remark"),
         )
-        row.doubt(
-            error(field=field).asking(*[question] * (mask_ids(text) == text)), (self._heading,)
-        )
+        # The question quotes the cell, so it is not asked about one with an ID number.
+        questions = [question] if mask_ids(text) == text else []
+        row.doubt(error(field=field).asking(*questions), (self._heading,))
         return row
 
     def _report_trimming(self) -> None:

@@ -26,8 +26,11 @@ UNUSUAL = "values of "
 _SAMPLE_SIZE = 200
 _MAX_QUOTED = 40
 _MAX_EXAMPLES = 3
+# A word from lists of people who receive care: 户主 (householder), 儿童, but not 用户 (user).
 _CARED_FOR = re.compile("(?<![用账])户|儿童|孩|老人|妈|受[助益]|帮扶|慰问")
+# A phone heading with a qualifier: 家长电话 or 电话（家）, but not the usual 联系电话.
 _QUALIFIED = re.compile("[(（]|.(?<!联系|移动)(?:电话|手机|联系方式)")
+# An upper heading about the row's own person: 基本信息, 志愿者信息, but not 家长信息 (parent).
 _OWN_GROUP = re.compile(
     "(?:[本个]人|人员|志愿者|队员|执委|儿童)?(?:基[本础])?(?:信息|情况|资料)|本人|联[系络]方式"
 )
@@ -67,14 +70,14 @@ def list_proposals(layouts: Sequence[Layout], columns: Sequence[Column]) -> list
 
 
 def propose_name(layouts: Sequence[Layout], columns: Sequence[Column]) -> None:
-    """Where no heading says whom a row is about, read on with the likely column of names."""
+    """Guess the column of names from its cells, if no table of the file has a heading for it.
+
+    Only the review page guesses, because there the uploader answers every proposal.
+    """
     column = next((c for c in columns if c.required and c.names_person), None)
-    if not column or any(t.problem for t in layouts):
+    if not column or any(layout.problem for layout in layouts):
         return
-    given = {name for t in layouts for name in (*t.fields.values(), *t.stated, *t.section_fields)}
-    options = (option for t in layouts for question in t.questions for option in question.options)
-    given.update(name for option in options for name in option.choices.headings.values())
-    if not given.isdisjoint((column.name, *column.unless)):
+    if not _list_provided_fields(layouts).isdisjoint((column.name, *column.unless)):
         return
     for layout in (item for item in layouts if item.is_on_page and not item.is_verbatim):
         match find_name_columns(layout, column):
@@ -83,6 +86,17 @@ def propose_name(layouts: Sequence[Layout], columns: Sequence[Column]) -> None:
                 if not is_declared(heading, column):
                     first = _sample(layout, heading)[0]
                     layout.offers.append(offer_column(layout, heading, column, first))
+
+
+def _list_provided_fields(layouts: Sequence[Layout]) -> set[str]:
+    """Return the fields that a column or a caption provides, or that an answer would provide."""
+    fields: set[str] = set()
+    for layout in layouts:
+        fields.update(layout.fields.values(), layout.stated, layout.section_fields)
+        for question in layout.questions:
+            for option in question.options:
+                fields.update(option.choices.headings.values())
+    return fields
 
 
 def find_name_columns(layout: Layout, column: Column) -> list[Heading]:

@@ -1,6 +1,18 @@
 """Judge whether a text in an unused column, a note or a section title speaks against its rows.
 
-已退出 does, 周末有空 and 丈夫去世 do not, and only a person can tell what 想退出 means.
+The rules are lists of words, and the result is a ``Verdict``. For a list of members:
+
+>>> judge_text("已退出", Subject.MEMBER).name  # has left
+'UNLIKELY'
+>>> judge_text("想退出", Subject.MEMBER).name  # wants to leave: only a person can decide
+'DOUBTFUL'
+>>> judge_text("丈夫去世", Subject.MEMBER).name  # her husband died
+'HARMLESS'
+
+The verdict depends on what is imported. Someone who has left keeps her hours:
+
+>>> judge_text("已退出", Subject.SERVICE).name
+'HARMLESS'
 """
 
 import re
@@ -50,20 +62,25 @@ def _compile(*alternatives: str) -> re.Pattern[str]:
 
 # The values that hold a row back in every import. Adding one refuses files that programs send.
 _VOID = _compile("[已被]?(?:驳回|作废|落选)|未当选|不予认定|审[核批].*|rejected|void")
+# A denial, which may be about the row or about something else: 已取消 (cancelled), 未参加.
 _NEGATIVE = _compile(
     "(?:审[核批])?(?:[已被]?(?:驳回|拒绝|退回|作废|取消|撤销|无效|落选|缺席|缺勤)"
     "|[未不](?:通过|当选|参加|到场?|予认定)|待审[核批]?)",
     "rejected|declined|cancell?ed|void|absent",
 )
+# A heading under which a denial is about the row: 审核结果 (review), but not 医保 (insurance).
 _ABOUT_ROW = _compile(
     ".*(?:[审复][核批]|认定|选举).*|备注|说明|status|state|result|approval|attendance",
     "(?:是否|当前|考勤|出[勤席]|签到|到场|参[加与]|报名|记录|时长|活动|服务|处理|状态|结果|情况)+",
 )
+# A heading under which a plain "no" voids the row: 是否当选 (elected?).
 _VERDICT = _compile(
     "(?:审[核批])?(?:是否)?(?:审[核批])?(?:当选|通过|有效|参加|出席|到场|approved|elected)"
 )
 
 # Headings
+
+# The row's own status: 人员状态, 出勤情况 (attendance), but not 婚姻状态 (marital status).
 _STATUS = _compile(
     "(?:[人队成会]员|志愿者?|账[号户]|[当目]前|现在?|在[岗册队任]|任职|[运经][行营]|登记|注册|考勤"
     "|出[勤席]|签到|到场|参[加与]|报名|记录|时长|活动|服务|处理|项目|队伍|组织|档案|使用|存续|结对"
@@ -75,16 +92,21 @@ _STATUS = _compile(
     "(?:是否)?愿意(?:继续)?(?:参加)?|(?:报名|加入|入队|留队)?意[向愿]",
     "status|state|approval|attendance|active",
 )
+# Free text: 备注 (remarks), 变动 (changes).
 _PROSE = _compile(
     "备注|说明|附注|状态|现状|结果|意见|变[动更化]|异动|去向|标[记注]|^其[他它]|^注$",
     "^(?:[目当]前|个人|人员|特殊)?情况$|note|remark|comment",
 )
+# Another person or topic: 配偶情况 (spouse), 健康状态 (health).
 _OTHER_MATTER = _compile(
     "[父母夫妻]|配偶|子女|监护|家属|原因|婚|健康|身体|[医社]保|保险|就业|工作状态|职业|[党团]籍|群$"
 )
+# A confirmation that each row is expected to have: 审核 (review), 出勤 (attendance).
 _CONFIRMING = _compile("[审复][核批]|审定|核[实查]|认定|考勤|出[勤席]|到[场岗]|当选|通过|approv")
 
 # Values
+
+# A status with which a row counts: 正常 (normal), 审核通过 (approved), but not 未通过.
 _FINE = _compile(
     "(?:审[核批])?已?(?:正常(?:运[行营]|开[展放]|使用|服务)?|在[岗册队任职用世营]|现任|健在|有效|活跃"
     "|存续|开业|启用|[运经][行营]中?|使用中|服务中|进行中|通过|合格|同意|属实|无误|审[核批]|[认核确]定|确认"
@@ -92,9 +114,11 @@ _FINE = _compile(
     "|录[取用]|结对|新[增任进]|新加入|正式|转正|愿意|继续|准时)",
     "[是1√✓✔y]|yes|ok|active|approved|valid|present|attended|completed|done",
 )
+# A value that shows its column to be a status, whatever the heading: 在册 (enrolled).
 _ON_THE_LIST = _compile("在[岗册队任]|存续|active")
 _NO = _compile("[否×✗xn]|no|暂?不(?:愿意?|同意|考虑|参加|加入|在[岗册队任]?|合格|属实)|inactive")
 _YES = _compile("[是√✓✔y1]|yes")
+# Left, died, moved or dissolved: 退出, 去世, 迁出, 解散, but not 退出现役 (left the army).
 _LEAVING = (
     "退[出队会](?!现役)|离[队任职世岗]|[去过逝]世|[病已身亡]故|死亡|[迁搬][出走离]|外迁|调[离走出]"
     "|辞[职去任]|卸任|免[职去]|注销|除名|开除|[清劝]退|解散|撤[销并]|停[办业用]|关[闭停]|倒闭|拆除"
@@ -102,42 +126,55 @@ _LEAVING = (
     r"|\b(?:left|quit|deceased|died|resigned|withdrawn|retired from|moved away|dissolved)\b"
 )
 _GONE = re.compile(_LEAVING, re.I)
+# Weaker signs: 联系不上 (cannot be reached), 暂停 (paused).
 _PERHAPS_GONE = _compile(
     "[迁搬调转][往至到去]|转出|失联|联系不[上到]|无法联系|查无|暂停|停[止发]|冻结|外嫁|不在了|退群",
     "脱贫|退保|取消|终止|解除|结案|筹[备建]|[拟待](?:加入|发展|入队)|未(?:入队|加入)|suspended",
     "离开|[退走]了|已[走退]$|嫁[到往去]|不在(?:本[村镇]|[队岗册])|^(?:本人)?暂?不(?:参加|考虑|愿意?)$",
     "[不未]同意(?:登记|加入|$)",
 )
+# The row should not have been written: 重复登记 (duplicate), 请勿导入 (do not import).
 _MISTAKE = (
     "作废|无效|驳回|重复(?:登记|录入|填[报写]|记录|报名)?|[误错][录填登]|[录填登写]错|删[除掉]"
     r"|(?:[不勿]|不[要用必]|无[需须]|请勿)(?:导入?|录入|登记|上报)|测试数据|\b(?:duplicate|void)\b"
 )
 _STRUCK_OUT = re.compile(_MISTAKE, re.I)
+# The row is not verified: 待核 (to be checked), 有误 (has an error).
 _UNCHECKED = _compile(
     "待(?:[审核查定]|确认)|未(?:审|核实|确认)|存疑|有误|不符|不属实|[未不]通过|落选"
 )
+# The person did not come: 因病请假 (sick leave), 缺席 (absent).
 _ABSENT = _compile(
     "(?:因.{1,4})?已?(?:请?[请病事]假|[未没](?:来|去|到|出[勤席]|参[加与])|缺[席勤岗]|旷|不予?[算计]|停$)"
 )
+# The activity did not take place: 因雨取消 (cancelled for rain), but not 未取消.
 _CALLED_OFF = _compile("(?<![未不没])(?:取消|停办|[延改]期|未开展|未举[办行])了?$")
+# The hours may differ from those written: 迟到 (late), 提前1小时离开 (left an hour early).
 _ALTERED = _compile(
     "假|[未没]能?(?:来|去|到|出[勤席]|参[加与]|签)|缺[席勤岗]|旷|不予?[算计]|取消|[延改]期|早[退走]|迟到",
     "晚[到来]|提[前早].{0,8}[走离回退结]|中途|[代替顶换][班岗签值]|由.{2,6}[代替顶]|扣|减半|折[算半]",
     r"实[际到]|[只仅][到来做干算计]|[多少][算记计]|应为|\b(?:late|early|absent|cancell?ed)\b",
 )
+# 假 as a holiday rather than leave: 暑假 (summer holidays).
 _NO_ABSENCE = _compile("[暑寒节]假|假[期日]|放假")
+# The words that may surround a plain statement: who, when and why before it, and where to after
+# it. 本人已于2023年迁出本村 is plain, and 想退出 (wants to leave) is not.
 _BEFORE = (
     "(?:此[行条人]|该[行条人户]|本[人行条]|户主|全家|[今去]年|现"
     r"|于|[\d.\-/年月日初底]|因[^因]{1,6}?|已经?|被|自愿|主动|户[口籍]){0,16}"
 )
 _AFTER = r"(?:[至到往].{1,8}|.{0,4}(?:队|队伍|职务)|本[村镇市]|了)?"
 _PLAINLY_GONE = re.compile(f"{_BEFORE}(?:{_LEAVING}){_AFTER}", re.I)
+# Nothing but the fact: 已退出, but not 去年退出 (left last year).
 _ONLY_GONE = _compile("(?:本人)?已?(?:退[出队]|离[队任世]|[去过]世|[病已]故|死亡|迁出)|已注销")
 _PLAINLY_STRUCK_OUT = re.compile(f"(?:与.{{1,8}})?{_BEFORE}(?:{_MISTAKE})了?", re.I)
+# A relative or predecessor: 丈夫 (husband), 原队长 (the former leader).
 _NOT_HERS = _compile(
     "[父母夫妻爸妈爷奶婆]|配偶|老[公伴]|爱人|[儿孩]子|[子孙]女|女儿|孙子|双亲|家[属人]|前任|原.{0,4}[长席任]"
 )
+# A negation at the end of the text before a word: 未 in 未退出 (has not left).
 _DENIED = _compile("(?:[未不没无非勿]|没有|不[会能要得]|避免|防止?)$")
+# Came back: 已归队, 重新加入.
 _RETURNED = _compile("归队|恢复|复[任职岗]|重新(?:加入|入队)|又(?:加入|回)|[迁搬调]回")
 _CLAUSE_END = re.compile(r"[,，;；。、!！()（）:：\n]|(?<![a-z])\s+(?![a-z])", re.I)
 _ANY_WORD = _compile(
@@ -222,7 +259,8 @@ def judge_text(text: str, subject: Subject, *, is_prose: bool = True) -> Verdict
     clauses = [clause.strip() for clause in _CLAUSE_END.split(text)]
     verdicts = [_judge_mistake(clause) for clause in clauses]
     if subject in (Subject.MEMBER, Subject.THING):
-        verdicts += [] if _RETURNED.search(text) else map(_judge_leaving, clauses)
+        if not _RETURNED.search(text):
+            verdicts += map(_judge_leaving, clauses)
     else:
         verdicts += (_judge_absence(clause, is_prose) for clause in clauses)
     verdict = max(verdicts)
@@ -258,5 +296,6 @@ def _says(words: re.Pattern[str], clause: str) -> bool:
     if not (match := words.search(clause)):
         return False
     before = clause[: match.start()]
+    # 随丈夫迁出 (moved away with her husband) is about her too.
     is_anothers = _NOT_HERS.search(before) and not re.search("[随跟和与]", before)
     return not (_DENIED.search(before) or is_anothers)

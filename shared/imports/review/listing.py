@@ -10,7 +10,7 @@ from shared.imports.extraction import ExtractedTable
 from shared.imports.masking import mask_secret
 from shared.imports.reading.facets import label_value
 from shared.imports.reading.proposals import UNUSUAL
-from shared.imports.review.model import ListedChoice
+from shared.imports.review.model import ListedChoice, Text
 from shared.imports.review.open_questions import OpenQuestion
 from shared.imports.review.sheet import masked_text
 
@@ -81,39 +81,61 @@ def list_choices(
     columns: Sequence[Column],
     labels: Mapping[str, list[str]],
 ) -> Iterator[ListedChoice]:
+    """Describe each choice in Chinese and English, such as "C7: 25 → 2.5" for an edited cell.
+
+    A choice's path is its part of ``Choices`` and its key there: ("cells", "C7").
+    """
     by_name = {column.name: column for column in columns}
     secret = secret_cells(table, columns)
-    twins = {
+    twins = _label_repeated_headings(table)
+    seen: set[str] = set()  # an answer that confirms several things is quoted once
+    for path, value in choices.items():
+        part, key = path[:2]
+        if part == "counted":
+            continue  # listed last, once for each column
+        label = labels.get(label_key(path, value))
+        if part == "cells":
+            texts = [table.replaced.get(key, ""), value]
+            old, new = map(mask_secret, texts) if key in secret else texts
+            zh, en = (f"{key}: {old or blank} → {new or blank}" for blank in _BLANK)
+        elif label and (part in _QUOTED or (part == "confirmed" and label[0] not in seen)):
+            zh, en = label
+            seen.add(zh)
+        else:
+            is_column = part in ("headings", "units", "merged", "blanks")
+            shown = (part, twins.get(key, key)) if is_column else path
+            zh = _word(shown, value, by_name, language=0)
+            en = _word(shown, value, by_name, language=1)
+        text = masked_text(zh, en)
+        yield {"path": list(path), "zh": text["zh"][:300], "en": text["en"][:400]}
+    for name, values in choices.counted.items():
+        yield {"path": ["counted", name], **_describe_filter(table, name, values)}
+
+
+def _label_repeated_headings(table: ExtractedTable) -> dict[str, str]:
+    """Label the columns that share a heading with their letters: 电话 (C) and 电话 (F)."""
+    return {
         heading.name: f"{heading.label} ({heading.letter})"
         for layout in table.layouts
         for heading in layout.headings
         if sum(other.parts[-1:] == heading.parts[-1:] for other in layout.headings) > 1
     }
-    seen: set[str] = set()  # an answer that confirms several things is quoted once
-    for path, value in (item for item in choices.items() if item[0][0] != "counted"):
-        label = labels.get(label_key(path, value))
-        if path[0] == "cells":
-            texts = [table.replaced.get(path[1], ""), value]
-            old, new = map(mask_secret, texts) if path[1] in secret else texts
-            zh, en = (f"{path[1]}: {old or blank} → {new or blank}" for blank in _BLANK)
-        elif label and (path[0] in _QUOTED or (path[0] == "confirmed" and label[0] not in seen)):
-            zh, en = label
-            seen.add(zh)
-        else:
-            is_column = path[0] in ("headings", "units", "merged", "blanks")
-            shown = (path[0], twins.get(path[1], path[1])) if is_column else path
-            zh, en = (_word(shown, value, by_name, index) for index in (0, 1))
-        text = masked_text(zh, en)
-        yield {"path": list(path), "zh": text["zh"][:300], "en": text["en"][:400]}
-    for name, values in choices.counted.items():
-        text = masked_text(f"“{name}”：各行都导入", f"“{name}”: all rows count")
-        if SKIP in values.values():
-            found = {
-                text for item in table.layouts for own, text, _ in item.uncounted if own == name
-            }
-            zh, en = (", ".join(label_value(v)[at] for v in sorted(found)) or "…" for at in (0, 1))
-            text = masked_text(f"“{name}”：不导入 {zh}", f"“{name}”: left out {en}")
-        yield {"path": ["counted", name], **text}
+
+
+def _describe_filter(table: ExtractedTable, name: str, values: Mapping[str, str]) -> Text:
+    """Say for which values of the column ``name`` rows of this file are left out."""
+    if SKIP not in values.values():
+        return masked_text(f"“{name}”：各行都导入", f"“{name}”: all rows count")
+    left_out = {
+        value
+        for layout in table.layouts
+        for heading, value, _ in layout.uncounted
+        if heading == name
+    }
+    labels = [label_value(value) for value in sorted(left_out)]
+    zh = ", ".join(label[0] for label in labels) or "…"
+    en = ", ".join(label[1] for label in labels) or "…"
+    return masked_text(f"“{name}”：不导入 {zh}", f"“{name}”: left out {en}")
 
 
 def _word(path: Sequence[str], value: str, columns: Mapping[str, Column], language: int) -> str:
