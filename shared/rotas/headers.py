@@ -12,36 +12,59 @@ from shared.rotas.tokens import AXIS_KINDS, Token, select
 
 
 class Headers:
-    """The latest header row of each kind. Weeks may be stacked under one row of weekdays."""
+    """The headings that apply to each column while a table is read from the top.
+
+    There is a *layer* for each kind of token: months, weeks, dates, weekdays and shifts. A header
+    row replaces only the layers of its own kinds. So a calendar's one row of weekdays stays in
+    force, while each week brings a new row of dates. A *label* is a heading without a day: 备注.
+    """
 
     def __init__(self, name_columns: set[int]) -> None:
         self._name_columns = name_columns
+        # Kind of token -> column -> tokens.
         self._layers: dict[str, dict[int, list[Token]]] = {}
         self._labels: dict[int, list[Cell]] = {}
         self._slots: dict[int, list[Slot]] = {}
         self.corner = Slot()  # a week or range to the left of the weekdays
 
     def add(self, row: Row, *, is_continued: bool) -> None:
-        """Take a header row. It ``is_continued`` from the row above if that is one too."""
-        self._slots = {}
+        """Apply a header row. It ``is_continued`` from the row above if that is one too."""
+        self._slots = {}  # the cache of ``slots``
         if not is_continued:
-            self._labels = {}
-            self.corner = Slot()
-            if not row.has(kinds.DAY_KINDS) and sum(c.has("H") for c in row.distinct) > 1:
-                self._layers = {}
-        first = row.distinct[0]
-        is_period = first.has(kinds.WEEK + kinds.MONTH) or any(t.slot.last for t in first.tokens)
+            self._start_header(row)
         cells = dict(row.cells)
-        is_corner = 0 in cells and not (0 in self._name_columns and first.has(kinds.DATE))
-        if is_period and is_corner and any(cell.has("DW") for cell in row.distinct[1:]):
+        if self._has_period_in_corner(row):
             self.corner = build_slots(cells.pop(0).tokens)[0]
         for kind in AXIS_KINDS:
-            if layer := self._build_layer(cells, kind):
-                above = self._layers.get(kind, {}) if is_continued and kind == kinds.SHIFT else {}
-                self._layers[kind] = above | {at: above.get(at, []) + layer[at] for at in layer}
+            layer = self._build_layer(cells, kind)
+            if not layer:
+                continue
+            if is_continued and kind == kinds.SHIFT:  # keep both 上午 and the 8:30-11:30 under it
+                above = self._layers.get(kind, {})
+                layer = above | {at: above.get(at, []) + layer[at] for at in layer}
+            self._layers[kind] = layer
         for column, cell in cells.items():
             if not cell.has(kinds.DAY_KINDS):
                 self._labels.setdefault(column, []).append(cell)
+
+    def _start_header(self, row: Row) -> None:
+        """Forget the earlier labels. A row such as 日期 | 值班人员 ends the earlier days too."""
+        self._labels = {}
+        self.corner = Slot()
+        heading_count = sum(cell.has(kinds.HEADING) for cell in row.distinct)
+        if heading_count > 1 and not row.has(kinds.DAY_KINDS):
+            self._layers = {}
+
+    def _has_period_in_corner(self, row: Row) -> bool:
+        """Check for a first cell that applies to the days beside it: 第一周 | 周一 | 周二."""
+        first, *others = row.distinct
+        is_range = any(token.slot.last for token in first.tokens)
+        is_period = is_range or first.has(kinds.WEEK + kinds.MONTH)
+        dates_own_column = 0 in self._name_columns and first.has(kinds.DATE)
+        is_corner = 0 in row.cells and not dates_own_column
+        return (
+            is_period and is_corner and any(cell.has(kinds.DATE + kinds.WEEKDAY) for cell in others)
+        )
 
     def _build_layer(self, cells: dict[int, Cell], kind: str) -> dict[int, list[Token]]:
         """Pasted cells have lost their merges, so a heading also covers the blanks after it."""

@@ -1,4 +1,9 @@
-"""Read running text, such as a WeChat message, and the titles and notes around a table."""
+"""Read a rota from running text, such as a WeChat message or the titles and notes of a table.
+
+Most patterns here match a line's *shape*, which has a letter for each token (see ``tokens``):
+"11月2日 上午:王芳" is "D S:N", for date, shift and name. W is a weekday, H a heading such as
+值班人员, v a place, n a number, and w any other word.
+"""
 
 import re
 from collections.abc import Iterator
@@ -15,6 +20,7 @@ from shared.rotas.tokens import AXIS_KINDS, Token, promote_words, select, shape_
 
 _LONGEST_HEADING = 4  # characters of other words
 _DAYS = kinds.DATE + kinds.WEEKDAY
+# "Me" as the person to contact, and not as the one on duty: 跟我说 (tell me), but not 我请假.
 _TELL_ME = re.compile("(?:[跟和](?=我[说讲请联])|[向找]|告[诉知]|通知|联系|私[信聊])我")
 
 
@@ -26,8 +32,10 @@ class LineReader:
     """
 
     def __init__(self, sheet_name: Cell) -> None:
+        # A sheet called 11月 or 周一 dates its lines, unless its name includes a person's.
         is_named = not sheet_name.has(kinds.NAME)
-        self._base = build_slots(select(sheet_name.tokens, "MK" * is_named))[0]
+        periods = select(sheet_name.tokens, kinds.MONTH + kinds.WEEK) if is_named else []
+        self._base = build_slots(periods)[0]
         self._sheet_place = _join_places(sheet_name.tokens)
         self.caption = self._base
         self.place = self._sheet_place
@@ -59,6 +67,7 @@ class LineReader:
         drop_addressee(line)
         if speaks_of_herself(line) and not self._is_in_notes:
             yield from self._read_own_words(line)
+        # After "周一:" or "上午 ", an unknown word may be a name.
         if re.search(r"[DWS]\)?[: ]", line.shape) and not (self._is_in_notes or line.is_title):
             promote_words(tokens)
         self._is_under_names = line.has(kinds.NAME)
@@ -105,6 +114,7 @@ class LineReader:
         is_prose = not line.is_title and (words > _LONGEST_HEADING or line.has(kinds.REMARK_KINDS))
         slots = build_slots(line.tokens)
         self._label = next(iter(select(line.tokens, kinds.LEADER)), None)
+        # A place that heads the lines under it, as in "服务站:".
         if re.fullmatch("[(]?v[fH)]*:?", line.shape) and line.text.endswith((":", "】")):
             self._subheading = _join_places(line.tokens)
         if is_prose and self.has_names:
@@ -151,36 +161,53 @@ class LineReader:
             self.days = [replace(day, shifts=own) for day in self.days]
 
     def _read_names(self, line: Cell) -> Iterator[Turn]:
+        """Yield the turns of a line that names people."""
         mentions = read_mentions(line.tokens)
+        # A note or a signature neither takes the days from above nor passes its own on.
         is_aside = self._is_in_notes or mentions[0].turn.role == "signer"
-        may_continue = line.has(kinds.SHIFT + kinds.LEADER) or re.match("[Hv]+:", line.shape)
-        is_listed = self._takes_bare_names and not re.match("[^N]*wN", line.shape)
-        inherited = self.days if (is_listed or may_continue) and not is_aside else []
-        words = sum(len(token.text) for token in select(line.tokens, kinds.WORD))
-        is_prose = self._is_in_notes or words > (0 if self._sender else _LONGEST_HEADING)
-        is_change = line.has(_DAYS) and line.has(kinds.INSTEAD + kinds.ARROW)
+        inherited = self.days if self._continues_days(line) and not is_aside else []
+        is_prose = self._is_prose(line)
+        is_change = line.has(_DAYS) and line.has(kinds.INSTEAD + kinds.ARROW)  # 3日改为吴芳
         for mention in mentions:
-            if mention.is_known or is_change or not self._is_in_notes:
-                turn = self._describe(mention, line)
-                for slot in mention.slots:
-                    slots = self._complete(slot, inherited, is_aside=is_aside)
-                    if is_prose and not (slots[0].has_days or turn.role or turn.is_off):
-                        turn = replace(turn, role="note", remark="")
-                    yield from (replace(turn, slot=complete) for complete in slots)
-        if is_aside:
-            return
-        self.has_names = True
+            if self._is_in_notes and not (mention.is_known or is_change):
+                continue
+            turn = self._describe(mention, line)
+            for slot in mention.slots:
+                slots = self._complete(slot, inherited, is_aside=is_aside)
+                if is_prose and not (slots[0].has_days or turn.role or turn.is_off):
+                    turn = replace(turn, role="note", remark="")  # mentioned, but not on duty
+                yield from (replace(turn, slot=complete) for complete in slots)
+        if not is_aside:
+            self.has_names = True
+            self._pass_days_on(line, mentions[-1].slots)
+
+    def _continues_days(self, line: Cell) -> bool:
+        """Check whether the names on a line belong to the days above it."""
+        if line.has(kinds.SHIFT + kinds.LEADER):  # 下午:王芳
+            return True
+        if re.match("[Hv]+:", line.shape):  # 值班人员:王芳
+            return True
+        is_name_in_sentence = re.match("[^N]*wN", line.shape)  # a word runs into the first name
+        return self._takes_bare_names and not is_name_in_sentence
+
+    def _is_prose(self, line: Cell) -> bool:
+        """Tell a sentence from a list of names. In a chat, any other word makes a sentence."""
+        other_characters = sum(len(token.text) for token in select(line.tokens, kinds.WORD))
+        allowed = 0 if self._sender else _LONGEST_HEADING
+        return self._is_in_notes or other_characters > allowed
+
+    def _pass_days_on(self, line: Cell, last_slots: list[Slot]) -> None:
+        """Remember a line's days for the next. After a trailing comma, its shift goes on too."""
         is_open_ended = line.shape.endswith(",") and not line.text.endswith(("。", ";"))
-        if re.match(f"[^N]*[{_DAYS}]", line.shape):
-            self.days = [
-                replace(slot, shifts=slot.shifts * is_open_ended) for slot in mentions[-1].slots
-            ]
+        if re.match(f"[^N]*[{_DAYS}]", line.shape):  # a day before the first name
+            self.days = [slot if is_open_ended else replace(slot, shifts=()) for slot in last_slots]
             self._takes_bare_names = is_open_ended
-        elif re.match("[^N]*S", line.shape):
-            shifts = mentions[-1].slots[0].shifts * is_open_ended
+        elif re.match("[^N]*S", line.shape):  # only a shift before the first name
+            shifts = last_slots[0].shifts if is_open_ended else ()
             self.days = [replace(day, shifts=shifts) for day in self.days]
 
     def _complete(self, slot: Slot, inherited: list[Slot], *, is_aside: bool) -> list[Slot]:
+        """Fill in what a slot lacks from the lines above it and from the caption."""
         slot = slot.with_whole_week()
         if slot.has_days:
             return [slot.over(self.caption)]

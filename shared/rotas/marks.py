@@ -1,4 +1,11 @@
-"""Read the marks of a sheet, such as √, 上 and ○, by the sheet's own key."""
+"""Read the marks in a rota's cells, such as √ and ○, with the help of the sheet's key (legend).
+
+>>> key = Key(["注：√出勤 ○请假"])  # "Note: √ present, ○ on leave"
+>>> key.read("○").kind
+'off'
+>>> Key([]).read("○").kind
+'unknown'
+"""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -12,15 +19,20 @@ from shared.rotas.tokens import normalise, select, tokenise
 
 _TICKS = "√✓✔☑✅"
 _SYMBOL = r"[√✓✔☑✅×✗✘❌○◯〇●◎⊙△▲▽▼☆★□■◇◆※#*]"
+# The word or sign for "means".
 _SAYS = r"(?:[=:—→]+|-(?!\d)|表示|代表|即|为|是|指)"
+# A mark of one or two characters and its meaning, up to the next entry: "a=上午 b=下午".
 _EXPLAINED = re.compile(
     rf"(?:^|(?<=[\s,;:。、(]))([^\s,;:。、(=]{{1,2}}?) ?{_SAYS} ?(.+?)"
     rf"(?=$|[,;。]|[\s、][^\s\d,;:、]{{1,2}} ?{_SAYS}|[\s、]\d ?=)"
 )
 _NEXT_ENTRY = re.compile(rf"[,;。、]|(?<=\S)\s+(?=[^\s\d]{{1,2}} ?{_SAYS})")
+# The label before a key: "注:", "图例:".
 _LEAD = re.compile(r"^\W*(?:备? ?注|说 ?明|图例|符号(?:说明)?|标记|notes?|key) ?:")
+# A year in Chinese numerals, whose zero is no mark: 二○二六.
 _YEAR = re.compile("二[〇○◯零][〇○◯零一二三四五六七八九]{2}")
 _OFF = re.compile(r"[假休缺旷停未不没无]|\b(?:off|leave|absent)\b")
+# Neither plainly on duty nor off: 迟到 (late), 半天 (half a day), 机动 (on standby).
 _PARTLY = re.compile("迟到|早退|半|[替代换调]班|备|机动|待|加班")
 _ON = re.compile(
     r"出勤|值[班勤守]|[到在上]岗|参加|上班|[已签]到|到场|正常|服务|排班|\b(?:on|present)\b"
@@ -85,6 +97,7 @@ class Key:
             return Meaning("off")
         if _USUAL_ON.fullmatch(text):
             return Meaning("on")
+        # Abbreviated shifts: 上/下 and 上下午 both mean morning and afternoon.
         signs = re.sub(r"[+/、,]|午$(?<=上下午)", "", text)
         if all(sign in _SHORT_SHIFTS for sign in signs) and signs not in ("上午", "下午", "中午"):
             return Meaning("on", tuple(_SHORT_SHIFTS[sign] for sign in signs))
@@ -95,6 +108,7 @@ class Key:
 
 
 def _unify(mark: str) -> str:
+    """Give marks that look alike one spelling: ✓ and ✔ become √."""
     text = re.sub(f"[{_TICKS}]", "√", "".join(normalise(mark).split()))
     return re.sub("[✗✘❌]", "×", re.sub("[◯〇]", "○", text))
 
@@ -112,6 +126,7 @@ def _runs_on(words: str) -> bool:
 
 def _explain_symbols(text: str) -> Iterator[tuple[str, str]]:
     """Read √出勤 ○请假, and 出勤打√，请假打○."""
+    # Texts and symbols alternate. If the key ends with a symbol, each meaning precedes its symbol.
     pieces = re.split(f"({_SYMBOL})", text)
     before = [re.split("[,;。、]", piece)[-1].strip() for piece in pieces[:-1:2]]
     after = [_NEXT_ENTRY.split(piece)[0].strip() for piece in pieces[2::2]]

@@ -1,4 +1,14 @@
-"""Settle the turns that refer to others: 同上午 repeats people, and 改成吴芳 replaces one."""
+"""Resolve the entries of a rota that refer to other entries.
+
+A *turn* is one name with its *slot*, the days and shifts. There are two kinds of reference:
+
+- A *ditto*, such as 同上午 (same as the morning), has been read as if it were a name.
+  ``repeat_dittos`` replaces it with the people whom it means.
+- A *stand-in*, as in 吴芳替王芳 (吴芳 for 王芳) or 改成吴芳 (changed to 吴芳), takes another
+  person's turn. ``seat_stand_ins`` marks that person as off duty.
+
+An unclear reference is not guessed: it gets the role "unread", or keeps its remark.
+"""
 
 import re
 from collections import defaultdict
@@ -11,6 +21,7 @@ from shared.rotas.dates import WEEKDAY_SIGNS
 from shared.rotas.records import Day, Slot, Turn, list_minutes
 from shared.rotas.tokens import DITTO
 
+# Morning, afternoon and evening, each with a pattern for the start of a shift's name.
 _PARTS = (("上午", "上午|早"), ("下午", "下午"), ("晚", "晚|夜"))
 
 
@@ -24,15 +35,18 @@ class _Turns:
 
     def add(self, turn: Turn) -> None:
         slot = turn.slot
-        self._by_day[slot.first.day if slot.first and not slot.last else 0].append(len(self.rows))
+        day = slot.first.day if slot.first and not slot.last else 0  # 0: a range, or no date
+        self._by_day[day].append(len(self.rows))
         self.rows.append(turn)
 
     def find(self, slot: Slot) -> list[int]:
         """Return the positions of the turns that have this day and shift."""
-        positions = [*self._by_day[slot.first.day], *self._by_day[0]] if slot.first else None
+        positions: Sequence[int] = range(len(self.rows))
+        if slot.first:
+            positions = sorted({*self._by_day[slot.first.day], *self._by_day[0]})
         return [
             at
-            for at in (range(len(self.rows)) if positions is None else sorted(set(positions)))
+            for at in positions
             if _has_day(self.rows[at].slot, slot) and _shares_shift(self.rows[at].slot, slot)
         ]
 
@@ -53,7 +67,7 @@ def repeat_dittos(turns: Sequence[Turn], limit: int) -> list[Turn]:
 
 
 def _repeat(turn: Turn, done: _Turns, *, is_chained: bool) -> list[Turn]:
-    """Return no turns if the ditto has two readings with different people."""
+    """Return a turn for each person whom a ditto means, or none if its readings disagree."""
     if not turn.slot.has_days:
         return []
     readings = []
@@ -80,32 +94,50 @@ def _repeat(turn: Turn, done: _Turns, *, is_chained: bool) -> list[Turn]:
 
 
 def _list_meant(turn: Turn, before: Sequence[Turn], *, is_chained: bool) -> list[Slot]:
-    """Return the slots that a ditto may mean. 下午：同上 is the morning, or the afternoon above."""
+    """Return the slots that a ditto may mean. Its words are in ``turn.name``."""
+    words = turn.name
     own = turn.slot
-    named = re.search("[上下]午", turn.name)
-    shifts = (named[0],) if named else own.shifts
-    if match := re.search(r"(?:(\d+)月)?(\d+)", turn.name):
+    half_day = re.search("[上下]午", words)
+    shifts = (half_day[0],) if half_day else own.shifts
+    if match := re.search(r"(?:(\d+)月)?(\d+)", words):  # a date: 同3日, 同11月3日
         month = int(match[1] or _month(own))
         return [Slot(Day(0, month, int(match[2])), shifts=shifts)]
-    if match := re.search("[周期]([一二三四五六日天])", turn.name):
-        days = (row.slot for row in reversed(before))
-        slots = (slot for slot in days if slot.weekdays == (WEEKDAY_SIGNS[match[1]],))
-        return [replace(slot, shifts=shifts) for slot in slots][:1]
-    if re.search("昨|[前上]一[天日]", turn.name):
-        return [replace(slot, shifts=shifts) for slot in _find_eve(own, before)]
-    if named:
-        return [replace(own, shifts=shifts)]
-    if not before or re.search("周|照旧", turn.name):
+    if match := re.search("[周期]([一二三四五六日天])", words):  # 同周一: the latest Monday
+        for earlier in reversed(before):
+            if earlier.slot.weekdays == (WEEKDAY_SIGNS[match[1]],):
+                return [replace(earlier.slot, shifts=shifts)]
         return []
-    last = before[-1].slot
-    other_days = (row.slot for row in reversed(before) if not _is_same_day(row.slot, own))
-    above = [replace(slot, shifts=shifts) for slot in [next(other_days, None)] if slot]
-    if not _is_same_day(last, own) or (is_chained and above):
+    if re.search("昨|[前上]一[天日]", words):  # the day before: 同昨天, 同前一天
+        return [replace(slot, shifts=shifts) for slot in _find_eve(own, before)]
+    if half_day:  # on the same day: 同上午
+        return [replace(own, shifts=shifts)]
+    if not before or re.search("周|照旧", words):  # 同上周 (as last week), 照旧 (as usual)
+        return []
+    return _list_neighbours(turn, before, is_chained=is_chained)
+
+
+def _list_neighbours(turn: Turn, before: Sequence[Turn], *, is_chained: bool) -> list[Slot]:
+    """Return the slots that a bare 同上 (as above) or 同左 (as on the left) may mean.
+
+    In an afternoon, 同上 may be that day's morning, or the afternoon of the day above.
+    """
+    own = turn.slot
+    previous = before[-1].slot
+    day_above = next(
+        (row.slot for row in reversed(before) if not _is_same_day(row.slot, own)), None
+    )
+    above = [replace(day_above, shifts=own.shifts)] if day_above else []
+    if not _is_same_day(previous, own):
         return above
-    return [last] if "左" in turn.name else [last, *above]
+    if is_chained and above:  # the shift before is a ditto too, so the day above is repeated
+        return above
+    if "左" in turn.name:
+        return [previous]
+    return [previous, *above]
 
 
 def _find_eve(slot: Slot, before: Sequence[Turn]) -> list[Slot]:
+    """Return the day before the slot. Before a 1st, that is known only if a 31st is listed."""
     if slot.first is None:
         return [replace(slot, weekdays=((slot.weekdays[0] - 1) % 7,))]
     if slot.first.day > 1:
@@ -115,7 +147,7 @@ def _find_eve(slot: Slot, before: Sequence[Turn]) -> list[Slot]:
 
 
 def seat_stand_ins(turns: Sequence[Turn]) -> list[Turn]:
-    """Give each stand-in the place of the one whom she replaces, who is then off."""
+    """Give each stand-in the shift of the person whom she replaces, and mark that person off."""
     listed = _Turns()
     for turn in turns:
         listed.add(turn)
@@ -128,43 +160,66 @@ def seat_stand_ins(turns: Sequence[Turn]) -> list[Turn]:
 
 
 def _stand_in(position: int, names: tuple[str, ...], listed: _Turns) -> None:
-    """Place a stand-in. In a shift of several, replace the one on leave, or ask about all."""
+    """Let the turn at ``position`` replace one of ``names``, or anyone if that is empty."""
     rows = listed.rows
     turn = rows[position]
-    found = [
-        at
-        for at in listed.find(turn.slot)
-        if rows[at].name != turn.name and not rows[at].role
-        if at not in listed.covered and rows[at].replaces is None
-        if not names or rows[at].name in names
-    ]
-    absent = {rows[at].name for at in found if rows[at].is_off}
-    if not names:  # a correction answers only leave that was taken after the rota named her
-        absent &= {rows[at].name for at in found if not rows[at].is_off}
-    people = {rows[at].name for at in found}
-    if len(people) > 1 and len(absent) == 1:
-        people = absent
-    days = {rows[at].slot.first for at in found}
-    if len(people) != 1 or (len(days) > 1 and not turn.slot.first):
-        if turn.remark:
-            for at in found:
+    candidates = _find_replaceable(turn, names, listed)
+    name = _choose_replaced(turn, [rows[at] for at in candidates], is_named=bool(names))
+    if name is None:
+        if turn.remark:  # copy it to every candidate, so that each is asked about
+            for at in candidates:
                 _amend(listed, at, turn, remark=turn.remark)
         return
-    for at in found:
-        if rows[at].remark == turn.remark:
+
+    for at in candidates:
+        if rows[at].remark == turn.remark:  # it is understood now, and needs no question
             rows[at] = replace(rows[at], remark="")
-    own = [at for at in found if rows[at].name in people]
-    shifts = dict.fromkeys(shift for at in own for shift in rows[at].slot.shifts)
+    replaced = [at for at in candidates if rows[at].name == name]
+    # A stand-in who is given only a day takes the shifts of the person whom she replaces.
+    shifts = dict.fromkeys(shift for at in replaced for shift in rows[at].slot.shifts)
     slot = replace(turn.slot, shifts=turn.slot.shifts or tuple(shifts))
     rows[position] = replace(turn, slot=slot, remark="")
-    count = len(rows)
-    for at in own:
+
+    count_before = len(rows)
+    for at in replaced:
         _amend(listed, at, rows[position], remark="")
-    listed.covered.update(at for at in (*own, *range(count, len(rows))) if rows[at].is_off)
+    added = range(count_before, len(rows))
+    listed.covered.update(at for at in (*replaced, *added) if rows[at].is_off)
+
+
+def _find_replaceable(stand_in: Turn, names: tuple[str, ...], listed: _Turns) -> list[int]:
+    """Return the positions of the other people's turns that a stand-in could take."""
+    positions = []
+    for at in listed.find(stand_in.slot):
+        other = listed.rows[at]
+        if other.name == stand_in.name or other.role:
+            continue
+        if at in listed.covered or other.replaces is not None:
+            continue  # already replaced, or a stand-in who is not placed yet
+        if not names or other.name in names:
+            positions.append(at)
+    return positions
+
+
+def _choose_replaced(stand_in: Turn, candidates: Sequence[Turn], *, is_named: bool) -> str | None:
+    """Return the name of the only candidate, or of the only one on leave, or else None."""
+    dates = {turn.slot.first for turn in candidates}
+    if len(dates) > 1 and not stand_in.slot.first:
+        return None  # "on Monday", in a rota with several Mondays
+    people = {turn.name for turn in candidates}
+    if len(people) == 1:
+        return people.pop()
+    absent = {turn.name for turn in candidates if turn.is_off}
+    if not is_named:  # 改成吴芳 replaces only someone who was listed for duty and also took leave
+        absent &= {turn.name for turn in candidates if not turn.is_off}
+    return absent.pop() if len(absent) == 1 else None
 
 
 def _amend(listed: _Turns, at: int, change: Turn, *, remark: str) -> None:
-    """Doubt a turn, or without a remark end it. A longer one is only amended for that shift."""
+    """Put a remark on the turn at ``at`` or, if ``remark`` is empty, mark it as off.
+
+    A turn that covers more days or shifts than the change stays, and an exception is added.
+    """
     turn = listed.rows[at]
     if turn.is_off:
         return
@@ -178,6 +233,7 @@ def _amend(listed: _Turns, at: int, change: Turn, *, remark: str) -> None:
 
 
 def _take_shifts(slot: Slot, source: Slot) -> Slot:
+    """Give the slot the shifts of ``source``, if its own are unstated or 全天 (all day)."""
     is_open = not slot.shifts or "全" in slot.shifts[0]
     return replace(slot, shifts=source.shifts or slot.shifts) if is_open else slot
 

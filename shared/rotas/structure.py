@@ -1,4 +1,9 @@
-"""Tell a sheet's titles, headers and body apart, and read its bare numbers as days."""
+"""Classify the rows of a rota as titles, headers or body, and read its bare numbers as days.
+
+Many patterns here match a cell's *shape*, which has a letter for each token (see ``tokens``):
+"11月2日 王芳" is "D N", for date and name. n is a bare number, W a weekday, S a shift, H a heading
+such as 日期, L a leader's label, and G a signer's label such as 制表人 (prepared by).
+"""
 
 import re
 from collections import Counter
@@ -12,33 +17,51 @@ from shared.rotas.records import Slot
 from shared.rotas.tokens import AXIS_KINDS, make_day, make_weekday, promote_words, select
 
 DAYS = kinds.DATE + kinds.WEEKDAY
+# The heading of a column without names: 地点 (place), 职务 (post), 农历 (lunar date).
 NO_PEOPLE = re.compile("地点|岗位|点位|内容|事项|单位|所[在属]|住址|职务|农历|节日|^村|^社区")
 _DATE_HEADING = re.compile("日期|^[日号]$|^时间$|^date$")
 _WEEKDAY_HEADING = re.compile("^(?:星期|周|礼拜)几?$")
 _TOTAL = re.compile("人[数次]|[合小总共统]计|[次班]数|汇总|total")
-_WIDE = 3
+_WIDE = 3  # the number of columns from which a merged cell spans the table
 
 
 def is_line(row: Row, *, is_first: bool) -> bool:
     """Return whether a row is a title, a note or running text. ``is_first``: no table precedes."""
     first, *others = row.distinct
-    if first.is_note or any(re.search("G[H() ]*:|^G[ :]?N", cell.shape) for cell in row.distinct):
+    has_signature = any(re.search("G[H() ]*:|^G[ :]?N", cell.shape) for cell in row.distinct)
+    if first.is_note or has_signature:  # 制表人:王芳
         return True
     if others:
-        is_signed = first.shape == kinds.SIGNER and row.has(kinds.NAME)
-        is_caption = is_first and not row.has(kinds.NAME + kinds.WEEKDAY + kinds.SHIFT)
-        is_caption &= any(cell.is_title or ":" in cell.shape for cell in row.distinct)
-        return is_signed or (is_caption and sum(c.has(kinds.MONTH) for c in row.distinct) < 2)
-    words = sum(len(token.text) for token in select(first.tokens, kinds.WORD + kinds.PLACE))
-    is_period = first.has(kinds.MONTH + kinds.WEEK) or any(t.slot.last for t in first.tokens)
-    is_wide = (
-        len(row.cells) >= _WIDE and min(row.cells) == 0 and not re.fullmatch("[N ,]+", first.shape)
-    )
-    is_sentence = words > 4 and not re.match("n|N[ ,(]", first.shape)
-    is_sentence |= bool(re.match("D.*N", first.shape)) and "\n" not in first.text
-    return (
-        is_first or first.is_title or is_wide or is_sentence or (is_period and not first.has("N"))
-    )
+        is_signed = first.shape == kinds.SIGNER and row.has(kinds.NAME)  # 制表人 | 王芳
+        return is_signed or (is_first and _is_caption(row))
+    return is_first or first.is_title or _is_text_between_rows(row)
+
+
+def _is_caption(row: Row) -> bool:
+    """Tell cells above the table, such as 单位:红星村 | 2026年11月, from its header."""
+    if row.has(kinds.NAME + kinds.WEEKDAY + kinds.SHIFT):
+        return False
+    has_title_or_label = any(cell.is_title or ":" in cell.shape for cell in row.distinct)
+    month_count = sum(cell.has(kinds.MONTH) for cell in row.distinct)  # several head columns
+    return has_title_or_label and month_count < 2
+
+
+def _is_text_between_rows(row: Row) -> bool:
+    """Check whether a row's only cell is to be read by itself, without its column's heading."""
+    [cell] = row.distinct
+    spans_table = len(row.cells) >= _WIDE and min(row.cells) == 0
+    has_only_names = re.fullmatch("[N ,]+", cell.shape)
+    if spans_table and not has_only_names:
+        return True
+    word_length = sum(len(token.text) for token in select(cell.tokens, kinds.WORD + kinds.PLACE))
+    starts_like_entry = re.match("n|N[ ,(]", cell.shape)  # with a number, or a name set apart
+    if word_length > 4 and not starts_like_entry:
+        return True
+    # "11月2日 王芳" on one line. On two lines it may be the box of a calendar.
+    if re.match("D.*N", cell.shape) and "\n" not in cell.text:
+        return True
+    is_period = cell.has(kinds.MONTH + kinds.WEEK) or any(token.slot.last for token in cell.tokens)
+    return is_period and not cell.has(kinds.NAME)  # a subheading: 第二周
 
 
 def is_total(row: Row) -> bool:
@@ -64,19 +87,27 @@ def split_tables(rows: Sequence[Row]) -> Iterator[list[Row]]:
 def turn_if_names_are_across(table: list[Row]) -> list[Row]:
     """Transpose a table that has the people in its header and the days down its side."""
     body = [row for row in table if not row.is_line]
-    counts = [sum(cell.has(kinds.NAME) for cell in row.distinct) for row in body]
-    if len(body) < 2 or 2 * counts[0] <= sum(counts) or body[0].has(DAYS):
+    if not _has_names_across(body):
         return table
-    left = min(column for column, cell in body[0].cells.items() if cell.has(kinds.NAME))
-    sides = [cell for row in body[1:] for column, cell in row.cells.items() if column < left]
-    if not any(cell.has(DAYS + kinds.NUMBER) for cell in sides):
-        return table
+    columns = sorted({column for row in body for column in row.cells})
     turned = [
         Row(number, {at: row.cells[column] for at, row in enumerate(body) if column in row.cells})
-        for number, column in enumerate(sorted({at for row in body for at in row.cells}))
+        for number, column in enumerate(columns)
     ]
     start = table.index(body[0])
     return [*table[:start], *turned, *(row for row in table[start:] if row.is_line)]
+
+
+def _has_names_across(body: Sequence[Row]) -> bool:
+    """Check that most names are in the first row, and that days run down to the left of them."""
+    if len(body) < 2 or body[0].has(DAYS):
+        return False
+    name_counts = [sum(cell.has(kinds.NAME) for cell in row.distinct) for row in body]
+    if 2 * name_counts[0] <= sum(name_counts):
+        return False
+    first_name = min(column for column, cell in body[0].cells.items() if cell.has(kinds.NAME))
+    sides = [cell for row in body[1:] for column, cell in row.cells.items() if column < first_name]
+    return any(cell.has(DAYS + kinds.NUMBER) for cell in sides)
 
 
 def find_name_columns(table: Sequence[Row]) -> set[int]:
@@ -151,21 +182,30 @@ class Classifier:
         return column in self._side_columns or bool(is_labelled and is_free)
 
     def _read_heading_numbers(self, row: Row) -> None:
-        cells = list(dict.fromkeys(c for at, c in row.cells.items() if not self._is_side(at)))
-        label = row.distinct[0].text
+        """Read 一 | 二 | 三 as weekdays and 1 | 2 | 3 as days, in a row that may be a header."""
+        cells = list(dict.fromkeys(cell for at, cell in row.cells.items() if not self._is_side(at)))
         signs = [cell for cell in cells if cell.text in WEEKDAY_SIGNS]
-        if len(signs) > 1 or _WEEKDAY_HEADING.match(label):
+        if len(signs) > 1 or _WEEKDAY_HEADING.match(row.distinct[0].text):
             for cell in signs:
                 make_weekday(cell.tokens[0])
+        # The cells that start with a number, and have no other number or date.
         numbered = [cell for cell in cells if re.fullmatch("n[^nD]*", cell.shape)]
-        numbers = [int(cell.tokens[0].text) for cell in numbered]
-        drops = sum(later <= earlier for earlier, later in pairwise(numbers))
-        columns = {at for at, cell in row.cells.items() if cell in numbered}
-        is_expected = columns <= self._weekday_columns or _DATE_HEADING.search(label)
-        is_run = len(numbers) > 2 or (len(numbers) == 2 and row.is_header)
-        if 5 * drops <= len(numbers) + 1 and (is_expected or is_run) and "计" not in label:
+        if self._are_days(row, numbered):
             for cell in numbered:
                 make_day(cell.tokens[0])
+
+    def _are_days(self, row: Row, numbered: Sequence[Cell]) -> bool:
+        """Tell days of the month (29, 30, 1, 2) from other numbers, such as counts (2, 2, 1)."""
+        label = row.distinct[0].text
+        numbers = [int(cell.tokens[0].text) for cell in numbered]
+        # Days rise except where a month ends, so about one number in five may drop.
+        drops = sum(later <= earlier for earlier, later in pairwise(numbers))
+        if 5 * drops > len(numbers) + 1 or "计" in label:  # 合计 is a total
+            return False
+        columns = {at for at, cell in row.cells.items() if cell in numbered}
+        if columns <= self._weekday_columns or _DATE_HEADING.search(label):
+            return True
+        return len(numbers) > 2 or (len(numbers) == 2 and row.is_header)
 
     def _is_header(self, row: Row) -> bool:
         cells = {

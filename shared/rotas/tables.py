@@ -1,4 +1,14 @@
-"""Give each name of a table the days and shifts of its cell, its row and its column."""
+"""Read a rota's table: give each name the days and shifts of its cell, its row and its column.
+
+The cells under the days and shifts hold either names or *marks*::
+
+    日期    | 上午 | 下午          姓名 | 1日 | 2日
+    11月2日 | 王芳 | 李娟          王芳 | √   | 休
+
+On the right, 王芳 is the *owner* of the marks in her row. The *sides* of a row are its cells that
+are neither names nor marks, such as 11月2日. A table may repeat its columns, for example to put
+the two halves of a month next to each other. Each repetition is a *block*, and is read by itself.
+"""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -18,13 +28,17 @@ from shared.rotas.slots import build_slots, combine
 from shared.rotas.structure import DAYS, find_name_columns
 from shared.rotas.tokens import AXIS_KINDS, DAY_KINDS, NEGATION, REMARK_KINDS, Token, select
 
+# These patterns match a column's heading. Remarks include changes of shift: 备注, 换班.
 _REMARKS = re.compile("备注|说明|[替代顶换调]班|变动|remark|note")
 _STAND_INS = re.compile("[替代顶]班")
 _ABSENTEES = re.compile("请假|缺[勤席岗]|休息人")
+# Attendance: 出勤 and 是否到岗, but not 出勤人员 (the people) or 到岗时间 (the time).
 _STATUS = re.compile("[出考]勤(?![人次天])|状态|[到在]岗(?!时)|是否")
 _SIGNED = re.compile(f"{_STATUS.pattern}|签到")
+# Dates and numbers that are not the day of duty: 农历 (lunar date), 出生 (born), 序号 (row number).
 _OTHER_DATES = re.compile("农历|出生|加入|入[队党]|登记|注册|填[报表]|更新|[合小总]计|时长|序号")
 _PLACES = re.compile("地点|岗位|点位|场所|值[班勤]点|站点")
+# The last day of a range: 结束日期.
 _END = re.compile("结束|截止|终止|止$")
 _MAX_MARK = 20
 _FAR = 10**6  # beyond every column
@@ -64,6 +78,7 @@ class TableReader:
             elif not row.is_line:
                 for column, cell in row.cells.items():
                     if headers.has(column, DAYS + kinds.SHIFT) and not cell.has(kinds.DIGITS):
+                        # A name outweighs three other cells.
                         balance += -3 if cell.has(kinds.NAME) else 1
             is_continued = row.is_header
         return balance > 0
@@ -92,23 +107,22 @@ class TableReader:
         return self._has_marks and self._headers.has(column, DAYS + kinds.SHIFT)
 
     def _read_block(self, block: Cells, columns: range) -> Iterator[Turn]:
+        """Yield the turns of one row, within one block of columns."""
         sides = self._fill_down(block, columns)
-        named = {at: cell for at, cell in block.items() if cell.has(kinds.NAME)}
-        owners = {at: cell for at, cell in self._owners.items() if at in columns}
-        if self._has_marks and not named and any(cell.has(kinds.SHIFT) for cell in sides.values()):
-            named = owners  # her second row, under a name that was merged over both
-        self._owners = {at: c for at, c in self._owners.items() if at not in columns} | named
+        named = self._carry_names(block, columns, sides)
         found = [
             _Found(column, mention, self._describe(mention, column, cell, sides))
             for column, cell in named.items()
             for mention in read_mentions(cell.tokens)
         ]
+        # The people on duty in this row, to whom its remarks and signatures refer.
         people = [row.turn for row in found if not (row.turn.role or self._is_aside(row.column))]
         for column, mention, described in found:
             turn: Turn | None = described
             if described.role != "signer" and self._headers.says(column, _REMARKS):
                 turn = self._read_remark(mention, described, column, named[column], people)
             elif people and self._is_aside(column):
+                # A signature adds nothing if the row lists that person. Any other is doubtful.
                 others = {row.turn.name for row in found if row.column != column}
                 label = self._headers.label(column)[:_MAX_MARK]
                 turn = None if described.name in others else replace(described, remark=label)
@@ -117,6 +131,18 @@ class TableReader:
             if turn:
                 slots = combine(mention.slots, self._list_row_slots(column, sides))
                 yield from self._place(turn, slots, column, block)
+
+    def _carry_names(self, block: Cells, columns: range, sides: Cells) -> Cells:
+        """Return the row's cells with names, and remember them for the next row.
+
+        In a table of marks, a person may have a row for each shift, and her name only in the first.
+        """
+        named = {at: cell for at, cell in block.items() if cell.has(kinds.NAME)}
+        if self._has_marks and not named and any(cell.has(kinds.SHIFT) for cell in sides.values()):
+            named = {at: cell for at, cell in self._owners.items() if at in columns}
+        in_other_blocks = {at: cell for at, cell in self._owners.items() if at not in columns}
+        self._owners = in_other_blocks | named
+        return named
 
     def _is_aside(self, column: int) -> bool:
         """Return whether a column has remarks or signatures, which are about the row's people."""
@@ -176,9 +202,10 @@ class TableReader:
             elif at < column and not self._headers.label(at).endswith(("村", "社区", "单位")):
                 labels += select(side.tokens, kinds.LEADER)
                 is_post = not self._headers.label(at) or not self._has_marks
-                places += (token.text for token in select(side.tokens, kinds.PLACE * is_post))
+                if is_post:
+                    places += (token.text for token in select(side.tokens, kinds.PLACE))
             elif at == column + 1 and side.shape == kinds.DIGITS and cell.shape == kinds.NAME:
-                hint = re.sub(r"\D", "", side.text)[-4:]
+                hint = re.sub(r"\D", "", side.text)[-4:]  # a phone's end tells namesakes apart
         place = " ".join(filter(None, (self._lines.place, *places, turn.place)))
         turn = replace(turn, where=cell.where, place=place, hint=hint)
         roles = select(labels, "".join(ROLES))
@@ -209,29 +236,29 @@ class TableReader:
         return turn
 
     def _list_row_slots(self, column: int, sides: Cells) -> list[Slot]:
-        cells = {
-            at: cell
-            for at, cell in sides.items()
-            if cell.has(AXIS_KINDS)
-            and not any(
-                self._headers.says(at, words) for words in (_OTHER_DATES, _REMARKS, _STATUS)
-            )
-        }
-        dated = [at for at, cell in cells.items() if cell.has(kinds.DATE)]
-        if len(dated) > 1:
-            return self._join_dates(cells, dated)
+        """Return the days and shifts that a row's side cells give the name in ``column``."""
+        cells = {at: cell for at, cell in sides.items() if self._states_duty_time(at, cell)}
+        date_columns = [at for at, cell in cells.items() if cell.has(kinds.DATE)]
+        if len(date_columns) > 1:
+            return self._join_dates(cells, date_columns)
         if sum(cell.has(kinds.WEEKDAY) for cell in cells.values()) > 1:
             return build_slots([token for cell in cells.values() for token in cell.tokens])
-        timed = [at for at, cell in cells.items() if cell.has(kinds.SHIFT)]
-        nearest = _find_nearest(column, timed, self._name_columns)
-        tokens = [
-            token
-            for at, cell in cells.items()
-            for token in select(cell.tokens, AXIS_KINDS if at in nearest else DAY_KINDS)
-        ]
-        if sum(cell.has(DAYS) for cell in cells.values()) > 1 or len(cells) > 1:
+        # In 11月2日 | 上午 | 王芳 | 下午 | 李娟, both have the day, but each only her own shift.
+        shift_columns = [at for at, cell in cells.items() if cell.has(kinds.SHIFT)]
+        own_shift_columns = _find_nearest(column, shift_columns, self._name_columns)
+        tokens: list[Token] = []
+        for at, cell in cells.items():
+            tokens += select(cell.tokens, AXIS_KINDS if at in own_shift_columns else DAY_KINDS)
+        if len(cells) > 1:
             tokens = _put_days_first(tokens, cells)
         return build_slots(tokens)
+
+    def _states_duty_time(self, column: int, cell: Cell) -> bool:
+        """Check for a day or shift whose heading gives it no other meaning, such as a birthday."""
+        other_meanings = (_OTHER_DATES, _REMARKS, _STATUS)
+        return cell.has(AXIS_KINDS) and not any(
+            self._headers.says(column, pattern) for pattern in other_meanings
+        )
 
     def _join_dates(self, cells: Cells, dated: list[int]) -> list[Slot]:
         """Read a row's several dates: a first and a last day, a week and its day, or a list."""
@@ -358,16 +385,25 @@ def _find_block_starts(table: Sequence[Row], name_columns: set[int]) -> list[int
     def is_whole(start: int, end: int) -> bool:
         return all(any(start <= at < end for at in used) for used in (day_columns, name_columns))
 
-    starts: list[int] = []
-    for header in (row for row in table if row.is_header and not starts):
-        first = header.distinct[0]
-        twins = [cell for cell in header.distinct[1:] if cell.text == first.text]
-        starts = [min(at for at, c in header.cells.items() if c is twin) for twin in twins]
-    if not starts and day_columns and name_columns:
+    candidates = _find_repeated_heading(table)
+    if not candidates and day_columns and name_columns:
         is_day_first = min(day_columns) < min(name_columns)
-        starts = sorted(day_columns if is_day_first else name_columns)
-    kept = [0]
-    for start in starts:
-        if is_whole(kept[-1], start) and is_whole(start, _FAR):
-            kept.append(start)
-    return kept
+        candidates = sorted(day_columns if is_day_first else name_columns)
+    # Split only where both sides keep a column of days and a column of names.
+    starts = [0]
+    for column in candidates:
+        if is_whole(starts[-1], column) and is_whole(column, _FAR):
+            starts.append(column)
+    return starts
+
+
+def _find_repeated_heading(table: Sequence[Row]) -> list[int]:
+    """Return the columns that repeat a header's first cell: [2] for 日期 | 姓名 | 日期 | 姓名."""
+    for row in table:
+        if not row.is_header:
+            continue
+        first, *others = row.distinct
+        twins = [cell for cell in others if cell.text == first.text]
+        if twins:  # a merged cell is in several columns, of which the first counts
+            return [min(at for at, cell in row.cells.items() if cell is twin) for twin in twins]
+    return []
