@@ -125,7 +125,11 @@ class CaseType:
     wrong_state_error: type[Conflict] = StepTaken
 
     def __post_init__(self) -> None:
-        mistakes = [*self._reference_mistakes(), *self._protection_mistakes()]
+        mistakes = [
+            *self._transition_mistakes(),
+            *self._field_mistakes(),
+            *self._protection_mistakes(),
+        ]
         if mistakes:
             raise ValueError(f"case type {self.name}: {'; '.join(mistakes)}")
 
@@ -249,8 +253,8 @@ class CaseType:
                 groups.setdefault(transition.route_name, []).append(transition)
         return groups
 
-    def _reference_mistakes(self) -> Iterator[str]:
-        """Describe duplicate names, and references to what the type does not declare."""
+    def _transition_mistakes(self) -> Iterator[str]:
+        """Describe duplicate transitions, and references to undeclared states or transitions."""
         names = Counter(transition.name for transition in self.transitions)
         yield from (f"two transitions are named {name}" for name in names if names[name] > 1)
         for transition in self.transitions:
@@ -259,10 +263,14 @@ class CaseType:
         for deadline in self.deadlines:
             for name in {*deadline.met_by, *deadline.started_by} - {*names}:
                 yield f"{deadline.name} names the unknown transition {name}"
-        for name in {*self.list_fields} - {field.name for field in self.fields}:
+
+    def _field_mistakes(self) -> Iterator[str]:
+        """Describe references to undeclared fields or links, and clashes of stored names."""
+        declared = {field.name for field in self.fields}
+        for name in {*self.list_fields} - declared:
             yield f"list_fields names the unknown field {name}"
-        laid_out = {*self.layout.column_sources()} - {*STANDARD_COLUMNS}
-        for name in {*laid_out, *self.layout.field_names()} - {item.name for item in self.fields}:
+        in_columns = {*self.layout.column_sources()} - {*STANDARD_COLUMNS}
+        for name in {*in_columns, *self.layout.field_names()} - declared:
             yield f"layout names the unknown field {name}"
         for field in self.all_fields:
             if field.kind == "case" and field.name not in self.links:

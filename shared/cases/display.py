@@ -30,6 +30,7 @@ _BIRTH_DATES = ("birth_date", "child_born_on")  # shown as on a profile, without
 _SIDE_LENGTH = 60  # a longer text follows the lead, where there is room
 _SOON_DAYS = 7
 _MASK = "***"
+# "Area (m²)" or 金额（元）, but not "Phone (optional)".
 _LABEL_WITH_UNIT = re.compile(
     r"(.+?) ?[（(](%|元|天|岁|小时|分钟|平方米|工作日|yuan|days|working days|hours|minutes|m²)[）)]"
 )
@@ -173,6 +174,7 @@ class TimelineItem(NamedTuple):
 
     @property
     def moment(self) -> datetime:
+        """The time to sort by. An event with only a date is last, unless recorded on that day."""
         at = self.event.at
         if isinstance(at, datetime):
             return at
@@ -425,6 +427,7 @@ class CaseDisplay:
         badges = []
         for field in fields_named(self._type, self._layout.badges):
             value = self._case.get(field.stored_name)
+            # A multiple choice gets a badge for each chosen value.
             parts = [[key] for key in value or ()] if field.kind == "choices" else [value]
             for part in parts:
                 texts = _summary([field], {field.stored_name: part}, self.names)
@@ -434,7 +437,8 @@ class CaseDisplay:
             due = due_cell(self._case["next_due"])
             is_named = len(deadlines) == 1 and self._case.has_content
             label = t(f"{deadlines[0].zh}：", f"{deadlines[0].en}: ") if is_named else ""
-            badges += [due._replace(text=label + due.text)] if due.tone else []
+            if due.tone:  # a distant deadline has none
+                badges.append(due._replace(text=label + due.text))
         return badges
 
     def subtitle(self) -> str:
@@ -447,9 +451,12 @@ class CaseDisplay:
         return " · ".join([*parts, *(row.text for row in self._pick(self._layout.subtitle))])
 
     def lead(self) -> list[FieldRow]:
-        """Return the layout's lead and, after one, the texts that are too long for the side."""
+        """Return the page's opening fields. If there are any, long texts join them."""
         rows = self._pick(self._layout.lead)
-        return rows and rows + [row for row in self._unplaced() if len(row.text) > _SIDE_LENGTH]
+        if not rows:
+            return []
+        too_long_for_side = [row for row in self._unplaced() if len(row.text) > _SIDE_LENGTH]
+        return rows + too_long_for_side
 
     def cautions(self) -> list[FieldRow]:
         return self._pick(self._layout.cautions)
@@ -565,7 +572,10 @@ class CaseDisplay:
         return [self._field_rows[name] for name in names if name in self._field_rows]
 
     def _unplaced(self) -> list[FieldRow]:
-        """Return the remaining rows. The header has no links or buttons, so those rows remain."""
+        """Return the rows that the layout places nowhere else, and the custom fields.
+
+        A value in the header is repeated if it has a link or a button, which the header lacks.
+        """
         layout = self._layout
         heading = [name for name in layout.heading if name in self._field_rows][:1]
         in_header = (*heading, *layout.badges, *layout.subtitle)
@@ -594,7 +604,10 @@ class CaseDisplay:
         return rows
 
     def _input_rows(self, entry: HistoryEntry) -> list[FieldRow]:
-        """Return a step's inputs. Its only text needs no label, and a time that day no date."""
+        """Return the values that were entered with a history entry.
+
+        A text that is the only input has no label. A time on the entry's own day has no date.
+        """
         fields = entry_fields(self._type, entry)
         rows = []
         for field in fields:
@@ -646,7 +659,7 @@ class CaseDisplay:
 
 
 def move_unit(row: FieldRow) -> FieldRow:
-    """Move the unit from a form's label to the value."""
+    """Move the unit from a form's label to the value: "Area (m²): 30" becomes "Area: 30 m²"."""
     if not (row.text and (match := _LABEL_WITH_UNIT.fullmatch(row.label))):
         return row
     label, unit = match.groups()

@@ -41,6 +41,7 @@ from shared.pages import EditForm, Form, Pages, done, show, t
 from shared.pages.example_texts import stored_phrase
 from shared.pages.navigation import locate
 from shared.refusal import Refusal
+from shared.security.auth import Identity
 from shared.storage import paging
 from shared.web import allow, current
 from shared.web.problems import language
@@ -60,6 +61,17 @@ class LinkedEvents(NamedTuple):
 
     events: Sequence[TimelineEvent] = ()
     links: Sequence[tuple[str, str]] = ()
+
+
+class _ListQuery(NamedTuple):
+    """The validated query parameters of a list page."""
+
+    state: str
+    """A state of the case type, ``ALL_STATES`` or ``_BY_DEADLINE``."""
+    organisation_id: str | None
+    sort: str
+    """A column's name, after "-" for descending order, or "" for the default order."""
+    cursor: str | None
 
 
 def pages(
@@ -228,41 +240,21 @@ class CasePages:
         by = current()
         states = self._state_options()
         organisations = self.context.store.copies.choices(by.paths(self._policy.read_role))
-        state = request.args.get("state")
-        organisation_id = request.args.get("organisation_id")
-        state = state if state in states else next(iter(states))
-        organisation_id = organisation_id if organisation_id in dict(organisations) else None
         search = Form()
-        page = CasePage(items=[], next_cursor=None)
-        sort = request.args.get("sort", "")
-        cursor = request.args.get("cursor") or None
-        sortable = [column.name for column in columns_of(case_type)]
-        if search.sent or sort.removeprefix("-") not in sortable:
-            sort = ""
-        if not search.sent:
-            page = self.load_page(
-                by=by,
-                state=state if state in case_type.states else None,
-                organisation_id=organisation_id,
-                order="due" if state == _BY_DEADLINE else "newest",
-                cursor=None if sort else cursor,
-                limit=MAX_SORTED if sort else PAGE_SIZE,
-            )
-        elif search.attempt(lambda: self._search(search)):
-            page = search.result
-        if (rank := case_type.layout.rank) and not (cursor or page["next_cursor"]):
-            page["items"].sort(key=rank)
-        is_narrowed = search.sent or state != next(iter(states))
-        covers_all = state == ALL_STATES and not organisation_id
-        is_unused = not (page["items"] or is_narrowed or cursor) and (
-            covers_all or not self.cases.page(by=by)["items"]
-        )
-        is_filtered = is_narrowed or (bool(organisation_id) and not is_unused)
-        order = None if search.sent else sort  # a heading's link would lose a posted search
+        query = self._read_list_query(states, dict(organisations), is_search=search.sent)
+        page = self._load_list(query, search, by)
+
+        # An empty list says either that nothing is recorded yet, or that nothing matches.
+        default_state = next(iter(states))
+        is_narrowed = search.sent or query.state != default_state
+        is_unused = not is_narrowed and self._has_no_cases(query, page, by)
+        is_filtered = is_narrowed or (bool(query.organisation_id) and not is_unused)
+
+        order = None if search.sent else query.sort  # a heading's link would lose a posted search
         table = build_table(case_type, page["items"], self.url, by, self.context, sort=order)
-        sort_limit = MAX_SORTED if sort and page["next_cursor"] else None
-        if sort:
-            table, page = _page_of_sorted(table, cursor)
+        sort_limit = MAX_SORTED if query.sort and page["next_cursor"] else None
+        if query.sort:
+            table, page = _page_of_sorted(table, query.cursor)
         variables: dict[str, Any] = {
             "title": t(*self._title),
             "symbol": self._symbol,
@@ -274,7 +266,12 @@ class CasePages:
             "all_url": f"{self.url}?state={ALL_STATES}",
             "indexes": self._search_indexes(),
             "filters": Form(
-                {"state": state, "organisation_id": organisation_id, "sort": sort}, "filters"
+                {
+                    "state": query.state,
+                    "organisation_id": query.organisation_id,
+                    "sort": query.sort,
+                },
+                "filters",
             ),
             "search": search,
             "states": [(name, t(*label)) for name, label in states.items()],
@@ -290,12 +287,57 @@ class CasePages:
         }
         return show(self.list_template, status=search.status, **variables | self.list_context(page))
 
+    def _read_list_query(
+        self, states: Collection[str], organisation_ids: Collection[str], *, is_search: bool
+    ) -> _ListQuery:
+        """Read the query string. A value that the page does not offer becomes the default."""
+        state = request.args.get("state")
+        if state is None or state not in states:
+            state = next(iter(states))
+        organisation_id = request.args.get("organisation_id")
+        if organisation_id not in organisation_ids:
+            organisation_id = None
+        sort = request.args.get("sort", "")
+        sortable = [column.name for column in columns_of(self.case_type)]
+        if is_search or sort.removeprefix("-") not in sortable:
+            sort = ""
+        return _ListQuery(state, organisation_id, sort, request.args.get("cursor") or None)
+
+    def _load_list(self, query: _ListQuery, search: Form, by: Identity) -> CasePage:
+        """Load the cases that the filters or the search select. An invalid search finds none."""
+        page = CasePage(items=[], next_cursor=None)
+        if not search.sent:
+            page = self.load_page(
+                by=by,
+                state=query.state if query.state in self.case_type.states else None,
+                organisation_id=query.organisation_id,
+                order="due" if query.state == _BY_DEADLINE else "newest",
+                # A sorted list is loaded from its start, and then sorted and paged in memory.
+                cursor=None if query.sort else query.cursor,
+                limit=MAX_SORTED if query.sort else PAGE_SIZE,
+            )
+        elif search.attempt(lambda: self._search(search)):
+            page = search.result
+        # The case type's own ranking applies only if the whole list is on this page.
+        rank = self.case_type.layout.rank
+        if rank and not (query.cursor or page["next_cursor"]):
+            page["items"].sort(key=rank)
+        return page
+
+    def _has_no_cases(self, query: _ListQuery, page: CasePage, by: Identity) -> bool:
+        """Check that the reader has no cases at all, with a query only if ``page`` cannot tell."""
+        if page["items"] or query.cursor:
+            return False
+        is_unfiltered = query.state == ALL_STATES and not query.organisation_id
+        return is_unfiltered or not self.cases.page(by=by)["items"]
+
     def detail_page(self, key: str) -> Response:
         """Show a case. A POST reveals a field or, without a timeline, makes a decision."""
         case_type = self.case_type
         by = current()
         case = self.cases.get(key, by=by)
         permissions = self.cases.permissions(key, by=by)
+        # Of the decisions that the reader may make, offer those that no unmet condition blocks.
         allowed = self._verdicts(permissions)
         unmet = self.cases.unmet_by_transition(key, by=by)
         verdicts = {
@@ -309,14 +351,17 @@ class CasePages:
         elif form.sent and form.attempt(lambda: self._decide(key, form)):
             return self._after_decision(key)
         history = self.cases.history(key, by=by, cursor=request.args.get("cursor") or None)
+        is_first_page = not request.args.get("cursor")
+        # A case without a timeline is decided in a form on this page, if the decision has inputs
+        # or the type has a review queue. Otherwise the decisions are actions in the page's header.
         inputs = [] if case_type.has_timeline else merged_inputs([*verdicts.values()])
         has_decision_form = not case_type.has_timeline and bool(inputs or case_type.review_queue)
         extra_rows = case_type.detail_rows if case.has_content else None
-        obstacle = None if allowed else permissions.obstacle
+        obstacle = None if allowed else permissions.obstacle  # why the reader cannot decide
         url = self.case_url(case)
         links = self._link_labels(case)
         display = CaseDisplay(case_type, case, history["items"], url, self.context, links)
-        has_events = case.has_content and not request.args.get("cursor")
+        has_events = case.has_content and is_first_page
         events, earlier = self.linked_events(case) if has_events else LinkedEvents()
         variables: dict[str, Any] = {
             "title": format_title(case_type, case),
@@ -333,7 +378,7 @@ class CasePages:
             "details": display.details(),
             "timeline": display.timeline(
                 events,
-                is_first_page=not request.args.get("cursor"),
+                is_first_page=is_first_page,
                 is_last_page=not history["next_cursor"],
             ),
             "timeline_links": earlier,

@@ -92,17 +92,16 @@ def build_table(
     source = _Cells(case_type, cases, by, context)
     first, *others = columns or columns_of(case_type)
     if case_type.confidential and not any(case.has_content for case in cases):
+        # The reader may see the content of none of these cases, so numbers identify the rows.
         first = replace(first, label=STANDARD_COLUMNS["number"])
     cells = {column: source.column(column) for column in (first, *others)}
     if case_type.layout.has_optional_first_column:
+        # Lead with the first column that has any text.
         filled = [column for column in cells if any(cell.text for cell in cells[column])]
         first, *others = filled or [first]
         blank = Cell(t("（空）", "(empty)"))
         cells[first] = [cell if cell.text else blank for cell in cells[first]]
-    cells[first] = [
-        cell if cell.text else Cell(format_heading(case_type, case, source.names))
-        for cell, case in zip(cells[first], cases, strict=True)
-    ]
+    cells[first] = source.fill_with_headings(cells[first])
     shown = [first, *(column for column in others if source.is_informative(column, cells[column]))]
     rows = [
         TableRow(case, f"{url}/{case_type.id_of(case)}", [cells[column][row] for column in shown])
@@ -141,6 +140,13 @@ class _Cells:
         self._context = context
         self._fields = {field.name: field for field in case_type.fields}
         self.names = PageNames(case_type, cases, context)
+
+    def fill_with_headings(self, cells: Sequence[Cell]) -> list[Cell]:
+        """Put the case's heading in each empty cell of the first column, which names the row."""
+        return [
+            cell if cell.text else Cell(format_heading(self._type, case, self.names))
+            for cell, case in zip(cells, self._cases, strict=True)
+        ]
 
     def heading(self, column: ListColumn, *, is_sortable: bool) -> Column:
         field = self._fields.get(column.name)
