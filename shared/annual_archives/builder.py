@@ -64,24 +64,25 @@ class _Build:
         self._clock = clock
 
     def run(self, source: Source) -> None:
+        """Number the year's records, store those that are not stored yet, and add the catalogue."""
         package = self._package
         store = self._store
-        by = Identity(package["by"], "", tuple(Grant(**grant) for grant in package["grants"]))
-        listed = [*source(Scope(package["organisation_id"], package["year"], by))]
-        entries = {entry.key: entry for entry in listed if isinstance(entry, Entry)}
-        notices = [notice for notice in listed if not isinstance(notice, Entry)]
+        entries, notices = self._list_entries(source)
+        # A file number is never reused. It stays in the catalogue when its record is no longer
+        # listed, unless that record was restricted.
         numbers = {
             format_number(package["fonds"], number): number
             for number in assign_numbers(package, entries.values(), store)
             if number["key"] in entries or not number["restricted"]
         }
         store.update(package, {"total": len(numbers)})
-        parts = {part["name"]: part for part in store.parts(package)}
-        rows = []
-        if any(name not in numbers or numbers[name]["key"] not in entries for name in parts):
-            # A stored item was voided during the interruption.
+        parts = {part["name"]: part for part in store.parts(package)}  # from an interrupted attempt
+        current_names = {name for name, number in numbers.items() if number["key"] in entries}
+        if not current_names.issuperset(parts):
+            # A stored item was voided during the interruption, so the build starts again.
             store.update(package, {"run": package["run"] + 1, "done": 0})
             return
+        rows = []
         for done, (name, number) in enumerate(numbers.items(), 1):
             entry = entries.get(number["key"])
             row = _catalogue_row(name, number["retention"], entry)
@@ -94,6 +95,17 @@ class _Build:
                 notices += [_about(row, notice) for notice in parts[name]["notices"]]
             rows.append(row)
         self._finish(rows, [file for part in parts.values() for file in part["files"]], notices)
+
+    def _list_entries(self, source: Source) -> tuple[dict[str, Entry], list[Notice]]:
+        """List the year's records by key, with the grants of the person who requested them."""
+        package = self._package
+        requester = Identity(
+            package["by"], "", tuple(Grant(**grant) for grant in package["grants"])
+        )
+        listed = [*source(Scope(package["organisation_id"], package["year"], requester))]
+        entries = {entry.key: entry for entry in listed if isinstance(entry, Entry)}
+        notices = [notice for notice in listed if not isinstance(notice, Entry)]
+        return entries, notices
 
     def _write_item(self, row: CatalogueRow, load: Callable[[], Content]) -> Part:
         """Store an item's files. One unreadable record must not cost the rest of the year."""

@@ -1,4 +1,8 @@
-"""Find a template's table: its headings, example rows and foot."""
+"""Locate the table in an uploaded spreadsheet template, so that it can be filled with rows.
+
+From the top, a template has titles, one or more rows of headings, perhaps rows of instructions,
+the *body* (empty or example rows), and perhaps a *foot* (a total, signatures and notes).
+"""
 
 import re
 from collections.abc import Callable, Mapping, Sequence, Set
@@ -14,6 +18,7 @@ _SEARCHED_ROWS = 30
 _MIN_KNOWN_HEADINGS = 2
 _MIN_NOTE_LENGTH = 8
 _TOTAL = re.compile(r"(?:[合总小共]\s*计|汇\s*总|(?:sub|grand )?totals?\b)", re.I)
+# A signature or note in the foot: 填表人 (filled in by), 盖章 (seal), "注：…", but not 注册日期.
 _CLOSING = re.compile(
     r"(?:填[表报写]|制表|负责|审[核批]|经办|联系)(?:人|单位|日期|时间|电话|意见)"
     r"|盖\s*章|签\s*[字名章]"
@@ -21,9 +26,13 @@ _CLOSING = re.compile(
     r"|^(?:notes?|sign\w+|\w+ by)\b",
     re.I,
 )
+# A hint under a heading: 必填 (required), 请选择 (please choose).
 _INSTRUCTION = re.compile(r"[必选]填|填写|请[填输选勿]|格式|不超过|下拉|required|optional", re.I)
+# Another system's name for a column: idCard, birth_date.
 _FIELD_KEY = re.compile(r"[a-z][A-Za-z_]+")
+# The start of an example: "例：张三", "（示例）", but not 例会 (regular meeting).
 _EXAMPLE_MARK = re.compile(r"[(（]?(?:[示样范举]?例如?|如|e\.g\.|example)\s*[:：)）]", re.I)
+# The running number of an empty row: "1", "2、", "……".
 _COUNTER = re.compile(r"[\d.…、]*")
 _MOBILE = re.compile(r"1[3-9]\d{9}")
 
@@ -94,17 +103,7 @@ def find_table(sheet: SheetText, heading_row: int, vocabulary: Vocabulary) -> Ta
     """Describe the table that has headings in this row. Raises TemplateUnusable."""
     heading_rows = _extend_headings(sheet, heading_row, vocabulary)
     columns, span = _read_columns(sheet, heading_rows, vocabulary)
-    rows = {
-        number: inside
-        for number, cells in sorted(sheet.rows.items())
-        if number >= heading_rows.stop
-        and (inside := {at: text for at, text in cells.items() if at in span})
-    }
-    first_row = heading_rows.stop
-    while first_row in rows and _is_instruction(rows[first_row]):
-        merges = (merge for merge in sheet.merges_in(first_row) if merge.left in span)
-        first_row = max((merge.bottom for merge in merges), default=first_row) + 1
-    rows = {number: cells for number, cells in rows.items() if number >= first_row}
+    first_row, rows = _read_below_headings(sheet, heading_rows.stop, span)
     personal = {
         column["position"] for column in columns if vocabulary.is_personal(column["heading"])
     }
@@ -124,7 +123,7 @@ def find_table(sheet: SheetText, heading_row: int, vocabulary: Vocabulary) -> Ta
     examples = [
         number
         for number, cells in rows.items()
-        if number not in foot and not (len(cells) == 1 and _COUNTER.fullmatch(cells[min(cells)]))
+        if number not in foot and not _is_only_numbered(cells)
     ]
     return Table(layout, examples)
 
@@ -132,6 +131,29 @@ def find_table(sheet: SheetText, heading_row: int, vocabulary: Vocabulary) -> Ta
 def table_span(layout: Layout) -> range:
     """Return the positions of the table's columns."""
     return range(layout["columns"][0]["position"], layout["last_position"] + 1)
+
+
+def _read_below_headings(sheet: SheetText, start: int, span: range) -> tuple[int, dict[int, Cells]]:
+    """Return the body's first row, and the texts in the table's columns from that row on."""
+    rows: dict[int, Cells] = {}
+    for number, cells in sorted(sheet.rows.items()):
+        if inside := {at: text for at, text in cells.items() if at in span}:
+            rows[number] = inside
+    # Skip the instructions, each of which may be merged over several rows.
+    first_row = start
+    while first_row in rows and _is_instruction(rows[first_row]):
+        merges = (merge for merge in sheet.merges_in(first_row) if merge.left in span)
+        first_row = max((merge.bottom for merge in merges), default=first_row) + 1
+    return first_row, {number: cells for number, cells in rows.items() if number >= first_row}
+
+
+def _is_only_numbered(cells: Cells) -> bool:
+    """Check for a row that is empty apart from its running number.
+
+    >>> _is_only_numbered({0: "3"}), _is_only_numbered({0: "3", 1: "张三"})
+    (True, False)
+    """
+    return len(cells) == 1 and bool(_COUNTER.fullmatch(cells[min(cells)]))
 
 
 def _count_known(cells: Cells, vocabulary: Vocabulary) -> int:
@@ -149,19 +171,33 @@ def _extend_headings(sheet: SheetText, row: int, vocabulary: Vocabulary) -> rang
     ]
     top = min((merge.top for merge in merges), default=row)
     bottom = max((merge.bottom for merge in merges), default=row)
-    above = sheet.rows.get(top - 1, {})
-    has_label = any(re.search("[:：]", text) for text in above.values())
-    fills_gap = any(at not in cells and vocabulary.is_known(text) for at, text in above.items())
-    if top == row and len(above) > 1 and fills_gap and not has_label:
+    if top == row and _has_headings_above(sheet, row, vocabulary):
         top -= 1
-    below = sheet.rows.get(bottom + 1, {})
-    groups = [merge for merge in merges if merge.bottom == bottom and merge.right > merge.left]
-    grouped = {at for merge in groups for at in below if merge.left <= at <= merge.right}
-    is_subheadings = len(grouped) == len(below) > len(groups)
-    is_known = _count_known(below, vocabulary) >= _MIN_KNOWN_HEADINGS and not _is_instruction(below)
-    if bottom == row and (is_subheadings or is_known):
+    if bottom == row and _has_headings_below(sheet, row, merges, vocabulary):
         bottom += 1
     return range(top, bottom + 1)
+
+
+def _has_headings_above(sheet: SheetText, row: int, vocabulary: Vocabulary) -> bool:
+    """Check whether the row above has a known heading for a column that is empty in this row."""
+    cells = sheet.rows.get(row, {})
+    above = sheet.rows.get(row - 1, {})
+    is_form_line = any(re.search("[:：]", text) for text in above.values())  # 填报单位：
+    fills_gap = any(at not in cells and vocabulary.is_known(text) for at, text in above.items())
+    return len(above) > 1 and fills_gap and not is_form_line
+
+
+def _has_headings_below(
+    sheet: SheetText, row: int, merges: Sequence[Merge], vocabulary: Vocabulary
+) -> bool:
+    """Check whether the row below divides merged headings, or has known headings of its own."""
+    below = sheet.rows.get(row + 1, {})
+    groups = [merge for merge in merges if merge.right > merge.left]
+    under_groups = {at for merge in groups for at in below if merge.left <= at <= merge.right}
+    # 联系方式 (contact) is merged over 手机 and 邮箱, and the rest of the lower row is empty.
+    if len(under_groups) == len(below) and len(below) > len(groups):
+        return True
+    return _count_known(below, vocabulary) >= _MIN_KNOWN_HEADINGS and not _is_instruction(below)
 
 
 def _read_columns(
