@@ -321,8 +321,10 @@ def activity_pages(context: Context) -> Pages:
         own = (shift["mine"] for shift in upcoming)
         booked = next((row for row in own if row and row["status"] in ACTIVE_STATUSES), None)
         # Only accepted volunteers see the personal number of the person in charge.
-        contact = booked["contact"]["phone"] if booked and booked["contact"] else None
-        contact = activity["contact"] or (contact if contact != "—" else None) or ""
+        personal = booked["contact"]["phone"] if booked and booked["contact"] else None
+        if personal == "—":  # the placeholder for a missing number
+            personal = None
+        contact = activity["contact"] or personal or ""
         pictured = get_illustrations([activity], store=context.store)[0]
         show_visitors_site_of(stored["organisation_path"])
         return show(
@@ -369,7 +371,7 @@ def activity_pages(context: Context) -> Pages:
             message = SignUpRequest(shift_id, current().volunteer_id, role_id)
             try:
                 row = sign_up(message, context=context)
-            except (AnswerMissing, AgreementNotAccepted):
+            except (AnswerMissing, AgreementNotAccepted):  # this sign-up needs the full form
                 return redirect(f"/activities/shifts/{shift_id}/form?role_id={role_id or ''}", 303)
             notice = CONFIRMATIONS[row["status"]]
             return done(f"/my/shifts/{row['_id']}", notice.zh, notice.en)

@@ -1,21 +1,30 @@
-"""Turn an activity's title into the words that follow its host in a Chinese sentence."""
+"""Turn an activity's title into a Chinese headline or sentence for a bulletin.
+
+A sentence needs a verb, and Chinese has different verbs for holding a meeting, a ceremony and a
+class. The title's last word decides which one fits.
+"""
 
 import re
 
 _HAN = re.compile("[\u3400-\u9fff]")
 _WIDE = {",": "，", ":": "：", ";": "；", "!": "！", "?": "？", "(": "（", ")": "）"}
+# Half-width punctuation: the colon of "主题:敬老", but not that of "9:30".
 _NARROW_MARK = re.compile(r"[;!?()]|(?<!\d)[,:]|[,:](?!\d)")
 _QUOTATION = re.compile("“[^“”]*”|《[^《》]*》|「[^「」]*」|【[^【】]*】")
+# A verb for holding an event. 组织 is one in 组织义诊, but part of a noun in 组织生活会.
 _VERB = re.compile("组织开展|开展|举办|举行|召开|^组织(?!生活|建设|部|员)")
+# A remark in brackets at the end, such as （第二期）, "second session".
 _NOTE = re.compile("（[^（）]*）$")
+# The pause in a slogan: "情暖夕阳，爱在重阳" and "情暖夕阳 爱在重阳", but not "AI 体验".
 _SLOGAN_BREAK = re.compile("[，！？：；·|—]|(?<=[\u3400-\u9fff]) (?=[\u3400-\u9fff])")
 _VERBS_BY_ENDING = (
-    ("召开", re.compile("(?:会议|座谈会|例会|推进会|部署会|生活会)$")),
-    ("举行", re.compile("(?:仪式|典礼)$")),
-    ("开展", re.compile("(?:活动|行动|服务|工作|值班|值守|演练)$")),
-    ("举办", re.compile("(?:讲座|培训|班|课|课堂|课程|讲堂|沙龙|论坛|营)$")),
-    ("举办", re.compile("(?:赛|演出?|(?<!社)会|[画影品果]展|展览)$")),
+    ("召开", re.compile("(?:会议|座谈会|例会|推进会|部署会|生活会)$")),  # meetings
+    ("举行", re.compile("(?:仪式|典礼)$")),  # ceremonies
+    ("开展", re.compile("(?:活动|行动|服务|工作|值班|值守|演练)$")),  # activities and work
+    ("举办", re.compile("(?:讲座|培训|班|课|课堂|课程|讲堂|沙龙|论坛|营)$")),  # classes
+    ("举办", re.compile("(?:赛|演出?|(?<!社)会|[画影品果]展|展览)$")),  # shows; 社会 is "society"
 )
+# A headline may break after a closing quotation mark, a space or a verb.
 _JOINT = re.compile("[”》 ]|开展|举办|举行|召开")
 _LINE = 20  # in characters
 _MIN_OWN_SUBJECT = 3  # characters before a title's verb; fewer are an adverb such as 联合
@@ -42,15 +51,20 @@ def quote(text: str) -> str:
 
 def _find_verb(text: str) -> re.Match[str] | None:
     """Find a verb such as 开展 that is outside quotations and has an object."""
+    # Blank out the quotations at their own length, so that positions still fit ``text``.
     verb = _VERB.search(_QUOTATION.sub(lambda quotation: "_" * len(quotation[0]), text))
     return verb if verb and text[verb.end() :].removeprefix("活动") else None
 
 
 def build_predicate(title: str, host: str) -> str:
-    """Return a verb with its object.
+    """Return the title as a verb with its object. A slogan is put in quotation marks.
 
-    包饺子 gives 开展包饺子活动, 普法讲座（第二期） gives 举办普法讲座（第二期）, and the slogan
-    情暖夕阳，爱在重阳 gives 开展“情暖夕阳，爱在重阳”活动. 开展敬老活动 stays as it is.
+    >>> for title in ("包饺子", "普法讲座（第二期）", "情暖夕阳，爱在重阳", "开展敬老活动"):
+    ...     print(build_predicate(title, "县妇联"))
+    开展包饺子活动
+    举办普法讲座（第二期）
+    开展“情暖夕阳，爱在重阳”活动
+    开展敬老活动
     """
     text = tidy_title(title, host)
     verb = _find_verb(text)
@@ -59,6 +73,8 @@ def build_predicate(title: str, host: str) -> str:
     note = subject[len(name) :]
     fitting = next((word for word, ending in _VERBS_BY_ENDING if ending.search(name)), "")
     is_slogan = not _HAN.search(name) or (not fitting and _SLOGAN_BREAK.search(name))
+    # Add 活动 ("activity"), unless the name already ends with a kind of event or its verb needs
+    # none.
     ending = "" if fitting or (verb and verb[0] in ("组织", "召开")) else "活动"
     word = verb[0] if verb else fitting or "开展"
     return f"{word}{quote(name) if is_slogan else name}{ending}{note}"
@@ -77,8 +93,9 @@ def break_headline(headline: str) -> str:
     """Break a Chinese headline of two lines after its verb or a quotation, not within a word."""
     length = len(headline)
     ends = [joint.end() for joint in _JOINT.finditer(headline)]
+    # Break only a headline that is longer than a line, and only where both halves fit.
     fitting = [end for end in ends if length - _LINE <= end <= _LINE < length]
     if not fitting or not _HAN.match(headline):
         return headline
-    end = min(fitting, key=lambda end: abs(length - 2 * end))
+    end = min(fitting, key=lambda end: abs(length - 2 * end))  # nearest to the middle
     return f"{headline[:end].rstrip()}\n{headline[end:]}"

@@ -13,9 +13,12 @@ from shared.language.numerals import chinese_numeral
 
 _NAMED_TITLES = 3
 _MIN_FROM_ONE_VILLAGE = 3  # the village of fewer people would nearly name them
+# "Women's federation", short or in full, at the end of a name such as 东湖村妇联.
 _FEDERATION = re.compile("(?:妇联|妇女联合会)$")
+# Goods with a unit in brackets: 大米（袋） and "rice (bags)", but not "rice (organic)".
 _GOODS_WITH_UNIT = re.compile(r"(.+?) ?[(（]([份本册袋箱件套个张盒桶瓶斤条台包只双]|公斤)[)）]")
 _ENGLISH_GOODS_WITH_UNIT = re.compile(r"(.+?) ?\((bag|bottle|box|pack|pair|set)(?:e?s)?\)")
+# Matches "leaflets", but not "glass" or "cactus".
 _ENGLISH_PLURAL = re.compile(r"[A-Za-z][A-Za-z -]*[^su ]s")
 
 
@@ -37,7 +40,11 @@ class Wording(Protocol):
 
 
 def _hours(minutes: int) -> str:
-    """Round half up to a tenth of an hour. Less than that is empty."""
+    """Format minutes as hours, rounded half up to a tenth. Zero gives an empty text.
+
+    >>> [_hours(minutes) for minutes in (120, 93, 2)]
+    ['2', '1.6', '']
+    """
     tenths = (minutes + 3) // 6
     return f"{tenths / 10:.1f}".removesuffix(".0") if tenths else ""
 
@@ -51,7 +58,10 @@ def _months(occasions: Sequence[Occasion]) -> list[str]:
 
 
 def _named_village(turnout: Turnout, volunteers: Volunteers, host: str) -> str:
-    """Return the one village of all the volunteers, if that says something and names nobody."""
+    """Return the village that all the volunteers come from, or "" if it is not to be named.
+
+    It is left out if it is the host, or if the volunteers are so few that it would identify them.
+    """
     if len(volunteers.villages) != 1 or len(turnout.volunteer_ids) < _MIN_FROM_ONE_VILLAGE:
         return ""
     return "" if volunteers.villages[0] == host else _FEDERATION.sub("", volunteers.villages[0])
@@ -88,7 +98,8 @@ class Chinese:
         elif days > 2 and (occasion.is_duty or has_gaps(occasion)):
             extent = f"共{days}天"
         sentence = occasion.host + (f"联合{partners}" if partners else "")
-        sentence += f"在{place}" if place and place not in predicate else ""
+        if place and place not in predicate:
+            sentence += f"在{place}"
         return self._sentence([word_dates(occasion, year, "zh"), sentence + predicate, extent])
 
     def overall_opening(self, issuer: str, occasions: Sequence[Occasion], year: int) -> str:
@@ -116,7 +127,9 @@ class Chinese:
             f"发放{'、'.join(given)}" if given else "",
         ]
         sentence = self._sentence([*people, *results])
-        return sentence if any(people) or not sentence else f"活动共{sentence}"
+        if sentence and not any(people):  # the results need a subject: "the activity, in all"
+            return f"活动共{sentence}"
+        return sentence
 
     def _volunteers(self, turnout: Turnout, volunteers: Volunteers, host: str) -> str:
         if turnout.head_count:
@@ -145,6 +158,11 @@ class Chinese:
 
 
 def _and(items: Sequence[str]) -> str:
+    """Join items as an English list.
+
+    >>> _and(["rice", "oil", "tea"])
+    'rice, oil and tea'
+    """
     return " and ".join(filter(None, (", ".join(items[:-1]), *items[-1:])))
 
 
@@ -177,12 +195,14 @@ class English:
         days = len(occasion.dates)
         verb = "staffed" if occasion.is_duty else "held"
         sentence = f"{occasion.host} {verb} {self._title(occasion)}"
-        sentence += f" at {occasion.place.rstrip('.')}" if occasion.place else ""
+        if occasion.place:
+            sentence += f" at {occasion.place.rstrip('.')}"
         if occasion.lessons > 1:
             sentence += f" in {occasion.lessons} lessons"
         elif days > 2 and (occasion.is_duty or has_gaps(occasion)):
             sentence += f" on {days} days"
-        sentence += f", together with {_and(occasion.co_hosts)}" if occasion.co_hosts else ""
+        if occasion.co_hosts:
+            sentence += f", together with {_and(occasion.co_hosts)}"
         return self._dated(word_dates(occasion, year, "en"), sentence)
 
     def overall_opening(self, issuer: str, occasions: Sequence[Occasion], year: int) -> str:

@@ -1,4 +1,9 @@
-"""The page that ends an activity, and afterwards shows each person's hours."""
+"""The page on which an organiser ends an activity, and afterwards sees each person's hours.
+
+Ending checks out everybody who is still checked in. The page first previews the resulting hours
+(the *plan*), and lets the organiser edit people's times. A *tick* is a check-in by roll call. An
+organiser who ticked people late can choose to count them from the shift's start (``from_start``).
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
@@ -93,6 +98,7 @@ def pages(context: Context) -> Pages:
         if not form.attempt(lambda: read_request(form, activity, _shift_id())):
             return _render(activity, form, None, context)
         message = form.result
+        # If the organiser has edited times since the preview, show the new hours before ending.
         is_previewed = request.form.get("previewed") == digest_edits(request.form)
         if request.form.get("do") != "end" or not is_previewed:
             return _render(activity, form, message, context)
@@ -118,6 +124,7 @@ def pages(context: Context) -> Pages:
     @routes.post("/<string:activity_id>/correct/<string:attendance_id>")
     @allow("volunteer")
     def refuse_retired_form(activity_id: str, attendance_id: str = "") -> Response:
+        """Tell a user who submits a form of an earlier release that nothing was saved."""
         get_managed_activity(activity_id, current(), store=context.store)
         zh = "刚才的操作未保存，因为页面已改版。请在本页重新操作。"
         en = "Nothing was saved, because this page has changed. Please do it again here."
@@ -186,10 +193,11 @@ def _render(
         message = EndActivity(key, current(), _shift_id(), from_start=True)
         values = {"from_start": "on"}
         form.first["from_start"] = True
+    # Apply the edits. If they are invalid, show the unedited plan, which is no preview of them.
     is_as_submitted = message is not None or not form.sent
     if message and (message.times or message.from_start):
         edited = replace(message, at=plan.scope.at)
-        check = form if form.status == 200 else Form()
+        check = form if form.status == 200 else Form()  # keep the form's earlier error
         is_as_submitted = check.attempt(lambda: plan_ending(edited, context=context))
         if is_as_submitted:
             plan = check.result
@@ -230,7 +238,7 @@ def _plan_unedited(
     except rules.EndOutsideShift as error:
         form.wrong("at", error.text(language()))
         return plan_ending(request_now, context=context)
-    is_default = request.form.get("at") == request.form.get("at.was")
+    is_default = request.form.get("at") == request.form.get("at.was")  # the time was not edited
     is_outdated = message.fingerprint != plan.fingerprint
     return plan_ending(request_now, context=context) if is_default and is_outdated else plan
 
@@ -295,6 +303,7 @@ def _show_preview(
 
 
 def _is_started_at_once(activity: Activity) -> bool:
+    """Return whether the activity had already begun when it was published, outside a series."""
     entered = activity["published_at"]
     start = activity["starts_at"]
     return bool(entered and start and start <= entered and not activity.get("series"))
@@ -338,13 +347,16 @@ def _show_hours(activity: Activity, form: Form, context: Context) -> Response:
     ending = lifecycle.undoable_ending(activity, now)
     caller = current()
     path = activity["organisation_path"]
-    is_shown = ending and (
-        ending["closed"] or any(shift["shift_id"] in ending["planned_ends"] for shift in shifts)
-    )
+    undo_until = None
+    if ending:
+        ended_these_shifts = any(shift["shift_id"] in ending["planned_ends"] for shift in shifts)
+        # If the ending also closed the activity, only an organiser may undo it.
+        can_undo = caller.reaches("organiser", path) if ending["closed"] else ended_these_shifts
+        if can_undo:
+            undo_until = ending["undo_until"]
     is_listed = any(row["volunteer_id"] == caller.volunteer_id for row in stored)
     is_course = get_course_terms(activity) is not None
     may_have_served = is_in_charge(caller, activity) and not is_listed and not is_course
-    can_undo = ending and is_shown and (not ending["closed"] or caller.reaches("organiser", path))
     return _show(
         "closing/ended.html",
         activity,
@@ -355,7 +367,7 @@ def _show_hours(activity: Activity, form: Form, context: Context) -> Response:
         is_due=any(line.state == "due" for line in hours.counted),
         ended_at=max(shift["end"] for shift in shifts),
         has_several=len(shifts) > 1,
-        undo_until=ending["undo_until"] if ending and can_undo else None,
+        undo_until=undo_until,
         undo_url=_url(activity["_id"], "end/undo"),
         is_coordinator=caller.reaches("coordinator", path),
         correction_url=CORRECTION_URL,

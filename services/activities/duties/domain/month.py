@@ -1,4 +1,14 @@
-"""A month of a duty: its cells, who sits in them once the draft is applied, and who else could."""
+"""One month of a standing duty (值班): who serves in which shift, and who else could.
+
+Staff plan a month as a *draft*, of which nobody is notified until they confirm it. ``Month`` lays
+that draft over the confirmed sign-ups, in memory.
+
+- A *cell* is one role of one shift, such as the front desk on the morning of 4 May.
+- A *seat* is one person in a cell. It is confirmed, drafted, or about to be removed.
+- An *entry* is a stored planning record, such as a member, her leave, or a drafted addition.
+- A *standing assignment* drafts a person into the same cell every week or every other week.
+- An *exchange* is a one-off swap, replacement or move. It applies as a whole or not at all.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -138,12 +148,17 @@ class Cell:
 
 
 def basis_of(row: SignUp | None) -> str:
-    """Describe a sign-up's state. A drafted change lapses once the volunteer has changed that."""
+    """Summarise a sign-up's state, such as "accepted 20260504090000", or "" without a sign-up.
+
+    A drafted change stores this as its ``basis``, and applies only while it still matches. If the
+    volunteer signs up or cancels in the meantime, the draft therefore does not overrule her.
+    """
     return f"{row['status']} {row['signed_up_at']:%Y%m%d%H%M%S}" if row else ""
 
 
 def last_day_of(standing: Entry) -> str:
     """Return the day on which a standing assignment ends, once the drafts are confirmed."""
+    # Days are ISO texts, so "9999" sorts after every one and stands for no end.
     return min([standing["last_day"] or "9999", *standing.get("stops", {}).values()])
 
 
@@ -151,7 +166,8 @@ def applies_to(standing: Entry, cell: Cell) -> bool:
     """Return whether a standing assignment covers the cell."""
     days = (cell.day - date.fromisoformat(standing["first_day"])).days
     is_in_period = days >= 0 and cell.day.isoformat() <= last_day_of(standing)
-    return standing["slot"] == cell.slot and is_in_period and days // 7 % standing["weeks"] == 0
+    is_her_week = (days // 7) % standing["weeks"] == 0  # ``weeks`` is 2 for every other week
+    return standing["slot"] == cell.slot and is_in_period and is_her_week
 
 
 class Month:
@@ -218,6 +234,7 @@ class Month:
             if entry["kind"] == "addition" and "exchange_id" in entry:
                 cell = self.cells_by_id.get(entry["cell_id"])
                 seat = cell.find_seat(entry["volunteer_id"]) if cell else None
+                # If only some cells were loaded, a missing one is no sign of a problem.
                 is_known = cell is not None or self._has_all_cells
                 if is_known and (seat is None or seat.problem):
                     blocked.add(entry["exchange_id"])
@@ -345,9 +362,9 @@ class Month:
         if self._is_busy(volunteer_id, cell):
             return Obstacle.BUSY
         limit = self.limit(volunteer_id)
-        return (
-            Obstacle.AT_LIMIT if limit is not None and self.count(volunteer_id) >= limit else None
-        )
+        if limit is not None and self.count(volunteer_id) >= limit:
+            return Obstacle.AT_LIMIT
+        return None
 
     def gaps(self) -> list[Gap]:
         """Return the cells with a free place that none of the duty's people can take."""

@@ -1,6 +1,12 @@
-"""Place a rota's turns in a month, and say of each other turn why it is not placed.
+"""Work out how an imported duty sheet changes a duty's month, and what staff must still decide.
 
-Nothing is written. The same steps give the list of what is open whenever the month is shown.
+A *rota* is an office's own sheet or message. A *turn* is one name in it with its day and shift,
+such as "4 May, morning, Wang Li". A *cell* is one role of one shift in the month. A turn in a
+coming shift becomes a drafted addition, and one in a past shift becomes proposed attendance.
+
+Where a turn is unclear, ``ask`` returns the answer that staff have stored with the rota. Without an
+answer it raises NotPlaced, and the turn is listed as unplaced, with its question. This module
+writes nothing, so it also runs whenever the month is shown, to list the open questions.
 """
 
 import re
@@ -43,7 +49,11 @@ from shared.rotas.records import Turn
 
 _FORTNIGHT = 14
 _HOLDS_BACK = -1
-"""The position of leave or a doubt whose shift is unclear. It holds her back all that day."""
+"""The position of a wish that only keeps a person out of a cell.
+
+If her leave, or a remark about her, names no clear shift, each cell of that day gets such a wish.
+"""
+# A remark about a swap or an absence, such as 换班 or 请假, but not 带雨具 ("bring rain gear").
 _ABOUT_ONE_PERSON = re.compile("[换调替代顶假休缺改→]")
 
 
@@ -82,7 +92,7 @@ class RotaChanges:
 
 
 class _Wish(NamedTuple):
-    """A turn in one cell."""
+    """A turn applied to one cell. ``position`` is the turn's index in the rota."""
 
     position: int
     turn: Turn
@@ -109,12 +119,15 @@ class Placing:
         own = [turn for turn in turns if turn.role != "signer" and self._is_in_month(turn)]
         self._has_own_days = bool(own)
         places = dict.fromkeys(turn.place for turn in own or turns if turn.place)
+        # A sheet may cover several posts. List first those whose name's last characters occur in
+        # this duty's title or address.
         known_as = f"{month.title} {month.duty['address']}"
         self._places = sorted(places, key=lambda place: place.split()[-1][-4:] not in known_as)
         self._named: dict[Cell, set[str]] = defaultdict(set)
         self._unsettled: set[Cell] = set()  # whose people depend on an open question
 
     def run(self) -> RotaChanges:
+        """Find each turn's cells, identify its person, and then try to seat her."""
         wishes = [wish for at, turn in enumerate(self._turns) for wish in self._locate(at, turn)]
         serving = list(self._identify(self._drop_absent(wishes)))
         for wish, volunteer_id in serving:
@@ -161,11 +174,12 @@ class Placing:
             try:
                 yield from self._list_wishes(position, turn, day)
             except NotPlaced as reason:
-                self._unsettled.update(() if reason.issue.is_skipped else self._cells[day])
+                if not reason.issue.is_skipped:
+                    self._unsettled.update(self._cells[day])
                 self._leave_out(turn, day, reason.issue)
 
     def _check_is_turn(self, turn: Turn) -> None:
-        """List a name that no answer could place, such as a 带班领导 who is no volunteer."""
+        """Raise NotPlaced for a signature, a note, unread text or a leader who is no volunteer."""
         if turn.role in ("signer", "note", "unread"):
             raise NotPlaced(Issue(turn.role, turn.label))
         if turn.role == "leader" and not self._people.knows(turn.name):
@@ -178,6 +192,7 @@ class Placing:
         if not days:
             raise NotPlaced(Issue("bad_day"))
         others = [day for day in days if month_key(day) != self._month.key]
+        # A turn that recurs over weeks may run into another month. That needs no question.
         is_pattern = len(others) < len(days) and (days[-1] - days[0]).days > _FORTNIGHT
         is_asked = not is_pattern and self._rota["read_for"] == self._month.key
         if others and is_asked and self._ask_about_month(position, turn, others[0]):
@@ -249,14 +264,21 @@ class Placing:
         return [*sorted({describe_time(cell) for cell in self._month.cells}), ALL]
 
     def _ask_about_remark(self, turn: Turn, day: date) -> None:
-        """Ask who she is first: a remark on somebody who is left out changes nothing."""
+        """Raise NotPlaced unless staff have confirmed the turn despite its remark.
+
+        The person is identified first, so that nobody is asked about a name that is left out. A
+        personal remark is asked about for each person and day, and any other only once.
+        """
         self._people.identify(turn)
         is_personal = _ABOUT_ONE_PERSON.search(turn.remark)
         about = f"{turn.name} {day}" if is_personal else ""
         ask(self._rota, "remark", turn.remark, (YES,), about=about)
 
     def _drop_absent(self, wishes: Sequence[_Wish]) -> Iterator[_Wish]:
-        """Leave or a doubt in one place of the sheet also holds for her name in another."""
+        """Yield the wishes of those who are not off, and have no unconfirmed remark.
+
+        If a name appears twice for one shift, leave or a remark beside either applies to both.
+        """
         reasons: dict[tuple[str, Cell], Issue] = {}
         for wish in wishes:
             seat = (wish.turn.name, wish.cell)
@@ -270,7 +292,8 @@ class Placing:
         for wish in wishes:
             issue = reasons.get((wish.turn.name, wish.cell))
             if issue and not self._is_done(wish):
-                self._unsettled.update([wish.cell] if issue.key and not issue.is_skipped else ())
+                if issue.key and not issue.is_skipped:  # an open question
+                    self._unsettled.add(wish.cell)
                 self._leave_out(wish.turn, wish.cell.day, issue)
             elif wish.position != _HOLDS_BACK:
                 yield wish
@@ -286,7 +309,8 @@ class Placing:
             except NotPlaced as reason:
                 self._named.setdefault(wish.cell, set())
                 if not self._is_done(wish):
-                    self._unsettled.update(() if reason.issue.is_skipped else [wish.cell])
+                    if not reason.issue.is_skipped:
+                        self._unsettled.add(wish.cell)
                     self._leave_out(wish.turn, wish.cell.day, reason.issue)
 
     def _remove_absent(self, wishes: Sequence[_Wish]) -> None:
@@ -343,9 +367,11 @@ class Placing:
         if seat and seat.state != "removing":
             _refuse(seat.problem)
             return
-        _refuse(None if cell.is_open else CellOver())
+        if not cell.is_open:
+            _refuse(CellOver())
         _refuse(month.find_refusal(volunteer_id, cell))
-        _refuse(LeftThatShift() if self._stays_off(volunteer_id, cell) else None)
+        if self._stays_off(volunteer_id, cell):
+            _refuse(LeftThatShift())
         if not cell.missing:
             self._make_room(cell)
         if seat:
@@ -380,7 +406,8 @@ class Placing:
             for seat in others:
                 if self._remove(seat.volunteer_id, cell):
                     seat.state = "removing"
-        _refuse(None if cell.missing else CellFull())
+        if not cell.missing:
+            _refuse(CellFull())
 
     def _list_unnamed(self) -> None:
         """Untick those who were expected on a past shift for which the rota names others."""

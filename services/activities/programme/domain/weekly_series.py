@@ -1,11 +1,15 @@
-"""Weekly series: date arithmetic in local time, and the three-way merge of an edit into a week.
+"""Repeat an activity weekly, and carry an edit of one week over to the later weeks.
 
-A repeated shift or role stores the id of its original as ``origin``. A repeated week lists
-what was edited in it alone as ``exceptions``. Weeks from earlier releases have neither: their
-shifts are matched by weekday and time, and every difference counts as an exception.
+A *week* is one activity of a weekly series. An *exception* is a value that was edited in one week
+alone. Suppose that every week has 10 places, except the third, which was changed to 6. If the
+organiser raises the series to 12, the other weeks get 12 and the third keeps its 6.
 
-A "week" is one activity of a weekly series, and an "exception" is a value overridden in that week.
-``old`` and ``new`` are the edited week before and after; ``own`` is the later week's value.
+That is a three-way merge: ``old`` and ``new`` are the edited week's value before and after (10 and
+12), and ``own`` is the later week's value (6).
+
+A repeated shift or role stores the id of its original as ``origin``, and a repeated week lists its
+``exceptions``. Weeks from earlier releases have neither: their shifts are matched by weekday and
+time, and every difference counts as an exception.
 """
 
 from collections.abc import Callable, Hashable, Sequence
@@ -177,9 +181,10 @@ class _Merge:
 
     def _choose(self, field: str, key: str, old: Any, new: Any, own: Any) -> Any:
         """Return the edited value, unless the week's own value is an exception."""
-        if new in (old, own):
+        if new in (old, own):  # not edited, or the week already has the new value
             return own
-        if own != old and key in self.week.get("exceptions", [key]):
+        is_exception = "exceptions" not in self.week or key in self.week["exceptions"]
+        if own != old and is_exception:
             self.kept.add(field)
             return own
         return new
@@ -197,7 +202,7 @@ class _Merge:
                 key: self._choose(name, f"{name}.{key}", old.get(key), new[key], own.get(key))
                 for key in new
             }
-        if name in _WINDOW:
+        if name in _WINDOW:  # move the times into the later week before comparing them
             old, new = (at and add_local_time(at, self.distance, self.zone) for at in (old, new))
         return self._choose(name, name, old, new, own)
 
@@ -230,6 +235,7 @@ class _Merge:
         return min(distances, key=lambda days: days.days % 7 != 0, default=later - first)
 
     def _shifts(self) -> list[Record]:
+        """Return the later week's shifts, with the edit's changes, removals and additions."""
         edited = {shift["shift_id"]: shift for shift in _active_shifts(self.new)}
         merged: dict[str, Record] = {
             shift["shift_id"]: shift for shift in _active_shifts(self.week)
@@ -246,7 +252,9 @@ class _Merge:
                 roles = self._roles(old["roles"], new["roles"], own["roles"])
                 merged[_id(own)] = {**own, **self._times(old, new, own), "roles": roles}
             elif self._choose("shifts", _id(own), self._slot(old), None, self._slot(own)) is None:
+                # The edit removed this shift, and its times in this week are no exception.
                 del merged[_id(own)]
+        # The loop took the old shifts out of ``edited``, which leaves the added ones.
         return [*merged.values(), *self._added_shifts([*edited.values()])]
 
     def _added_shifts(self, added: Sequence[Shift]) -> list[Record]:
@@ -261,9 +269,11 @@ class _Merge:
 
     def _times(self, old: Shift, new: Shift, own: Shift) -> dict[str, datetime]:
         """Return a shift's edited start and end: the same day offset, at the new time of day."""
-        slots = [self._slot(shift) for shift in (old, new, own)]
-        if slots[2] != slots[0] and self._choose("shifts", _id(own), *slots) == slots[2]:
-            return {}
+        old_slot, new_slot, own_slot = map(self._slot, (old, new, own))
+        if own_slot != old_slot:
+            chosen = self._choose("shifts", _id(own), old_slot, new_slot, own_slot)
+            if chosen == own_slot:  # this week keeps its own times
+                return {}
         times = {}
         for name in ("start", "end"):
             if old[name] == new[name]:
@@ -296,7 +306,7 @@ class _Merge:
         roles = [*merged.values(), *added]
         if len(added) < len(edited) or not roles:
             self.kept.add("shifts")
-        return roles or list(current)
+        return roles or list(current)  # never leave a shift without roles
 
     def _role(self, old: Role, new: Role, own: Role) -> Record:
         before, after, current = map(_role_values, (old, new, own))
@@ -317,7 +327,11 @@ class _Merge:
 def _match(
     sources: Sequence[Part], targets: Sequence[Part], *keys: Callable[[Part], Hashable]
 ) -> dict[str, Part]:
-    """Pair shifts or roles by each key in turn, where it is unambiguous; targets by source id."""
+    """Return the target that corresponds to each source shift or role, by the source's id.
+
+    The keys are tried in turn, such as the origin and then the name. A key pairs a source with a
+    target only if no other unpaired one has the same value.
+    """
     pairs: dict[str, Part] = {}
     for key in keys:
         paired = {*pairs, *map(_id, pairs.values())}

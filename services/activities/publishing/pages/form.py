@@ -84,6 +84,7 @@ class ActivityForm(Form):
     @property
     def open_groups(self) -> set[str]:
         """Name the groups of settings that contain an error or a changed value."""
+        # The symmetric difference holds the values that were added, removed or replaced.
         changed = _filled_values(self.first) ^ self._initial_values if self.sent else set()
         names = {name.partition(".")[0] for name in (*self.errors, *dict(changed))}
         return {group for group, fields in _SETTING_GROUPS.items() if names.intersection(fields)}
@@ -189,7 +190,11 @@ def _filled_values(values: Mapping[str, Any]) -> set[tuple[str, str]]:
 
 
 def renumber_rows(form_data: Mapping[str, Any]) -> Values:
-    """Renumber shifts and their roles from 0, without gaps."""
+    """Renumber shifts and their roles from 0, without gaps.
+
+    >>> renumber_rows({"title": "Reading", "shifts.2.roles.5.name": "Guide"})
+    {'title': 'Reading', 'shifts.0.roles.0.name': 'Guide'}
+    """
     renumbered = {key: value for key, value in form_data.items() if not key.startswith("shifts.")}
     for new, old in enumerate(_row_indexes(form_data, "shifts.")):
         shift_prefix = f"shifts.{old}."
@@ -205,6 +210,11 @@ def renumber_rows(form_data: Mapping[str, Any]) -> Values:
 
 
 def row_layout(form_data: Mapping[str, Any]) -> Rows:
+    """Return the index of each shift in the form, with those of its roles.
+
+    >>> row_layout({"shifts.0.roles.0.name": "Guide", "shifts.0.roles.1.name": "Driver"})
+    [{'at': 0, 'roles': [0, 1]}]
+    """
     return [
         {
             "at": int(shift),
@@ -222,6 +232,8 @@ def map_errors_to_rows(
 
     Stored shifts are sorted by start and include cancelled ones, which the form omits.
     """
+    # Each is (start, id, row in the form). A new shift has no id, and "~" sorts it after the
+    # others.
     rows: list[tuple[datetime, str, int]] = [
         (shift["start"], str(shift.get("shift_id") or "~"), index)
         for index, shift in enumerate(submitted)
@@ -282,7 +294,7 @@ def _day_later(text: str) -> str:
 def default_shift() -> Values:
     """Return the default shift: next Saturday morning, with one role."""
     today = now().astimezone(zone())
-    ahead = (5 - today.weekday()) % 7 or 7
+    ahead = (5 - today.weekday()) % 7 or 7  # 5 is Saturday; on a Saturday, take the next one
     start = (today + timedelta(days=ahead)).replace(hour=9, minute=0)
     return {
         "shifts.0.start": f"{start:{_LOCAL_TIME_FORMAT}}",
@@ -370,9 +382,9 @@ def case_options(rows: Sequence[Document], store: Store) -> list[Option]:
     options = []
     for row in sorted(rows, key=lambda row: (case_label(row), -len(row["organisation_path"]))):
         title = case_label(row)
-        unit = (
-            units.get(row["organisation_id"], {}).get("name", "") if title_counts[title] > 1 else ""
-        )
+        unit = ""
+        if title_counts[title] > 1:
+            unit = units.get(row["organisation_id"], {}).get("name", "")
         options.append((row["_id"], f"{title}（{unit}）" if unit else title))
     return options
 
