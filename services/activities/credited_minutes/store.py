@@ -1,11 +1,13 @@
 """Minutes credited by the hours service, stored on the attendance intervals of sign-ups."""
 
 from collections.abc import Collection, Iterable
+from typing import cast
 
 from pymongo import UpdateOne
 from pymongo.errors import BulkWriteError
 
 from services.activities.credited_minutes.domain import Credit
+from services.activities.replicas.domain import VolunteerReplica
 from services.activities.replicas.store import people
 from services.activities.sign_ups.domain.intervals import first_check_in_time
 from services.activities.sign_ups.domain.records import BACK_ENTRY
@@ -28,10 +30,12 @@ class Credits:
         self._rows = database[sign_ups.COLLECTION]
         self._people = database[people.COLLECTION]
 
-    def list_unidentified(self, volunteer_ids: Iterable[str]) -> list[Document]:
+    def list_unidentified(self, volunteer_ids: Iterable[str]) -> list[VolunteerReplica]:
         """Return those of the volunteers who have no ID number, with whether they are listed."""
         query = {"_id": {"$in": list(volunteer_ids)}, "identified": False}
-        return list(self._people.find(query, ["identified", "listed"]))
+        return cast(
+            list[VolunteerReplica], list(self._people.find(query, ["identified", "listed"]))
+        )
 
     def apply_credits(self, new_credits: Collection[Credit]) -> list[Credit]:
         """Store the credits for attendance recorded by this service, and return the others.

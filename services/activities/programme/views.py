@@ -14,6 +14,7 @@ from services.activities.programme.domain.records import (
     Activity,
     ActivityBase,
     ActivityView,
+    PlaceCounter,
     Role,
     RoleView,
     Shift,
@@ -123,7 +124,7 @@ def serialise_activities(rows: Sequence[Activity], store: Store) -> list[Activit
 
 def _serialise(
     row: Activity,
-    counters: Mapping[str, Document],
+    counters: Mapping[str, PlaceCounter],
     contacts: Mapping[str, Document],
     organisations: Mapping[str, Document],
 ) -> ActivityView:
@@ -155,17 +156,17 @@ def _undo_deadline(row: Activity) -> datetime | None:
     return before["until"] if before and before["revision"] == row["revision"] else None
 
 
-def shifts_with_counts(row: Activity, counters: Mapping[str, Document]) -> list[ShiftView]:
+def shifts_with_counts(row: Activity, counters: Mapping[str, PlaceCounter]) -> list[ShiftView]:
     """Return an activity's shifts with each role's counts; ``counters`` is keyed by id."""
     return [_shift_with_counts(shift, counters) for shift in row["shifts"]]
 
 
-def _shift_with_counts(shift: Shift, counters: Mapping[str, Document]) -> ShiftView:
+def _shift_with_counts(shift: Shift, counters: Mapping[str, PlaceCounter]) -> ShiftView:
     base: ShiftBase = shift
     return {**base, "roles": [_role_with_counts(shift, role, counters) for role in shift["roles"]]}
 
 
-def _role_with_counts(shift: Shift, role: Role, counters: Mapping[str, Document]) -> RoleView:
+def _role_with_counts(shift: Shift, role: Role, counters: Mapping[str, PlaceCounter]) -> RoleView:
     counter = counters.get(counter_id(shift["shift_id"], role["role_id"]), {})
     taken = counter.get("taken", 0)
     return {

@@ -1,4 +1,4 @@
-"""Types of a volunteer's replica and her booked times, and the year of a replicated plan item."""
+"""Types of the replicated volunteers, organisations and teams, and the year of a plan item."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -8,6 +8,28 @@ from shared.time.births import StatedAge
 
 TASK = "task"
 """The kind of a replicated case that is a plan item."""
+
+
+class OrganisationReplica(TypedDict):
+    """The main keys of a replicated organisation; shared/replicas/volunteers.py lists all."""
+
+    _id: str
+    name: str
+    parent_id: str | None
+    path: str  # the ids from the root down to this organisation
+    status: str
+
+
+class TeamReplica(TypedDict):
+    """A document of the ``teams`` collection."""
+
+    _id: str
+    name: str
+    organisation_id: str
+    organisation_path: str
+    leader_ids: list[str]
+    status: str
+    revision: int
 
 
 class BusyTime(TypedDict):

@@ -6,10 +6,10 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from services.activities.programme.domain.records import Activity, Shift
+from services.activities.replicas.domain import OrganisationReplica, TeamReplica
 from services.activities.sign_ups.domain.roster_rows import RosterRow
 from services.activities.store import Store
 from shared.security.auth import Identity, name_with_key
-from shared.storage.mongo import Document
 from shared.storage.saved_views import SavedView
 
 LOOK_BACK = timedelta(days=60)
@@ -21,8 +21,8 @@ MAX_CHOICES = 300
 class Choices:
     """Options: organisations in tree order, teams by name, activities and shifts by start."""
 
-    organisations: list[Document]
-    teams: list[Document]
+    organisations: list[OrganisationReplica]
+    teams: list[TeamReplica]
     activities: list[Activity]
     shifts: list[Shift]
 

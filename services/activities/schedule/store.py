@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import NamedTuple, cast
 
 from services.activities.programme.domain.charge import led_by
-from services.activities.programme.domain.records import Activity
+from services.activities.programme.domain.records import Activity, PlaceCounter
 from services.activities.programme.store import places
 from services.activities.programme.store.activities import BY_SHIFT_START, COLLECTION
 from services.activities.sign_ups.domain.records import SignUp
@@ -36,7 +36,7 @@ class CountedActivities(NamedTuple):
     """Activities, with their place counters and their organisations' names by id."""
 
     activities: list[Activity]
-    counters: dict[str, Document]
+    counters: dict[str, PlaceCounter]
     organisation_names: dict[str, str]
 
 
@@ -131,12 +131,12 @@ class Schedule:
             ]
         return activities
 
-    def get_counts(self, counter_ids: list[str]) -> dict[str, Document]:
+    def get_counts(self, counter_ids: list[str]) -> dict[str, PlaceCounter]:
         """Return only the counts of these counters, by id."""
         query = {"_id": {"$in": counter_ids}}
         fields = ("taken", "waiting", "applied")
         rows = self._places.find(query, fields, batch_size=len(counter_ids) + 1)
-        return {row["_id"]: row for row in rows} if counter_ids else {}
+        return {row["_id"]: cast(PlaceCounter, row) for row in rows} if counter_ids else {}
 
     def list_people(
         self, shift_id: str, statuses: Sequence[str], order: str, limit: int

@@ -233,6 +233,29 @@ ActivityChanges = Activity
 """The keys of an activity that an update sets."""
 
 
+class PlaceCounter(TypedDict, total=False):
+    """A document of the ``places`` collection: the capacity and counts of one role in one shift."""
+
+    _id: str  # see counter_id
+    activity_id: str
+    activity_revision: int
+    shift_id: str
+    role_id: str
+    places: int  # the capacity
+    taken: int  # accepted sign-ups
+    waiting: int  # waitlisted sign-ups
+    applied: int  # applications awaiting the organiser's decision
+    queued: int  # the last waitlist number issued; only increases
+
+    # Optional.
+    turn: int  # increased to lock the counter
+    started: bool  # the sweep of waitlists has seen the shift start; an edit clears it
+    taken_before: int  # the highest ``taken`` that has fallen since ``report_cover`` last ran
+    cover: Any  # what the person in charge was notified of: a Cover of sign_ups/domain/cover.py
+    is_watched: bool  # True while there is ``taken_before`` or ``cover``
+    claimed: bool  # not stored: ``claim`` sets it if it took a place
+
+
 def required(value: T | None) -> T:
     """Return a nullable field that the record's state guarantees, such as a published start."""
     if value is None:

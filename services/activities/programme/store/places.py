@@ -1,18 +1,6 @@
 """The ``places`` collection: one capacity counter for each role of each shift.
 
-    _id          "<shift_id>:<role_id>"
-    activity_id, shift_id, role_id
-    places       int, the capacity; never below ``taken``
-    taken        int, accepted sign-ups
-    waiting      int, waitlisted sign-ups
-    applied      int, applications awaiting the organiser's decision
-    queued       int, the last waitlist number issued; only increases
-    turn         int, increased to lock the counter
-    activity_revision   int
-    started      True once the sweep has seen the shift start; an edit clears it
-    taken_before int, the highest ``taken`` that has fallen since ``report_cover`` last looked
-    cover        what the person in charge has been notified of; see sign_ups/domain/cover.py
-    is_watched   True while there is either of those two
+``PlaceCounter`` in programme/domain/records.py lists its fields.
 
 The counter is also the waitlist's lock. Every transaction that takes, frees, waits for or changes a
 place writes it, so a race cannot leave a place free while someone is waiting.
@@ -20,11 +8,13 @@ place writes it, so a race cannot leave a place free while someone is waiting.
 
 from collections import Counter
 from collections.abc import Iterable, Mapping
+from typing import Final, cast
 
 from pymongo import ASCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
+from pymongo.collection import Collection
 
-from services.activities.programme.domain.records import Activity, Record, counter_id
+from services.activities.programme.domain.records import Activity, PlaceCounter, Record, counter_id
 from shared.storage.mongo import Db, Document
 
 COLLECTION = "places"
@@ -37,11 +27,11 @@ INDEXES = [
     ),
     IndexModel("is_watched", sparse=True),
 ]
-_COUNTS = ("taken", "waiting", "applied", "queued")
+_COUNTS: Final = ("taken", "waiting", "applied", "queued")
 _NOTE_DROP: Document = {"taken_before": {"$max": ["$taken_before", "$taken"]}, "is_watched": True}
 
 
-def _can_claim(counter: Document, count: int) -> bool:
+def _can_claim(counter: PlaceCounter, count: int) -> bool:
     return counter["taken"] + count <= counter["places"] and not counter["waiting"]
 
 
@@ -49,20 +39,20 @@ class Places:
     """Repository of capacity counters. Write them in the same transaction as the sign-ups."""
 
     def __init__(self, database: Db) -> None:
-        self.rows = database[COLLECTION]
+        self.rows = cast("Collection[PlaceCounter]", database[COLLECTION])
 
-    def get(self, place_id: str, session: ClientSession | None = None) -> Document | None:
+    def get(self, place_id: str, session: ClientSession | None = None) -> PlaceCounter | None:
         return self.rows.find_one({"_id": place_id}, session=session)
 
-    def get_many(self, place_ids: list[str]) -> dict[str, Document]:
+    def get_many(self, place_ids: list[str]) -> dict[str, PlaceCounter]:
         if not place_ids:  # saves a round trip
             return {}
         return {row["_id"]: row for row in self.rows.find({"_id": {"$in": place_ids}})}
 
-    def list_for_activities(self, activity_ids: list[str]) -> list[Document]:
+    def list_for_activities(self, activity_ids: list[str]) -> list[PlaceCounter]:
         return list(self.rows.find({"activity_id": {"$in": activity_ids}}))
 
-    def get_for_activity(self, activity_id: str, session: ClientSession) -> dict[str, Document]:
+    def get_for_activity(self, activity_id: str, session: ClientSession) -> dict[str, PlaceCounter]:
         """Return an activity's counters, keyed by id."""
         counters = self.rows.find({"activity_id": activity_id}, session=session)
         return {row["_id"]: row for row in counters}
@@ -103,14 +93,14 @@ class Places:
 
     def claim(
         self, place_id: str, session: ClientSession, *, allow_accept: bool = True
-    ) -> Document:
+    ) -> PlaceCounter:
         """Apply ``PlaceCounters.claim`` at once."""
         counters = PlaceCounters(self, session)
         counter = counters.claim(place_id, allow_accept=allow_accept)
         counters.flush()
         return counter
 
-    def lock(self, place_id: str, session: ClientSession) -> Document:
+    def lock(self, place_id: str, session: ClientSession) -> PlaceCounter:
         """Return a counter, locked for the transaction. Raises LookupError."""
         counter = self.rows.find_one_and_update(
             {"_id": place_id}, {"$inc": {"turn": 1}}, session=session
@@ -153,7 +143,7 @@ class Places:
         if writes:
             self.rows.bulk_write(writes, session=session)
 
-    def list_watched(self) -> list[Document]:
+    def list_watched(self) -> list[PlaceCounter]:
         return list(self.rows.find({"is_watched": True}))
 
     def note_offer(
@@ -177,7 +167,7 @@ class Places:
         """Exclude a counter from ``list_promotable``, as nobody is promoted after the start."""
         self.rows.update_one({"_id": place_id}, {"$set": {"started": True}}, session=session)
 
-    def list_promotable(self) -> list[Document]:
+    def list_promotable(self) -> list[PlaceCounter]:
         """Return the counters that have both a free place and a waitlist."""
         return list(
             self.rows.find(
@@ -193,25 +183,26 @@ class PlaceCounters:
     def __init__(self, places: Places, session: ClientSession) -> None:
         self._places = places
         self._session = session
-        self._locked: dict[str, Document] = {}
-        self.changed: dict[str, Document] = {}
+        self._locked: dict[str, PlaceCounter] = {}
+        self.changed: dict[str, PlaceCounter] = {}
 
-    def get(self, place_id: str) -> Document:
+    def get(self, place_id: str) -> PlaceCounter:
         if place_id not in self._locked:
             self._locked[place_id] = self._places.lock(place_id, self._session)
         return self.changed.get(place_id) or self._locked[place_id]
 
-    def adjust_counts(self, place_id: str, **deltas: int) -> Document:
+    def adjust_counts(self, place_id: str, **deltas: int) -> PlaceCounter:
         """Increment or decrement counts, for example ``taken=-1``, and return the counter."""
-        counter = self.get(place_id)
-        self.changed[place_id] = counter | {key: counter[key] + deltas[key] for key in deltas}
+        counter: Record = self.get(place_id)
+        counts = {key: counter[key] + delta for key, delta in deltas.items()}
+        self.changed[place_id] = cast(PlaceCounter, {**counter, **counts})
         return self.changed[place_id]
 
     def can_claim_all(self, place_ids: Iterable[str]) -> bool:
         """Return whether each role has a free place per mention, and nobody waiting."""
         return all(_can_claim(self.get(key), count) for key, count in Counter(place_ids).items())
 
-    def claim(self, place_id: str, *, allow_accept: bool = True) -> Document:
+    def claim(self, place_id: str, *, allow_accept: bool = True) -> PlaceCounter:
         """Take a place, or the next waitlist number if the role is full or others are waiting.
 
         Returns the updated counter; its ``claimed`` field is True if a place was taken.

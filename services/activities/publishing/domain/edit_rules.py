@@ -8,6 +8,7 @@ from services.activities.programme.domain.lifecycle import InThePast, check_comp
 from services.activities.programme.domain.records import (
     Activity,
     ActivityChanges,
+    PlaceCounter,
     Record,
     Role,
     Shift,
@@ -110,7 +111,7 @@ def move_sign_up_window(old: Activity, new: Activity, now: datetime) -> Activity
 
 
 def check_change(
-    old: Activity, new: Activity, counters: Mapping[str, Record], now: datetime
+    old: Activity, new: Activity, counters: Mapping[str, PlaceCounter], now: datetime
 ) -> list[str]:
     """Validate an edit to a published activity and return the names of the changed fields.
 
@@ -131,7 +132,7 @@ def check_change(
     return [name for name in FIELDS_BY_NAME if old.get(name) != new.get(name)]
 
 
-def removed_counter_ids(new: Activity, counters: Mapping[str, Record]) -> list[str]:
+def removed_counter_ids(new: Activity, counters: Mapping[str, PlaceCounter]) -> list[str]:
     """Return the ids of the counters whose shift or role is missing from ``new``."""
     return sorted(set(counters) - set(_roles_by_counter(new)))
 
@@ -160,7 +161,7 @@ def _check_credit_types(old: Activity, new: Activity) -> None:
             raise Fixed(field=f"{field}.gives")
 
 
-def check_places(new: Activity, counters: Mapping[str, Record]) -> None:
+def check_places(new: Activity, counters: Mapping[str, PlaceCounter]) -> None:
     """Check the new capacities against existing sign-ups. Raises ShiftInUse, PlacesTaken."""
     roles = _roles_by_counter(new)
     for place_id, counter in counters.items():

@@ -9,10 +9,11 @@ title, year (of a task), organisation_id, organisation_path, status, address, pl
 """
 
 from collections.abc import Iterable
+from typing import cast
 
 from pymongo import ASCENDING, IndexModel
 
-from services.activities.replicas.domain import TASK, with_year
+from services.activities.replicas.domain import TASK, OrganisationReplica, TeamReplica, with_year
 from shared.replicas import volunteers
 from shared.replicas.moves import with_current_paths
 from shared.replicas.volunteers import Replica, State
@@ -57,7 +58,7 @@ class Replicas(volunteers.Replicas):
             ids.setdefault(row["name"], []).append(row["_id"])
         return ids
 
-    def organisations_within(self, paths: Iterable[str], limit: int) -> list[Document]:
+    def organisations_within(self, paths: Iterable[str], limit: int) -> list[OrganisationReplica]:
         """Return the active organisations of these subtrees in tree order.
 
         If there are more than ``limit``, the deepest are left out.
@@ -69,16 +70,17 @@ class Replicas(volunteers.Replicas):
             {"$sort": {"depth": 1, "path": 1}},
             {"$limit": limit},
         ]
-        return sorted(self._organisations.aggregate(pipeline), key=lambda row: row["path"])
+        rows = sorted(self._organisations.aggregate(pipeline), key=lambda row: row["path"])
+        return cast(list[OrganisationReplica], rows)
 
     def teams_within(
         self, paths: Iterable[str], leader_id: str | None, limit: int
-    ) -> list[Document]:
+    ) -> list[TeamReplica]:
         """Return the active teams that are in these subtrees or led by this person, by name."""
         led = {"leader_ids": leader_id or ""}
         alternatives = [led, in_subtrees("organisation_path", paths)]
         rows = self.kept["teams"].rows.find({"status": "active", "$or": alternatives}, limit=limit)
-        return list(rows.sort("name", 1))
+        return cast(list[TeamReplica], list(rows.sort("name", 1)))
 
     def replicate_cases(self, states: Iterable[State]) -> None:
         self.kept["cases"].keep(with_current_paths(self._database, map(with_year, states)))

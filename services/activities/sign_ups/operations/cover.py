@@ -9,14 +9,21 @@ from pymongo.client_session import ClientSession
 
 from services.activities.context import Context
 from services.activities.programme.domain.payloads import format_timestamp
-from services.activities.programme.domain.records import Activity, Role, Shift, counter_id, required
+from services.activities.programme.domain.records import (
+    Activity,
+    PlaceCounter,
+    Role,
+    Shift,
+    counter_id,
+    required,
+)
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.sign_ups.domain import cover, stand_ins
 from services.activities.sign_ups.domain.edit_effects import get_cancellation
 from shared.contracts.activities_sign_ups import CoverChanged, StandInChanged
 from shared.json_types import JsonDict
 from shared.observability.logs import logger
-from shared.storage.mongo import Busy, Document
+from shared.storage.mongo import Busy
 from shared.storage.outbox import outbox_entry
 
 
@@ -51,7 +58,7 @@ def _report(place_id: str, context: Context, session: ClientSession) -> None:
 
 
 def _review(
-    counter: Document, activity: Activity, offers: dict[str, str], context: Context
+    counter: PlaceCounter, activity: Activity, offers: dict[str, str], context: Context
 ) -> cover.Review:
     if (place := _find_role(counter, activity)) is None:
         return cover.Review(None, [])
@@ -72,7 +79,7 @@ def _review(
     return cover.review(counter.get("cover"), state)
 
 
-def _find_role(counter: Document, activity: Activity) -> tuple[Shift, Role] | None:
+def _find_role(counter: PlaceCounter, activity: Activity) -> tuple[Shift, Role] | None:
     for shift in activity["shifts"]:
         for role in shift["roles"]:
             if counter_id(shift["shift_id"], role["role_id"]) == counter["_id"]:
@@ -81,13 +88,15 @@ def _find_role(counter: Document, activity: Activity) -> tuple[Shift, Role] | No
 
 
 def _list_open_offers(
-    counters: Sequence[Document], context: Context, session: ClientSession | None
+    counters: Sequence[PlaceCounter], context: Context, session: ClientSession | None
 ) -> defaultdict[str, dict[str, str]]:
     """Return the step that each open offer has reached, by counter and offer id."""
     store = context.store
     now = context.clock()
     offers: defaultdict[str, dict[str, str]] = defaultdict(dict)
-    shift_ids = {row["shift_id"] for row in counters if row.get("cover", {}).get("offers")}
+    shift_ids = {
+        row["shift_id"] for row in counters if "cover" in row and row["cover"].get("offers")
+    }
     if not shift_ids:
         return offers
     rows = store.sign_ups.list_givers_and_applicants(shift_ids, session)
@@ -101,7 +110,9 @@ def _list_open_offers(
     return offers
 
 
-def _event_data(review: cover.Review, counter: Document, activity: Activity) -> Iterator[JsonDict]:
+def _event_data(
+    review: cover.Review, counter: PlaceCounter, activity: Activity
+) -> Iterator[JsonDict]:
     for change in review.changes:
         shift, role = required(_find_role(counter, activity))
         yield {

@@ -13,7 +13,7 @@ from typing import Any
 from services.activities.context import Context
 from services.activities.programme.domain import courses, payloads, records
 from services.activities.programme.domain.lifecycle import find_shift
-from services.activities.programme.domain.records import Activity, Shift
+from services.activities.programme.domain.records import Activity, PlaceCounter, Shift
 from services.activities.programme.domain.role_credits import TRAINING, get_credit_type
 from services.activities.replicas.domain import BusyTime, VolunteerReplica
 from services.activities.settings import ActivitySettings
@@ -26,7 +26,7 @@ from services.activities.sign_ups.store.bookings import Bookings
 from services.activities.sign_ups.store.changes import Change, Notice
 from shared.contracts.activities_sign_ups import SignUpFact, SignUpMovedUp, SignUpWaitlisted
 from shared.observability.logs import logger
-from shared.storage.mongo import Busy, Document
+from shared.storage.mongo import Busy
 
 _MAX_BATCH_SIZE = 500  # batches grow from 1, as the first candidate usually qualifies
 
@@ -64,7 +64,7 @@ def promote_next(place_id: str, transaction: TransactionContext) -> bool:
 
 
 def _promote_first_eligible(
-    counter: Document, shift: Shift, activity: Activity, transaction: TransactionContext
+    counter: PlaceCounter, shift: Shift, activity: Activity, transaction: TransactionContext
 ) -> bool:
     """Go down the role's waitlist until somebody is promoted; return whether anybody was."""
     other_lessons = _list_other_lesson_counters(counter, shift, activity, transaction)
@@ -100,8 +100,8 @@ def _promote_first_eligible(
 
 
 def _list_other_lesson_counters(
-    counter: Document, shift: Shift, activity: Activity, transaction: TransactionContext
-) -> list[Document]:
+    counter: PlaceCounter, shift: Shift, activity: Activity, transaction: TransactionContext
+) -> list[PlaceCounter]:
     """Return the role's counters in the other upcoming lessons, if the activity is a course."""
     role = next(role for role in shift["roles"] if role["role_id"] == counter["role_id"])
     lessons = courses.other_upcoming_lessons(activity, shift["shift_id"], role, transaction.now)
@@ -114,7 +114,7 @@ def _list_other_lesson_counters(
 
 
 def _promote_family(
-    row: SignUp, counter: Document, activity: Activity, transaction: TransactionContext
+    row: SignUp, counter: PlaceCounter, activity: Activity, transaction: TransactionContext
 ) -> bool:
     """Promote the whole family if every member can take a place; return whether it did."""
     store = transaction.store
@@ -142,13 +142,13 @@ def _promote_family(
     return True
 
 
-def _can_promote(counter: Document) -> bool:
+def _can_promote(counter: PlaceCounter) -> bool:
     """Return whether the role has both a free place and a waitlist."""
     return bool(counter["waiting"] and counter["taken"] < counter["places"])
 
 
 def _candidates(
-    counter: Document, transaction: TransactionContext
+    counter: PlaceCounter, transaction: TransactionContext
 ) -> Iterator[tuple[VolunteerReplica, list[SignUp]]]:
     """Yield the waitlist in order: each volunteer with the sign-up, or all those of a course."""
     store = transaction.store
