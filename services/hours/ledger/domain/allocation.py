@@ -5,14 +5,15 @@ two of them cover counts once, and a day has a limit. So ``allocate`` counts the
 and returns a *posting* for each whose credit must change. It reads and writes nothing.
 
 >>> from dataclasses import replace
->>> from datetime import UTC
+>>> from datetime import UTC, datetime
 >>> from services.hours.rules.domain.values import Rules
 >>> limits = DailyLimits(Rules(), UTC)
 >>> def claim(key, from_hour, to_hour):
 ...     start = from_hour * 60
 ...     return TimeClaim(
 ...         key, "volunteer", revision=1, check_in=start, start=start, end=to_hour * 60, void=False,
-...         session=Session("account", key, start), needed=0, terms=Rules().terms, record={},
+...         session=Session("account", key, start), needed=0, terms=Rules().terms,
+...         record={"shift_start": datetime(1970, 1, 1, tzinfo=UTC), "organisation_path": "/"},
 ...     )
 >>> def show(allocation):
 ...     for posting in allocation.postings:
