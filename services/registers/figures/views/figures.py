@@ -1,7 +1,13 @@
 """Compute figures and list their fact rows, applying the privacy rules.
 
-A linked id is that of a plan item, project, venue or team to which
-activities belong.
+    scope = FigureScope(organisation, period, by, context)
+    scope.compute(Figure(filters={"what": "session"}))  # the number of sessions held
+
+A ``Figure`` defines a statistic: which fact rows it matches, and how it aggregates them. A figure
+of the row type "reported" is the value of an indicator, which the ``indicators`` module reads. A
+*linked id* is that of a plan item, project, venue or team to which activities belong.
+
+A scope caches what it has read. Use ``compute_many`` for several figures, so they share queries.
 """
 
 import re
@@ -115,6 +121,7 @@ class FigureScope:
             name: value_from_sums(figure, completed(sums[figure.filters["ids"]]))
             for name, figure in linked.items()
         }
+        # Read all indicators together now, so that ``_count`` finds each one in the cache.
         self.readings(part.key for figure in figures.values() for part in self._parts(figure))
         return {
             name: self._display_value(figure, known[name] if name in known else self._count(figure))
@@ -177,13 +184,14 @@ class FigureScope:
 
     def goods(self, keys: Sequence[str]) -> dict[str, tuple[str, ...]]:
         """Return the names of the goods distributed for each id, largest quantity first."""
-        sums_by_id = self._sums(SCHEDULED_TYPES, keys, ["goods"]) if keys else {}
-        return {
-            key: tuple(sorted(totals, key=lambda name: (-totals[name], name)))
-            for key, totals in (
-                (key, total_goods(completed(sums))) for key, sums in sums_by_id.items()
-            )
-        }
+        if not keys:
+            return {}
+        names = {}
+        for key, sums in self._sums(SCHEDULED_TYPES, keys, ["goods"]).items():
+            totals = total_goods(completed(sums))
+            ranked = sorted((-quantity, name) for name, quantity in totals.items())
+            names[key] = tuple(name for _, name in ranked)
+        return names
 
     @cached_property
     def indicators(self) -> dict[str, Indicator]:
@@ -253,28 +261,24 @@ class FigureScope:
 
     def linked_sums(self, figures: Sequence[Figure]) -> dict[str, list[Sums]]:
         """Fetch the grouped sums that these figures need, by linked id."""
+        scheduled = [figure for figure in figures if figure.filters["what"] in SCHEDULED_TYPES]
+        others = [figure for figure in figures if figure.filters["what"] not in SCHEDULED_TYPES]
+        other_types = tuple({figure.filters["what"] for figure in others})
+        # Beyond numbers, sessions and courses may need their goods, and other rows their people.
+        batches: list[tuple[list[Figure], tuple[str, ...], str]] = [
+            (scheduled, SCHEDULED_TYPES, "goods"),
+            (others, other_types, "who"),
+        ]
         sums_by_id: dict[str, list[Sums]] = defaultdict(list)
-        for scheduled in (True, False):
-            batch = [
-                figure
-                for figure in figures
-                if (figure.filters["what"] in SCHEDULED_TYPES) is scheduled
-            ]
-            if batch:
-                row_types = (
-                    SCHEDULED_TYPES
-                    if scheduled
-                    else tuple({figure.filters["what"] for figure in batch})
-                )
-                also = {
-                    "goods" if scheduled else "who"
-                    for figure in batch
-                    if _NON_NUMERIC_AGGREGATES.match(figure.aggregate)
-                }
-                for key, sums in self._sums(
-                    row_types, {figure.filters["ids"] for figure in batch}, also
-                ).items():
-                    sums_by_id[key] += sums
+        for batch, row_types, extra_field in batches:
+            if not batch:
+                continue
+            ids = {figure.filters["ids"] for figure in batch}
+            also = {
+                extra_field for figure in batch if _NON_NUMERIC_AGGREGATES.match(figure.aggregate)
+            }
+            for key, sums in self._sums(row_types, ids, also).items():
+                sums_by_id[key] += sums
         return sums_by_id
 
     def _sums(
@@ -443,7 +447,8 @@ class FigureScope:
     def _count_rows(self, figure: Figure) -> int:
         if name := count_for(figure, self.period):
             return self.series.total(name, slots_of(self.period))
-        # Unreadable rows count in whole half-years only, or narrowing the period finds their day.
+        # Rows that the caller may not read count only in whole half-years. Otherwise the caller
+        # could find a confidential row's day by narrowing the period.
         match = (
             self.row_filter(figure) if self.period.is_whole_half_years else self._readable(figure)
         )
@@ -514,11 +519,9 @@ class FigureScope:
 
 def expand_linked_ids(figure: Figure, context: Context) -> LinkedIds:
     keys = _as_tuple(figure.filters.get("ids", ()))
-    return (
-        _expand_ids(figure, context.store.plan_links.assigned_ids(keys), None, context)
-        if keys
-        else {}
-    )
+    if not keys:
+        return {}
+    return _expand_ids(figure, context.store.plan_links.assigned_ids(keys), None, context)
 
 
 def _expand_ids(

@@ -4,6 +4,10 @@
     readings = read_indicators(indicators.values(), villages, period, by, context)
     readings[village["_id"]]["screened"].value
 
+A value has two sources. *Entries* are numbers that people reported. *Records* are counted by the
+system, from fact rows, custom registers and confidential cases. ``_Year`` loads both for one year,
+and ``domain.entries`` combines them.
+
 Write values with ``context.store.indicators.put_values``.
 """
 
@@ -189,6 +193,7 @@ def _ratio(indicator: Indicator, numerator: Reading, denominator: Reading) -> Re
 
 
 def _over_years(indicator: Indicator, organisation: Document, years: list["_Year"]) -> Reading:
+    """Add up the years' readings. A stock is a level, so it is read from the last year alone."""
     if indicator.kind == "stock" or len(years) == 1:
         return years[-1].read(indicator, organisation)
     readings = [year.read(indicator, organisation) for year in years]
@@ -362,6 +367,7 @@ class _Year:
         return {row["path"]: row["year_path"] for row in copies.within_year(["/"], self.year)}
 
     def path_then(self, path: str) -> str:
+        """Return the path that the organisation now at ``path`` had in this year."""
         return self._moved_paths.get(path, path)
 
     @cached_property
@@ -396,7 +402,8 @@ class _Year:
         others = {indicator.key for indicator in self.indicators} - stocks
         rows = store.entry_rows(others, year, self._subtrees) if others else []
         rows += store.entry_rows(stocks, Period("", year.last), self._subtrees) if stocks else []
-        # Unreadable rows count in whole half-years only, or narrowing the period finds their day.
+        # Rows that the caller may not read count only in whole half-years. Otherwise the caller
+        # could find a confidential row's day by narrowing the period.
         hidden = {indicator.key for indicator in self.indicators if indicator.confidential}
         if self.whole_period.is_whole_half_years:
             hidden = set()
@@ -453,7 +460,8 @@ class _Year:
         for row in sums:
             day = _day_within(row["day"], self._period)
             value = Decimal(1 if "who" in row else row["value"])
-            value /= 100 if figure.aggregate == "sum:fen" else 1
+            if figure.aggregate == "sum:fen":
+                value /= 100  # indicators are in yuan
             if day:
                 yield Entry(self.path_then(row["path"]), day, value, RECORDED), row.get("who")
 
@@ -539,7 +547,12 @@ _DESKS_BELOW = "desks/"
 
 
 def _day_within(day: str, period: Period) -> str:
-    """Give a record that is dated by month or year a day, unless the period only overlaps it."""
+    """Give a record that is dated by month or year a day, unless the period only overlaps it.
+
+    >>> first_half = Period("2026-01-01", "2026-06-30")
+    >>> _day_within("2026-03", first_half), _day_within("2026", first_half)
+    ('2026-03-01', '')
+    """
     if len(day) == len(period.first):
         return day
     first, last = (f"{day}-01", f"{day}-28") if "-" in day else (f"{day}-01-01", f"{day}-12-31")
