@@ -1,6 +1,11 @@
-"""Import a list of members or delegates into terms that exist.
+"""Import a list of committee members (执委) or delegates (妇女代表) into existing terms.
 
-A woman who is in both lists, in one file or two, gets one record with both seats.
+A *seat* is a post on the committee, a place as delegate, or both. A woman who is in both lists, in
+one file or two, gets one record. Her *post* is her role in the federation, and her *job* is her
+work elsewhere. A member record stores her name as ``title``. Its ``entry`` says how she joined
+after the election, and is empty if she was elected with the term.
+
+``row.choose`` returns the user's answer to a question, or raises an error that asks it.
 """
 
 import re
@@ -65,16 +70,22 @@ _FIELDS = {field.name: field for field in MEMBERS.fields}
 _NUMERAL = r"(\d{1,2}|[一二三四五六七八九十]{1,3})"
 _SEATS = {zh: (zh, en) for zh, en in (*domain.POSTS.values(), domain.DELEGATE)}
 _POST_HEADINGS = ("妇联职务", "执委会职务", "妇联任职", "担任职务", "当选职务", "妇联内职务")
+# The upper heading, if any, of columns that tick a post:
+# 妇联职务 or 任职情况(打√), but not 原任职务.
 _ABOVE_TICKS = re.compile(
     r"(?:妇联|执委会)?(?:现任|担任|当选)?(?:职务|任职|身份)?(?:情况)?(?:\(.*[√✓勾].*\))?"
 )
 _HEAD_COUNT = re.compile(r"^妇联|(?:名单)?:?\(?(?:共?[\d一二两三四五六七八九十]+[人名])?\)?:?$")
 _OTHER_SEATS = "主席|常委|列席|候[选补]|特邀|顾问|[离卸]任"
+# A federation post within a job title: 东村妇联兼职副主席, but not 工会主席.
 _POST_IN_JOB = re.compile(r"(\w*?)妇联(?:党组\w+、)?((?:[专兼挂]职)?副?主席)")
+# A level without the name of a place: 本村 or 镇级, but not 青山镇.
 _BARE_LEVEL = re.compile(r"[本我全各]?(村|社区|乡?镇|乡|街道|[区县])(?:\(\w+\))?级?")
+# The place in a title: 青山镇妇联执委名单 or 东村第五届执委, but not 执委名单.
 _PLACE = re.compile(
     r"\w+?(?:[(（](?:社区|居|街道|镇)[)）])?(?:妇联|(?<=[村区镇乡道县])(?=第|执委|妇女))"
 )
+# A note that a member joined after the election: 增补 or 2025年3月接任, but not 2025年3月离任.
 _JOINED = re.compile("[增替递]补|补选|20\\d\\d[年./-].{0,8}(?:接[替任]|[新起]任|[任到][职任]|当选)")
 _SINCE = "任|当选|就职|[起开]始|[进加]入|(?i:since|elected|start)"
 _DATED = re.compile(r"20\d\d[年./-][\d月日./-]*")
@@ -85,7 +96,7 @@ _COPIED = (*domain.PERSONAL_DETAILS, "entry", "joined_on", "entry_reason")
 class _Findings(NamedTuple):
     title: str
     notes: dict[int, str]
-    """By row, an unused cell that may say that she joined after the election."""
+    """By row, an unused cell that may say that the member joined after the election."""
     dates: dict[int, str]
     """By row, a date in a column such as 任职时间. Only a strict import asks about it."""
 
@@ -121,7 +132,11 @@ def _term_in(title: str) -> str | None:
 
 
 def _seat_in(title: str) -> str | None:
-    """Return the seat of everyone under a title such as 副主席（2人）, unless it names several."""
+    """Return the seat of everyone under a title such as 副主席（2人）, unless it names several.
+
+    >>> _seat_in("副主席（2人）"), _seat_in("第五届执委名单"), _seat_in("执委及代表名单")
+    ('副主席', '执委', None)
+    """
     if domain.is_post(label := _HEAD_COUNT.sub("", name_key(title))):
         return label
     patterns = {"执委": "执委|执行委员", "代表": "代表(?!大会)", None: _OTHER_SEATS}
@@ -242,14 +257,15 @@ class CommitteeImporter(RegisterImporter):
 
     @staticmethod
     def interpret(layouts: Sequence[Layout]) -> None:
-        """Read 职务 as her job where another column has her post."""
+        """Correct each table's proposed columns, and note its title and its dates of joining."""
         for layout in layouts:
             headings = {normalise_heading(row.name): row for row in layout.headings}
-            if "职务" in headings and (
-                others := [name for name in _POST_HEADINGS if name in headings]
-            ):
+            post_headings = [name for name in _POST_HEADINGS if name in headings]
+            # Beside a column such as 妇联职务, a plain 职务 is the member's job.
+            if "职务" in headings and post_headings:
                 layout.assign(headings["职务"], "job")
-                layout.assign(headings[others[0]], "post")
+                layout.assign(headings[post_headings[0]], "post")
+            # Drop an annex number such as 附件2： from the titles.
             titles = (
                 re.sub(r"^附[件表]\s*[\d一二三四五六七八九十-]*[:：]?", "", t)
                 for t in layout.titles
@@ -269,6 +285,7 @@ class CommitteeImporter(RegisterImporter):
         term = self._find_term(row, job)
         member = blank_member(term["_id"]) | _seat_of(row, self._post_of(row, term))._asdict()
         member |= {name: values[name] for name in _COPIED if values[name]}
+        # Remove the spaces that pad a Chinese name: 王 芳 becomes 王芳.
         member["title"] = re.sub(rf"(?<=[{HAN}])\s+(?=[{HAN}])", "", values["name"])
         member["workplace"] = "".join(filter(None, (values["workplace"], values["job"])))
         member["village_ids"] = self._find_villages(row, term)
@@ -348,6 +365,7 @@ class CommitteeImporter(RegisterImporter):
         place = re.sub(r"^\d+年度?", "", title[0])
         named = self._names_within(office["_id"]).matches(place)
         is_unknown = level_of(place) and not place_of(place).endswith(place_of(office["name"]))
+        # A title such as 村妇联 names no place, so only its level can contradict the selection.
         if bare := _BARE_LEVEL.fullmatch(place_of(place)):
             named = []
             is_unknown = level_of(f"本{bare[1]}") != office["level"]
@@ -375,7 +393,7 @@ class CommitteeImporter(RegisterImporter):
         raise TermMissing(field="ordinal", name=office["name"])
 
     def _post_of(self, row: ParsedRow, term: Record) -> str | None:
-        """Return her post. Ask if her section or job says more than the title."""
+        """Return the member's post. Ask if her section or job suggests another than the title."""
         post = _stated_post(row)
         name = row.values["name"]
         section = row.section.rpartition(" / ")[2]
@@ -400,7 +418,7 @@ class CommitteeImporter(RegisterImporter):
         return post
 
     def _settle_chair(self, row: ParsedRow, term_id: str) -> Document:
-        """Ask for her seat if the term has another chair, in the register or in this file."""
+        """Ask for a chair's real seat if the term has another chair, stored or in this file."""
         name = row.values["name"]
         stored = self._stored[term_id]
         serving = (m["title"] for m in stored if (m["post"], m["status"]) == ("chair", "open"))
@@ -429,7 +447,7 @@ class CommitteeImporter(RegisterImporter):
         return sorted(check_contacts(member, ids, self._context, field)) if ids else []
 
     def _find_stored(self, member: Document, row: ParsedRow) -> CaseView | None:
-        """Look for her in the term, also after a rename or an erasure. Raises MemberMayExist."""
+        """Find the member in the term, even if renamed or erased. Raises MemberMayExist."""
         if (term_id := member["term_id"]) not in self._stored:
             self._stored[term_id] = list_members(term_id, SYSTEM, self._context)
         stored = self._stored[term_id]
@@ -440,9 +458,11 @@ class CommitteeImporter(RegisterImporter):
             return next(iter(same), None)
         key = f"member in {row.reference}"
         name = member["title"]
-        key += f" ({row.share.position + 1})" * (row.share.people > 1)
+        if row.share.people > 1:  # the cell names several people, and each needs her own question
+            key += f" ({row.share.position + 1})"
         labels: dict[str, Sequence[str]] = {m["_id"]: f"{name} {m['workplace']}" for m in namesakes}
-        labels |= {} if same else {"new": ("同名的另一人", "A namesake")}
+        if not same:
+            labels["new"] = ("同名的另一人", "A namesake")
         wording = f"{row.place:zh}的“{name}”是哪一位？", f"Who is “{name}” in row {row.place}?"
         chosen = row.choose(MemberMayExist(field="name"), key, wording, labels)
         return next((other for other in namesakes if other["_id"] == chosen), None)
@@ -474,7 +494,10 @@ def _stated_post(row: ParsedRow) -> str | None:
 
 
 def _find_notes(layout: Layout) -> dict[int, str]:
-    """Another dated note may say that she left, so it waits until its row is said to count."""
+    """Return by row the unused cells that say that a member joined later, such as 2025年3月增补.
+
+    Any other dated note may say that she left. It is included only once the user keeps its row.
+    """
     return {
         line.number: text
         for heading in layout.headings_of("")
@@ -496,15 +519,19 @@ def _find_dates(layout: Layout) -> dict[int, str]:
 
 
 def _settle_joining(row: ParsedRow, note: str, term: Record, today: str) -> Document:
-    """Ask when she took office, unless her note is about a time outside the term so far."""
+    """Ask when a member took office, unless her note is about a time outside the term so far."""
     key = f"joining {id_from(term['_id'], note)}"  # once for all rows that say the same
     entry = "substitute" if "替补" in note else "co_opted"
     zh, en = domain.ENTRIES[entry]
     start = term["starts"]
     labels = {}
     with suppress(Invalid):
-        period = parse_span(dated[0] if (dated := _DATED.search(note)) else note).first
-        if str(last_day(period)) <= start or (day := max(str(first_day(period)), start)) > today:
+        dated = _DATED.search(note)
+        period = parse_span(dated[0] if dated else note).first
+        if str(last_day(period)) <= start:
+            return {}
+        day = max(str(first_day(period)), start)
+        if day > today:
             return {}
         labels[day] = f"按 {day} {zh}登记", f"{en}, recorded from {day}"
     if (text := row.answers.get(key)) == "elected":

@@ -8,21 +8,26 @@ from services.registers.plans.domain.outline_dates import is_schedule
 from services.registers.plans.domain.outline_markers import leading_marker
 from services.registers.plans.domain.outline_text import fold, is_page_number, width_of
 
+# A word that makes a line a title: 2026年工作要点 or 明年工作打算, but not 青山镇妇联.
 _PLAN_WORD = re.compile(
     r"计划|計劃|规划|規劃|要点|方案|安排|思路|纲要|通知|(?:打算|设想|讲话|工作报告)$"
     r"|(?i:\bplan\b|programme)"
 )
+# A line above the title: 附件1 or 青山镇妇联文件 or 青妇〔2026〕5号, but not 工作计划.
 _LETTERHEAD = re.compile(
     r"^附件? ?[0-9一二三四五]{0,2}:?$|文件$|[〕\])] ?第?[0-9]{1,4} ?号$|首页 ?[>＞/]"
 )
 _SUBTITLE = re.compile(r"\([^()]{2,30}\)|--.{2,40}")
+# A title that shares its line with the text: "2026年工作计划 今年", but not 2026年工作计划如下.
 _RUN_IN_TITLE = re.compile(
     r"[^,。;:]{2,40}?(?:工作(?:计划|要点|打算)|规划|实施方案)"
     r"(?: ?\([^()]{2,20}\))?(?![,。;:、》”的如])"
 )
+# The addressee of a notice or a letter: "各乡镇妇联:" or "Dear colleagues,", but not "工作目标:".
 _ADDRESSEE = re.compile(
     r"(?:各[^。:]{1,80}|[^。:,]{1,20}(?:妇联|联合会|党委|政府|单位)):|(?:To:?|Dear) [^.]{1,60}[:,]$"
 )
+# The greeting of a speech: "各位委员:" or 大家下午好!, but not "各位委员要带头走访。".
 _GREETING = re.compile(
     r"(?:(?:各位|尊敬的|亲爱的)[^。:!]{1,40}|[^。:!]{0,30}们)[:!]|(?:各位.{2,3}|..们),?$|大家.{0,2}好[!。]"
 )
@@ -49,13 +54,16 @@ _OFFICE = (
     r"[^。,;:!?.]{0,40}?(?:妇联|婦聯|联合会|委员会|妇代会|妇委会|妇儿工委|办公室|居委会|村委会"
     r"|Federation|Committee|Association)(?:\([盖公]?章\))?"
 )
+# The date below a signature: 2026年1月5日 or 二〇二六年一月 or "5 January 2026", but not 1月5日.
 _DATE_LINE = re.compile(_DATE)
+# A signing office: 青山镇妇联(盖章), but not 妇联工作.
 _OFFICE_LINE = re.compile(_OFFICE)
 _OTHER_OFFICE = re.compile(  # which counts only above a date
     r"[^。,;:!?.、]{1,24}(?:社区|街道|支部|[团党工]委|政府|中心|小学|中学|[一二三四五附]中|[村镇乡校会局厅])"
 )
 _COVER_NOTE = re.compile("[印转下]发给?你们|现予印发")
 _CONTENTS = re.compile(r"目\s*录")
+# A signature and date that end a paragraph: "特此通知。青山镇妇联 2026年1月5日".
 _SIGNED = re.compile(rf"(?:^|(?<=。)) *({_OFFICE})\s*({_DATE})$")
 _AFTERWORD = re.compile(r"附件|附表|抄送|抄报|\(此件|\[[0-9]")
 
@@ -65,6 +73,7 @@ def split_cover(paragraphs: Sequence[Paragraph]) -> tuple[list[Block], list[Para
     note = next((at for at, line in enumerate(paragraphs[:8]) if _COVER_NOTE.search(line.text)), -1)
     if note < 0:
         return [], list(paragraphs)
+    # The cover ends where the plan's own title begins, within a few lines of the note.
     for end in range(note + 1, note + 8):
         lines = paragraphs[end : end + 4]
         if not lines or leading_marker(lines[0].text) or lines[0].rows:
@@ -94,6 +103,7 @@ def split_opening(paragraphs: Sequence[Paragraph]) -> tuple[list[Block], list[Pa
         del rest[:count]
     elif rest and not leading_marker(rest[0].text):
         title = _RUN_IN_TITLE.match(fold(rest[0].text[:80]))
+        # 根据……制定工作计划 is a sentence of the introduction, and not a title.
         if title and not re.search("^[为根按现]|制定|制订", title[0]):
             blocks.append(Block("title", _take(rest, title.end())))
     if blocks and rest[1:] and rest[0].text.endswith("日") and _is_date(rest[0]):
@@ -118,10 +128,20 @@ def is_credit(text: str) -> bool:
 
 
 def _addressee_length(line: Paragraph) -> int:
+    """Return the length of the addressee or greeting that opens a line, or 0.
+
+    >>> _addressee_length(Paragraph("各乡镇妇联：现将计划印发给你们。"))
+    6
+    >>> _addressee_length(Paragraph("各项工作安排如下："))
+    0
+    """
     text = fold(line.text[:100])
     match = _ADDRESSEE.match(text) or _GREETING.match(text)
-    is_other = not match or _ANNOUNCES.search(match[0]) or _BYLINE.search(match[0])
-    return match.end() if match and not (is_other or leading_marker(match[0])) else 0
+    if not match:
+        return 0
+    if _ANNOUNCES.search(match[0]) or _BYLINE.search(match[0]) or leading_marker(match[0]):
+        return 0
+    return match.end()
 
 
 def _count_bylines(lines: Sequence[Paragraph], above: Sequence[Block]) -> int:
@@ -159,6 +179,7 @@ def mark_closing(paragraphs: Sequence[Paragraph]) -> list[Paragraph | Block]:
             marked[at] = Block("signature", line.text)
         else:
             continue
+        # Several offices may sign together, each on its own line.
         for above in range(at - 1, max(at - 4, -1), -1):
             if not _is_office(lines[above]):
                 break
@@ -175,6 +196,7 @@ def _take(paragraphs: list[Paragraph], length: int) -> str:
 
 
 def _count_title_lines(lines: Sequence[Paragraph]) -> int:
+    """Count the lines up to the first that names a plan, and its subtitles. 0 means no title."""
     count = 0
     for at, line in enumerate(lines):
         text = fold(line.text)

@@ -1,4 +1,12 @@
-"""Find a register's columns under other headings, and ask before a summed one stays empty."""
+"""Find a register's columns under other headings, and ask before a summed one stays empty.
+
+A *column* belongs to the register, and a *heading* to the uploaded sheet. ``likeness`` rates each
+pair, and ``HeadingMatcher`` assigns the best pairs. The *owner* is the organisation to which a row
+belongs. A heading with the field "" is unused.
+
+On the review page (``layout.is_on_page``) the user confirms each proposal, so a likely match is
+enough. Any other import needs a sure one.
+"""
 
 import re
 from collections.abc import Sequence
@@ -38,6 +46,7 @@ from shared.imports.reading.other_people import quote_column
 from shared.imports.years import YEAR
 from shared.people.names import is_full_name
 
+# A heading that names a part of the year: 3月 or 第一季度 or 上半年, but not 全年.
 _PERIOD = re.compile(r"(?:\d\d?|[一二三四五六七八九十]{1,2})月份?|第?[1-4一二三四]季度|[上下]半年")
 _MAX_OPTIONS = 8
 _MAX_OFFERS = 2
@@ -83,6 +92,7 @@ class HeadingMatcher:
         ]:
             column, candidates = max(ranked, key=lambda pair: _priority(pair[1]))
             best = candidates[0]
+            # It is a tie if two columns fit this heading equally, or two headings fit this column.
             rivals = [other for other, own in ranked if own[0] == best]
             is_tied = len(rivals) > 1 or not _priority(candidates)[1]
             if not is_tied or self._is_asked_when_tied(column, candidates):
@@ -104,15 +114,8 @@ class HeadingMatcher:
         is_person = words.meaning_of_text(words.subject_of(column["name"])) in words.PEOPLE
         for heading in self._list_free():
             texts = self._texts[heading]
-            subject = words.subject_of(heading.label)
             is_varied = 2 * len(set(texts)) > len(self._layout.data[: len(texts) * 2])
-            is_other = mostly(texts, is_amount) or holds_dates(heading, texts)
-            meaning = words.meaning_of_text(subject)
-            is_other |= holds_prose(texts) and (is_person or meaning not in ("topic", "account"))
-            is_other |= meaning not in ("", "topic", "account", *words.PEOPLE - {"staff"})
-            is_other |= bool(words.find_all(words.QUALIFIERS, subject) - words.MILD_QUALIFIERS)
-            is_other |= mostly(texts, lambda text: level_of(text) or re.match(r"\d{7}", text))
-            if is_varied and not is_other and mostly(texts, is_full_name) == is_person:
+            if is_varied and _can_name_rows(heading, texts, is_person=is_person):
                 self._layout.assign(heading, key)
                 return
 
@@ -123,7 +126,7 @@ class HeadingMatcher:
         ranked = [(column, self._rank(column)) for column in self._list_missing()]
         ranked = [pair for pair in ranked if pair[1] and not is_required(self._register, pair[0])]
         for column, candidates in sorted(ranked, key=lambda pair: _priority(pair[1]), reverse=True):
-            if leave_empty(column).confirmed.items() <= layout.choices.confirmed.items():
+            if self._is_confirmed_empty(column):
                 continue
             for likeness, heading in candidates[:_MAX_OFFERS]:
                 is_best = likeness == candidates[0].likeness and heading not in offered
@@ -138,10 +141,14 @@ class HeadingMatcher:
         layout = self._layout
         for column in shown_columns(self._register, "number"):
             sources = layout.headings_of(column["key"], part_key(column))
-            is_settled = leave_empty(column).confirmed.items() <= layout.choices.confirmed.items()
+            is_settled = self._is_confirmed_empty(column)
             is_settled |= column["key"] in layout.choices.constants or column["required"]
             if layout.data and not (is_settled or any(map(layout.sample, sources))):
                 self._ask_about_sum(column, sources)
+
+    def _is_confirmed_empty(self, column: RegisterColumn) -> bool:
+        """Check whether the user has already answered that the column stays empty."""
+        return leave_empty(column).confirmed.items() <= self._layout.choices.confirmed.items()
 
     def _ask_about_sum(self, column: RegisterColumn, blank: Sequence[Heading]) -> None:
         layout = self._layout
@@ -153,6 +160,7 @@ class HeadingMatcher:
             options.append(Option(label, label, released | Choices({heading.name: column["key"]})))
         certainty = candidates[0].likeness.certainty if candidates else Certainty.UNLIKELY
         empty = Option("表中没有，这一项不填", "None: leave it empty", leave_empty(column))
+        # "Leave it empty" is the first option unless a heading is likely.
         options.insert(len(options) if certainty >= Certainty.LIKELY else 0, empty)
         name = column["name"]
         key = f"sum {column['key']}"
@@ -219,6 +227,7 @@ class HeadingMatcher:
             )
 
     def _assign_owner(self) -> None:
+        """Take each row's organisation from an unused column of villages, or else of towns."""
         layout = self._layout
         own = {normalise_heading(column["name"]) for column in self._columns}
         has_own_place = any(map(words.VILLAGE.fullmatch, own))
@@ -233,10 +242,12 @@ class HeadingMatcher:
                     )
 
     def _list_missing(self) -> list[RegisterColumn]:
+        """List the register's columns that have neither a heading nor a constant value yet."""
         taken = {*self._layout.fields.values(), *self._layout.choices.constants}
         return [item for item in self._columns if taken.isdisjoint((item["key"], part_key(item)))]
 
     def _list_free(self, *also: str) -> list[Heading]:
+        """List the unused headings and those of the fields ``also``, without row or ID numbers."""
         return [
             heading
             for heading in self._layout.headings_of("", *also)
@@ -291,7 +302,24 @@ class HeadingMatcher:
                 self._layout.assign(heading, field)
 
 
+def _can_name_rows(heading: Heading, texts: Sequence[str], *, is_person: bool) -> bool:
+    """Check whether cells can be the rows' names. ``is_person`` says that each row is a person."""
+    if mostly(texts, is_amount) or holds_dates(heading, texts):
+        return False
+    subject = words.subject_of(heading.label)
+    meaning = words.meaning_of_text(subject)
+    if meaning not in ("", "topic", "account", *words.PEOPLE - {"staff"}):
+        return False
+    if holds_prose(texts) and (is_person or meaning not in ("topic", "account")):
+        return False
+    if words.find_all(words.QUALIFIERS, subject) - words.MILD_QUALIFIERS:
+        return False
+    holds_places_or_codes = mostly(texts, lambda text: level_of(text) or re.match(r"\d{7}", text))
+    return not holds_places_or_codes and mostly(texts, is_full_name) == is_person
+
+
 def _priority(candidates: Sequence[_Candidate]) -> tuple[Likeness, bool]:
+    """Return the best candidate's likeness, and whether no other candidate equals it."""
     is_alone = all(item.likeness != candidates[0].likeness for item in candidates[1:])
     return candidates[0].likeness, is_alone
 
@@ -306,7 +334,7 @@ def _find_parts(column: RegisterColumn, candidates: Sequence[_Candidate]) -> lis
     names = [words.subject_of(item.heading.parts[-1]) for item in siblings]
     if len(names) < 2 or any(re.search(f"{words.TOTAL.pattern}|其中", name) for name in names):
         return []
-    if any(item.likeness.score < 0 < len(group) for item in siblings):
+    if group and any(item.likeness.score < 0 for item in siblings):
         return []
     is_by_sex = sorted(re.sub("性|人数", "", name) for name in names) == ["女", "男"]
     is_by_source = all(re.search("[央省市县区镇村]级?(?:财政|资金|补助)?$", name) for name in names)

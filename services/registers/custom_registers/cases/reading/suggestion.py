@@ -1,4 +1,9 @@
-"""Suggest a register's definition from an office's spreadsheet, for her to confirm."""
+"""Suggest a register's definition from an office's spreadsheet, for the user to confirm.
+
+The largest table gives the title, the columns, and the way in which rows count: as an "amount" in
+the year of their date (loans granted), or as a "stock" for as long as they exist (workshops). The
+*owner* column names the organisation to which each row belongs.
+"""
 
 import re
 from collections.abc import Sequence
@@ -46,6 +51,7 @@ from shared.people.names import is_full_name
 from shared.spreadsheets import NotATable, Sheet, iter_sheets
 from shared.spreadsheets.sheets import MAX_ROWS, too_long
 
+# A common heading, which shows where a table's header is: 序号 or 贷款金额, but not 王芳.
 _USUAL_HEADING = re.compile(
     r"[^\d:，。]{0,10}(?:序号|姓名|名称|日期|时间|金额|[人户]数|数量|备注|电话|类[别型]|地[点址]|负责人"
     r"|所在村|面积|内容|主题|name|date|amount)"
@@ -53,7 +59,9 @@ _USUAL_HEADING = re.compile(
 _BUILT_IN = HeadingIndex((ENDED_COLUMN, ID_COLUMN))
 _OWNER = HeadingIndex((OWNER_COLUMN,))
 _ACCOUNT = re.compile("[卡账帐]号|银行卡|一卡通")
+# The date from which something exists: 成立时间 or 挂牌日期, but not 发放日期.
 _BEGINNING = re.compile("成立|创[建办]|建[立校成]|注册|挂牌|入库|[认评]定|命名|授牌")
+# A name that suggests events, which count in their year: 慰问名单 or 培训台账, but not 基地名录.
 _EVENTS = re.compile("发放|[救资补]助|培训|捐|贷|慰问|活动|讲座|宣讲|调研|筛查|走访")
 _ROW_UNITS = {
     "贷|捐|资金": "笔",
@@ -65,6 +73,7 @@ _EVENT_UNITS = {"培训": "期", "活动|讲座|宣讲": "场"}
 _PREVIEW_ROWS = 3
 _MAX_SHOWN_LENGTH = 30
 
+# The reasons, shown to the user, for which a sheet's column is left out of the register.
 _SERIAL = ("只是行号", "only numbers the rows")
 _HAS_OWNER = ("作为每条记录的所属组织", "becomes each row's organisation")
 _HAS_PLACE = ("从所属组织即可知道", "known from each row's organisation")
@@ -190,19 +199,15 @@ def _find_owner(layout: Layout, places: KnownPlaces) -> Heading | None:
     for heading in layout.headings:
         texts = [*{*sample_texts(layout, heading)}]
         key = name_key(heading.name)
-        is_said = (
-            _OWNER.find(heading.name) or words.VILLAGE.fullmatch(key) or words.TOWN.fullmatch(key)
-        )
-        is_own = (match := _OWNER.find(heading.name)) and match.is_own_name
-        is_unit = key in ("单位", "组织", "妇联")
-        if (
-            is_own
-            or (is_said and not texts)
-            or ((is_said or is_unit) and mostly(texts, places.matches))
-        ):
-            candidates.append(
-                (not is_own, bool(words.TOWN.fullmatch(key)), heading.position, heading)
-            )
+        match = _OWNER.find(heading.name)
+        is_exact = match and match.is_own_name
+        is_town = bool(words.TOWN.fullmatch(key))
+        names_place = match or words.VILLAGE.fullmatch(key) or is_town
+        may_name_place = names_place or key in ("单位", "组织", "妇联")
+        is_certain = is_exact or (names_place and not texts)
+        if is_certain or (may_name_place and mostly(texts, places.matches)):
+            # Prefer the owner column's exact name, then anything but towns, then the leftmost.
+            candidates.append((not is_exact, is_town, heading.position, heading))
     return min(candidates)[-1] if candidates else None
 
 
@@ -241,6 +246,7 @@ def _suggest_columns(layout: Layout, headings: Sequence[Heading]) -> list[Sugges
         if column["choices"]:  # an option may first appear after the sample
             texts = [text for _, text in filled_cells(layout, heading)]
             column = suggest_column(name, heading, texts, captions)
+        # A column named only 合计 takes the unit of the column before it.
         before = columns[-1].column if columns else column
         if words.TOTAL.fullmatch(name) and column["kind"] == "plain_number" and before["unit"]:
             column |= {"kind": "number", "unit": before["unit"]}
@@ -292,6 +298,7 @@ def _choose_counting(
         column["kind"] = "counting_date"
         is_lasting = _BEGINNING.search(column["name"]) or re.search("名[录册单]$", title)
         return "stock" if is_lasting and not _EVENTS.search(column["name"] + title) else "amount"
+    # A list of events with a year in its title, but no dates, gets an added column 日期.
     has_year = any(map(stated_year, (layout.sheet_name, *layout.titles)))
     is_free = len(columns) < MAX_COLUMNS and all(item.column["name"] != "日期" for item in columns)
     if not (has_year and is_free and _EVENTS.search(title)):
@@ -317,13 +324,8 @@ def _suggest_title(layout: Layout, file_name: str, places: KnownPlaces) -> str:
         "" if re.fullmatch(r"(?i:sheet)\d*|工作表\d*", layout.sheet_name) else layout.sheet_name
     )
     for text in (*sorted(titles, key=len, reverse=True), sheet_name, PurePath(file_name).stem):
-        title = re.sub(
-            r"^附[件表] ?[\d一二三四五六七八九十-]*[:：]?|[(（][^()（）]*[)）]", "", text
-        )
-        title = re.sub(
-            r"(?:19|20)\d\d(?:年度?)?(?:\d\d?月份?)?|第?[一二三四]季度|[上下]半年", "", title
-        )
-        title = re.sub(r"(?<=[^\x00-\x7f])\s+|\s+(?=[^\x00-\x7f])", "", title).strip(" -_—")
+        title = _clean_title(text)
+        # Remove the longest name of a known place from the start.
         ends = (at for at in range(min(len(title) - 2, 20), 1, -1) if places.matches(title[:at]))
         title = title[next(ends, 0) :]
         if len(title) > 1:
@@ -331,7 +333,25 @@ def _suggest_title(layout: Layout, file_name: str, places: KnownPlaces) -> str:
     return ""
 
 
+def _clean_title(text: str) -> str:
+    """Remove an annex number, bracketed remarks, the period, and spaces beside Chinese text.
+
+    >>> _clean_title("附件2：2025年度 小额贷款台账（汇总）")
+    '小额贷款台账'
+    """
+    text = re.sub(r"^附[件表] ?[\d一二三四五六七八九十-]*[:：]?|[(（][^()（）]*[)）]", "", text)
+    text = re.sub(r"(?:19|20)\d\d(?:年度?)?(?:\d\d?月份?)?|第?[一二三四]季度|[上下]半年", "", text)
+    return re.sub(r"(?<=[^\x00-\x7f])\s+|\s+(?=[^\x00-\x7f])", "", text).strip(" -_—")
+
+
 def _suggest_row_unit(title: str, counting: str, *, has_names: bool) -> str:
+    """Return the word in which rows are counted. A list of trainees counts people, not courses.
+
+    >>> _suggest_row_unit("培训台账", "amount", has_names=False)
+    '期'
+    >>> _suggest_row_unit("培训台账", "amount", has_names=True)
+    '人次'
+    """
     units = _ROW_UNITS if has_names or counting == "stock" else _EVENT_UNITS | _ROW_UNITS
     named = (unit for pattern, unit in units.items() if re.search(pattern, title))
     if has_names:

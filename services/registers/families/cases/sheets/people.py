@@ -87,6 +87,7 @@ def build_family(rows: Sequence[ParsedRow], today: date) -> Document:
     consent = next(_given(rows, "consent"), "") or _answer_for_missing(rows[0], "consent")
     family |= {"members": members, "types": types, "consent": consent}
     family["phone"] = main["phone"] or next(_given(rows, "phone"), None)
+    # These belong to the whole household, so all rows that state one must agree.
     for name in ("organisation", "address", "every_days", "record_status"):
         for row in (row for row in rows if row.values[name]):
             if row.values[name] != next(_given(rows, name)):
@@ -102,7 +103,7 @@ def build_family(rows: Sequence[ParsedRow], today: date) -> Document:
 
 
 def drop_parent_as_carer(family: Document, rows: Sequence[ParsedRow]) -> None:
-    """A guardian who is listed as a parent is only a member: nobody entrusted the child to her."""
+    """Clear ``guardian`` if it names only parents. It is for someone entrusted with the child."""
     parents = {m["name"] for m in family["members"] if _PARENT.fullmatch(m["relation"] or "")}
     carers = {name for name, _ in split_people(family["guardian"])}
     has_relation = any(relatives_in(row).get("监护人", {}).get("relation") for row in rows)
@@ -144,7 +145,10 @@ def _situations(rows: Sequence[ParsedRow]) -> list[str]:
 
 
 def _answer_for_missing(row: ParsedRow, name: str) -> str:
-    """Ask once per sheet. A constant would also fill the blank rows of other families' members."""
+    """Ask, once per sheet, for the value of a field in the families that state none.
+
+    A constant for the whole column would also fill the blank rows of other families' members.
+    """
     key = f"families without {name} {row.sheet}".strip()
     (zh, en) = BY_NAME[name].words
     zh_sheet, en_sheet = (f"“{row.sheet}”中", f" in “{row.sheet}”") if row.sheet else ("", "")
@@ -201,11 +205,16 @@ def _has_adult_head(people: Sequence[Document], today: date, *, is_about_childre
 
 
 def _has_own_person(row: ParsedRow, rows: Sequence[ParsedRow]) -> bool:
-    """A row that adds only relatives needs no name. Raises CellMissing."""
+    """Return whether a row describes a person of its own, and not only further relatives.
+
+    Raises CellMissing if it must describe one but has no name.
+    """
     values = row.values
     if values["name"] or values["member"]:
         return True
-    is_heads_row = is_head_word(values["relation"] or HEAD * ("name" not in row.present))
+    # In a table without a name column, a row without a relation describes the head.
+    default_relation = "" if "name" in row.present else HEAD
+    is_heads_row = is_head_word(values["relation"] or default_relation)
     if values["head"] and "head" not in row.inherited and is_heads_row:
         return True
     if row is not rows[0] and relatives_in(row) and not any(map(values.get, PERSON_FIELDS)):
@@ -274,7 +283,7 @@ def _add(people: list[Document], person: Document, row: ParsedRow) -> None:
         if len(texts) > 1 and not (name == "birth_date" and can_be_same_birth(*births)):
             raise HouseholdRowsDiffer(field=name, row=row.number)
     known |= {name: value for name, value in person.items() if not known.get(name)}
-    known["birth_date"] = max(births, key=len)
+    known["birth_date"] = max(births, key=len)  # the more precise: 2018-05-02 over 2018-05
 
 
 def _with_birth_date(person: Document, field: str, row: ParsedRow, today: date) -> Document:
@@ -284,7 +293,7 @@ def _with_birth_date(person: Document, field: str, row: ParsedRow, today: date) 
         return person
     if birth.cell.age is not None:
         return person | {"birth_date": None, "age": parse_age_group(birth.text)}
-    digits = (person.get("identity_number") or "")[6:14]
+    digits = (person.get("identity_number") or "")[6:14]  # the date of birth, as YYYYMMDD
     agreeing = [text for text in birth.cell.readings if digits.startswith(text.replace("-", ""))]
     first, *others = agreeing[:1] or birth.cell.plausible(today)
     if others:
