@@ -67,7 +67,7 @@ def describe_way_back(data_folder: Path, pending: PendingUpgrade) -> list[str]:
     new_folder = shlex.quote(f"{data_folder}-restored")
     secrets = shlex.quote(str(data_folder / "secrets.json"))
     backup = shlex.quote(pending["backup"])
-    return [
+    lines = [
         (
             "To go back, which loses what is entered from now on, stop Kindhours, check out or "
             "install the earlier release, and restore the backup into a new folder:"
@@ -75,6 +75,12 @@ def describe_way_back(data_folder: Path, pending: PendingUpgrade) -> list[str]:
         f"  export KINDHOURS_DATA={new_folder}",
         f"  ./kindhours restore --live --secrets {secrets} {backup} && ./kindhours run",
     ]
+    if pending["formats"].get(_ACTIVITIES, 0) < ACTIVITIES_FORMATS["0.5"]:
+        lines.append(
+            "Releases before 0.5 need other options: "
+            "see docs/operate/upgrade.md#go-back-in-a-clone."
+        )
+    return lines
 
 
 def _list_actions(stored_format: int) -> Iterator[str]:

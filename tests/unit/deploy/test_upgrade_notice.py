@@ -31,3 +31,9 @@ def test_notice_gives_the_way_back_and_appears_once(tmp_path):
 
 def test_every_release_has_its_format():
     assert list(upgrade_backup.ACTIVITIES_FORMATS) == [release.name for release in EARLIER]
+
+
+@pytest.mark.parametrize(("release", "is_warned"), [("0.5", False), ("0.4", True)])
+def test_notice_warns_if_the_earlier_release_lacks_the_options(tmp_path, release, is_warned):
+    text = "\n".join(notice_for(tmp_path, upgrade_backup.ACTIVITIES_FORMATS[release]))
+    assert ("need other options" in text) is is_warned
