@@ -133,7 +133,7 @@ def _pass_on_page(key: str, context: Context) -> Response:
         status=form.status,
         back=(f"{RETURNS_URL}/{key}", opened.notice["title"]),
         form=form,
-        notice=opened.notice,
+        original=opened.notice,
         due=opened.record["due"],
         has_confidential=any(indicator.confidential for indicator in opened.indicators),
         recipients=forms.recipient_options(opened.standing.organisation, context),

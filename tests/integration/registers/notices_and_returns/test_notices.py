@@ -299,3 +299,9 @@ def test_notice_counts_a_recorded_answer_as_read_and_names_a_merger(county):
     county.merge("Hill", "River")
     page = county.browser("County").get(f"/desk/{notice}")
     page.mustcontain("1 of 4", "Merged into River", no=["0 of 4"])
+
+
+def test_the_page_for_passing_on_shows_the_original_notice(county):
+    county.send(indicators=["job_posts"], text="Count the posts.")
+    page = county.browser("East").get(f"/desk/{county.return_of('East')}/pass-on")
+    page.mustcontain("Count the posts.", "Covering note")
