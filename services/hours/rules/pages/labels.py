@@ -31,7 +31,7 @@ class RuleLabel(NamedTuple):
     """A rule's name and what it does. ``unit`` sets how its value is entered and shown.
 
     ``effect`` names values by their keys, as in "{grace_before}". ``effect_if_off`` replaces it
-    while the rule's value is 0, "no" or empty.
+    while the rule has no effect, usually because its value is 0, "no" or empty.
     """
 
     unit: str
@@ -76,8 +76,14 @@ RULES: dict[str, RuleLabel] = {
         ROUNDING,
         Bilingual("取整方式", "Rounding"),
         Bilingual(
-            "服务时长中不足{step}的零头，{rounding}。",
+            "签到、签退时间不计秒数。服务时长中不足{step}的零头，{rounding}。",
+            "Check-in and check-out times ignore seconds. "
             "For a remainder of less than {step}: {rounding}.",
+        ),
+        Bilingual(
+            "签到、签退时间不计秒数，如9:00:50按9:00算。计时单位大于1分钟时才需取整。",
+            "Check-in and check-out times ignore seconds: 9:00:50 counts as 9:00. "
+            "Rounding applies only if the interval is longer than 1 min.",
         ),
     ),
     "minimum_share": RuleLabel(
@@ -97,8 +103,13 @@ RULES: dict[str, RuleLabel] = {
         MINUTES,
         Bilingual("连续服务时限", "Deduct a break after"),
         Bilingual(
-            "连续服务超过{break_after}，扣除一次休息时间（{break_deducted}）。",
-            "One break is deducted from service longer than {break_after} ({break_deducted}).",
+            "连续服务超过{break_after}，扣除一次休息时间（{break_minutes}）。",
+            "One break is deducted from service longer than {break_after} ({break_minutes}).",
+        ),
+        Bilingual(
+            "目前不扣除休息时间。如需对连续服务超过{break_after}的扣除，请设置“休息时长”。",
+            "No break is deducted at present. "
+            "To deduct one from service longer than {break_after}, set a break length.",
         ),
     ),
     "break_minutes": RuleLabel(
@@ -272,14 +283,20 @@ GROUPS = {
 def describe_effect(key: str, values: Mapping[str, Any]) -> str:
     """Say what a rule does, given the ``values`` of all rules."""
     label = RULES[key]
-    if label.effect_if_off and not values[key]:
-        return str(label.effect_if_off)
     texts = {name: format_rule_value(name, value) for name, value in values.items()}
     texts["rounding"] = texts["rounding"].lower()
-    texts["break_deducted"] = texts["break_minutes"]
-    if not values["break_minutes"]:
-        texts["break_deducted"] = t("目前不扣除", "currently none")
+    if label.effect_if_off and _is_off(key, values):
+        return str(label.effect_if_off).format_map(texts)
     return str(label.effect).format_map(texts)
+
+
+def _is_off(key: str, values: Mapping[str, Any]) -> bool:
+    """Return whether a rule has no effect, which for two rules depends on another's value."""
+    if key == "break_after":
+        return not values["break_minutes"]
+    if key == "rounding":  # seconds are dropped first, so units of one minute leave no remainder
+        return bool(values["step"] == 1)
+    return not values[key]
 
 
 def format_rule_value(key: str, value: Any) -> str:
