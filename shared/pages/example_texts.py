@@ -85,6 +85,8 @@ class Translator:
             is_reversible = _replace_lines(text, self.originals) == stored
             if text == stored or not (name and is_reversible) or ' form="' in before + after:
                 return field[0]
+            if f' name="{name[1]}_en"' in form[0]:  # the English text has a field of its own
+                return field[0]
             names.append(name[1])
             return f"{before}{escape(text)}{after}"
 

@@ -1,11 +1,14 @@
 """The page on which an administrator sets the site's name, logo and texts."""
 
 import io
+from dataclasses import replace
 from typing import Any
 
+import pytest
 from PIL import Image
 from webtest import Upload
 
+from deploy.example.language import CATALOGUE
 from shared.replicas.site import create_replica, load_logo, load_site
 from tests.integration.volunteers.browsing import browser_as, field_errors, form_with
 from tests.integration.volunteers.conftest import VolunteersService
@@ -153,3 +156,22 @@ def test_the_footer_links_a_complete_police_filing_number(service: VolunteersSer
     link = browser_as(service, None).get("/sign-in").html.select("footer p a")[-1]
     assert link.text == "浙公网安备33010602000000号"
     assert link["href"] == "https://beian.mps.gov.cn/#/query/webSearch?code=33010602000000"
+
+
+def test_the_example_shows_and_keeps_its_chinese_name_on_the_english_form(
+    service: VolunteersService, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    form = settings_form(service)
+    form["name"] = "绍兴市妇联"
+    form.submit(status=303)
+    extensions = service.client.application.extensions
+    kernel = extensions["kindhours"]
+    example = replace(kernel.settings, example_texts=str(CATALOGUE), example_language="zh")
+    monkeypatch.setitem(extensions, "kindhours", replace(kernel, settings=example))
+
+    page = browser_as(service, "root").get("/office/settings?lang=en").maybe_follow()
+    assert "Shaoxing City" in page
+    form = form_with(page, "welcome")
+    assert form["name"].value == "绍兴市妇联"
+    form.submit(status=303)
+    assert load_site(service.store.database).name == "绍兴市妇联"
