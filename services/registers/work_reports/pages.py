@@ -203,7 +203,9 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
     clauses = clauses_by_name(report.sentences)
     unclear = unclear_years([report.organisation["path"]], report.by, context)
     readings = report.scope.readings(report.scope.indicators)
-    paragraphs = (row for section in sections for row in section["paragraphs"])
+    paragraphs = [row for section in sections for row in section["paragraphs"]]
+    cited = (record for row in paragraphs for record in row.get("records", ()))
+    team_ids = {record["id"] for record in cited if record["kind"] == "team"}
     shown = {figure["name"] for row in paragraphs for figure in row["figures"]}
     before = report.previous_of(shown) if report.has_comparison else {}
     return show(
@@ -223,6 +225,7 @@ def render_report_page(report: Report, form: Form, context: Context) -> Response
         photos=photos_of(report),
         max_photos=MAX_PHOTOS,
         record_urls=_RECORD_URLS,
+        unlinked_ids=report.scope.unmanaged_team_ids(team_ids),
         placeholders=_placeholders(report) if editable else [],
         status=form.status,
         form=form,

@@ -178,12 +178,15 @@ def list_rows(rows: list[dict[str, Any]], scope: FigureScope) -> list[ListedRow]
     members = scope.members if has_entries else []
     names = {member["_id"]: member["name"] for member in members}
     parents = {member.get("parent_id") for member in members}
+    unlinked_ids = scope.unmanaged_team_ids({row["id"] for row in rows if row["what"] == "team"})
     listed = []
     for row in sorted(_merge_attendances(rows), key=lambda row: "is_replaced" in row):
         if "value" in row and (indicator := scope.indicators.get(row["kind"])):
             line = _entry_row(row, indicator, has_lower=row["organisation_id"] in parents)
         else:
             line = _record_row(row)
+        if row["id"] in unlinked_ids:
+            line = line._replace(href="")
         note = [_replacement(row, names)] if "is_replaced" in row else []
         listed.append(line._replace(details=[*line.details, *note]))
     return listed

@@ -351,6 +351,16 @@ class FigureScope:
             **self._register_link(figure),
         }
 
+    def unmanaged_team_ids(self, team_ids: set[str]) -> set[str]:
+        """Return the teams among these whose page the caller may not open."""
+        teams = self.context.store.copies.teams(team_ids) if team_ids else {}
+        managed = {
+            key
+            for key, team in teams.items()
+            if self.by.reaches("coordinator", team["organisation_path"])
+        }
+        return team_ids - managed
+
     def _register_link(self, figure: Figure) -> dict[str, str]:
         for key in filter(None, (part.register_id for part in self._parts(figure))):
             return {"register_url": rows_url(key, self.organisation["_id"], self.period)}

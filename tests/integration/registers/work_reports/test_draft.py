@@ -379,3 +379,13 @@ def test_word_layout_follows_the_official_document_format(call):
         assert (style.element.rPr.rFonts.get(qn("w:eastAsia")), style.font.size.pt) == (font, size)
         assert "Theme" not in style.element.xml
     assert "".join(page.footer._element.xpath(".//w:t/text()")) == "— 1 —"
+
+
+def test_a_cited_team_is_a_link_only_for_those_who_manage_it(app, visitor, deliver):
+    team = {"team_id": TEAM, "name": "青禾队", "revision": 99}
+    owner = {"organisation_id": TOWN, "organisation_path": TOWN_PATH}
+    deliver([event(sample_events.volunteers.TeamChanged, **team, **owner)])
+    for path, is_linked in ((TOWN_PATH, True), (VILLAGE_PATH, False)):
+        page = visitor(app, "0" * 24, [("coordinator", path)]).get("/desk/report/2026")
+        assert "青禾队" in page
+        assert (f"/office/teams/{TEAM}" in page) == is_linked
