@@ -20,10 +20,12 @@ from shared.cases.repository import CaseRepository
 from shared.pages import Form, t
 from shared.pages.form_data import form_to_json
 from shared.people.directory import Directory
+from shared.refusal import Invalid
 from shared.security.auth import Identity
 
 _ID = re.compile("[0-9a-f]{24}")
 _MAX_LINK_OPTIONS = 200
+_MAX_PERSON_TEXT = 40  # the length of a person field
 _SHORT_OPTION_BYTES = 28  # nine Chinese characters
 _SHORT_KINDS = (
     *("number", "minutes", "measure", "money", "date", "moment"),
@@ -112,7 +114,7 @@ class CaseForms:
         for field in fields:
             value = record.get(field.stored_name, field.blank)
             if value and field.kind == "person" and not field.options:
-                value = (self._context.store.copies.person(value) or {}).get("number")
+                value = self._name_or_number(value)
             elif value and field.kind == "money":
                 value = f"{value / 100:.2f}"
             elif value and field.kind == "phone":
@@ -144,6 +146,19 @@ class CaseForms:
                 person = self._directory().require(item.value, item.input_name)
                 item.holder[item.field.stored_name] = person["_id"]
         return values
+
+    def _name_or_number(self, person_id: str) -> str | None:
+        """Return a person's name if saving it would find her again, and otherwise her number."""
+        person = self._context.store.copies.person(person_id) or {}
+        name: str = person.get("name") or ""
+        number: str | None = person.get("number")
+        if not name or len(name) > _MAX_PERSON_TEXT:
+            return number
+        try:
+            found = self._directory().match_text(name, "name").person
+        except Invalid:
+            return number
+        return name if found and found["_id"] == person_id else number
 
     def _with_holder(self, field: CaseField, form: Form) -> CaseField:
         """Name only people whom the user coordinates, because a URL can supply any number."""
