@@ -27,7 +27,7 @@ from services.registers.logbooks.store import (
 )
 from shared.cases import CaseField, CaseRepository, CaseType, CaseView, Record, Sensitivity
 from shared.cases.context import Filter
-from shared.cases.display import Names, format_state, format_value
+from shared.cases.display import Names, PageNames, format_state, format_value
 from shared.cases.views import mask_text
 from shared.fields import Words
 
@@ -75,6 +75,7 @@ class _Source:
         families = {family["_id"]: family for family in _read(FAMILIES, linked, scope, reason)}
         teams = scope.context.store.copies.teams(_ids(cases, "team_id"))
         names = Names(self.case_type, cases, scope.context)
+        page_names = PageNames(self.case_type, cases, scope.context)
         rows = list[Row]()
         for case in cases:
             family: Record = families.get(case.get("family_id")) or {}
@@ -90,7 +91,14 @@ class _Source:
                 "signature": "",
             }
             for record in self.expand(case, scope):
-                rows.append({**common, **dict(self._cells(record, names, masked=not reason))})
+                cells = dict(self._cells(record, names, masked=not reason))
+                # Paper and files add each volunteer's number; a screen does so only for namesakes.
+                screen_texts = {
+                    cells[column]: text
+                    for column, text in self._cells(record, page_names, masked=not reason)
+                    if text != cells[column]
+                }
+                rows.append({**common, **cells, "screen_texts": screen_texts})
         return rows
 
     def _cells(self, record: Record, names: Names, *, masked: bool) -> Iterator[tuple[str, object]]:

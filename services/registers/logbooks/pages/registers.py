@@ -146,6 +146,7 @@ def _register_page(context: Context, name: str) -> Response:
         register=name,
         empty_title=t(f"{when}还没有{subject}记录", f"{en_title}: no records for{when}"),
         blank_columns=[] if selected else _blank_columns(table),
+        screen_texts=_screen_texts(rows),
         entry_url=entry_url(name),
         title_column=title_columns[0] if title_columns else -1,
         ended_year=_year_just_ended(year, context.today),
@@ -157,6 +158,14 @@ def _register_page(context: Context, name: str) -> Response:
         form=Form({**args, "year": year, "organisation_id": home["_id"]}, name="period"),
         about=_notice(heads, definition.is_truncated(rows)),
     )
+
+
+def _screen_texts(rows: list[Row]) -> dict[str, str]:
+    """Map the printed text of a cell to the shorter one that a screen shows, if there is one."""
+    texts: dict[str, str] = {}
+    for row in rows:
+        texts.update(row.get("screen_texts", {}))
+    return texts
 
 
 def _blank_columns(table: Table) -> list[int]:
