@@ -231,8 +231,8 @@ def _build_transitions(register: Register) -> tuple[Transition, ...]:
             inputs=(END_DAY,),
             logs_inputs=False,
             description=(
-                "已停办或退出的，请填写日期。此后不再计入现有数，记录仍然保留。",
-                "Enter the day on which it ended. The row is kept, but leaves the current total.",
+                "已停办或退出的，请填写日期。此后不再计入现有数。",
+                "Enter the day on which it ended. From then on it is no longer counted.",
             ),
         ),
         Transition("void", "作废", "Void this row", target="void", role=role),
