@@ -1,4 +1,9 @@
-"""Add up each person's rows of a time bank, and compare the result with the stated balance."""
+"""Add up each person's rows of a time bank, and compare the result with the stated balance.
+
+An opening balance of 10 hours, 4 served and 2 spent make an ``Account`` with a balance of 12. If
+the sheet says 15, the account keeps 12 and records 15 as its ``stated_balance``. The code counts
+in minutes.
+"""
 
 import re
 from collections import Counter, defaultdict
@@ -75,7 +80,9 @@ class _Tally:
     opening: int | None = None
     lines: list[BankLine] = field(default_factory=list)
     stated: list[int] = field(default_factory=list)
+    """The balances that the sheet states, in order."""
     since_stated: int = 0
+    """The change of the balance since the last stated one."""
     gap: int = 0
     early: int = 0
     """The corrections that ``balance`` has and that the sheet lists only further down."""
@@ -157,6 +164,11 @@ def _split_namesakes(rows: Sequence[_Row]) -> list[list[_Row]]:
 
 
 def _open_account(rows: list[_Row], *, uses_all: bool) -> None:
+    """Build one person's account, and attach it to each of that person's imported rows.
+
+    The account has no figures if a row is unreadable or a correction has nothing to cancel.
+    ``uses_all`` makes ordinary tables of hours count as deposits, beside a list of spending.
+    """
     if not (imported := [row for row in rows if not row.layout.problem]):
         return
     keys = {row.key for row in imported}
@@ -164,24 +176,36 @@ def _open_account(rows: list[_Row], *, uses_all: bool) -> None:
     ordered = _in_order(rows)
     is_whole = _apply_corrections(ordered)
     if is_whole and all(row.is_readable for row in rows):
-        results = map(_reconcile, _list_readings(ordered, uses_all=uses_all))
-        if (result := next(results)).stated_balance is not None:
-            result = next((item for item in results if item.stated_balance is None), result)
+        result = _reconcile_best(ordered, uses_all=uses_all)
         served = sum(amount.minutes for row in imported for amount in row.amounts)
-        if not (served or result.tally.lines or result.balance or result.stated_balance):
+        is_empty = not (served or result.tally.lines or result.balance or result.stated_balance)
+        if is_empty:
             return
-        if _omits_spending(result.rows) and not result.tally.stated:
-            account.warning = "spending_incomplete"
-        else:
-            account.figures = _build_figures(result, served)
-        account.opening = result.tally.opening
-        account.stated_balance = result.stated_balance
-        account.is_stated = bool(result.tally.stated)
-        account.has_unlisted_opening = result.has_unlisted_opening
+        _fill_account(account, result, served)
     for row in imported:
         row.plan.accounts[row.key] = account
         if account.figures and row.plan.row_notes.get(row.key[1]) == "balance_differs":
             del row.plan.row_notes[row.key[1]]  # it differs by what was spent
+
+
+def _reconcile_best(rows: Sequence[_Row], *, uses_all: bool) -> _Result:
+    """Return the first reading of the rows that agrees with the sheet, or else the likeliest."""
+    results = map(_reconcile, _list_readings(rows, uses_all=uses_all))
+    likeliest = next(results)
+    if likeliest.stated_balance is None:  # it is set only if the sheet disagrees
+        return likeliest
+    return next((result for result in results if result.stated_balance is None), likeliest)
+
+
+def _fill_account(account: Account, result: _Result, served: int) -> None:
+    if _omits_spending(result.rows) and not result.tally.stated:
+        account.warning = "spending_incomplete"
+    else:
+        account.figures = _build_figures(result, served)
+    account.opening = result.tally.opening
+    account.stated_balance = result.stated_balance
+    account.is_stated = bool(result.tally.stated)
+    account.has_unlisted_opening = result.has_unlisted_opening
 
 
 def _in_order(rows: Sequence[_Row]) -> list[_Row]:
@@ -241,37 +265,56 @@ def _list_readings(rows: Sequence[_Row], *, uses_all: bool) -> Iterator[Sequence
 
 
 def _add_up(rows: Sequence[_Row]) -> _Tally:
+    """Compute the balance row by row, and record the balances that the sheet states on the way."""
     tally = _Tally()
     for row in rows:
-        figures = row.figures
-        before = tally.balance + tally.early
-        is_deposited = not (row.bank and row.bank.has_own_deposits)
-        served = [item for item in row.amounts if is_deposited and not item.is_honorary]
-        brought = sum(item.minutes for item in served if item.is_balance)
-        lines = [(item.period, item.minutes) for item in served if not item.is_balance]
-        if row.bank and not row.bank.counts_as_service:
-            lines.append((row.period, figures.served - figures.cancelled))
-        spent = tally.spent + figures.spent if figures.spent_total is None else figures.spent_total
-        outflow = spent - tally.spent
-        if row is rows[0] and figures.opening is not None:
-            brought = figures.opening  # it is what was left after all earlier spending
-            outflow = figures.spent if row.layout.headings_of("spent") else outflow
-        if row is rows[0] and (brought or figures.opening is not None):
-            tally.opening = brought
-        if row is rows[0] and figures.opening and any(item.is_balance for item in served):
-            brought -= row.corrected
-        lines += [(row.period, figures.received), (row.period, -outflow)]
-        tally.lines += [{"date": date, "minutes": minutes} for date, minutes in lines if minutes]
-        tally.balance += brought + sum(minutes for _, minutes in lines)
-        tally.spent = spent
-        tally.early += row.corrected - row.cancelled_service
-        tally.since_stated += tally.balance + tally.early - before
-        if figures.balance is not None:
-            if not tally.stated:
-                tally.gap = figures.balance - tally.balance - tally.early
-            tally.stated.append(figures.balance)
-            tally.since_stated = 0
+        # Adding ``early`` gives the balance as the sheet would show it at this row.
+        shown_before = tally.balance + tally.early
+        _add_row(tally, row, is_first=row is rows[0])
+        shown_after = tally.balance + tally.early
+        stated = row.figures.balance
+        if stated is None:
+            tally.since_stated += shown_after - shown_before
+            continue
+        if not tally.stated:
+            tally.gap = stated - shown_after
+        tally.stated.append(stated)
+        tally.since_stated = 0
     return tally
+
+
+def _add_row(tally: _Tally, row: _Row, *, is_first: bool) -> None:
+    """Add a row's deposits and spending. Only the first row can state the opening balance."""
+    figures = row.figures
+    deposits = _list_deposited_service(row)
+    brought = sum(item.minutes for item in deposits if item.is_balance)
+    spent = tally.spent + figures.spent if figures.spent_total is None else figures.spent_total
+    outflow = spent - tally.spent
+    if is_first and figures.opening is not None:
+        tally.opening = figures.opening
+        brought = figures.opening
+        if row.layout.headings_of("spent"):
+            outflow = figures.spent  # the opening balance is already net of earlier spending
+        if figures.opening and any(item.is_balance for item in deposits):
+            brought -= row.corrected
+    elif is_first and brought:
+        tally.opening = brought
+
+    lines = [(item.period, item.minutes) for item in deposits if not item.is_balance]
+    if row.bank and not row.bank.counts_as_service:  # such a row has figures, but no amounts
+        lines.append((row.period, figures.served - figures.cancelled))
+    lines += [(row.period, figures.received), (row.period, -outflow)]
+    tally.lines += [{"date": date, "minutes": minutes} for date, minutes in lines if minutes]
+    tally.balance += brought + sum(minutes for _, minutes in lines)
+    tally.spent = spent
+    tally.early += row.corrected - row.cancelled_service
+
+
+def _list_deposited_service(row: _Row) -> list[Amount]:
+    """List the hours that raise the balance: none if deposits have a column of their own."""
+    if row.bank and row.bank.has_own_deposits:
+        return []
+    return [amount for amount in row.amounts if not amount.is_honorary]
 
 
 def _reconcile(rows: Sequence[_Row]) -> _Result:
@@ -279,25 +322,36 @@ def _reconcile(rows: Sequence[_Row]) -> _Result:
     tally = _add_up(rows)
     if not tally.stated:
         return _Result(rows, tally, tally.balance)
-    banks = [row.bank for row in rows if row.bank]
     last = tally.stated[-1]
     closing = last + tally.since_stated
     for stated in (closing, last):  # one cell may be merged across all of her rows
         if abs(stated - tally.balance) <= ROUNDING_MINUTES:
             return _Result(rows, tally, stated)
-    if len(banks) == len(rows) and not any(bank.has_inflow for bank in banks):
+    return _explain_difference(rows, tally, closing)
+
+
+def _explain_difference(rows: Sequence[_Row], tally: _Tally, closing: int) -> _Result:
+    """Accept the sheet's closing balance if figures that it does not list can account for it."""
+    banks = [row.bank for row in rows if row.bank]
+    lists_no_deposits = len(banks) == len(rows) and not any(bank.has_inflow for bank in banks)
+    if lists_no_deposits:
         return _Result(rows, tally, closing)
+
     may_start_late = tally.opening is None and all(bank.is_periodic for bank in banks)
-    if not any(bank.has_outflow for bank in banks):
-        closing = last if len(set(tally.stated)) == 1 else closing
+    lists_no_spending = not any(bank.has_outflow for bank in banks)
+    if lists_no_spending:
+        if len(set(tally.stated)) == 1:
+            closing = tally.stated[-1]
         if closing < tally.balance or may_start_late:
-            tally.spent = max(tally.balance - closing, 0)
+            tally.spent = max(tally.balance - closing, 0)  # 10 served and 7 left: 3 were spent
             return _Result(rows, tally, closing, has_unlisted_opening=closing > tally.balance)
-    is_explained = abs(tally.balance + tally.gap - closing) <= ROUNDING_MINUTES
-    if is_explained and tally.gap < 0 and _omits_spending(rows):
+
+    # A difference that the first stated balance already had may come from before the table.
+    is_constant = abs(tally.balance + tally.gap - closing) <= ROUNDING_MINUTES
+    if is_constant and tally.gap < 0 and _omits_spending(rows):
         tally.spent -= tally.gap
         return _Result(rows, tally, closing)
-    if may_start_late and tally.gap > 0 and is_explained:
+    if is_constant and tally.gap > 0 and may_start_late:
         return _Result(rows, tally, closing, has_unlisted_opening=True)
     return _Result(rows, tally, tally.balance, stated_balance=closing)
 

@@ -1,4 +1,14 @@
-"""Decide what each line of a passbook is: by its sign, its running balance and its words."""
+"""Decide what each line of a passbook is: by its sign, its running balance and its words.
+
+A *passbook* is a time bank's table with one line for each deposit or withdrawal::
+
+    摘要 (description)       | 时长 (hours) | 余额 (balance)
+    上年结转 (brought forward) | 10           | 10                OPENING
+    敬老探访 (a visit)         | 2            | 12                SERVED
+    兑换大米 (redeemed rice)   | 5            | 7                 SPENT
+
+The user is asked about the words of lines that remain UNKNOWN.
+"""
 
 import re
 from collections.abc import Sequence
@@ -19,14 +29,20 @@ from shared.imports.layout import Heading, Layout
 from shared.imports.questions import ask_to_choose
 
 DESCRIPTION = re.compile("摘要|事[由项]|用途|内容|项目|说明|description", re.I)
+# Matches "业务类型" (type of transaction), "存/取" (in or out); not "摘要" (description).
 _TYPE_HEADING = re.compile("类[型别]|种类|性质|业务|操作|方向|[存收].?[取支]|type", re.I)
 _REMARK = re.compile("备注|note|remark", re.I)
 _STATUS = re.compile("是否|状态|意[愿向]|方式")
 _FILLER = re.compile(r"时长|时间|积分|小时|记录|\s")
+# Matches "存入" (deposit), "志愿服务" (service); not "存入有误" (wrong deposit).
 _DEPOSIT = re.compile(rf"(?:志愿)?(?:服务|{DEPOSITING})+|[入增加+]|credit")
+# Matches "支取" (withdrawal), "捐赠" (donation); not "捐赠衣物" (donating clothes).
 _OUTFLOW = re.compile(rf"(?:{SPENDING}|{OTHER_OUTFLOW})+|[出减]")
+# Matches "兑换" (redeemed), "兑换大米" (redeemed rice); not "消费维权" (consumer rights).
 _SPENDING = re.compile(rf"(?:{SPENDING})|(?:兑换|支取|换购).+|.+(?:兑换|支取|支出)")
+# Matches "领取大米" (collected rice), "捐赠衣物" (donating clothes); not "敬老探访" (a visit).
 _MAYBE_SPENDING = re.compile(rf"(?:{SPENDING}|捐赠|转[出赠给]|使用|领取|[兑换]).+|.+(?:消费|抵扣)")
+# A word for work. Matches "兑换点值班" (on duty at the reward counter); not "兑换大米".
 _SERVICE = re.compile(
     "值[班守]|活动|志愿|协助|维权|宣[传讲]|培训|指导|工作|引导|现场|整理|分发|搬运"
 )
@@ -157,31 +173,42 @@ class Passbook:
         return types
 
     def _read_type(self, index: int, direction: int, has_spent_column: bool) -> EntryType:
+        """Classify one line. ``direction`` is 1 or -1 if the balance rose or fell by it, else 0."""
         text = self._texts[index]
+        amount = self._amounts[index]
         named = next((key for key, words in _FIXED_TYPES.items() if words.fullmatch(text)), None)
         if named in (EntryType.TOTAL, EntryType.OPENING):
             return named
-        if not (amount := self._amounts[index]):
+        if not amount:
             lacks_amount = amount is None and _is_spending(text) and not has_spent_column
             return EntryType.UNKNOWN if lacks_amount and not self._is_remark else EntryType.SERVED
-        is_outflow = _is_spending(text) or bool(_OUTFLOW.fullmatch(text))
         if amount < 0 or (direction < 0 and not _DEPOSIT.fullmatch(text)):
-            is_cancelled = named is EntryType.CORRECTION or bool(_DEPOSIT.fullmatch(text))
-            is_cancelled = is_cancelled or (has_spent_column and not (is_outflow or named))
-            return EntryType.CORRECTION if is_cancelled else EntryType.SPENT
+            return _classify_decrease(text, named, has_spent_column=has_spent_column)
         if named in (EntryType.REFUND, EntryType.RECEIVED):
             return named
+        # A positive amount is income if spending has its own column or is written with a minus.
         is_inflow = has_spent_column or direction > 0 or self._is_signed
-        if named:
+        if named:  # a correction or an adjustment, which could go either way
             return EntryType.RECEIVED if is_inflow else EntryType.UNKNOWN
-        if is_outflow and not has_spent_column:
-            is_sure = _is_spending(text) or self._names_deposits
-            is_sure = is_sure and direction == 0 and not (self._is_remark or self._may_be_service)
+        if _is_outflow(text) and not has_spent_column:
+            is_sure = direction == 0 and self._is_surely_spending(text)
             return EntryType.SPENT if is_sure else EntryType.UNKNOWN
-        if is_inflow or _DEPOSIT.fullmatch(text) or _SERVICE.search(text):
+        if is_inflow or self._reads_as_service(text):
             return EntryType.SERVED
-        is_odd = self._lists_only_types and "服务" not in text
-        return EntryType.UNKNOWN if is_odd or _MAYBE_SPENDING.fullmatch(text) else EntryType.SERVED
+        return EntryType.UNKNOWN
+
+    def _is_surely_spending(self, text: str) -> bool:
+        """Check whether a word for an outflow can be trusted without a sign or a balance."""
+        if self._is_remark or self._may_be_service:
+            return False
+        return _is_spending(text) or self._names_deposits
+
+    def _reads_as_service(self, text: str) -> bool:
+        """Check for words of service, or for a description that does not hint at spending."""
+        if _DEPOSIT.fullmatch(text) or _SERVICE.search(text):
+            return True
+        is_unfamiliar_type = self._lists_only_types and "服务" not in text
+        return not (is_unfamiliar_type or _MAYBE_SPENDING.fullmatch(text))
 
     def _ask(self, text: str) -> None:
         zh = f"写着“{text[:30]}”的行" if text else "没有写类型的行"
@@ -191,12 +218,31 @@ class Passbook:
         self._layout.ask(question)
 
 
+def _classify_decrease(text: str, named: EntryType | None, *, has_spent_column: bool) -> EntryType:
+    """Tell whether a line that lowers the balance is spending, or cancels earlier service.
+
+    >>> _classify_decrease("兑换大米", None, has_spent_column=False).name  # redeemed rice
+    'SPENT'
+    >>> _classify_decrease("存入", None, has_spent_column=False).name  # a negative deposit
+    'CORRECTION'
+    """
+    if named is EntryType.CORRECTION or _DEPOSIT.fullmatch(text):
+        return EntryType.CORRECTION
+    if has_spent_column and not (_is_outflow(text) or named):
+        return EntryType.CORRECTION  # spending would stand in its own column
+    return EntryType.SPENT
+
+
+def _is_outflow(text: str) -> bool:
+    return _is_spending(text) or bool(_OUTFLOW.fullmatch(text))
+
+
 def _key(text: str) -> str:
     return f"entry type {text[:100]}"
 
 
 def _is_spending(text: str) -> bool:
-    """Check for 兑换 or 兑换大米. Somebody who is 兑换点值班 serves."""
+    """Check for 兑换 (redeemed) or 兑换大米 (redeemed rice). Work at the counter is service."""
     return bool(_SPENDING.fullmatch(text)) and not _SERVICE.search(text)
 
 

@@ -1,4 +1,14 @@
-"""Recognise a table of a time bank, and give its columns their meanings."""
+"""Recognise a table of a time bank, and give its columns their meanings.
+
+In a time bank, volunteers deposit the hours that they serve and spend them on rewards::
+
+    姓名 | 上月结余 | 本月存入 | 本月兑换 | 余额
+    王兰 | 10       | 4        | 2        | 12
+
+These columns get the fields "name", "opening", "hours", "spent" and "balance". Spending lowers the
+balance that opens the volunteer's *wallet*, but never the hours served. A *passbook* has a line for
+each deposit or withdrawal instead, and a column that holds both gets the field "change".
+"""
 
 import re
 from collections.abc import Sequence
@@ -35,15 +45,21 @@ from shared.imports.units import looks_like_duration, split_unit
 
 _OUTFLOWS = (Role.SPENT, Role.OTHER_OUTFLOW)
 _INFLOWS = (Role.PLAIN, Role.DEPOSIT, Role.CHANGE)
+# Matches "补贴" (allowance), "余额（元）" (balance in yuan); not "余额" (balance).
 _MONEY = re.compile("金额|[经餐通]费|补[贴助]|现金|奖金|[(（:：]元")
+# Matches "目标时长" (target hours); not "服务时长" (hours served).
 _TARGET = re.compile("目标|计划|任务|应[服完]|要求|达标")
+# Matches "兑换记录" (list of redemptions); not "兑换点值班表" (rota of the reward counter).
 _SPENDING_CAPTION = re.compile("(?:兑换|支取|消费|支出)(?:记录|明细|登记|台账|清单|流水|表|$)")
+# Matches "服务及兑换记录" (list of service and redemptions); not "兑换记录".
 _SERVICE_CAPTION = re.compile("存入|存取|收支|值班|活动|签到|[与及和、](?:兑换|支取|消费|支出)")
+# Matches "交易日期" (date of transaction); not "开户日期" (account opened on).
 _DAY_HEADING = re.compile("(?:交易|存取|存入|发生|记账|业务|变动|收支|操作|兑换|支取)(?:日期|时间)")
+# Matches "户名", "储户姓名" (both the account holder); not "账户余额" (account balance).
 _HOLDER = re.compile("(?:储户|会员|账户|存折)(?:姓?名)?|户名")
 _SERVED_FIELDS = (*DURATION_FIELDS, "amounts", "service_counts", "end", "times")
 _TYPE_WORDS = re.compile("存入|存储|储存|新增|收入")
-_TOLERANCE = 3
+_TOLERANCE = 3  # minutes
 
 
 def name_holders(layouts: Sequence[Layout]) -> None:
@@ -93,6 +109,7 @@ class BankFinder:
             self._plan.bank = None
 
     def _with(self, *roles: Role) -> list[Heading]:
+        """List the columns with one of these roles that ``_assign`` has not dealt with yet."""
         return [heading for heading, meaning in self._meanings.items() if meaning.role in roles]
 
     def _assign(self, heading: Heading, field: str) -> None:
@@ -156,6 +173,7 @@ class BankFinder:
         return Passbook(self._layout, amount) if amount else None
 
     def _is_bank(self, passbook: Passbook | None) -> bool:
+        """Look for spending or a balance: first in the headings, then in a passbook's lines."""
         layout = self._layout
         is_titled = BANK_CAPTION.search(self._captions)
         has_outflow = self._with(Role.OTHER_OUTFLOW) and (is_titled or self._with(Role.DEPOSIT))
@@ -185,27 +203,39 @@ class BankFinder:
         return is_listed and not _SERVICE_CAPTION.search(self._captions)
 
     def _assign_details(self, type_column: Heading | None) -> None:
-        """Find the date and the description of a passbook's lines, and note what the table is."""
+        """Decide whether the table is a passbook, and find its lines' date and description."""
         layout = self._layout
         if not layout.headings_of("date"):
-            days = (item for item in unchosen(layout) if _DAY_HEADING.fullmatch(item.name))
-            if not any(meaning.is_cumulative for meaning in self._meanings.values()) or _repeats(
-                layout
-            ):
-                for heading in [item for item in days if not _holds_figures(layout, item)][:1]:
-                    self._assign(heading, "date")
+            self._assign_date()
         is_dated = bool(layout.headings_of("date", "year", "month", "day", "quarter"))
         is_dated = is_dated or any(item.name == "时间" for item in layout.headings)
         self._bank.is_passbook = is_dated or _repeats(layout)
         is_periodic = any(meaning.is_periodic for meaning in self._meanings.values())
         self._bank.is_periodic = self._bank.is_passbook or is_periodic
         if self._bank.is_passbook and not layout.headings_of("title"):
-            described = (item for item in unchosen(layout) if DESCRIPTION.fullmatch(item.name))
-            for heading in [item for item in described if item != type_column][:1]:
+            self._assign_description(type_column)
+
+    def _assign_date(self) -> None:
+        """Date the rows by a column such as 交易日期, unless each row is one person's totals."""
+        layout = self._layout
+        has_totals = any(meaning.is_cumulative for meaning in self._meanings.values())
+        if has_totals and not _repeats(layout):
+            return
+        for heading in unchosen(layout):
+            if _DAY_HEADING.fullmatch(heading.name) and not _holds_figures(layout, heading):
+                self._assign(heading, "date")
+                return
+
+    def _assign_description(self, type_column: Heading | None) -> None:
+        """Read the first column such as 摘要 (description) as the name of the activity."""
+        layout = self._layout
+        for heading in unchosen(layout):
+            if DESCRIPTION.fullmatch(heading.name) and heading != type_column:
                 layout.assign(heading, "title")
                 self._plan.has_new_titles = True
                 if heading.name != "说明":  # which may hold remarks about people
                     layout.covered.add(heading.name)
+                return
 
     def _wallet_is_in_points(self, passbook: Passbook | None) -> bool:
         """Tell points from hours, and forget the columns of the one that does not count."""
@@ -215,7 +245,7 @@ class BankFinder:
         in_points = [item for item in self._meanings if self._is_points(item)]
         is_titled = POINTS.search(self._captions.replace("时间币", ""))
         is_coin = all("时间币" in item.label for item in in_points if item in wallet)
-        if is_coin and self._adds_up():
+        if is_coin and self._adds_up():  # the sums show that one 时间币 (time coin) is one hour
             for heading in (item for item in in_points if item not in wallet):
                 del self._meanings[heading]
             return False
@@ -278,15 +308,18 @@ class BankFinder:
         return own, totals
 
     def _assign_outflows(self) -> None:
+        """Assign the spending of the period to "spent", and that of all time to "spent_total"."""
         if self._lists_spending() and (amount := self._amount_column()):
             self._assign(amount, "spent")
         own, totals = self._split(self._with(*_OUTFLOWS))
         has_total = any(self._meanings[item].is_cumulative for item in self._with(*_INFLOWS))
         is_recent = own and not totals and all(self._meanings[item].is_periodic for item in own)
         self._bank.omits_earlier_spending = bool(has_total and is_recent)
+        # A column such as 支出合计 (sum of spending) replaces the columns that it adds up.
         sums = [item for item in own if re.search("[合小共]计", item.label)]
+        used = sums[-1:] or own
         for heading in own:
-            self._assign(heading, "spent" if heading in (sums[-1:] or own) else "")
+            self._assign(heading, "spent" if heading in used else "")
         # 累计兑换 and 累计捐赠 add up, whereas 本年兑换 is a part of 累计兑换.
         all_time = [item for item in totals if not self._meanings[item].is_yearly]
         for heading in totals:
@@ -348,6 +381,7 @@ class BankFinder:
             self._assign(amount, "change")
 
     def _assign_inflows(self) -> None:
+        """Assign the columns that raise the balance: gifts, a passbook's amounts and deposits."""
         layout = self._layout
         bank = self._bank
         for heading in self._with(Role.RECEIVED):
@@ -355,21 +389,29 @@ class BankFinder:
         if amount := self._amount_column():
             self._assign_entries(Passbook(layout, amount), amount)
         is_in_points = bool(bank.points_per_hour) or not bank.is_carried
-        for heading in (item for item in self._with(Role.DEPOSIT) if self._meanings[item].is_dated):
-            self._assign(heading, "received" if is_in_points else "amounts")
+        for heading in self._with(Role.DEPOSIT):
+            if self._meanings[heading].is_dated:  # such as 3月存入 (deposited in March)
+                self._assign(heading, "received" if is_in_points else "amounts")
         undated = [
             h for h in self._with(Role.PLAIN, Role.DEPOSIT) if not self._meanings[h].is_dated
         ]
         own, totals = self._split(undated)
         if is_in_points:
             for heading in totals:
-                self._assign(heading, "" if layout.headings_of("change", "received") else "change")
+                has_inflow = layout.headings_of("change", "received")
+                self._assign(heading, "" if has_inflow else "change")
             return
         self._assign_served(self._without_own_deposits(own), self._without_own_deposits(totals))
+        self._assign_changes(has_served=bool(own or totals))
+
+    def _assign_changes(self, *, has_served: bool) -> None:
+        """Assign a column such as 变动时长 (change). Beside service, it only fills the wallet."""
         changes = [item for item in self._with(Role.CHANGE) if self._is_time(item)]
-        if len(changes) == 1 and not (own or totals or layout.headings_of("change")):
+        if not changes or self._layout.headings_of("change"):
+            return
+        if len(changes) == 1 and not has_served:
             self._assign(changes[0], "change")
-        elif changes and not (bank.has_own_deposits or layout.headings_of("change", "spent")):
+        elif not (self._bank.has_own_deposits or self._layout.headings_of("spent")):
             self._assign_own_deposits(changes)
 
     def _without_own_deposits(self, headings: Sequence[Heading]) -> list[Heading]:
@@ -441,34 +483,47 @@ def settle_service(
     layout: Layout, plan: TableInterpretation, bank: Bank, *, is_alone: bool
 ) -> None:
     """Note which figures the table has, once its hours are found, and derive missing hours."""
-    plan.slots |= {
-        name: slot._replace(title="")
-        for name, slot in plan.slots.items()
-        if _TYPE_WORDS.fullmatch(slot.title)
-    }
-    bank.has_service_columns = bool(layout.headings_of(*_SERVED_FIELDS)) or any(
-        name in layout.stated for name in ("times", "service_length")
-    )
-    types = set(bank.entry_types.values())
-    inflows = layout.headings_of("change", "opening", "received", "served_total")
-    bank.has_inflow = bank.has_service_columns or bool(inflows)
-    texts = (text for item in layout.headings_of("spent") for text in filled(layout, item))
-    signs = [minutes < 0 for text in texts if (minutes := cells.parse_figure(text).minutes)]
-    bank.writes_spending_negative = 2 * sum(signs) > len(signs)
-    bank.has_outflow = bool(layout.headings_of("spent", "spent_total")) or EntryType.SPENT in types
+    for name, slot in plan.slots.items():
+        if _TYPE_WORDS.fullmatch(slot.title):  # 存入 (deposited) in 3月存入 is no activity
+            plan.slots[name] = slot._replace(title="")
+    _note_figures(layout, bank)
     if layout.headings_of("total") and not (bank.is_periodic or plan.slots):
         plan.is_cumulative |= "总" in layout.headings_of("total")[0].label
     if not bank.is_carried or layout.questions:
         return
     is_balance_alone = layout.headings_of("balance") and not bank.has_inflow
     if is_balance_alone and not bank.is_passbook:
-        is_whole = layout.headings_of("spent_total") or (bank.has_outflow and not bank.is_periodic)
-        is_chosen = layout.answers.get(points.SERVICE) == points.ALSO_SERVED
-        bank.derives_service = is_chosen or bool(is_whole and bank.counts_as_service)
+        bank.derives_service = _can_derive_service(layout, bank)
         bank.counts_as_service = bank.derives_service
         plan.is_cumulative = True
     if is_alone and not bank.counts_as_service and points.SERVICE not in layout.answers:
         _propose_wallet_only(layout)
+
+
+def _note_figures(layout: Layout, bank: Bank) -> None:
+    """Record whether the table lists service, income and spending, and the sign of its spending."""
+    states_hours = "times" in layout.stated or "service_length" in layout.stated
+    bank.has_service_columns = bool(layout.headings_of(*_SERVED_FIELDS)) or states_hours
+    inflows = layout.headings_of("change", "opening", "received", "served_total")
+    bank.has_inflow = bank.has_service_columns or bool(inflows)
+    outflows = layout.headings_of("spent", "spent_total")
+    bank.has_outflow = bool(outflows) or EntryType.SPENT in bank.entry_types.values()
+    texts = (text for item in layout.headings_of("spent") for text in filled(layout, item))
+    are_negative = [minutes < 0 for text in texts if (minutes := cells.parse_figure(text).minutes)]
+    bank.writes_spending_negative = 2 * sum(are_negative) > len(are_negative)
+
+
+def _can_derive_service(layout: Layout, bank: Bank) -> bool:
+    """Check whether the balance plus the spending can be taken as the hours served.
+
+    That needs the spending of all time, or the user's word. One month's spending is not enough.
+    """
+    if layout.answers.get(points.SERVICE) == points.ALSO_SERVED:
+        return True
+    has_all_spending = layout.headings_of("spent_total") or (
+        bank.has_outflow and not bank.is_periodic
+    )
+    return bool(has_all_spending) and bank.counts_as_service
 
 
 def _propose_wallet_only(layout: Layout) -> None:
@@ -506,6 +561,7 @@ def _repeats(layout: Layout) -> bool:
 
 
 def _are_equal(first: Sequence[int], second: Sequence[int]) -> bool:
+    """Check that two columns of minutes agree in most of the rows in which the first is not 0."""
     agree = [
         abs(own - other) <= _TOLERANCE for own, other in zip(first, second, strict=True) if own
     ]

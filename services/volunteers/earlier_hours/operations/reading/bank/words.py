@@ -12,9 +12,11 @@ from services.volunteers.earlier_hours.operations.cells import UNKNOWN, split_wh
 from shared.imports.columns import normalise_code
 from shared.imports.layout import Heading
 
+# Matches "时间银行台账" (time bank), "爱心存折" (passbook); not "农业银行" (a real bank).
 BANK_CAPTION = re.compile(
     "(?:时间|爱心|志愿|公益|互助)(?:银行|储蓄)|存折|存取|时间币|time ?bank", re.I
 )
+# Matches "积分" (points), "爱心币" (care coins); not "分钟" (minutes).
 POINTS = re.compile("积分|分值|点数|(?:时间|爱心|公益|志愿|服务)[币券]|points?|coins?", re.I)
 SPENDING = (
     "兑[换现出]|支取|支出|消费|消耗|提取|取出|取用|抵扣|换购"
@@ -33,15 +35,18 @@ _BALANCE = (
     "余额|结余|结存|剩余|尚余|现[有存]|[余净]|[可未待](?:兑换?|使?用|支取|消费)|结?转下[月年期]"
     "|balance|remaining|available"
 )
+# Matches "上月结余" (last month's balance), "期初" (opening); not "本月结余" (this month's).
 _EARLIER = re.compile(
     "上[月年期季次]度?[末底]?|[期月年]初|[去往]年|原有|前期|初始|opening|previous"
 )
 _CUMULATIVE = re.compile("累[计积]|总|历[年史]|截[至止]|至今|total|cumulative")
 _THIS_YEAR = re.compile("[本今当全]年度?|年度")
 _THIS_PERIOD = re.compile("[本当][月期季次周]度?")
+# Matches "(小时)" (hours), "(+/-)"; not "(元)" (yuan).
 _UNIT = re.compile(r"\((?:单位:?)?(?:个?小时|分钟?|时|个|枚|h|hours?|min(?:ute)?s?|[-+±/、]+)\)")
 _TIME = re.compile("时长|时数|工时|小时|分钟|hours?|minutes?")
 _GOODS = re.compile("物品|实物|商品|礼品")
+# Words that do not affect a role. Matches "个人账户" (personal account); not "余额" (balance).
 _FILLER = re.compile(
     "时间银行|爱心|志愿者?|服务|公益|个人|账[户面]|存折|当前|目前|现在|实际|[期月年][末底]|[合小共]计|情况"
     r"|存取(?=.)(?!时|小时|数)|收支(?=.)(?!时|小时|数)|[已共]经?|时间|数额?|额度|current|closing|served"
@@ -86,25 +91,24 @@ class BankHeading(NamedTuple):
 
 
 def read_bank_heading(heading: Heading) -> BankHeading | None:
-    """Return what a heading would mean in a time bank, or None if it says anything else."""
+    """Return what a heading would mean in a time bank, or None if it says anything else.
+
+    >>> def read(text):
+    ...     return read_bank_heading(Heading(text, 0, (text,)))
+    >>> read("本月兑换（小时）").role.name  # redeemed this month, in hours
+    'SPENT'
+    >>> read("上月结余").role.name  # last month's balance
+    'OPENING'
+    >>> read("兑换物品") is None  # goods redeemed
+    True
+    """
     whole = "".join(normalise_code("".join(heading.parts)).casefold().split())
     is_time = bool(_TIME.search(whole))
     when, text = split_when(_UNIT.sub("", whole))
-    is_earlier = bool(_EARLIER.search(text))
     is_yearly = bool(_THIS_YEAR.search(text))
     is_periodic = is_yearly or bool(_THIS_PERIOD.search(text))
     is_cumulative = bool(_CUMULATIVE.search(text)) and not is_yearly
-    is_used = "已用" in text or "已使用" in text
-    for pattern in (_EARLIER, _THIS_YEAR, _THIS_PERIOD, _CUMULATIVE, POINTS, _TIME, _FILLER):
-        text = pattern.sub("", text)
-    text = _GOODS.sub("", text) if is_time else text
-    role = next((role for role, words in _ROLES.items() if words.fullmatch(text)), None)
-    if is_earlier:
-        role = _earlier_role(role, text, is_cumulative=is_cumulative)
-    elif role is Role.OTHER_OUTFLOW and (
-        is_used or (text == "使用" and (is_time or is_cumulative))
-    ):
-        role = Role.SPENT
+    role = _read_role(text, is_time=is_time, is_cumulative=is_cumulative)
     if role is None or not whole or when.is_undated:
         return None
     return BankHeading(
@@ -112,10 +116,29 @@ def read_bank_heading(heading: Heading) -> BankHeading | None:
         is_cumulative=is_cumulative,
         is_yearly=is_yearly,
         is_periodic=is_periodic,
+        # The date in 截至2019年 (up to 2019) ends a total, and is not the column's period.
         is_dated=when != UNKNOWN and not (is_cumulative and "截" in whole),
         is_points=bool(POINTS.search(whole)) and not is_time,
         is_time=is_time,
     )
+
+
+def _read_role(text: str, *, is_time: bool, is_cumulative: bool) -> Role | None:
+    """Strip the words for periods and units from a heading, and look up the role of the rest."""
+    rest = text
+    for pattern in (_EARLIER, _THIS_YEAR, _THIS_PERIOD, _CUMULATIVE, POINTS, _TIME, _FILLER):
+        rest = pattern.sub("", rest)
+    if is_time:
+        rest = _GOODS.sub("", rest)  # 兑换物品时长 is the hours spent on goods
+    role = next((role for role, words in _ROLES.items() if words.fullmatch(rest)), None)
+    if _EARLIER.search(text):
+        return _earlier_role(role, rest, is_cumulative=is_cumulative)
+    # A bare 使用 (use) is vague, but "already used", "hours used" and "total used" are spending.
+    says_already_used = "已用" in text or "已使用" in text
+    says_amount_used = rest == "使用" and (is_time or is_cumulative)
+    if role is Role.OTHER_OUTFLOW and (says_already_used or says_amount_used):
+        return Role.SPENT
+    return role
 
 
 def _earlier_role(role: Role | None, text: str, *, is_cumulative: bool) -> Role | None:
