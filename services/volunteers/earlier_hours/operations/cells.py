@@ -17,6 +17,7 @@ from shared.refusal import Invalid
 DAY_MINUTES = 24 * 60
 TICK = "tick"
 TICKS = frozenset(("√", "✓", "✔", "☑", "✅", "是", "参加", "到", "○", "●", "y", "yes", "v"))
+# Earlier hours. Matches "上年结转", "2018年以前" (before 2018); not "去年同期" (a year ago).
 BALANCE = re.compile(
     r"结转|转入|期初|承前|接上[页年]|往年|历年(?:累计|时)|[上去]年(?!度?同期)|以往|此前|原有|历史累计"
     r"|上[月期]末?(?:结[余存]|余额)|[月年]初(?:结[余存]|余额)"
@@ -24,23 +25,32 @@ BALANCE = re.compile(
     r"|(?:brought|carried) ?(?:forward|over)|previous ?years?",
     re.I,
 )
+# Matches "活动日期:2019-03-05" (date of the activity); not "填表日期:2019-03-05" (filled in on).
 LABELLED_DAY = re.compile(r"(?:活动|服务)(?:日期|时间) ?: *(.+?)(?=[\s,;]+\D+:|$)")
 _ABSENT = frozenset(("×", "✗", "x", "否", "请假", "缺", "缺勤", "缺席", "未参加"))
 _SIGN = re.compile("^[-−–+] ?")
+# Matches "30积分" (points), "5个时间币" (time coins); not "30分钟" (minutes).
 _POINTS_UNIT = re.compile(" ?(?:积分|[个枚]?(?:时间|爱心)?币|点)$")
+# Matches "2019", "2019.0", "2019年度"; not "2019.3".
 _YEAR = re.compile(r"([0-9]{4})(?:\.0)? ?(?:年度?|年?全年)?")
+# Groups: 1 the part of the day, 2 the hour, 3 or 4 the minute, 5 "half past", 6 am or pm.
+# Matches "14:30", "下午2点半", "2:30 pm"; not "2.5".
 _CLOCK = re.compile(
     r"(早上?|[上中下]午|晚上?)? ?t?(\d\d?)(?::(\d\d)(?::\d\d(?:\.\d+)?)?"
     r"|[点时](?:(\d\d?)分?|(半))?)"
     r" ?([ap]m)?"
 )
 _TO = " ?[-–—~至到]+ ?"
+# The text that may follow a date. Matches "上午" (morning), "9:00-11:30"; not "探访" (a visit).
 _TIME_OF_DAY = re.compile(
     rf"(?:[上中下]午|晚上?|全天)? ?(?:{_CLOCK.pattern}(?:{_TO}{_CLOCK.pattern})?)?"
 )
+# Matches "9:00", "9点", "9 am"; not "9".
 _CLOCK_MARK = re.compile(r"\d(?:[:：]\d|点| ?[ap]m)", re.I)
 _NEXT_DAY = re.compile("^(?:次日|第二天|next day) ?")
+# Matches "8:30-11:30 14:00-16:30" (at the space); not "8:30 - 11:30".
 _BETWEEN_RANGES = re.compile(r"\s*[,;、/和及\n]\s*|(?<=[\d点半分m]) +(?=[\d上中下晚])")
+# A Chinese numeral in a date. Matches "三月" (March); not "三八节" (Women's Day).
 _NUMERAL = re.compile(r"[〇零一二三四五六七八九十]+(?=[年月日号])")
 _MONTH_NAMES = (
     *("jan(?:uary)?", "feb(?:ruary)?", "mar(?:ch)?", "apr(?:il)?", "may", "june?", "july?"),
@@ -50,15 +60,24 @@ _NAMED_MONTH = re.compile(rf"\b(?:{'|'.join(f'({name})' for name in _MONTH_NAMES
 _Y = r"((?:19|20)\d\d)"
 _M = r"(1[0-2]|0?[1-9])"
 _D = r"(3[01]|[12]\d|0?[1-9])"
+# Matches "2018-2019", "2019年以后" (after 2019); not "2019.1-2019.6" (within one year).
 _YEAR_RANGE = re.compile(rf"{_Y}[\d年月.]*{_TO}(?!\1){_Y}(?:年度?|学年)?|{_Y}年?及?[以之]后")
+# Groups: 1 the year, 2 or 4 the month, 3 or 5 the day. Matches "2019-3-5", "201903"; not "2019".
 _NUMERIC_DATE = re.compile(rf"{_Y}(?:[-/.]{_M}(?:[-/.]{_D})?|(0[1-9]|1[0-2])([0-3]\d)?)(?![\d月])")
+# Matches "2019年", "19年"; not "20190".
 _YEAR_IN_TEXT = re.compile(rf"(?<![\d.]){_Y}(?!\d|\.\d)(?:年度?|[-/.])?|^([012]\d)年度?")
+# Matches "1-3月", "7、8月"; not "1-3".
 _MONTH_RANGE = re.compile(rf"(?<!\d){_M}月?(?:{_TO}|、){_M}月份?")
+# Group 3 is the end of a range of days. Matches "3月", "3月5日", "3月5日-7日"; not "13月".
 _MONTH_AND_DAY = re.compile(rf"(?<!\d){_M} ?月份?(?: ?{_D}(?!\d)[日号]?({_TO}{_D}[日号])?)?")
+# Matches "3.5", "3/5"; not "3.5小时" (3.5 hours).
 _SHORT_DATE = re.compile(rf"^{_M}([-/.·]){_D}(?!\d| ?(?:个?小时|h|分))[日号]?")
+# The rest of Mar-19, once the month is taken out. Matches "-19"; not "19".
 _SHORT_YEAR = re.compile(r"^[-'/] ?([012]\d)$")
 _DAY = re.compile(rf"^{_D}[日号]$")
+# Matches "第一季度", "Q1"; not "Q12".
 _QUARTER = re.compile(r"第?([一二三四1-4])季度?|(?<![a-z])q([1-4])(?!\d)", re.I)
+# Matches "上半年" (first half-year), "H2"; not "March2".
 _HALF = re.compile(r"([上下])半年|(?<![a-z])h([12])(?!\d)", re.I)
 
 
@@ -90,7 +109,11 @@ class When(NamedTuple):
         return range(self.month, self.month + 1) if self.month else self.months or range(1, 13)
 
     def over(self, general: "When") -> "When":
-        """Fill in the missing parts from a more general statement."""
+        """Fill in the missing parts from a more general statement.
+
+        >>> When(month=3, day=5).over(When(year=2019, month=1)).period
+        '2019-03-05'
+        """
         if general == UNKNOWN:
             return self
         is_divided = self.month or self.months
@@ -166,6 +189,11 @@ def duration_in(unit: str) -> Parse:
 
 @lru_cache(maxsize=4096)
 def read_minutes(text: str, unit: str = HOURS) -> int | None:
+    """Return a duration in whole minutes, or None. ``unit`` applies to a bare number.
+
+    >>> [read_minutes(text) for text in ("2.5", "2:30", "150分钟", "请假")]
+    [150, 150, 150, None]
+    """
     clock = re.fullmatch(r"(\d{1,5}):([0-5]\d)(?::([0-5]\d))?", normalise_code(text))
     if clock and unit == HOURS:
         return int(clock[1]) * 60 + int(clock[2]) + (int(clock[3] or 0) >= 30)
@@ -191,15 +219,28 @@ def parse_grid_cell(text: str, formats: Sequence[str]) -> int | str:
 
 @lru_cache(maxsize=4096)
 def split_when(text: str) -> tuple[When, str]:
-    """Split a heading such as 3月5日河道清理 into its date and the other words."""
+    """Split a heading into its date and the other words.
+
+    >>> when, rest = split_when("2019年3月5日河道清理")
+    >>> when.period, rest
+    ('2019-03-05', '河道清理')
+    >>> split_when("Mar-19")[0].period
+    '2019-03'
+    >>> split_when("Q2")[0].months
+    range(4, 7)
+    >>> split_when("2018-2019")[0].is_undated
+    True
+    """
     text = _NUMERAL.sub(lambda match: numeral_to_digits(match[0]), normalise_code(text))
 
     def take(pattern: re.Pattern[str]) -> re.Match[str] | None:
+        """Search for a pattern, and cut its match out of ``text``."""
         nonlocal text
         if match := pattern.search(text):
             text = f"{text[: match.start()]} {text[match.end() :]}".strip()
         return match
 
+    # Longer forms come first, because 2018-2019 contains a year and 1-3月 contains a month.
     if match := take(_YEAR_RANGE):
         return When(label=match[0], is_undated=True), text
     if match := take(_NUMERIC_DATE):
@@ -212,13 +253,15 @@ def split_when(text: str) -> tuple[When, str]:
         months = range(int(match[1]), int(match[2]) + 1)
         return When(year, months=months, label=match[0], is_undated=not months), text
     if match := take(_MONTH_AND_DAY):
-        return When(year, int(match[1]), 0 if match[3] else int(match[2] or 0)), text
+        is_several_days = bool(match[3])  # 3月5日-7日 is dated only by its month
+        return When(year, int(match[1]), 0 if is_several_days else int(match[2] or 0)), text
     if match := take(_SHORT_DATE):
         is_shortened = match[2] == "." and match[3] in ("1", "2", "3")  # 3.10 shows as 3.1
         return When(year, int(match[1]), 0 if is_shortened else int(match[3])), text
     if match := take(_NAMED_MONTH):
-        short = None if year else take(_SHORT_YEAR)
-        return When(2000 + int(short[1]) if short else year, match.lastindex or 0), text
+        short_year = None if year else take(_SHORT_YEAR)
+        year = 2000 + int(short_year[1]) if short_year else year
+        return When(year, match.lastindex or 0), text  # the pattern has one group for each month
     if match := take(_QUARTER) or take(_HALF):
         return _part_of_year(year, match), text
     match = take(_DAY)
@@ -226,9 +269,14 @@ def split_when(text: str) -> tuple[When, str]:
 
 
 def _part_of_year(year: int, match: re.Match[str]) -> When:
-    length, words, name = (
-        (3, "一二三四", "第{}季度") if match.re is _QUARTER else (6, "上下", "{}半年")
-    )
+    if match.re is _QUARTER:
+        length = 3
+        words = "一二三四"
+        name = "第{}季度"
+    else:
+        length = 6
+        words = "上下"
+        name = "{}半年"
     sign = match[1] or match[2]
     index = words.index(sign) if sign in words else int(sign) - 1
     months = range(1 + length * index, 1 + length * (index + 1))
@@ -258,7 +306,13 @@ def parse_when(text: str, formats: Sequence[str] = ()) -> When:
 
 
 def common_period(periods: Sequence[str]) -> str:
-    """Return the day, month or year that contains all of these, or ""."""
+    """Return the day, month or year that contains all of these, or "".
+
+    >>> common_period(["2019-03-05", "2019-03-12"])
+    '2019-03'
+    >>> common_period(["2019-12", "2020-01"])
+    ''
+    """
     first = periods[0]
     prefixes = (first, first[:7], first[:4], "")
     return next(text for text in prefixes if all(other.startswith(text) for other in periods))
@@ -326,7 +380,11 @@ def parse_length(text: str, formats: Sequence[str] = ()) -> int:
 
 
 def parse_service_count(text: str, _formats: Sequence[str] = ()) -> int:
-    return 1 if is_tick(text) else 0 if is_absence(text) else parse_count(text.removesuffix("天"))
+    if is_tick(text):
+        return 1
+    if is_absence(text):
+        return 0
+    return parse_count(text.removesuffix("天"))
 
 
 def can_read(parse: Parse, text: str) -> bool:
@@ -377,4 +435,8 @@ def stated_months(text: str) -> str | None:
     """Return the month, quarter or half-year of a caption."""
     when, rest = split_when(text)
     is_span = when.months and not re.search("截[至止]|累计|:", rest)
-    return when.label if is_span else None if when.day else stated_month(text)
+    if is_span:
+        return when.label
+    if when.day:
+        return None
+    return stated_month(text)

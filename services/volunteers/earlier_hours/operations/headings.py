@@ -15,26 +15,36 @@ from shared.imports.columns import normalise_code
 from shared.imports.layout import Heading
 
 _UNIT = r"个?小时|分钟|\b(?:hours?|hrs?|minutes?|mins?|h)\b"
+# A word for a duration. Matches "服务时长", "Hours"; not "服务时间" (which may be a date).
 TIME_WORD = re.compile(rf"时长|时数|工时|学时|课时|用时|duration|{_UNIT}", re.I)
+# Matches "累计" (total so far), "截至6月" (up to June); not "合计" (sum).
 CUMULATIVE = re.compile(r"累[计积]|截[至止]|至今|cumulative|running|to date", re.I)
+# Matches "本年累计时长" (this year's hours); not "本年培训时长" (this year's training).
 THIS_YEAR = re.compile(rf"[本今当]年度?(?:志愿|服务|[累合]计|数|\W|{TIME_WORD.pattern})*")
+# Numbers that are no hours. Matches "服务次数" (count), "积分" (points), "Age"; not "服务时长".
 OTHER_MEASURE = re.compile(
     r"次数|[人场]次|积分|得分|分数|分值|评分|[人天户场月]数|年龄|工龄|星级|等级|排名|名次|金额|补[贴助]"
     r"|币|[序编学工户卡]号|^序$|电话|手机|号码|证号|出生|生日|注册|加入|入[队党会]|年限|年级|班级|备注|率|比例"
     r"|^[次元岁]$|[(/][次元岁人天场]\)?$|\b(?:count|times|points|age|rank|score|no|id)\b",
     re.I,
 )
+# Hours that are no service. Matches "兑换时长" (spent), "目标时长" (target); not "服务时长".
 NOT_SERVED = re.compile(
     r"兑换|剩余|余额|可用|已用|消费|平均|[人月年]均|目标|计划|应[服完]|差额|^(?:当前|期末)?结[余存]"
 )
+# Matches "午休" (lunch break), "扣除时长" (deducted hours); not "休息日" (day off).
 DEDUCTED = re.compile(r"(?:扣[减除]?|核减|午休|休息|迟到|早退|请假)(?:$|[时分小(（])|deduct", re.I)
+# Matches "星期一", "(一)" (both Monday); not "一月" (January).
 WEEKDAY = re.compile(r"\(?(?:星期|礼拜|周)[一二三四五六日天几]?\)?|\(?[一二三四五六日]\)?")
+# Matches "合计" (sum), "总时长" (total hours); not "总结会" (review meeting).
 _TOTAL = re.compile(
     r"[合总小共]计|汇总|全年|总(?=时|服务|志愿|工时|小时|数|$)|\b(?:sub)?total\b", re.I
 )
+# The length of an activity. Matches "每次2小时" (2 hours each); not "时长(小时)" (in hours).
 _LENGTH = re.compile(
     r"(?:每[次场])? ?((?:\d+(?:\.\d+)?|[一两三四半])(?:个半?)? ?(?:小时|分钟|h\b))", re.I
 )
+# Generic words. Matches "志愿服务时长", "本月" (this month); not "河道清理" (a clean-up).
 _FILLER = re.compile(
     rf"(?:志愿者?)?(?:服务)?(?:时长|时数|时间|工时|{_UNIT})数?|单位:?|^(?:志愿者?)?服务|[本当][次月期日]"
     r"|[本今当]年度?|各?月份|年[度份]|日期|(?:各项?)?(?:活动|项目)(?:名称)?$|情况|统计表?|明细|duration"
@@ -69,6 +79,43 @@ class Meaning(NamedTuple):
         return self.is_time or ((self.is_balance or self.is_total) and not self.is_other)
 
 
+def _clean_lines(lines: tuple[str, ...]) -> list[str]:
+    """Remove spaces before Chinese characters, the prefix of ``in_2019``, and a day's weekday.
+
+    >>> _clean_lines(("时 长", "3月5日（周二）"))
+    ['时长', '3月5日']
+    """
+    parts = [re.sub(r"\s+(?=[^\x00-\x7f])|^in_", "", normalise_code(line)) for line in lines]
+    has_day = any(re.search(r"\d[日号]|^\d\d?(?:[-/.]\d|$)", part) for part in parts)
+    if not has_day:
+        return parts
+    final_weekday = rf"(?:^|(?<=[日号])|(?=[(周星]))(?:{WEEKDAY.pattern})$"
+    return [re.sub(final_weekday, "", part) for part in parts]
+
+
+def _strip_common_words(text: str) -> str:
+    """Remove the words for hours and totals, and the punctuation that they leave behind.
+
+    >>> _strip_common_words("线上服务时长合计(小时)")  # total of online service, in hours
+    '线上'
+    """
+    for pattern in (_TOTAL, CUMULATIVE, _FILLER):
+        text = pattern.sub("", text)
+    text = re.sub(r"\(\s*\)", "", text).strip(" -_/:*、·底末")
+    return text.strip("()") if text.startswith("(") else text
+
+
+def _names_other_measure(lines: list[str]) -> bool:
+    """Check for numbers that are no durations. The lowest line that names a measure decides."""
+    for line in reversed(lines):
+        if TIME_WORD.search(line):
+            is_price = re.search("元 ?[/每]|单价", line)  # as in 元/小时 (yuan an hour)
+            return bool(is_price)
+        if OTHER_MEASURE.search(line):
+            return True
+    return False
+
+
 def is_plain_duration(heading: Heading) -> bool:
     """Check for a heading of nothing but words for hours and totals, such as 本年累计时长."""
     meaning = read_heading(heading.parts)
@@ -79,12 +126,15 @@ def is_plain_duration(heading: Heading) -> bool:
 
 @lru_cache(maxsize=1024)
 def read_heading(lines: tuple[str, ...]) -> Meaning:
-    """Combine the lines of a heading, of which a lower one is more specific."""
-    parts = [re.sub(r"\s+(?=[^\x00-\x7f])|^in_", "", normalise_code(part)) for part in lines]
-    if any(re.search(r"\d[日号]|^\d\d?(?:[-/.]\d|$)", part) for part in parts):
-        parts = [
-            re.sub(rf"(?:^|(?<=[日号])|(?=[(周星]))(?:{WEEKDAY.pattern})$", "", p) for p in parts
-        ]
+    """Combine the lines of a heading, of which a lower one is more specific.
+
+    >>> meaning = read_heading(("2019年", "3月5日河道清理（2小时）"))  # a clean-up of two hours
+    >>> meaning.when.period, meaning.title, meaning.tick_minutes
+    ('2019-03-05', '河道清理', 120)
+    >>> read_heading(("3月", "次数")).is_other  # the number of services in March
+    True
+    """
+    parts = _clean_lines(lines)
     when = UNKNOWN
     number = 0
     length = 0
@@ -98,18 +148,12 @@ def read_heading(lines: tuple[str, ...]) -> Meaning:
             length = read_minutes(match[1]) or 0
         own, rest = split_when(_LENGTH.sub("", part))
         when = own.over(when)
-        bare = _FILLER.sub("", CUMULATIVE.sub("", _TOTAL.sub("", rest)))
-        word = re.sub(r"\(\s*\)", "", bare).strip(" -_/:*、·底末")
-        word = word.strip("()") if word.startswith("(") else word
-        measure = word if word and re.search("时长|时数|工时|时间", rest) else measure
-        words += [word] * bool(word)
+        if word := _strip_common_words(rest):
+            words.append(word)
+            if re.search("时长|时数|工时|时间", rest):
+                measure = word
     text = " ".join(parts)
-    kinds = (
-        part for part in reversed(parts) if TIME_WORD.search(part) or OTHER_MEASURE.search(part)
-    )
-    kind = next(kinds, "")
-    is_other = bool(OTHER_MEASURE.search(kind)) and not TIME_WORD.search(kind)
-    is_other |= bool(re.search("元 ?[/每]|单价", kind))
+    is_other = _names_other_measure(parts)
     is_balance = any(map(BALANCE.search, parts))
     return Meaning(
         when=when,

@@ -15,7 +15,7 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     holds_weekdays,
 )
 from shared.imports.choices import Choices
-from shared.imports.layout import Layout
+from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Tick
 from shared.imports.reading.defaults import is_twin, list_free
 from shared.imports.reading.meanings import units_in_heading
@@ -23,6 +23,7 @@ from shared.imports.reading.proposals import offer_column
 from shared.imports.units import looks_like_duration
 from shared.parsing.numbers import HOURS, MINUTES
 
+# Matches "加班" (overtime), "延时" (extension); not "参加" (took part).
 _ADDED = re.compile("(?<!参)加|延[时长]|overtime", re.I)
 _MAX_SMALL = 120
 _MAX_LIKELY_HOURS = 4
@@ -30,34 +31,62 @@ _MAX_VALUES = 500
 
 
 def offer_adjustments(layout: Layout, meanings: Meanings) -> Iterator[Tick]:
-    """Offer each column of small numbers or durations. None applies until it is accepted."""
-    asked = {n for q in layout.open_questions for o in q.options for n in o.choices.headings}
-    for heading in (item for item in list_free(layout) if item.name not in asked):
-        name = heading.name
-        is_deducted = bool(DEDUCTED.search(name))
-        is_added = bool(_ADDED.search(name))
-        is_other = meanings[heading].is_other and not re.search("率|比例", name)
-        is_other |= holds_weekdays(layout, heading) and not (is_deducted or is_added)
-        if is_other or MONEY.search(name) or NOT_SERVED.search(name) or name.endswith("号"):
+    """Offer each column of small numbers or durations. None applies until it is accepted.
+
+    For example, 30 under 午休 (lunch break) is offered as a deduction of 30 minutes.
+    """
+    already_asked = {
+        name
+        for question in layout.open_questions
+        for option in question.options
+        for name in option.choices.headings
+    }
+    for heading in list_free(layout):
+        if heading.name in already_asked or _is_unrelated(heading, meanings):
             continue
-        texts = [*dict.fromkeys(filled(layout, heading))][:_MAX_VALUES]
-        if not (sizes := {text: size for text in texts if (size := _size(text, is_deducted))}):
-            continue
-        largest = max(sizes.values())
-        hours = layout.headings_of(*DURATION_FIELDS)
-        if not (is_deducted or is_added) and (
-            largest > _MAX_SMALL or any(is_twin(layout, used, heading) for used in hours)
-        ):
-            continue
-        field = "additions" if is_added and not is_deducted else "deductions"
-        column = next(column for column in COLUMNS if column.name == field)
-        stated = units_in_heading(heading, column)
-        units = {name: min(stated, default=MINUTES if largest > _MAX_LIKELY_HOURS else HOURS)}
-        tick = offer_column(replace(layout, units=units), heading, column, next(iter(sizes)))
-        zh = f"{tick.zh}；否则时长不变"
-        en = f"{tick.en}; otherwise the hours stay as they are"
-        on = tick.on | Choices(units={} if stated else units)
-        yield Tick(zh, en, on, tick.off, is_on=False, is_open=is_deducted or is_added)
+        if offer := _offer_adjustment(layout, heading):
+            yield offer
+
+
+def _is_unrelated(heading: Heading, meanings: Meanings) -> bool:
+    """Check for a heading of counts, money, balances or identifiers. A rate is still offered."""
+    name = heading.name
+    is_rate = re.search("率|比例", name)
+    if meanings[heading].is_other and not is_rate:
+        return True
+    return bool(MONEY.search(name) or NOT_SERVED.search(name) or name.endswith("号"))
+
+
+def _offer_adjustment(layout: Layout, heading: Heading) -> Tick | None:
+    """Build the offer for one column, or return None if its cells are no adjustments."""
+    is_deducted = bool(DEDUCTED.search(heading.name))
+    is_added = bool(_ADDED.search(heading.name))
+    is_named = is_deducted or is_added
+    if not is_named and holds_weekdays(layout, heading):
+        return None
+    texts = [*dict.fromkeys(filled(layout, heading))][:_MAX_VALUES]
+    sizes = {text: size for text in texts if (size := _size(text, is_deducted))}
+    if not sizes:
+        return None
+    largest = max(sizes.values())
+    if not is_named and (largest > _MAX_SMALL or _repeats_hours(layout, heading)):
+        return None
+
+    field = "additions" if is_added and not is_deducted else "deductions"
+    column = next(column for column in COLUMNS if column.name == field)
+    stated_units = units_in_heading(heading, column)
+    likely_unit = MINUTES if largest > _MAX_LIKELY_HOURS else HOURS
+    units = {heading.name: min(stated_units, default=likely_unit)}
+    example = next(iter(sizes))
+    tick = offer_column(replace(layout, units=units), heading, column, example)
+    zh = f"{tick.zh}；否则时长不变"
+    en = f"{tick.en}; otherwise the hours stay as they are"
+    on = tick.on | Choices(units={} if stated_units else units)  # accepting confirms a guessed unit
+    return Tick(zh, en, on, tick.off, is_on=False, is_open=is_named)
+
+
+def _repeats_hours(layout: Layout, heading: Heading) -> bool:
+    return any(is_twin(layout, hours, heading) for hours in layout.headings_of(*DURATION_FIELDS))
 
 
 def _size(text: str, may_be_range: bool) -> float:

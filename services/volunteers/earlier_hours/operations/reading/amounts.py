@@ -1,4 +1,9 @@
-"""Read the dated amounts of one row."""
+"""Read the dated amounts of one row, following the plan that ``interpret`` made for its table.
+
+An *amount* is a number of minutes with a period and an activity. Under 2019年3月 | 2019年4月 | 合计
+(total), the row 2 | 3 | 5 gives 120 minutes in 2019-03 and 180 in 2019-04. The total is only
+checked. A row whose ``findings`` is None has no plan, because a mapping file names its columns.
+"""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -94,9 +99,9 @@ def read_amounts(row: ParsedRow) -> list[Amount]:
     if is_shared and not plan.is_per_person:
         _require_sharing(row)
     amounts = plan.adjusted.get(row.number)
-    return [
-        item for item in (read_own_amounts(row) if amounts is None else amounts) if item.minutes
-    ]
+    if amounts is None:
+        amounts = read_own_amounts(row)
+    return [amount for amount in amounts if amount.minutes]
 
 
 def read_own_amounts(row: ParsedRow) -> list[Amount]:
@@ -139,16 +144,30 @@ def _read_bank_cells(row: ParsedRow, bank: Bank) -> list[Amount]:
         return []
     figures = read_figures(row, bank)
     if bank.derives_service:
-        if field := find_unreadable(row):
-            raise CellUnreadable(field=field, zh="小时数，如 2.5", en="hours, such as 2.5")
-        spent = figures.spent if figures.spent_total is None else figures.spent_total
-        return [Amount("total", "", max((figures.balance or 0) + spent, 0))]
-    served = [_amount("change", read_when(row), figures.served, row)] if figures.served else []
-    try:
-        served += _read_cells(row) if bank.has_service_columns else []
-    except HoursMissing:
-        if figures == Figures() and bank.is_carried and not bank.is_passbook:
-            raise
+        return [_derive_service(row, figures)]
+    served: list[Amount] = []
+    if figures.served:
+        served.append(_amount("change", read_when(row), figures.served, row))
+    if bank.has_service_columns:
+        try:
+            served += _read_cells(row)
+        except HoursMissing:
+            # A row needs no hours if it has other figures, or is a line of a passbook.
+            if figures == Figures() and bank.is_carried and not bank.is_passbook:
+                raise
+    return _add_earlier_service(served, figures, bank)
+
+
+def _derive_service(row: ParsedRow, figures: Figures) -> Amount:
+    """Compute the hours of a row that lists none: 7 left and 3 spent mean that 10 were served."""
+    if field := find_unreadable(row):
+        raise CellUnreadable(field=field, zh="小时数，如 2.5", en="hours, such as 2.5")
+    spent = figures.spent if figures.spent_total is None else figures.spent_total
+    return Amount("total", "", max((figures.balance or 0) + spent, 0))
+
+
+def _add_earlier_service(served: list[Amount], figures: Figures, bank: Bank) -> list[Amount]:
+    """Add the hours from before a row: the rest of its all-time total, or its opening balance."""
     brought = Amount("opening", "", figures.opening or 0, bank.opening_title, is_balance=True)
     if figures.served_total is not None and figures.served_total >= _sum(served):
         earlier = figures.served_total - _sum(served)
@@ -161,8 +180,8 @@ def _read_bank_cells(row: ParsedRow, bank: Bank) -> list[Amount]:
 def _read_cells(row: ParsedRow) -> list[Amount]:
     """Return the amounts in a row's cells, zeros included. Raises Invalid.
 
-    They come from its columns per period or activity, or else its credit and honorary hours, or
-    else its total. The others of these must agree.
+    A row can state its hours in three ways: in columns per period or activity, as credit and
+    honorary hours, or as one total. The first that it has is imported, and the others must agree.
     """
     plan = plan_of(row)
     values = row.values
@@ -176,31 +195,53 @@ def _read_cells(row: ParsedRow) -> list[Amount]:
         if values[name] is not None
     ]
     column, minutes = _read_total(row, plan)
-    total = [] if minutes is None else [_amount(column, when, minutes, row)]
-    if not total and column not in row.present:
+    total: list[Amount] = []
+    if minutes is not None:
+        total = [_amount(column, when, minutes, row)]
+    elif column not in row.present:
         total = _build_amounts(row, when, plan)
+
     statements = [amounts for amounts in (served, kinds, total) if amounts]
     if not statements:
+        # A grid's row may be blank, unless it has time to deduct or add.
         is_adjusted = any(part.field in _SIGNS and part.value for part in row.parts)
         if (balances or plan.slots) and not is_adjusted:
             return balances
         raise HoursMissing(field=column)
-    parts, *others = statements
-    own = _sum(parts)
+
+    parts, *restatements = statements
+    stated = _sum(parts)
     balance = _sum(balances)
     if parts is total and column == "total" and balance:  # the total includes the balance
-        if own < balance:
+        if stated < balance:
             raise TotalDiffers(field=column, hours=round(balance / 60, 2))
-        parts = [total[0]._replace(minutes=own - balance)]
-    is_grid = parts is served
+        parts = [total[0]._replace(minutes=stated - balance)]
     parts = _adjust(parts, row)
-    sums = own, own + balance, _sum(parts), _sum(parts) + balance
-    for other in others:  # each part may have been rounded
-        if all(abs(_sum(other) - sum_) > len(parts) for sum_ in sums):
-            raise _refuse_total(other[0].column, plan.headings.get(other[0].column, ""), own)
-    if is_grid and total and _are_months_of_unknown_year(served, plan):
+    for restatement in restatements:
+        _check_restatement(restatement, parts, plan, unadjusted=stated, balance=balance)
+    if served and total and _are_months_of_unknown_year(served, plan):
         parts = [total[0]._replace(minutes=_sum(parts))]
     return balances + parts
+
+
+def _check_restatement(
+    restatement: Sequence[Amount],
+    parts: Sequence[Amount],
+    plan: TableInterpretation,
+    *,
+    unadjusted: int,
+    balance: int,
+) -> None:
+    """Raise TotalDiffers unless a second statement of a row's hours equals the sum of its parts.
+
+    It may be the sum before or after deductions, and with or without the balance brought forward.
+    """
+    adjusted = _sum(parts)
+    accepted = unadjusted, unadjusted + balance, adjusted, adjusted + balance
+    tolerance = len(parts)  # each part may have been rounded to a whole minute
+    if all(abs(_sum(restatement) - minutes) > tolerance for minutes in accepted):
+        column = restatement[0].column
+        raise _refuse_total(column, plan.headings.get(column, ""), unadjusted)
 
 
 def _adjust(amounts: list[Amount], row: ParsedRow) -> list[Amount]:
@@ -260,26 +301,47 @@ def _sum(amounts: Sequence[Amount]) -> int:
 
 
 def _amount(column: str, when: When, minutes: int, row: ParsedRow, title: str = "") -> Amount:
-    """Build an amount. Raises YearMissing, DayUnreadable."""
-    if not (when.year or when.is_undated) and (question := plan_of(row).year_question):
-        if when.month or when.months:
-            raise YearMissing(field="date").asking(question)
-    elif not when.year and when.month and row.findings is None:
-        raise YearMissing(field="date")
-    if when.year and when.month and when.day:
+    """Build an amount. ``title`` is its column's activity. Raises YearMissing, DayUnreadable."""
+    if not when.year:
+        _check_missing_year(when, row)
+    elif when.month and when.day:
         try:
             date(when.year, when.month, when.day)
         except ValueError:
             raise DayUnreadable(field="date") from None
-    own_title = row.values["title"] or ""
+
+    row_title = row.values["title"] or ""
     is_balance = when.is_undated and bool(BALANCE.search(when.label))
-    if own_title and len(own_title) < 9 and not when.month and BALANCE.match(own_title[-4:]):
-        when, is_balance = UNKNOWN, True  # a row for the balance brought forward
-    words = [when.label] if is_balance and when.label else [own_title, title, when.label]
-    if when.month and not when.year:  # it still tells one month's hours from the next one's
-        words.append(f"{when.month}月" + f"{when.day}日" * bool(when.day))
+    if row_title and not when.month and _names_balance(row_title):
+        when = UNKNOWN
+        is_balance = True
+
+    words = [when.label] if is_balance and when.label else [row_title, title, when.label]
+    if when.month and not when.year:  # the title still tells one month's hours from the next one's
+        words.append(f"{when.month}月{when.day}日" if when.day else f"{when.month}月")
     title = " ".join(filter(None, words))[:200]
-    return Amount(column, when.period, minutes, title, column == "honorary", is_balance)
+    is_honorary = column == "honorary"
+    return Amount(column, when.period, minutes, title, is_honorary, is_balance)
+
+
+def _check_missing_year(when: When, row: ParsedRow) -> None:
+    """Raise YearMissing for a month without a year, unless the plan imports it undated."""
+    if not when.is_undated and (question := plan_of(row).year_question):
+        if when.month or when.months:
+            raise YearMissing(field="date").asking(question)
+    elif when.month and row.findings is None:
+        raise YearMissing(field="date")
+
+
+def _names_balance(activity: str) -> bool:
+    """Check whether a row's activity says that the row is a balance brought forward.
+
+    >>> _names_balance("上年结转")  # brought forward from last year
+    True
+    >>> _names_balance("往年困难户回访")  # visiting the poor households of earlier years
+    False
+    """
+    return len(activity) < 9 and bool(BALANCE.match(activity[-4:]))
 
 
 def _read_total(row: ParsedRow, plan: TableInterpretation) -> tuple[str, int | None]:
@@ -302,30 +364,44 @@ def _read_total(row: ParsedRow, plan: TableInterpretation) -> tuple[str, int | N
 def _build_amounts(row: ParsedRow, when: When, plan: TableInterpretation) -> list[Amount]:
     """Return the amounts of a row that states no duration, one for each day of its times."""
     values = row.values
-    days = defaultdict[When, list[Span]](list)
     if values["service_length"] is not None and "service_counts" not in row.present:
         return [_amount("service_length", when, values["service_length"], row)]
+
+    # Spans without a day of their own are filed under UNKNOWN, and get the row's date.
+    days = _read_repeated_spans(row, plan)
+    if values["times"]:
+        days[UNKNOWN] += values["times"]
+    start_only_dates_row = "amounts" in row.present and "end" not in row.present
+    has_pair = (values["start"] or values["end"]) and not start_only_dates_row
+    if has_pair and (plan.adds_pair or not days):
+        days[UNKNOWN].append((values["start"], values["end"]))
+    has_other_source = {"amounts", "service_counts", "credit", "honorary"} & {*row.present}
+    if not (days or has_other_source) and values["date"] and values["date"].clock:
+        days[UNKNOWN] += parse_time_ranges(values["date"].clock)  # as in 2019-03-05 9:00-11:30
+
+    column = next((name for name in ("times", "end") if name in row.present), "date")
+    return [
+        _amount(column, _within(day, when), sum_spans(spans, row, column), row)
+        for day, spans in days.items()
+    ]
+
+
+def _read_repeated_spans(
+    row: ParsedRow, plan: TableInterpretation
+) -> defaultdict[When, list[Span]]:
+    """Group by day the times of a row that has several starts and ends, or several ranges."""
+    days = defaultdict[When, list[Span]](list)
     cells = {part.heading.name: part.value for part in row.parts}
     for start, end in plan.pairs:
         if start in cells or end in cells:
-            own = cells[start].when if start in cells else UNKNOWN
-            day = own._replace(clock="").over(plan.slots.get(start, Slot()).when)
+            cell_date = cells[start].when if start in cells else UNKNOWN
+            heading_date = plan.slots.get(start, Slot()).when
+            day = cell_date._replace(clock="").over(heading_date)
             days[day].append((cells.get(start), cells.get(end)))
-    for part in (part for part in row.parts if part.field == "times"):
-        days[plan.slots.get(part.heading.name, Slot()).when] += part.value
-    if values["times"]:
-        days[UNKNOWN] += values["times"]
-    only_dates = "amounts" in row.present and "end" not in row.present
-    if (values["start"] or values["end"]) and not only_dates and (plan.adds_pair or not days):
-        days[UNKNOWN].append((values["start"], values["end"]))
-    column = next((name for name in ("times", "end") if name in row.present), "date")
-    has_others = {"amounts", "service_counts", "credit", "honorary"} & {*row.present}
-    if not (days or has_others) and values["date"] and values["date"].clock:
-        days[UNKNOWN] += parse_time_ranges(values["date"].clock)
-    return [
-        _amount(column, _within(own, when), sum_spans(spans, row, column), row)
-        for own, spans in days.items()
-    ]
+    for part in row.parts:
+        if part.field == "times":
+            days[plan.slots.get(part.heading.name, Slot()).when] += part.value
+    return days
 
 
 def _read_grid(row: ParsedRow, when: When, plan: TableInterpretation) -> list[Amount]:
@@ -339,6 +415,7 @@ def _read_grid(row: ParsedRow, when: When, plan: TableInterpretation) -> list[Am
         title = cells.get(slot.title_heading, slot.title)
         amount = _amount(part.field, own, _minutes_in(part, slot, row), row, title)
         if others := [plan.slots[other] for other in plan.spans.get((row.number, name), ())]:
+            # A cell that is merged across columns gets the period that contains them all.
             periods = [amount.period, *(_within(other.when, when).period for other in others)]
             amount = amount._replace(period=common_period(periods), title="")
         amounts[name] = amount._replace(is_honorary=slot.is_honorary)
@@ -347,6 +424,7 @@ def _read_grid(row: ParsedRow, when: When, plan: TableInterpretation) -> list[Am
             continue
         sums = [_sum([amounts[item] for item in amounts if _is_in(item, c, plan)]) for c in covers]
         if own != UNKNOWN and not sums[0]:
+            # A quarter whose months have no hours is imported in their place.
             amounts[name] = _amount("subtotals", _within(own, when), minutes, row)
         elif all(abs(minutes - sum_) > len(covers[0]) for sum_ in sums):
             raise _refuse_total("subtotals", name, sums[0])

@@ -1,4 +1,8 @@
-"""Count each hour once where rows restate others: shared totals, running totals and balances."""
+"""Count each hour once where rows restate others: shared totals, running totals and balances.
+
+For example, running totals of 2, 5 and 9 hours are services of 2, 3 and 4 hours. The rules store a
+row's corrected amounts in ``plan.adjusted``, and those are imported instead of its cells.
+"""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -36,31 +40,47 @@ Series = list[tuple[Service, Amount]]
 
 
 def share_totals(workbook: Workbook) -> None:
-    """File a total that stands for several rows under what those rows have in common."""
+    """File a total that stands for several rows under what those rows have in common.
+
+    One cell of 5 hours beside the rows for 2019-03-05 and 2019-03-12 becomes 5 hours in 2019-03.
+    """
+    for group in _group_by_total(workbook.services()):
+        if len(group) > 1 and group[0].own:
+            _share_total(group)
+
+
+def _group_by_total(services: Sequence[Service]) -> list[list[Service]]:
+    """Group each row that has hours with the rows below it that share them."""
     groups: list[list[Service]] = []
-    for service in workbook.services():
+    for service in services:
         first = groups[-1][0] if groups else None
         if service.own is not None or first is None or first.layout is not service.layout:
             groups.append([service])
-        elif service.origin or (
-            service.layout.headings_of("total") and service.person == first.person
-        ):
-            groups[-1].append(service)
-    for first, *others in (group for group in groups if len(group) > 1 and group[0].own):
-        plan = first.plan
-        group = [first, *others]
-        if len({service.person for service in group}) > 1:
-            plan.unassignable |= {service.number for service in group}
             continue
-        period = common_period([service.period for service in group])
-        title = "、".join(dict.fromkeys(filter(None, (service.title for service in group))))
-        plan.adjusted |= {service.number: [] for service in others}
-        plan.adjusted[first.number] = [
-            amount._replace(period=period, title=title if len(title) <= 200 else "")
-            for amount in first.amounts
-        ]
-        if not period and any(service.period for service in group):
-            plan.row_notes[first.number] = "spans_years"
+        is_merged = bool(service.origin)
+        if is_merged or (service.layout.headings_of("total") and service.person == first.person):
+            groups[-1].append(service)
+    return groups
+
+
+def _share_total(group: Sequence[Service]) -> None:
+    """Give the total to the group's first row, unless the rows are those of several people."""
+    first, *others = group
+    plan = first.plan
+    if len({service.person for service in group}) > 1:
+        plan.unassignable |= {service.number for service in group}
+        return
+    period = common_period([service.period for service in group])
+    activities = dict.fromkeys(service.title for service in group if service.title)
+    title = "、".join(activities)
+    if len(title) > 200:
+        title = ""
+    plan.adjusted |= {service.number: [] for service in others}
+    plan.adjusted[first.number] = [
+        amount._replace(period=period, title=title) for amount in first.amounts
+    ]
+    if not period and any(service.period for service in group):
+        plan.row_notes[first.number] = "spans_years"
 
 
 def resolve_running_totals(workbook: Workbook) -> None:
@@ -68,13 +88,16 @@ def resolve_running_totals(workbook: Workbook) -> None:
     people = [series for rows in workbook.by_person() if len(series := _series(rows)) > 1]
     if not people:
         return
-    layout = people[0][0][0].layout
+    first_service, _ = people[0][0]
+    layout = first_service.layout
     rule = layout.answers.get(RUNNING)
     if rule not in [option[0] for option in _OPTIONS]:
         if _may_be_running(people):
             layout.ask(_ask_about_series(people[0]))
         return
-    for series in people if rule != _OWN else ():
+    if rule == _OWN:
+        return
+    for series in people:
         results = _last_only(series) if rule == _LAST else _differences(series, rule)
         for service, _ in series:
             service.plan.adjusted[service.number] = [a for a in service.amounts if a.is_balance]
@@ -102,6 +125,7 @@ def _may_be_running(people: Sequence[Series]) -> bool:
     rising = [item.minutes <= other.minutes for item, other in steps]
     within = [item.minutes <= other.minutes for item, other in steps if _is_same_year(item, other)]
     if any(service.plan.is_cumulative for series in people for service, _ in series):
+        # Either two thirds of the steps hold or rise, or totals fall only when a year ends.
         return 3 * sum(rising) >= 2 * len(rising) or (bool(within) and all(within))
     is_repeated = all(
         item.minutes == other.minutes and _is_same_year(item, other) for item, other in steps
@@ -114,12 +138,17 @@ def _is_same_year(first: Amount, second: Amount) -> bool:
 
 
 def _last_only(series: Series) -> list[Amount]:
+    """Keep only the last total, dated by the period that contains the whole series."""
     amounts = [amount for _, amount in series]
     last = amounts[-1]._replace(period=common_period([item.period for item in amounts]), title="")
     return [*(amount._replace(minutes=0) for amount in amounts[:-1]), last]
 
 
 def _differences(series: Series, rule: str | None) -> list[Amount]:
+    """Turn running totals into the hours of each step: 2, 5, 9 into 2, 3, 4.
+
+    A total below an earlier one gives no hours, and its row gets a warning.
+    """
     results = []
     previous = None
     highest = 0
@@ -147,7 +176,10 @@ def _ask_about_series(series: Series) -> Question:
 
 
 def net_balances(workbook: Workbook) -> None:
-    """Reduce a balance brought forward by the earlier hours that the file itself lists."""
+    """Reduce a balance brought forward by the earlier hours that the file itself lists.
+
+    If the sheet for 2018 lists 10 hours, and the sheet for 2019 brings forward 12, only 2 are new.
+    """
     for services in workbook.by_person():
         earlier = 0
         seen = {0}
@@ -177,13 +209,14 @@ def check_running_totals(workbook: Workbook) -> None:
             for scope in _scopes(service):
                 totals[scope] += sum(amount.minutes for amount in service.amounts)
         sums: Counter[object] = Counter()
-        offset = 0
+        offset = 0  # the last reported difference, so that the rows after it get no warning for it
         is_first = True
         for service in services:
             for scope in _scopes(service):
                 sums[scope] += sum(amount.minutes for amount in service.amounts)
             if service.running is None:
                 continue
+            # The column may hold the row's own hours, or a scope's sum: so far, or in all.
             expected = [sums[None] + offset, service.served]
             expected += [of[scope] for of in (sums, totals) for scope in _scopes(service)]
             if all(abs(service.running - minutes) > ROUNDING_MINUTES for minutes in expected):

@@ -16,7 +16,11 @@ from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Question, answer
 from shared.rotas.dates import read_weekdays
 
+# Matches "2019-03-01", "2019/3/1"; not "2019-03-05".
+_FIRST_OF_MONTH = re.compile(r"\d{4}\D\d\d?\D0?1")
+# Matches "星期一", "周一" (both Monday); not "第一周" (week one).
 _WEEKDAY = re.compile("(?:星期|礼拜|周)[一二三四五六日天]")
+# Matches "本周" (this week), "第3周" (week 3), "3月5日" (a day); not "2019年3月" (a month).
 _ONE_WEEK = re.compile(r"[本这上下]周|第.{1,3}周|\d[日号]|\d\.\d\d? ?[-–—~至]")
 _WEEKLY = "weekly"
 
@@ -44,27 +48,66 @@ def date_numbers(layout: Layout, meanings: Meanings, candidates: Sequence[Headin
 def continue_years(layout: Layout, meanings: Meanings, candidates: Sequence[Heading]) -> None:
     """Give 12月 the year of 2019年11月 before it, and the 1月 after it the next year."""
     monthly = [item for item in candidates if meanings[item].when.month]
-    whens = [meanings[item].when for item in monthly]
-    are_firsts = len({when[:2] for when in whens}) == len(whens) > 1
-    if are_firsts and all(re.fullmatch(r"\d{4}\D\d\d?\D0?1", item.parts[-1]) for item in monthly):
-        whens = [when._replace(day=0) for when in whens]  # months typed as dates
-    for index, heading in enumerate(monthly):  # spreadsheets show 2019.10 as 2019.1
-        if any(re.fullmatch(r"\d{4}\.1", part) for part in heading.parts):
-            year = whens[index].year
-            before = [w.month for w in whens[:index] if w.year == year and w.month > 1]
-            after = [w.month for w in whens[index + 1 :] if w.year == year and w.month > 1]
-            is_october = before[-1] < 10 if before else bool(after) and after[0] > 10
-            whens[index] = When(year, 10 if is_october else 1 if len(whens) > 1 else 0)
-    turns = [0]
-    for first, second in pairwise(whens):
-        turns.append(turns[-1] + (first.month - second.month > 5))
-    if turns[-1] and not any(when.year for when in whens):
-        whens[0] = whens[0]._replace(year=_first_year(layout, monthly))
-    known = [index for index, when in enumerate(whens) if when.year]
+    dates = _read_months(monthly, meanings)
+    new_years = _count_new_years(dates)
+    if new_years[-1] and not any(when.year for when in dates):
+        dates[0] = dates[0]._replace(year=_first_year(layout, monthly))
+    with_year = [index for index, when in enumerate(dates) if when.year]
     for index, heading in enumerate(monthly):
-        anchor = max((item for item in known if item <= index), default=min(known, default=-1))
-        year = whens[anchor].year + turns[index] - turns[anchor] if known else 0
-        meanings[heading] = meanings[heading]._replace(when=whens[index]._replace(year=year))
+        year = 0
+        if with_year:
+            # Count from the nearest year on the left, or else from the first on the right.
+            anchor = max((other for other in with_year if other <= index), default=with_year[0])
+            year = dates[anchor].year + new_years[index] - new_years[anchor]
+        meanings[heading] = meanings[heading]._replace(when=dates[index]._replace(year=year))
+
+
+def _read_months(monthly: Sequence[Heading], meanings: Meanings) -> list[When]:
+    """Return the headings' dates, correcting two ways in which spreadsheets distort months."""
+    dates = [meanings[item].when for item in monthly]
+    months = {(when.year, when.month) for when in dates}
+    is_one_per_month = len(dates) > 1 and len(months) == len(dates)
+    if is_one_per_month and all(_FIRST_OF_MONTH.fullmatch(item.parts[-1]) for item in monthly):
+        dates = [when._replace(day=0) for when in dates]  # months entered as dates
+    for index, heading in enumerate(monthly):
+        if any(re.fullmatch(r"\d{4}\.1", part) for part in heading.parts):
+            dates[index] = When(dates[index].year, _choose_january_or_october(dates, index))
+    return dates
+
+
+def _choose_january_or_october(dates: Sequence[When], index: int) -> int:
+    """Return the month of the heading 2019.1, which is also how spreadsheets show 2019.10.
+
+    The neighbouring columns decide. Without any, the month is unknown, which is 0.
+
+    >>> _choose_january_or_october([When(2019, 9), When(2019, 1)], index=1)
+    10
+    >>> _choose_january_or_october([When(2019, 1), When(2019, 2)], index=0)
+    1
+    """
+    if len(dates) == 1:
+        return 0
+    year = dates[index].year
+    before = [when.month for when in dates[:index] if when.year == year and when.month > 1]
+    after = [when.month for when in dates[index + 1 :] if when.year == year and when.month > 1]
+    if before:
+        return 10 if before[-1] < 10 else 1
+    return 10 if after and after[0] > 10 else 1
+
+
+def _count_new_years(dates: Sequence[When]) -> list[int]:
+    """Count the New Years up to each column. A step back by six months or more is one.
+
+    >>> _count_new_years([When(month=month) for month in (11, 12, 1, 2)])
+    [0, 0, 1, 1]
+    >>> _count_new_years([When(month=month) for month in (3, 2, 1)])
+    [0, 0, 0]
+    """
+    counts = [0]
+    for first, second in pairwise(dates):
+        is_new_year = first.month - second.month > 5
+        counts.append(counts[-1] + int(is_new_year))
+    return counts
 
 
 def _first_year(layout: Layout, monthly: Sequence[Heading]) -> int:
@@ -88,21 +131,30 @@ def repeat_weekly_ticks(
     """Ask whether a tick under 星期一 is one Monday, or each Monday of the title's month."""
     slots = {item.name: plan.slots[item.name] for item in served if _WEEKDAY.search(item.label)}
     slots = {name: slot for name, slot in slots.items() if slot.tick_minutes and not slot.when.day}
-    captions = [layout.sheet_name, *layout.titles]
-    texts = [*captions, *slots, *layout.sections.values()]
-    texts += (text for item in layout.headings_of("") for text in layout.texts(item)[:1])
-    if not slots or layout.headings_of("date", "day") or any(map(_ONE_WEEK.search, texts)):
+    if not slots or _is_about_one_week(layout, list(slots)):
         return
-    whens = (split_when(text)[0] for text in captions)
+    whens = (split_when(text)[0] for text in (layout.sheet_name, *layout.titles))
     month = next((when for when in whens if when.year and when.month), None)
     key = f"weeks of ticks in {layout.key}"
     given = layout.answers.get(key, "")
-    if not (re.fullmatch(r"[1-9]\d?", given) or (given == _WEEKLY and month)):
+    is_number_of_weeks = re.fullmatch(r"[1-9]\d?", given)
+    is_every_week = given == _WEEKLY and month is not None
+    if not (is_number_of_weeks or is_every_week):
         layout.ask(_ask_about_weeks(key, label(served), month))
         return
     for name, slot in slots.items():
-        weeks = _count_weekdays(name, month) if month and given == _WEEKLY else int(given)
+        weeks = _count_weekdays(name, month) if month and is_every_week else int(given)
         plan.slots[name] = slot._replace(tick_minutes=slot.tick_minutes * weeks)
+
+
+def _is_about_one_week(layout: Layout, weekday_headings: Sequence[str]) -> bool:
+    """Check for dated rows, or for a week or day in a caption, a heading or the first row."""
+    if layout.headings_of("date", "day"):
+        return True
+    texts = [layout.sheet_name, *layout.titles, *weekday_headings, *layout.sections.values()]
+    for unused in layout.headings_of(""):
+        texts += layout.texts(unused)[:1]
+    return any(map(_ONE_WEEK.search, texts))
 
 
 def _count_weekdays(heading: str, month: When) -> int:

@@ -1,4 +1,9 @@
-"""Decide which columns and captions date a table's hours."""
+"""Decide which columns and captions date a table's hours.
+
+A *caption* is the sheet's name or a title, and ``layout.stated`` holds the dates found in captions.
+Under the title 2019年志愿服务时长 (hours of 2019), a row dated 3月5日 is read as 2019-03-05. A row
+that has its own year keeps it.
+"""
 
 import re
 from collections import Counter
@@ -41,11 +46,15 @@ _PARSERS: dict[str, Parse] = {
     "day": cells.parse_day,
 }
 _DATE_PARTS = {"年": "year", "月": "month", "日": "day"}
+# A heading over either dates or times of day. Matches "服务时间" (time of service); not "注册时间".
 _TIME_HEADING = re.compile(r"(?:志愿)?(?:服务|活动|参加|参与)?(?:起止)?(?:时间段?|时段)|time")
+# The date of paperwork. Matches "填表日期" (filled in on); not "走访日期" (visited on).
 _CLERICAL = re.compile(
     "[填制]表|[填上申]报|发放|领[取款]|审|登记|录入|提交|打印|导出|更新|统计|截[至止]|[发颁]证|结算|最[近后]|首次"
 )
+# Matches "上月累计" (total to last month); not "本月时长" (this month's hours).
 _LAST_PERIOD = re.compile("上[月年期]|去年|[期月年]初")
+# A list made for an award or a register. Matches "2023年星级志愿者" (stars); not "2023年服务时长".
 _OCCASION = re.compile("星级|表彰|优秀|申报|评选|推荐|花名册|注册")
 
 
@@ -125,42 +134,80 @@ def _fits(layout: Layout, hours: int, rows: Sequence[int] | None = None) -> bool
 
 
 def settle_captions(layout: Layout, plan: TableInterpretation, *, is_alone: bool) -> None:
-    """Drop the dates in captions that the rows do not need, or that are not their period."""
+    """Drop the dates in captions that the rows do not need, or that are not their period.
+
+    A day, month or year is kept if the user has chosen that meaning for a caption.
+    """
     chosen = {layout.choices.headings.get(caption) for caption in (SHEET_NAME, TITLE)}
-    days = [
-        statement
-        for statement in layout.stated.pop("date", ())
-        if "date" in chosen or _is_day_of_service(layout, statement, is_alone=is_alone)
-    ]
-    if days and ("date" in chosen or (_fits(layout, 24) and not plan.slots)):
-        layout.stated["date"] = [max(days, key=lambda statement: len(statement.text))]
-    dates = layout.headings_of("date", "month", "quarter") or layout.headings_of("start")
-    texts = [text for heading in dates for text in layout.texts(heading)]
-    years = {split_when(text)[0].year for text in set(texts) if has_text(text)}
-    stated_years = {
-        int(item.text) for item in layout.stated.get("year", ()) if item.text.isdecimal()
-    }
-    has_own_years = years and 0 not in years and (all(texts) or years != stated_years)
-    if plan.slots and all(s.when.year or s.when.is_undated for s in plan.slots.values()):
-        # Beside 上月累计, the rest of a total is the hours of the title's period.
-        has_rest = all(_LAST_PERIOD.search(slot.when.label) for slot in plan.slots.values())
-        has_own_years = has_own_years or not (has_rest or layout.headings_of("hours", "minutes"))
-    if has_own_years and "year" not in chosen:
-        propose_own_years(layout, layout.headings_of("date"))
-        layout.stated.pop("year", None)
-    elif len(stated_years) == 1 and years - {0} == stated_years:
-        _assume_year(layout, texts, min(stated_years))
-    has_own_months = texts or any(slot.when.month for slot in plan.slots.values())
+    _settle_caption_day(layout, plan, is_chosen="date" in chosen, is_alone=is_alone)
+
+    date_columns = layout.headings_of("date", "month", "quarter") or layout.headings_of("start")
+    row_dates = [text for heading in date_columns for text in layout.texts(heading)]
+    _settle_caption_year(layout, plan, row_dates, is_chosen="year" in chosen)
+
+    has_own_months = row_dates or any(slot.when.month for slot in plan.slots.values())
     is_daily = layout.headings_of("day") or any(slot.when.day for slot in plan.slots.values())
     if "month" not in chosen and has_own_months and not is_daily:
         layout.stated.pop("month", None)
-    is_occasion = any(map(_OCCASION.search, layout.titles)) or plan.is_cumulative
-    own = layout.headings_of(*DURATION_FIELDS)
-    is_occasion &= not (layout.is_on_page and own and all(THIS_YEAR.fullmatch(h.name) for h in own))
-    if is_occasion and is_alone and not (texts or plan.slots or chosen & {"year", "month"}):
+
+    relies_on_caption = not (row_dates or plan.slots or chosen & {"year", "month"})
+    if is_alone and relies_on_caption and _may_cover_all_years(layout, plan):
         layout.stated.pop("month", None)
-        if layout.stated.pop("year", None):  # a list of 2023 may give the hours of all years
+        if layout.stated.pop("year", None):
             plan.notes.append(Note("year_not_applied", layout.header[-1].number))
+
+
+def _settle_caption_day(
+    layout: Layout, plan: TableInterpretation, *, is_chosen: bool, is_alone: bool
+) -> None:
+    """Keep the fullest day in the captions, if the table can be the list of one day's service."""
+    days = [
+        statement
+        for statement in layout.stated.pop("date", ())
+        if is_chosen or _is_day_of_service(layout, statement, is_alone=is_alone)
+    ]
+    if not days:
+        return
+    if is_chosen or (_fits(layout, hours=24) and not plan.slots):
+        layout.stated["date"] = [max(days, key=lambda statement: len(statement.text))]
+
+
+def _settle_caption_year(
+    layout: Layout, plan: TableInterpretation, row_dates: Sequence[str], *, is_chosen: bool
+) -> None:
+    """Drop the captions' year if the rows or the columns state their own years."""
+    # A date without a year gives 0.
+    row_years = {split_when(text)[0].year for text in set(row_dates) if has_text(text)}
+    caption_years = {
+        int(item.text) for item in layout.stated.get("year", ()) if item.text.isdecimal()
+    }
+    # Rows with a blank date take the caption's year, provided that the other rows agree with it.
+    blanks_need_year = not all(row_dates) and row_years == caption_years
+    rows_have_years = bool(row_years) and 0 not in row_years and not blanks_need_year
+    if (rows_have_years or _has_years_in_headings(layout, plan)) and not is_chosen:
+        propose_own_years(layout, layout.headings_of("date"))
+        layout.stated.pop("year", None)
+    elif len(caption_years) == 1 and row_years - {0} == caption_years:
+        _assume_year(layout, row_dates, min(caption_years))
+
+
+def _has_years_in_headings(layout: Layout, plan: TableInterpretation) -> bool:
+    """Check that every column of hours states its year, or spans several years."""
+    periods = [slot.when for slot in plan.slots.values()]
+    if not periods or not all(when.year or when.is_undated for when in periods):
+        return False
+    # Beside 上月累计 (total to last month), the rest of a total is the hours of the title's period.
+    has_rest = all(_LAST_PERIOD.search(when.label) for when in periods)
+    return not (has_rest or layout.headings_of("hours", "minutes"))
+
+
+def _may_cover_all_years(layout: Layout, plan: TableInterpretation) -> bool:
+    """Check for a list such as the awards of 2023, whose hours need not be those of 2023."""
+    durations = layout.headings_of(*DURATION_FIELDS)
+    says_this_year = durations and all(THIS_YEAR.fullmatch(item.name) for item in durations)
+    if layout.is_on_page and says_this_year:
+        return False
+    return any(map(_OCCASION.search, layout.titles)) or plan.is_cumulative
 
 
 def _assume_year(layout: Layout, texts: Sequence[str], year: int) -> None:
@@ -183,24 +230,46 @@ def _is_day_of_service(layout: Layout, statement: Statement, *, is_alone: bool) 
 
 def offer_dates(layout: Layout, plan: TableInterpretation) -> None:
     """Offer the dates in unused columns and titles to a table whose rows have none."""
-    if layout.headings_of("date", "year", "month", "day", "amount_dates") or (
-        "date" in layout.stated
+    if _has_dates(layout, plan):
+        return
+    is_daily = _fits(layout, hours=24) and not plan.is_cumulative
+    title = _find_title_with_day(layout) if is_daily else None
+    columns = [
+        heading
+        for heading in unchosen(layout)
+        if not OTHER_MEASURE.search(heading.label) and _holds_dates(layout, heading)
+    ]
+    sources = [heading.label for heading in columns]
+    if title:
+        sources.append(title)
+    # An offer starts ticked only if it is the one source that is likely to date the service.
+    likely = [text for text in sources if is_daily and not _CLERICAL.search(text)]
+    for heading in columns:
+        layout.offers.append(tick_column(layout, heading, "date", is_on=likely == [heading.label]))
+    if title:
+        day, _ = split_when(title)
+        offer_title(layout, title[:40], "date", day.period, is_on=likely == [title])
+
+
+def _has_dates(layout: Layout, plan: TableInterpretation) -> bool:
+    return (
+        bool(layout.headings_of("date", "year", "month", "day", "amount_dates"))
+        or "date" in layout.stated
         or any(slot.when != cells.UNKNOWN for slot in plan.slots.values())
         or any(_mostly(layout, item, _parse_full_date) for item in layout.headings_of("start"))
-    ):
-        return
-    is_daily = _fits(layout, 24) and not plan.is_cumulative
-    titles = [text for text in usable_titles(layout) if is_daily and not CUMULATIVE.search(text)]
-    whens = {text: split_when(text)[0] for text in titles if "year" not in layout.stated}
-    days = [text for text, when in whens.items() if when.year and when.day]
-    days = sorted(days, key=lambda text: bool(_CLERICAL.search(text)))[:1]
-    columns = [item for item in unchosen(layout) if not OTHER_MEASURE.search(item.label)]
-    columns = [item for item in columns if _holds_dates(layout, item)]
-    texts = [*days, *(item.label for item in columns)]
-    likely = [text for text in texts if is_daily and not _CLERICAL.search(text)]
-    layout.offers += (tick_column(layout, h, "date", is_on=likely == [h.label]) for h in columns)
-    for text in days:
-        offer_title(layout, text[:40], "date", whens[text].period, is_on=likely == [text])
+    )
+
+
+def _find_title_with_day(layout: Layout) -> str | None:
+    """Return a title with a full date, preferring one that is not the date of paperwork."""
+    if "year" in layout.stated:
+        return None
+    titles = (text for text in usable_titles(layout) if not CUMULATIVE.search(text))
+    dates = {text: split_when(text)[0] for text in titles}
+    dated = [text for text, when in dates.items() if when.year and when.day]
+    if not dated:
+        return None
+    return min(dated, key=lambda text: bool(_CLERICAL.search(text)))
 
 
 def _holds_dates(layout: Layout, heading: Heading) -> bool:
@@ -225,48 +294,58 @@ def offer_shortened_days(layout: Layout) -> None:
 
 
 def settle_year(layout: Layout, plan: TableInterpretation) -> None:
-    """Ask for the year of months and days that have none."""
+    """Ask for the year of months and days that have none, or warn that they stay undated."""
     given = {*layout.fields.values(), *layout.stated, *layout.section_fields}
     if "year" in given or "year" in layout.choices.constants:
         return
     key = f"year of {layout.reference(layout.header[0].number)}"
-    if re.fullmatch(r"(?:19|20)\d\d", year := layout.answers.get(key, "").strip().rstrip("年")):
-        layout.stated["year"] = [Statement("", year)]
+    answered = layout.answers.get(key, "").strip().rstrip("年")
+    if re.fullmatch(r"(?:19|20)\d\d", answered):
+        layout.stated["year"] = [Statement("", answered)]
         return
-    if year == UNDATED:
+    if answered == UNDATED:
         return
+
+    periods = (slot.when for slot in plan.slots.values())
+    headings_lack_year = any(not when.year and (when.month or when.months) for when in periods)
+    may_lack_year = "month" in given or plan.has_new_dates
+    if headings_lack_year and not layout.headings_of("date", *DURATION_FIELDS):
+        layout.ask(_build_year_question(layout, key))
+    elif layout.headings_of("date") and not plan.has_new_dates:
+        # This is asked only if a row turns out to have a date without a year.
+        plan.year_question = _build_year_question(layout, key)
+    elif headings_lack_year or (may_lack_year and _has_date_without_year(layout)):
+        plan.notes.append(Note("year_unknown", layout.header[-1].number))
+
+
+def _has_date_without_year(layout: Layout) -> bool:
+    if "month" in layout.stated:
+        return True
+    columns = layout.headings_of("date", "month")
+    dates = (text for heading in columns for text in filled(layout, heading))
+    return not all(split_when(text)[0].year for text in dates)
+
+
+def _build_year_question(layout: Layout, key: str) -> Question:
+    """Build the question for a table's year, with an option for each year in its captions."""
     years = re.findall(r"(?<!\d)(?:19|20)\d\d(?!\d)", " ".join([layout.sheet_name, *layout.titles]))
-    zh, en = (
-        (f"工作表“{layout.label}”", f" in sheet “{layout.label}”") if layout.label else ("表", "")
-    )
+    zh = f"工作表“{layout.label}”" if layout.label else "表"
+    en = f" in sheet “{layout.label}”" if layout.label else ""
     options = [answer(key, year, f"{year}年", year) for year in dict.fromkeys(years)]
-    question = Question(
+    return Question(
         key,
         f"{zh}中的月份或日期没有写年份。是哪一年？",
         f"The months or days{en} have no year. Which year is it?",
         [*options, answer(key, UNDATED, "不清楚，不注明日期", "Unknown: import them undated")],
         ("answers", key),
     )
-    lacking = [
-        s for s in plan.slots.values() if not s.when.year and (s.when.month or s.when.months)
-    ]
-    if lacking and not layout.headings_of("date"):
-        if not layout.headings_of(*DURATION_FIELDS):
-            layout.ask(question)
-            return
-    elif layout.headings_of("date") and not plan.has_new_dates:
-        plan.year_question = question
-        return
-    if lacking or "month" in given or plan.has_new_dates:
-        dates = (t for h in layout.headings_of("date", "month") for t in filled(layout, h))
-        if lacking or "month" in layout.stated or not all(split_when(t)[0].year for t in dates):
-            plan.notes.append(Note("year_unknown", layout.header[-1].number))
 
 
 def ask_about_blanks(layout: Layout) -> None:
     """Ask whether a date or activity that stands only in the first of some rows holds for all."""
     if layout.headings_of("reference", "source"):
         return
+    # Columns that are blank in the same rows share one question.
     groups: dict[tuple[int, ...], list[Heading]] = {}
     fields = ("year", "month", "day", "date", "title")
     for heading in (item for field in fields for item in layout.headings_of(field)[:1]):
@@ -285,6 +364,7 @@ def ask_about_blanks(layout: Layout) -> None:
 def _is_first_row_only(
     layout: Layout, field: str, texts: Sequence[str], blanks: Sequence[int]
 ) -> bool:
+    """Check whether a column seems to give each value once, and leave the rows below it blank."""
     if not texts[0] or any(text and text == other for text, other in pairwise(texts)):
         return False
     if field != "date":
@@ -299,7 +379,8 @@ def _is_first_row_only(
         details[index][0] != details[index - 1][0] or not details[index][0] or details[index][-1]
         for index in blanks
     )
-    return is_distinct and _fits(layout, 24 if when.day else 744, blanks)
+    hours_in_period = 24 if when.day else 31 * 24
+    return is_distinct and _fits(layout, hours_in_period, blanks)
 
 
 def _ask_if_above(layout: Layout, headings: Sequence[Heading], index: int) -> Question:

@@ -22,7 +22,7 @@ from services.volunteers.earlier_hours.operations.reading.table import (
     people_in_rows,
     unchosen,
 )
-from shared.imports.layout import Layout
+from shared.imports.layout import Heading, Layout
 from shared.imports.questions import Option, Question, answer
 from shared.imports.units import is_unit, size_of, with_unit
 from shared.parsing.numbers import HOURS
@@ -30,6 +30,8 @@ from shared.parsing.numbers import HOURS
 _ADD = "add"
 _SAME = "same"
 _ADDED_WORDS = ("新增", "存入", "增加")  # beside 上月累计, these name the period's own hours
+_OWN_DURATION_FIELDS = ("recognised", "hours", "minutes")  # a row's own hours, unlike a total
+# Matches "本年累计" (total of this year); not "累计时长" (total so far).
 _THIS_PERIOD = re.compile("[本今当][年月]|年度|全年")
 
 
@@ -45,9 +47,9 @@ def settle_durations(layout: Layout, plan: TableInterpretation, meanings: Meanin
     _find_running_total(layout, meanings)
     has_amounts = any(not slot.when.is_undated for slot in plan.slots.values())
     is_built = any(map(layout.is_chosen, layout.headings_of(*SPAN_FIELDS, "service_length")))
-    if not (has_amounts or is_built or layout.headings_of(*DURATION_FIELDS[:3])):
+    if not (has_amounts or is_built or layout.headings_of(*_OWN_DURATION_FIELDS)):
         _find_own_amount(layout, meanings)
-    if layout.headings_of(*DURATION_FIELDS[:3]):
+    if layout.headings_of(*_OWN_DURATION_FIELDS):  # beside these, a total is only checked
         for heading in layout.headings_of("total"):
             layout.assign(heading, "running")
     for heading in layout.headings_of("running")[:-1]:
@@ -86,10 +88,11 @@ def _apply_unit_column(layout: Layout) -> None:
         is_organisation = heading.name.casefold() == "unit" and not layout.is_chosen(heading)
         if is_organisation and not any(map(is_unit, filled(layout, heading))):
             layout.assign(heading, "")
-    for heading in layout.headings_of("") if not layout.headings_of("unit") else ():
-        texts = set(filled(layout, heading))
-        if texts and all(map(is_unit, texts)) and any(size_of(text, HOURS) for text in texts):
-            layout.assign(heading, "unit")
+    if not layout.headings_of("unit"):
+        for heading in layout.headings_of(""):
+            texts = set(filled(layout, heading))
+            if texts and all(map(is_unit, texts)) and any(size_of(text, HOURS) for text in texts):
+                layout.assign(heading, "unit")
     amounts = [item for name in (*DURATION_FIELDS, "amounts") for item in layout.headings_of(name)]
     for units in layout.headings_of("unit")[:1]:
         for line, heading in product(layout.data, amounts):
@@ -130,6 +133,13 @@ def _find_running_total(layout: Layout, meanings: Meanings) -> None:
 def _is_running(
     people: Sequence[str], amounts: Sequence[int | None], totals: Sequence[int | None]
 ) -> bool:
+    """Check that a person's total mostly grows by each row's minutes.
+
+    >>> _is_running(["王兰", "王兰"], amounts=[60, 120], totals=[60, 180])
+    True
+    >>> _is_running(["王兰", "王兰"], amounts=[60, 120], totals=[60, 120])
+    False
+    """
     last: dict[str, tuple[int, int]] = {}
     steps = []
     for person, amount, total in zip(people, amounts, totals, strict=True):
@@ -143,28 +153,44 @@ def _is_running(
 
 
 def _find_own_amount(layout: Layout, meanings: Meanings) -> None:
-    """Prefer the hours of the period to a cumulative total: 本年累计 or 合计 to 累计时长."""
+    """Prefer the hours of the period, such as 本年累计 (this year), to 累计时长 (total so far)."""
     totals = layout.headings_of("total")
-    unused = [
+    cumulative = [item for item in totals if meanings[item].is_cumulative]
+    all_time = [item for item in cumulative if not _THIS_PERIOD.search(item.name)]
+    candidates = [
+        item
+        for item in (*totals, *_list_unused_hours(layout, meanings))
+        if _names_only_hours(layout, item, meanings) and item not in all_time
+    ]
+    if len(candidates) == 1 and (cumulative or not totals):
+        has_other_hours = cumulative or layout.headings_of("amounts")
+        layout.assign(candidates[0], "hours" if has_other_hours else "total")
+    elif len(candidates) == 2 and not totals:
+        first, second = candidates
+        if meanings[first].is_cumulative != meanings[second].is_cumulative:
+            for heading in candidates:
+                layout.assign(heading, "running" if meanings[heading].is_cumulative else "hours")
+
+
+def _list_unused_hours(layout: Layout, meanings: Meanings) -> list[Heading]:
+    """List the unused columns whose heading and cells may be hours, except balances."""
+    return [
         item
         for item in unchosen(layout)
         if meanings[item].may_be_hours and not meanings[item].is_balance
+        # Under 时长 (duration), any cell that can be read as minutes will do.
         if holds(layout, item, cells.read_minutes if "长" in item.name else cells.is_amount)
     ]
-    cumulative = [item for item in totals if meanings[item].is_cumulative]
-    untitled = ("", *_ADDED_WORDS) if layout.headings_of("amounts") else ("",)
-    plain = [
-        item
-        for item in (*totals, *unused)
-        if meanings[item].title in untitled
-        or (layout.is_on_page and THIS_YEAR.fullmatch(item.name))
-        if _THIS_PERIOD.search(item.name) or item not in cumulative
-    ]
-    if len(plain) == 1 and (cumulative or not totals):
-        layout.assign(plain[0], "hours" if cumulative or layout.headings_of("amounts") else "total")
-    elif not totals and len(plain) == 2 and sum(meanings[o].is_cumulative for o in plain) == 1:
-        for heading in plain:
-            layout.assign(heading, "running" if meanings[heading].is_cumulative else "hours")
+
+
+def _names_only_hours(layout: Layout, heading: Heading, meanings: Meanings) -> bool:
+    """Check that a heading names no activity and no special kind of hours."""
+    other_words = meanings[heading].title
+    if not other_words:
+        return True
+    if other_words in _ADDED_WORDS and layout.headings_of("amounts"):
+        return True
+    return layout.is_on_page and bool(THIS_YEAR.fullmatch(heading.name))
 
 
 def _relate_minutes(layout: Layout, plan: TableInterpretation) -> None:
@@ -176,7 +202,12 @@ def _relate_minutes(layout: Layout, plan: TableInterpretation) -> None:
     key = f"{minutes.name} beside {hours.name}"
     is_same = all(abs(whole - rest) <= ROUNDING_MINUTES for whole, rest in pairs)
     is_part = all(whole % 60 == 0 and rest < 60 for whole, rest in pairs)
-    rule = layout.answers.get(key) or (_ADD if is_part else _SAME if is_same else "")
+    rule = layout.answers.get(key)
+    if not rule:
+        if is_part:  # 2 hours beside 30 minutes
+            rule = _ADD
+        elif is_same:  # 2.5 hours beside 150 minutes
+            rule = _SAME
     plan.adds_minutes = rule == _ADD
     plan.compares_minutes = rule == _SAME
     if rule not in (_ADD, _SAME):

@@ -1,4 +1,14 @@
-"""Find the columns of hours per period or activity, and the subtotals among them."""
+"""Find the columns of hours per period or activity (a *grid*), and the subtotals among them.
+
+For example::
+
+    姓名 | 上年结转 | 1月 | 2月 | 3月 | 一季度 | 年龄
+    王兰 | 10       | 2   | 3   | 1   | 6      | 52
+
+The three months are *periods*, and 上年结转 (brought forward) is a *balance*. They get the field
+"amounts" and are imported. 一季度 (first quarter) gets "subtotals" and is checked against its
+months. 年龄 (age) stays unused. A grid may also have a column per *activity*, and ticks for hours.
+"""
 
 import re
 from collections.abc import Sequence
@@ -48,19 +58,26 @@ from shared.imports.questions import Option, Question, Tick, answer, ask_to_choo
 from shared.imports.reading.defaults import is_twin
 from shared.imports.units import split_unit
 
-_KINDS = ("信用", "荣誉")
+_KINDS = ("信用", "荣誉")  # credit hours and honorary hours
 # Money and scores. This never decides: it turns a proposal into a question, or unticks it.
+# Matches "交通费" (fares), "满意度" (satisfaction); not "消费维权" (consumer rights, an activity).
 MONEY = re.compile(
     r"(?:[金费款补贴奖价]|满意度?|考[核评]|成绩|标准|[实应]发|报酬|奖励|误餐)(?:[(（]\w[)）])?$"
 )
+# Matches "总分" (total score), "系数" (factor); not "垃圾分类" (waste sorting, an activity).
 _SCORE = re.compile(
     r"(?:折[算合]|绩效|系数|权重|量化|评[级定比]|[总均加扣减打折计核评效]分|[算合]值)(?:[(（]\w{1,2}[)）])?$"
 )
 _ORDINAL = re.compile("[一二三四五六七八九十]")  # a weekday, a grade or a group
+# Matches "申报时长" (claimed hours); not "审核时长" (approved hours).
 _CLAIMED = re.compile("[申自上填]报|申请")
+# Matches "审核时长" (approved hours); not "申报时长" (claimed hours).
 _APPROVED = re.compile("[认核审]定|[审复]核|核[准实]|确认|批准")
+# Matches "妇联认定" (approved by the federation); not "待认定" (awaiting approval).
 _APPROVED_BY = re.compile(r"[^未待不没无否拟]{0,4}[认核审]定(?:时[长数])?(?:[(（].+)?")
+# A cell that excuses an absence. Matches "病假" (sick leave); not "半天假" (half a day off).
 _LEAVE = re.compile(r"[^\d半]{0,2}[假休病缺旷停未没]\D?")
+# The rest of a heading that names no activity. Matches "实际用时" (time taken); not "探访" (visit).
 _NO_ACTIVITY = re.compile(r"信用|荣誉|(?:实际)?(?:[用耗]时)?(?:\(?[时分]\)?)?")
 
 
@@ -74,6 +91,7 @@ class GridFinder:
         self.meanings = {item: self._read(item) for item in layout.headings}
         captions = " ".join([layout.sheet_name, *layout.titles, *layout.notes])
         self._marked: list[Heading] = []
+        # Whether the captions speak of hours, and whether they speak of counts, points or money.
         self._says_hours = bool(TIME_WORD.search(captions) or "服务时间" in captions)
         self._says_other = bool(re.search("次数|积分|人次|补[贴助]|金额|天数|分数", captions))
 
@@ -81,33 +99,43 @@ class GridFinder:
         layout = self._layout
         for heading, meaning in self.meanings.items():
             if meaning.is_other and self._field(heading) in DURATION_FIELDS:
-                layout.assign(heading, "")
+                layout.assign(heading, "")  # the whole heading speaks of counts or points
         if layout.is_on_page and not layout.headings_of(*DURATION_FIELDS, "amounts"):
             self._prefer_approved()
+
         self._marked = find_marked_days(layout, self.meanings)
         candidates = [item for item in self.meanings if self._is_candidate(item)]
+        # Complete the headings' dates first, because subtotals are recognised by their periods.
         date_numbers(layout, self.meanings, candidates)
         continue_years(layout, self.meanings, candidates)
+        served = self._assign_amounts(candidates)
+
+        # The columns are known. The remaining steps are about their cells.
+        self._find_spans(served)
+        settle_marks(layout, served, self._marked)
+        repeat_weekly_ticks(layout, self._plan, served)
+        self._offer_absences()
+        layout.covered |= {item.name for item in served if self._is_known(item)}
+
+    def _assign_amounts(self, candidates: Sequence[Heading]) -> list[Heading]:
+        """Assign the columns of hours and their subtotals. Return the former, in order."""
+        layout = self._layout
         pairs = self._find_pairs()
-        chosen = layout.headings_of("amounts", "service_counts")
+        certain = [*layout.headings_of("amounts", "service_counts"), *pairs]
         balances = [item for item in candidates if self.meanings[item].is_balance]
-        open_ = [item for item in candidates if item not in (*balances, *chosen, *pairs)]
-        periods, activities, subtotals = self._sort(open_, [*chosen, *pairs])
-        served = [*chosen, *pairs, *self._select(periods, activities, subtotals, balances)]
+        undecided = [item for item in candidates if item not in (*balances, *certain)]
+        periods, activities, subtotals = self._sort(undecided, certain)
+        served = certain + self._select(periods, activities, subtotals, balances)
         if served or subtotals or layout.headings_of(*DURATION_FIELDS):
             served += filter(self._is_earlier, balances)
         served.sort(key=lambda heading: heading.position)
         for heading in served:
             layout.assign(heading, "amounts")
             self._plan.slots[heading.name] = pairs.get(heading) or self._build_slot(heading)
-        if set(served) - set(balances):
+        if parts := [item for item in served if item not in balances]:
             assign_subtotals(layout, self._plan, self.meanings, subtotals)
-            self._drop_restated([item for item in served if item not in balances])
-        self._find_spans(served)
-        settle_marks(layout, served, self._marked)
-        repeat_weekly_ticks(layout, self._plan, served)
-        self._offer_absences()
-        layout.covered |= {item.name for item in served if self._is_known(item)}
+            self._drop_restated(parts)
+        return served
 
     def _prefer_approved(self) -> None:
         """Propose the approved hours where the only others are the claimed ones."""
@@ -119,7 +147,9 @@ class GridFinder:
             timed += [
                 h for h in bare if self._is_candidate(h) and holds(self._layout, h, cells.is_amount)
             ]
-        for approved, claimed in (timed, timed[::-1]) if len(timed) == 2 else ():
+        if len(timed) != 2:
+            return
+        for approved, claimed in (timed, timed[::-1]):  # either column may come first
             is_approved = _APPROVED.match(approved.label) or _APPROVED_BY.fullmatch(approved.label)
             if is_approved and _CLAIMED.search(claimed.label):
                 self._layout.assign(approved, "recognised")
@@ -166,6 +196,7 @@ class GridFinder:
         return self._layout.fields.get(heading.name, "")
 
     def _is_candidate(self, heading: Heading) -> bool:
+        """Check whether a column may belong to the grid, as hours or as a subtotal."""
         layout = self._layout
         meaning = self.meanings[heading]
         field = self._field(heading)
@@ -173,31 +204,59 @@ class GridFinder:
             return field in ("amounts", "service_counts", "subtotals")
         if restates_minutes(layout):
             return False
-        if field:  # such as 时长 under 1月 or under an activity
-            is_grouped = len(heading.parts) > 1 and (meaning.is_dated or meaning.is_balance)
-            rivals = len(layout.headings_of(field)) > 1 and len(heading.parts) > 1
-            is_divided = is_grouped or (rivals and bool(meaning.title or meaning.number))
-            return field in DURATION_FIELDS and is_divided
-        if DEDUCTED.search(heading.name) or not heading.parts or heading.name in CONSENT_HEADINGS:
+        if field:
+            return field in DURATION_FIELDS and self._is_under_group(heading, field)
+        if self._names_something_else(heading) or self._holds_identifiers(heading):
             return False
-        if meaning.is_other or is_serial_heading(heading.name) or NOT_SERVED.search(heading.name):
+        other_sources = layout.headings_of("end", "times", "service_counts", "service_length")
+        if any(map(layout.is_chosen, other_sources)) and not meaning.is_balance:
+            return False  # the user has chosen to compute the hours from times or counts
+        return self._has_grid_cells(heading)
+
+    def _is_under_group(self, heading: Heading, field: str) -> bool:
+        """Check for a heading such as 时长 (hours) under a month, a balance or an activity."""
+        if len(heading.parts) < 2:
             return False
-        texts = filled(layout, heading) if heading.name[-1] == "号" and not meaning.is_dated else []
-        is_identifier = len({*filter(str.isdecimal, texts)}) == len(texts) > 1
-        if is_identifier or any(map(OTHER_MEASURE.search, heading.parts[-1:])):
+        meaning = self.meanings[heading]
+        if meaning.is_dated or meaning.is_balance:
+            return True
+        is_repeated = len(self._layout.headings_of(field)) > 1
+        return is_repeated and bool(meaning.title or meaning.number)
+
+    def _names_something_else(self, heading: Heading) -> bool:
+        """Check for a heading that is empty, or that rules out hours served."""
+        return bool(
+            not heading.parts
+            or DEDUCTED.search(heading.name)
+            or heading.name in CONSENT_HEADINGS
+            or self.meanings[heading].is_other
+            or is_serial_heading(heading.name)
+            or NOT_SERVED.search(heading.name)
+            or OTHER_MEASURE.search(heading.parts[-1])
+        )
+
+    def _holds_identifiers(self, heading: Heading) -> bool:
+        """Check for distinct whole numbers under a heading that ends in 号 (No.). 5号 is a day."""
+        if not heading.name.endswith("号") or self.meanings[heading].is_dated:
             return False
-        built = layout.headings_of("end", "times", "service_counts", "service_length")
-        if any(map(layout.is_chosen, built)) and not meaning.is_balance:
-            return False
+        texts = filled(self._layout, heading)
+        numbers = {text for text in texts if text.isdecimal()}
+        return len(texts) > 1 and len(numbers) == len(texts)
+
+    def _has_grid_cells(self, heading: Heading) -> bool:
+        """Check that a column's cells can be hours or ticks, and are not times of day or grades."""
+        layout = self._layout
+        meaning = self.meanings[heading]
         says_hours = TIME_WORD.search(heading.label) or (meaning.is_dated and not meaning.when.day)
         if not says_hours and holds(layout, heading, _is_time_of_day):
             return False
         if not (says_hours or meaning.is_dated) and holds(layout, heading, _ORDINAL.fullmatch):
             return False
         is_year = meaning.when.year and meaning.when == When(meaning.when.year)
-        has_hours = meaning.when.day and any(map(cells.is_amount, filled(layout, heading)))
-        is_plain = (is_year or has_hours) and not meaning.title
-        return bool(is_plain) or heading in self._marked or holds_amounts(layout, heading)
+        is_day_with_hours = meaning.when.day and any(map(cells.is_amount, filled(layout, heading)))
+        if (is_year or is_day_with_hours) and not meaning.title:
+            return True  # even if most of its cells are unreadable
+        return heading in self._marked or holds_amounts(layout, heading)
 
     def _find_pairs(self) -> dict[Heading, Slot]:
         """Pair the columns of a table that repeats 日期, 活动, 时长 for each service."""
@@ -246,35 +305,53 @@ class GridFinder:
     ) -> list[Heading]:
         """Return the columns that are hours. A total proves it, and otherwise the user is asked."""
         layout = self._layout
-        both = [*periods, *activities]
-        divided = (*both, *subtotals, *balances)
-        known = [item for item in layout.headings_of(*DURATION_FIELDS) if item not in divided]
-        if not any(filled(layout, item) for item in both):
+        columns = [*periods, *activities]
+        in_grid = (*columns, *subtotals, *balances)
+        # The ordinary columns of hours beside the grid, such as 服务时长 (hours) or 合计 (total).
+        known = [item for item in layout.headings_of(*DURATION_FIELDS) if item not in in_grid]
+        if not any(filled(layout, item) for item in columns):
             return [] if known else periods
-        if self._select_ticks(both, known):
-            return both
-        if not known and set(both) <= set(self._marked):
-            return both
-        is_counted = self._says_other and not self._says_hours
+        if ticked := self._select_ticks(columns, known):
+            return ticked
+        if not known and set(columns) <= set(self._marked):
+            return columns
+
         totals = [item for item in (*known, *subtotals) if not self.meanings[item].is_dated]
-        for columns in (both, periods):
-            if (len(columns) > 1 or periods) and add_up(layout, columns, balances, totals):
-                is_said = any(self.meanings[item].is_time for item in (*columns, *totals))
-                is_counted |= any(MONEY.search(item.name) for item in columns)
-                if is_said or (not is_counted and (known or periods or self._says_hours)):
-                    return columns
-                self._ask_if_hours(columns, totals)
-                return []
+        for parts in (columns, periods):
+            if (len(parts) > 1 or periods) and add_up(layout, parts, balances, totals):
+                return self._select_summed(parts, totals, is_likely=bool(known or periods))
+
         if known and not periods:
-            has_balance_only = all(self.meanings[item].is_cumulative for item in known)
-            timed = [item for item in activities if self.meanings[item].is_time]
-            return timed if has_balance_only and len(timed) > 1 and self._are_apart(timed) else []
+            return self._select_beside_cumulative(activities, known)
         if known and not self._are_hours(periods, known):
             self._ask_if_hours(periods, ())
             return []
-        if self._ask_about_measures([item for item in both if self.meanings[item].is_time]):
+        if self._ask_about_measures([item for item in columns if self.meanings[item].is_time]):
             return []
-        return self._select_unproven(both, periods)
+        return self._select_unproven(columns, periods)
+
+    def _select_summed(
+        self, parts: list[Heading], totals: Sequence[Heading], *, is_likely: bool
+    ) -> list[Heading]:
+        """Accept columns that add up to a total, but ask if they may be counts or money."""
+        if any(self.meanings[item].is_time for item in (*parts, *totals)):
+            return parts
+        says_only_other = self._says_other and not self._says_hours
+        is_doubtful = says_only_other or any(MONEY.search(item.name) for item in parts)
+        if not is_doubtful and (is_likely or self._says_hours):
+            return parts
+        self._ask_if_hours(parts, totals)
+        return []
+
+    def _select_beside_cumulative(
+        self, activities: Sequence[Heading], known: Sequence[Heading]
+    ) -> list[Heading]:
+        """Accept several activities' hours if the table's only other hours are cumulative."""
+        are_cumulative = all(self.meanings[item].is_cumulative for item in known)
+        timed = [item for item in activities if self.meanings[item].is_time]
+        if are_cumulative and len(timed) > 1 and self._are_apart(timed):
+            return timed
+        return []
 
     def _select_unproven(
         self, columns: Sequence[Heading], periods: Sequence[Heading]
@@ -282,22 +359,41 @@ class GridFinder:
         """Return the columns that headings or titles call hours, and ask about the others."""
         layout = self._layout
         has_spans = self._has_spans()
-        money = [item for item in columns if MONEY.search(item.name)]
-        is_said = self._says_hours and not (self._says_other or periods or money or has_spans)
-        dated = periods if self._says_hours or not self._says_other else []
-        scores = [item for item in columns if _SCORE.search(item.name)]
-        sure = [h for h in columns if is_said or h in dated or self.meanings[h].is_time]
-        sure = [item for item in sure if item not in scores or self.meanings[item].is_time]
+        sure = self._list_called_hours(columns, periods, has_spans=has_spans)
         doubtful = [item for item in columns if item not in sure and filled(layout, item)]
-        clocks = sum(holds(layout, item, _is_time_of_day) for item in layout.headings)
-        is_timed = layout.is_on_page and clocks > 1 and not (sure or has_spans)
-        if is_timed or ((sure or has_spans) and set(doubtful) <= {*money, *scores}):
-            layout.offers += (tick_column(layout, h, "amounts", is_on=False) for h in doubtful)
+        has_source = bool(sure) or has_spans
+        if has_source:
+            are_unlikely = all(map(_names_money_or_score, doubtful))
+        else:
+            # Two columns of clock times may be the start and end that give the hours.
+            clocks = sum(holds(layout, item, _is_time_of_day) for item in layout.headings)
+            are_unlikely = layout.is_on_page and clocks > 1
+        if are_unlikely:
+            for heading in doubtful:
+                layout.offers.append(tick_column(layout, heading, "amounts", is_on=False))
         elif doubtful:
-            self._ask_if_hours(doubtful, (), is_likely=self._says_hours and not (sure or has_spans))
+            self._ask_if_hours(doubtful, (), is_likely=self._says_hours and not has_source)
         return sure
 
+    def _list_called_hours(
+        self, columns: Sequence[Heading], periods: Sequence[Heading], *, has_spans: bool
+    ) -> list[Heading]:
+        """List the columns whose heading says hours, or for which the captions imply it."""
+        has_money = any(MONEY.search(item.name) for item in columns)
+        if self._says_hours and not (self._says_other or periods or has_money or has_spans):
+            implied = columns
+        elif self._says_hours or not self._says_other:
+            implied = periods
+        else:
+            implied = []
+        return [
+            item
+            for item in columns
+            if self.meanings[item].is_time or (item in implied and not _SCORE.search(item.name))
+        ]
+
     def _are_apart(self, headings: Sequence[Heading]) -> bool:
+        """Check that no heading qualifies its hours, as 申报时长 (claimed hours) does."""
         return not any(self.meanings[item].measure for item in headings)
 
     def _are_hours(self, periods: Sequence[Heading], known: Sequence[Heading]) -> bool:
@@ -307,29 +403,35 @@ class GridFinder:
             return True
         return all(self._field(item) == "total" for item in known) and not self._says_other
 
-    def _select_ticks(self, columns: list[Heading], known: Sequence[Heading]) -> bool:
-        """Keep the columns of ticks whose length is known, or ask for it if no column has hours."""
+    def _select_ticks(self, columns: Sequence[Heading], known: Sequence[Heading]) -> list[Heading]:
+        """Return the columns of a table of ticks, or [] if it has no ticks or states its hours."""
         layout = self._layout
         ticked = [item for item in columns if has_ticks(layout, item, self._marked)]
         ticked += [item for item in columns if item not in ticked and self._counts_ticks(item)]
-        has_hours = any(self.meanings[item].is_time for item in known)
-        if not ticked or has_hours or (known and not self._is_count(ticked, known[0])):
-            return False
+        if not ticked or any(self.meanings[item].is_time for item in known):
+            return []
+        if known and not self._is_count(ticked, known[0]):
+            return []
         for heading in known:
-            layout.assign(heading, "")
+            layout.assign(heading, "")  # the total counts ticks, and not hours
+        self._ask_for_tick_lengths(ticked)
         kept = (*ticked, *self._marked)
-        columns[:] = [item for item in columns if item in kept or self.meanings[item].tick_minutes]
+        return [item for item in columns if item in kept or self.meanings[item].tick_minutes]
+
+    def _ask_for_tick_lengths(self, ticked: Sequence[Heading]) -> None:
+        """Ask how long a tick is where that is unknown: once for the table, or for each column."""
+        layout = self._layout
         lacking = [item for item in ticked if not self._tick_minutes(item)]
-        if layout.is_on_page and lacking[1:] and layout.answers.get(self._tick_key) != EACH:
+        if layout.is_on_page and len(lacking) > 1 and layout.answers.get(self._tick_key) != EACH:
             differs = answer(self._tick_key, EACH, "各列不同，逐列填写", "It differs by column")
             layout.ask(_ask_for_length(layout, self._tick_key, lacking, lacking, differs))
-            return True
+            return
         for item in lacking:
             skip = Option("不导入此列", "Leave this column out", choose([item], ""))
             layout.ask(_ask_for_length(layout, f"length of {item.name}", [item], ticked, skip))
-        return True
 
     def _is_count(self, ticked: Sequence[Heading], total: Heading) -> bool:
+        """Check that each row's total is blank or the number of its ticks."""
         rows = zip(*map(self._layout.texts, (total, *ticked)), strict=True)
         return all(
             text in ("", str(sum(cells.is_tick(item) or item == "1" for item in marks)))
@@ -350,14 +452,15 @@ class GridFinder:
         return self.meanings[heading].is_dated and not self.meanings[heading].title
 
     def _has_spans(self) -> bool:
+        """Check for end times, or for ranges such as 9:00-11:30."""
         layout = self._layout
         has_range = any(holds(layout, item, cells.is_time_range) for item in layout.headings)
         return has_range or any(map(layout.sample, layout.headings_of("end", "times")))
 
     def _may_be_hours(self, heading: Heading) -> bool:
-        """Doubt money, and one number for everybody."""
+        """Check that a column is neither money, nor a score, nor the same number in every row."""
         is_varied = len(set(self._layout.texts(heading))) > 1 or len(self._layout.data) == 1
-        return is_varied and not (MONEY.search(heading.name) or _SCORE.search(heading.name))
+        return is_varied and not _names_money_or_score(heading)
 
     def _ask_if_hours(
         self, columns: Sequence[Heading], totals: Sequence[Heading], *, is_likely: bool = False
@@ -428,11 +531,16 @@ class GridFinder:
                 layout.assign(heading, "")
 
     def _find_spans(self, served: Sequence[Heading]) -> None:
+        """Record the cells of hours that are merged across several columns."""
         by_position = {heading.position: heading.name for heading in served}
         for top, left, _, right in self._layout.merges:
             if left in by_position and right > left:
                 names = [by_position[at] for at in range(left + 1, right + 1) if at in by_position]
                 self._plan.spans[top, by_position[left]] = names
+
+
+def _names_money_or_score(heading: Heading) -> bool:
+    return bool(MONEY.search(heading.name) or _SCORE.search(heading.name))
 
 
 def _is_time_of_day(text: str) -> bool:
@@ -443,6 +551,7 @@ def _ask_for_length(
     layout: Layout, key: str, asked: Sequence[Heading], ticked: Sequence[Heading], last: Option
 ) -> Question:
     name = label(asked)
+    # Only a multiple of three minutes is an exact decimal number of hours.
     noted = [
         f"{n / 60:g}" for n in map(cells.read_minutes, noted_lengths(layout)) if n and not n % 3
     ]

@@ -1,4 +1,15 @@
-"""Interpret the tables of a file of earlier hours, one by one and then together."""
+"""Work out what the tables in a spreadsheet of earlier hours mean, before their rows are read.
+
+Offices keep hours in many shapes. Both of these say that 王兰 served 2 hours in March 2019::
+
+    姓名 (name) | 日期 (date) | 时长 (hours)        姓名 | 2019年3月 | 2019年4月
+    王兰        | 2019-03     | 2                   王兰 | 2         |
+
+``interpret`` receives each table as a ``Layout``, in which familiar headings already have a field.
+It corrects those fields in place, stores a ``TableInterpretation`` (the *plan*) in
+``layout.findings``, and adds a question for the user wherever the file is ambiguous. The package's
+docstring defines the other terms.
+"""
 
 import re
 from collections.abc import Sequence
@@ -27,6 +38,7 @@ from services.volunteers.earlier_hours.operations.reading.rotas import settle_ro
 from services.volunteers.earlier_hours.operations.reading.sources import SourceFinder
 from services.volunteers.earlier_hours.operations.reading.table import (
     DURATION_FIELDS,
+    Meanings,
     holds,
     offer_title,
     tick_column,
@@ -40,50 +52,73 @@ from shared.imports.reading.meanings import ColumnsMissing
 from shared.imports.reading.proposals import propose_name
 from shared.storage.names import normalise_name
 
+# A sheet name that says nothing. Matches "Sheet1", "工作表2"; not "2019".
 _DEFAULT_SHEET_NAME = re.compile(r"(?:sheet|工作表|表)? ?\d?", re.I)
+# Two letters in a row. Matches "探访" (a visit); not "3月".
 _WORDS = re.compile(r"[^\W\d]{2}")
+# A heading that may name a batch or a term. Matches "批次" (batch); not "性别" (gender).
 _BATCH = re.compile("批|期|阶段|周次|时间|活动|项目|batch|term|period", re.I)
+# A heading over names of activities.
+# Matches "工作内容" (work done), "做了什么" (did what); not "是否参加活动" (took part or not).
 _ACTIVITY = re.compile(
     "^(?!.*(?:是否|备注)).*(?:项目|内容|活动|事[项由情]|任务|主题|[干做].?(?:啥|什么))(?:名称?)?$",
     re.S,
 )
+# A labelled activity above the table. Group 1 is its name.
+# Matches "活动名称：河道清理" (activity: river clean-up); not "活动地点：河边" (place: riverside).
 _NAMED = re.compile(
-    r"(?:活动|项目|服务)(?:名称|主题|内容|项目)?"
-    r"(?: ?[:：]|(?<=^..(?:名称|主题|内容|项目))\n(?!活动|服务)) *"
-    r"([^:：；;\n]{2,100}?)\s*(?:$|[；;]|[\s，]\S+[:：])",
+    r"(?:活动|项目|服务)(?:名称|主题|内容|项目)?"  # the label
+    r"(?: ?[:：]|(?<=^..(?:名称|主题|内容|项目))\n(?!活动|服务)) *"  # a colon, or the cell's end
+    r"([^:：；;\n]{2,100}?)\s*(?:$|[；;]|[\s，]\S+[:：])",  # the name, up to the next label
     re.M,
 )
+# An activity in a title: in quotation marks (group 1), or before the word for sign-in (group 2).
+# Matches "“河道清理”名单", "河道清理活动签到表"; not "志愿服务时长表" (table of hours).
 _IN_TITLE = re.compile(
     r"[“「\"](.{2,30}?)[”」\"]|(?:.*(?:妇联|[\d年月日]))?(\w{2,30}?)活动(?:签到|考勤)"
 )
+# A word that only says that hours count. Matches "有效" (valid), "妇联认定" (approved); not "探访".
 _COUNTED = re.compile("计入|有效|.{0,4}[认核审]定")
+# Matches "2019-03-05 9:00-11:30"; not "2019-03-05 9:00".
 _TIME_RANGE = re.compile(r"\d[:：]\d\d ?[-–—~～至] ?\d\d?[:：]\d")
 
 
 def interpret(layouts: Sequence[Layout]) -> None:
+    """Interpret each table of one file, and then apply the rules that compare rows and tables."""
+    # Set aside an export's sheets that list no service, and rotas with several columns of names.
     layouts = settle_records_export(layouts)
     layouts = [layout for layout in layouts if not settle_rota(layout)]
-    naming.name_by_columns(layouts)
-    name_holders(layouts)
-    naming.name_by_captions(layouts)
-    propose_name(layouts, COLUMNS)
+
+    _find_people(layouts)
     tables = [layout for layout in layouts if naming.has_person(layout)]
-    for layout in () if tables else layouts:
-        _prepare_nameless(layout, is_alone=len(layouts) == 1)
+    if not tables:
+        for layout in layouts:
+            _prepare_nameless(layout, is_alone=len(layouts) == 1)
+
     workbook = Workbook(tables)
     for layout in tables:
-        layout.findings = plan = TableInterpretation(
-            caption=_hash_captions(layout), workbook=workbook
-        )
-        if not layout.is_verbatim:
+        plan = TableInterpretation(caption=_hash_captions(layout), workbook=workbook)
+        layout.findings = plan
+        if not layout.is_verbatim:  # an export of Kindhours is read as it stands
             _interpret_table(layout, plan, is_alone=len(tables) == 1)
+
+    # Rows can be compared only when no question about their columns is open.
     if not any(layout.questions or layout.is_verbatim for layout in tables):
         _relate_rows(workbook)
 
 
+def _find_people(layouts: Sequence[Layout]) -> None:
+    """Find whose hours a table without 姓名 (name) holds. The first step that succeeds decides."""
+    naming.name_by_columns(layouts)  # a column such as 值班人员 (person on duty)
+    name_holders(layouts)  # a time bank's 户名 (account holder)
+    naming.name_by_captions(layouts)  # a sheet or title that names one person
+    propose_name(layouts, COLUMNS)  # a column whose cells look like names
+
+
 def _prepare_nameless(layout: Layout, *, is_alone: bool) -> None:
-    """Find the hours too, so that their questions come with the one for the missing name."""
+    """Report that a table names nobody, and ask about its hours in the same round of questions."""
     if layout.choices.constants.keys() & {"name", "number"}:
+        # The user has named one person for all rows, so no column is missing.
         dating.assign_date_columns(layout, TableInterpretation())
         return
     _interpret_table(layout, TableInterpretation(), is_alone=is_alone)
@@ -93,39 +128,66 @@ def _prepare_nameless(layout: Layout, *, is_alone: bool) -> None:
 
 
 def _interpret_table(layout: Layout, plan: TableInterpretation, *, is_alone: bool) -> None:
+    """Fill in the plan of one table. ``is_alone`` says that the file has no other table to read."""
+    meanings = _find_hours(layout, plan, is_alone=is_alone)
+    if layout.problem and not is_alone:
+        return  # this table is left out, and the others are still read
+    plan.headings = {field: name for name, field in layout.fields.items()}
+
+    # Decide who gets the hours. The last step skips the columns that the first two have offered.
+    naming.offer_substitutes(layout)
+    naming.offer_companions(layout)
+    naming.choose_volunteer(layout)
+
+    # The remaining steps need to know which columns hold hours, and which are still unused.
+    _find_dates(layout, plan, is_alone=is_alone)
+    _offer_activities(layout, plan)
+    if has_durations(layout) or "service_length" in layout.stated:
+        layout.offers += offer_adjustments(layout, meanings)
+    summaries.check_total_rows(layout, plan)
+
+
+def _find_hours(layout: Layout, plan: TableInterpretation, *, is_alone: bool) -> Meanings:
+    """Decide which columns give the hours. Return what each heading says about its numbers."""
+    # 1. Where two columns serve one purpose, keep the one that earlier releases read.
     settle_newer_headings(layout, plan)
+
+    # 2. Assign a time bank's figures and the dates, so that step 3 cannot take them for hours.
     BankFinder(layout, plan, is_alone=is_alone).run()
     dating.assign_date_columns(layout, plan)
+
+    # 3. Look for a column per month or activity, unless step 2 found a passbook's amounts.
     grid = GridFinder(layout, plan)
     if not layout.headings_of("change"):
         grid.run()
+
+    # 4. Tell hours, minutes and running totals apart in the columns that step 3 has left.
     settle_durations(layout, plan, grid.meanings)
+
+    # 5. Ask the user if the steps above found no source of hours, or more than one.
     if _has_times_in_dates(layout):
         layout.stated["times"] = [Statement("", "")]  # so that no column of hours is required
     elif layout.data and not layout.questions and needs_hours(layout, plan.bank):
         SourceFinder(layout, plan, grid.meanings).run()
+
+    # 6. Only now is it known whether a time bank lists service or just balances.
     if plan.bank:
         settle_service(layout, plan, plan.bank, is_alone=is_alone)
-    if layout.problem and not is_alone:
-        return
-    plan.headings = {field: name for name, field in layout.fields.items()}
-    naming.offer_substitutes(layout)
-    naming.offer_companions(layout)
-    naming.choose_volunteer(layout)
+    return grid.meanings
+
+
+def _find_dates(layout: Layout, plan: TableInterpretation, *, is_alone: bool) -> None:
+    """Decide which captions and columns date the hours, and ask for what is missing."""
     dating.settle_captions(layout, plan, is_alone=is_alone)
     if not (layout.questions or layout.problem):
-        dating.settle_year(layout, plan)
+        dating.settle_year(layout, plan)  # needs to know whether a caption's year was kept
     dating.ask_about_blanks(layout)
     dating.offer_dates(layout, plan)
-    dating.offer_shortened_days(layout)
-    _offer_activities(layout, plan)
-    if has_durations(layout) or "service_length" in layout.stated:
-        layout.offers += offer_adjustments(layout, grid.meanings)
-    summaries.check_total_rows(layout, plan)
+    dating.offer_shortened_days(layout)  # also checks the column that was just offered
 
 
 def _offer_activities(layout: Layout, plan: TableInterpretation) -> None:
-    """Show the names that are cut from headings, and offer those in a column or a title."""
+    """Offer the activity (the field "title"), and show the names that were read from headings."""
     if not layout.headings_of("title", "amount_titles") and "title" not in layout.choices.constants:
         _offer_title(layout)
     is_named = layout.headings_of("title") or "title" in layout.stated
@@ -133,20 +195,24 @@ def _offer_activities(layout: Layout, plan: TableInterpretation) -> None:
         if is_named and len(plan.slots) == 1 and _COUNTED.fullmatch(slot.title):
             plan.slots[name] = slot._replace(title="")  # these say only that the hours count
         elif (title := slot.title) not in ("", name):
+            # The proposal replaces {} with its usual description of the column.
             layout.readings.setdefault(name, (f"{{}}，活动名称“{title}”", f"{{}}, named “{title}”"))
 
 
 def _offer_title(layout: Layout) -> None:
+    """Offer the activity's name from a label above the table, an unused column or the title."""
+    # Put each cell on its own line, but join a label that ends in a colon to the cell after it.
     titles = re.sub("(?<=[:：])\n", "", "\n".join(usable_titles(layout)))
-    if named := _NAMED.search(titles):
-        offer_title(layout, named[1], "title", named[1])
+    if labelled := _NAMED.search(titles):
+        offer_title(layout, labelled[1], "title", labelled[1])
         return
-    likely = (item for item in unchosen(layout) if _ACTIVITY.search(item.label))
-    for item in [item for item in likely if holds(layout, item, _WORDS.search)][:1]:
-        layout.offers.append(tick_column(layout, item, "title"))
-        return
-    if not layout.headings_of("amounts") and (named := _IN_TITLE.search(titles[:200])):
-        offer_title(layout, named[1] or named[2], "title", named[1] or named[2])
+    for heading in unchosen(layout):
+        if _ACTIVITY.search(heading.label) and holds(layout, heading, _WORDS.search):
+            layout.offers.append(tick_column(layout, heading, "title"))
+            return
+    if not layout.headings_of("amounts") and (mentioned := _IN_TITLE.search(titles[:200])):
+        activity = mentioned[1] or mentioned[2]
+        offer_title(layout, activity, "title", activity)
 
 
 def has_durations(layout: Layout) -> bool:
@@ -161,21 +227,17 @@ def _has_times_in_dates(layout: Layout) -> bool:
 
 
 def _relate_rows(workbook: Workbook) -> None:
-    """Apply the rules that the columns call for. Each reads the whole file."""
+    """Count each hour once where rows or tables restate each other.
+
+    Each rule reads the whole file, so it runs only if some table has the columns that it is about.
+    """
     layouts = workbook.layouts
-    has_totals = any(
-        layout.findings.is_cumulative or (layout.headings_of("total") and not layout.findings.slots)
-        for layout in layouts
-    )
-    if has_totals or any(
-        layout.merges_in(heading)
-        for layout in layouts
-        for heading in layout.headings_of(*DURATION_FIELDS)
-    ):
+    has_totals = any(map(_has_totals, layouts))
+    if has_totals or any(map(_has_merged_durations, layouts)):
         balances.share_totals(workbook)
     summaries.leave_out_summaries(workbook)
     if any(layout.questions for layout in layouts):
-        return
+        return  # the rules below depend on which tables the user keeps
     if has_totals:
         balances.resolve_running_totals(workbook)
     if any(map(_has_balances, layouts)):
@@ -186,7 +248,18 @@ def _relate_rows(workbook: Workbook) -> None:
         open_accounts(layouts)
 
 
+def _has_totals(layout: Layout) -> bool:
+    """Check whether a table's amounts are totals, which may include the hours of other rows."""
+    plan: TableInterpretation = layout.findings
+    return plan.is_cumulative or bool(layout.headings_of("total") and not plan.slots)
+
+
+def _has_merged_durations(layout: Layout) -> bool:
+    return any(layout.merges_in(heading) for heading in layout.headings_of(*DURATION_FIELDS))
+
+
 def _has_balances(layout: Layout) -> bool:
+    """Check for a time bank, or for a heading or cell such as 上年结转 (brought forward)."""
     columns = layout.headings_of("date", "year", "month", "title")
     texts = {text for heading in columns for text in layout.texts(heading)}
     labels = (slot.when.label for slot in layout.findings.slots.values())
@@ -194,10 +267,15 @@ def _has_balances(layout: Layout) -> bool:
 
 
 def _hash_captions(layout: Layout) -> str:
-    """Hash what a table says of all its rows: its title, its sheet's name, a 批次 column."""
+    """Hash what a table says of all its rows: its title, its sheet's name and a batch column.
+
+    A later import uses the hash to tell a second upload from equal rows in a different list.
+    """
     name = "" if _DEFAULT_SHEET_NAME.fullmatch(layout.sheet_name) else layout.sheet_name
+    # A text with a colon is a line of a form, such as 填表人：王兰 (filled in by), and no title.
     titles = [text for text in layout.titles if not re.search("[:：]", text)]
-    batches = (layout.texts(item) for item in layout.headings_of("") if _BATCH.search(item.name))
-    marks = [texts[0] for texts in batches if len(set(texts)) == 1]
-    text = normalise_name("".join([*titles[:1], name, *marks]))
+    unused = layout.headings_of("")
+    batch_columns = (layout.texts(heading) for heading in unused if _BATCH.search(heading.name))
+    batches = [texts[0] for texts in batch_columns if len(set(texts)) == 1]
+    text = normalise_name("".join([*titles[:1], name, *batches]))
     return id_from(text) if text else ""

@@ -21,11 +21,13 @@ from shared.imports.reading.proposals import find_name_columns
 from shared.people.names import is_full_name
 
 _NAME = "[\u4e00-\u9fff·]{2,4}"
+# A sheet name that is no person. Matches "汇总" (summary), "李家村" (a village); not "王兰".
 _NOT_A_NAME = re.compile(
     r"表|汇总|明细|[合总统累]计|时[长数]|志愿|服务|活动|记录|名[单册]|台账|数据|说明|目录|封面|模板|个人"
     r"|存[折取入]|流水|银行|兑换|支取|余额|积分|登记|签到|考勤|值班"
     r"|[年月村镇乡队组]$|社区|街道|季度"
 )
+# The lines of a form above the table, such as 姓名:王兰. Group 1 is the value.
 _LABELLED = {
     "name": re.compile(
         rf"(?:姓 *名|志愿者|户 *名|储户|name) ?: ?({_NAME}|[a-z]+(?: [a-z]+)*(?! ?:))(?!\w)", re.I
@@ -34,37 +36,52 @@ _LABELLED = {
     "number": re.compile(r"志愿者编号 ?: ?([a-z\d-]+)", re.I),
     "identity_number": re.compile(r"身份证(?:号码?)? ?: ?(\d{17}[\dx])", re.I),
 }
+# Matches "志愿者姓名" (volunteer's name), "帮扶人" (helper); not "帮扶对象" (person helped).
 _VOLUNTEER = re.compile(
     "(?:结对|帮扶|服务|巾帼|值[班勤守])?(?:志愿者|义工|爱心妈妈|(?:服务|帮扶|走访)人)(?:信息)?(?:姓名)?"
 )
+# Matches "值班人员" (person on duty), "队员" (team member); not "联系人" (contact).
 _WORKER = re.compile(
     "(?:上门|值[班勤守]|执勤|出勤|参[加与]|服务|帮扶|走访|巡[查逻河]|签到|领[款取]|结对)(?:人员?|者)(?:姓名)?"
     "|[队组成]员(?:姓名)?"
 )
+# Matches "到场志愿者" (volunteers present); not "请假志愿者" (volunteers on leave).
 _LIKELY_WORKER = re.compile("[^未缺假替代被受]*(?:志愿者|义工|[队组]员)(?:姓名|名单)?")
+# People who did not serve. Matches "服务对象" (person served); not "带队人" (leader).
 _BYSTANDER = re.compile("对象|群众|老人|儿童|户|记录|填[表报]|审|未|缺|请假|地点")
+# Matches "记录人" (recorded by), "审核人签字" (checker's signature); not "带队人" (leader).
 _CLERK = re.compile(
     "(?:记[录账]|登记|填[表报]|制表|录入|审[核批]|复核|证明|见证|验收|经[办手])"
     "(?:人员?|[员者])(?:签[字名]|姓名)?"
 )
+# Matches "村长签字" (signed by the village head); not "签到人" (person who checked in).
 _SIGNER = re.compile("经[办手]|记账|签[字名]|[审复]核|见证")
+# Matches "名字" (name), "会员" (member); not "服务对象" (person served).
 _OWN_NAME = re.compile("[姓户]名|名字|谁|本人|储户|[会队组成学]员|志愿者")
 _NAME_COLUMN = next(column for column in COLUMNS if column.name == "name")
+# A heading over any people. Matches "联系人" (contact), "队长" (leader); not "人数" (head count).
 _PERSON = re.compile("(?:[人者员名长]|妈妈|对象|义工|干部|执委|儿童|户主)$")
+# Matches "替班人" (substitute); not "被替班人" (person replaced).
 _SUBSTITUTE = re.compile("(?<!被)(?:[替代顶换][班岗值]|[代顶]替|替[补换])|实际.*[人员者]")
+# Matches "王兰", "王兰、李梅"; not "3人".
 _NAMES = re.compile(rf"{_NAME}(?:[、，,\s]+{_NAME})*")
 
 
 def name_by_columns(layouts: Sequence[Layout]) -> None:
     """Find the person of a table without 姓名 in a column such as 值班人员."""
-    for layout in () if any(map(has_person, layouts)) else layouts:
+    if any(map(has_person, layouts)):
+        return
+    for layout in layouts:
         unused = unchosen(layout)
         workers = [item for item in unused if _WORKER.fullmatch("".join(item.parts))]
         if layout.is_on_page and not workers:
             likely = (item for item in unused if _LIKELY_WORKER.fullmatch(item.label))
             workers = [item for item in likely if not ANOTHERS.search(item.label)]
-        for heading in [*filter(_says_volunteer, unused)] or workers * (len(layouts) == 1):
-            layout.assign(heading, "name" * holds(layout, heading, _NAMES.fullmatch))
+        candidates = [item for item in unused if _says_volunteer(item)]
+        if not candidates and len(layouts) == 1:
+            candidates = workers
+        for heading in candidates:
+            layout.assign(heading, "name" if holds(layout, heading, _NAMES.fullmatch) else "")
 
 
 def name_by_captions(layouts: Sequence[Layout]) -> None:
@@ -145,33 +162,51 @@ def offer_substitutes(layout: Layout) -> None:
 
 def offer_companions(layout: Layout) -> None:
     """Ask whether the people beside a list of participants, such as its leader, served too."""
-    named = layout.headings_of("name")
-    others = [item for item in unchosen(layout) if not _BYSTANDER.search(item.label)]
+    name_columns = layout.headings_of("name")
     others = [
-        h
-        for h in others
-        if holds(layout, h, lambda text: any(map(is_full_name, split_names(text))))
+        heading
+        for heading in unchosen(layout)
+        if not _BYSTANDER.search(heading.label) and holds(layout, heading, _has_full_name)
     ]
-    lists = _list_names(layout, named[0]) if others and len(named) == 1 else []
-    if not (all(lists) and any(names[1:] for names in lists)) or layout.merges_in(named[0]):
+    if not others or len(name_columns) != 1:
+        return
+    [name_column] = name_columns
+    participants = _list_names(layout, name_column)
+    if not any(len(names) > 1 for names in participants):
+        return
+    if not all(participants) or layout.merges_in(name_column):
         return  # a blank or merged cell would inherit the people added above it
-    for other in (item for item in others if item.name not in layout.covered):
-        layout.covered.add(other.name)
-        rows = [*zip(layout.data, lists, _list_names(layout, other), strict=True)]
-        added = [name for _, names, more in rows for name in more if name not in names]
-        key = f"companions in {layout.key} {other.letter}"
-        # Two offers at once would overwrite each other's cells.
-        if added and key not in layout.answers and not any(t.on.cells for t in layout.offers):
-            edits = {
-                layout.address(line.number, named[0].position): "、".join(dict.fromkeys(own + more))
-                for line, own, more in rows
-            }
-            on = Choices(cells=edits, answers={key: KEEP})
-            off = Choices(answers={key: SKIP})
-            who = quote_column(layout, other)
-            zh = f"{who} → 也参加了服务，计入时长"
-            en = f"{who} → served too, and gets hours"
-            layout.offers.append(Tick(zh, en, on, off, is_on=False, is_open=True))
+    for other in others:
+        if other.name not in layout.covered:
+            layout.covered.add(other.name)
+            _offer_to_add_names(layout, other, name_column, participants)
+
+
+def _has_full_name(text: str) -> bool:
+    return any(map(is_full_name, split_names(text)))
+
+
+def _offer_to_add_names(
+    layout: Layout, other: Heading, name_column: Heading, participants: Sequence[list[str]]
+) -> None:
+    """Offer to append the people in another column to each row's cell of participants."""
+    rows = [*zip(layout.data, participants, _list_names(layout, other), strict=True)]
+    adds_somebody = any(name not in own for _, own, more in rows for name in more)
+    key = f"companions in {layout.key} {other.letter}"
+    if not adds_somebody or key in layout.answers:
+        return
+    if any(offer.on.cells for offer in layout.offers):
+        return  # two offers at once would overwrite each other's cells
+    edits = {
+        layout.address(line.number, name_column.position): "、".join(dict.fromkeys(own + more))
+        for line, own, more in rows
+    }
+    on = Choices(cells=edits, answers={key: KEEP})
+    off = Choices(answers={key: SKIP})
+    who = quote_column(layout, other)
+    zh = f"{who} → 也参加了服务，计入时长"
+    en = f"{who} → served too, and gets hours"
+    layout.offers.append(Tick(zh, en, on, off, is_on=False, is_open=True))
 
 
 def _list_names(layout: Layout, heading: Heading) -> list[list[str]]:
@@ -190,20 +225,16 @@ def choose_volunteer(layout: Layout) -> None:
     if not named or any(map(layout.is_chosen, named)) or all(map(_says_volunteer, named)):
         return
     used = next((item for item in named if item.name == "姓名"), named[0])
-    rivals = [
-        item
-        for item in layout.headings_of("name", "")
-        if _PERSON.search(item.label) and not layout.is_chosen(item)
-        if item in named or not (item.name in layout.covered or _CLERK.fullmatch(item.label))
-        if holds(layout, item, _NAMES.fullmatch)
-        and any(item.text_in(line) not in ("", used.text_in(line)) for line in layout.data)
-    ]
+    rivals = [item for item in layout.headings_of("name", "") if _is_rival(layout, item, used)]
     if not rivals:
         return
+    # A heading that says "volunteer" sorts before a plain 姓名 (name).
     people = sorted([used, *rivals], key=lambda item: not _says_volunteer(item))
-    for heading in (item for item in named if item != used):
-        layout.assign(heading, "")
-    if people[0] != used or (len(named) > 1 and [h.parts[-1] for h in named].count("姓名") != 1):
+    for heading in named:
+        if heading != used:
+            layout.assign(heading, "")
+    is_ambiguous = len(named) > 1 and sum(item.parts[-1] == "姓名" for item in named) != 1
+    if people[0] != used or is_ambiguous:
         layout.ask(ask_who(layout, "name", people))
     else:
         tick = tick_column(layout, used, "name")
@@ -211,6 +242,18 @@ def choose_volunteer(layout: Layout) -> None:
         zh = f"{tick.zh}，不记给“{others}”"
         en = f"{tick.en}, and not “{others}”"
         layout.offers.append(tick._replace(zh=zh, en=en))
+
+
+def _is_rival(layout: Layout, heading: Heading, used: Heading) -> bool:
+    """Check whether a column names other people than ``used``, who could be the volunteers."""
+    if not _PERSON.search(heading.label) or layout.is_chosen(heading):
+        return False
+    is_unused = layout.fields.get(heading.name) != "name"
+    if is_unused and (heading.name in layout.covered or _CLERK.fullmatch(heading.label)):
+        return False
+    if not holds(layout, heading, _NAMES.fullmatch):
+        return False
+    return any(heading.text_in(line) not in ("", used.text_in(line)) for line in layout.data)
 
 
 def _says_volunteer(heading: Heading) -> bool:

@@ -1,4 +1,9 @@
-"""Offer the ways in which a table's columns could give its hours, each with a real row."""
+"""Ask which columns give a table's hours, if it has no source for them or more than one.
+
+A *way* is one possible answer: a column of hours, a start and an end (a *span*), or a count times a
+length. Each is shown with a real row, as in 服务次数 12 × 每次时长 2 → 24 h. A *rival* is an unused
+column that may hold hours too.
+"""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -44,10 +49,15 @@ Way = dict[Heading, str]
 """The columns that give the hours, with their fields."""
 _FIELDS = (*DURATION_FIELDS, *SPAN_FIELDS, "amounts", "service_counts", "service_length")
 _LENGTH = "length of one service"
+# Matches "每次时长" (length of each), "Hours per visit"; not "服务时长" (hours).
 _PER_SERVICE = re.compile(r"[每单/／][次场班天]|[次场]均|\b(?:per|each)\b", re.I)
+# Matches "服务次数" (number of services), "Sessions"; not "人数" (number of people).
 _COUNT = re.compile(r"[次场班天]数|[场班]次|[(（][次场天]|\b(?:count|times|sessions)\b", re.I)
+# Two headings, joined by a bar. Matches "到场|离场" (arrived, left); not "离场|到场".
 _IN_AND_OUT = re.compile(r".*[到入进来始起上].*\|.*[离退出走束止下回].*")
+# Ends in another measure. Matches "联系电话" (phone); not "电话回访" (phoning people).
 _MEASURE = re.compile(f"(?:{OTHER_MEASURE.pattern})$", re.I)
+# Matches "服务人数" (people served), "年龄" (age); not "服务次数" (number of services).
 _HEAD_COUNT = re.compile("[人户]数$|年龄")
 _SIGNS = {"end": "–", "service_length": "×", "total": "="}
 _MAX_WAYS = 12
@@ -65,18 +75,18 @@ class SourceFinder:
         self._starts = layout.headings_of("start")
         if {*self._used.values()} == {"start", "amounts"} and len(self._starts) == 1:
             del self._used[self._starts[0]]  # it only dates the row
-        free = [h for h in layout.headings_of("", *_FIELDS) if not is_serial_heading(h.name)]
-        self._ranges = [item for item in free if holds(layout, item, cells.is_time_range)]
-        clocks = (item for item in free if not TIME_WORD.search(item.label))
-        self._clocks = [item for item in clocks if holds(layout, item, cells.is_clock_time)]
-        free = [h for h in free if not (_HEAD_COUNT.search(h.name) or holds_weekdays(layout, h))]
-        self._numbers = [item for item in free if holds(layout, item, cells.is_amount)]
-        self._counts = [item for item in free if holds(layout, item, cells.is_count)]
-        self._counts = [
-            h for h in self._counts if not all(map(cells.is_absence, filled(layout, h)))
+
+        # Sort the columns by their cells. A column of whole numbers may be hours and counts alike.
+        columns = [
+            item for item in layout.headings_of("", *_FIELDS) if not is_serial_heading(item.name)
         ]
-        self._counts.sort(key=lambda item: not _COUNT.search(item.label))
-        self._length_key = _LENGTH + f" in {layout.key}" * bool(layout.label)
+        self._ranges = [item for item in columns if holds(layout, item, cells.is_time_range)]
+        self._clocks = [item for item in columns if _holds_clock_times(layout, item)]
+        quantities = [item for item in columns if _may_measure_service(layout, item)]
+        self._numbers = [item for item in quantities if holds(layout, item, cells.is_amount)]
+        self._counts = [item for item in quantities if _holds_counts(layout, item)]
+        self._counts.sort(key=lambda item: not _COUNT.search(item.label))  # named counts first
+        self._length_key = f"{_LENGTH} in {layout.key}" if layout.label else _LENGTH
 
     def run(self) -> None:
         layout = self._layout
@@ -84,9 +94,8 @@ class SourceFinder:
         fields |= {*layout.choices.constants, *layout.stated}.intersection(_FIELDS)
         is_counted = "service_counts" in fields and "service_length" not in fields
         is_missing = fields <= {"start"} or fields == {"end"}
-        is_blank = {*map(bool, map(layout.sample, self._used))} == {False} and any(
-            self._span_ways()
-        )
+        are_used_empty = bool(self._used) and not any(map(layout.sample, self._used))
+        is_blank = are_used_empty and any(self._span_ways())
         length = layout.answers.get(self._length_key, "")
         if (is_missing or is_counted) and cells.read_minutes(length):
             layout.stated["service_length"] = [Statement("", length)]
@@ -96,8 +105,10 @@ class SourceFinder:
             if layout.label or not self._apply_likely():
                 self._report_missing()
         elif is_blank or self._is_contradicted():
-            is_usable = not is_blank and fields.isdisjoint(SPAN_FIELDS)
-            layout.ask(self._ask([*self._built_ways(), *[self._used] * is_usable]))
+            ways = list(self._built_ways())
+            if not is_blank and fields.isdisjoint(SPAN_FIELDS):
+                ways.append(self._used)
+            layout.ask(self._ask(ways))
             layout.covered.update(item.name for item in self._used)
         else:
             self._propose_over_rivals()
@@ -175,31 +186,48 @@ class SourceFinder:
             self._plan.notes.append(Note("unused_hours", layout.header[-1].number, label(rivals)))
         unused = [item for item in unused if not self._is_settled(item)]
         rivals = [item for item in rivals if item in unused]
-        ways = [{item: "hours"} for item in rivals[:_MAX_WAYS]]
-        if rivals and set(used.values()) <= {"hours", "amounts"}:
-            ways.append(dict.fromkeys([*used, *rivals], "amounts"))
-        if any(slot.title for slot in self._plan.slots.values()) and "total" not in used.values():
-            passed = [item for item in unused if item in self._numbers]  # 电话回访 is an activity
-            ways += (
-                used | {item: "amounts"}
-                for item in passed[:_MAX_WAYS]
-                if not _MEASURE.search(normalise_heading(item.name))
-            )
-        if not any(TIME_WORD.search(item.label) and is_plain_duration(item) for item in used):
-            is_total = {*used.values()} == {"total"}  # a bare 合计 may be the total of anything
-            others = self._built_ways() if is_total else islice(self._span_ways(), _MAX_WAYS)
-            ways += (way for way in others if not way.keys().isdisjoint(unused))
-        ways = [way for way in ways if "end" not in map(way.get, self._starts)]
+        ways = self._list_other_ways(rivals, unused)
         if not ways or all(map(layout.is_chosen, used)):
             return
         is_running = all(used[item] == "total" and meanings[item].is_cumulative for item in used)
         if is_running and any(re.search("次|实际|服务", item.name) for item in rivals):
+            # A rival such as 实际时长 (actual hours) is listed before a cumulative total.
             layout.ask(self._ask([*ways, used]))
         else:
-            question = self._ask([used, *ways])
-            declined = choose([item for item in unused if any(item in way for way in ways)], "")
-            kept = question.options[0]._replace(choices=declined)
-            layout.propose(question._replace(options=[kept, *question.options[1:]]))
+            self._propose_present_way(ways, unused)
+
+    def _list_other_ways(self, rivals: Sequence[Heading], unused: Sequence[Heading]) -> list[Way]:
+        """List the ways in which unused columns could replace the present source or add to it."""
+        used = self._used
+        used_fields = set(used.values())
+        ways = [{item: "hours"} for item in rivals[:_MAX_WAYS]]
+        if rivals and used_fields <= {"hours", "amounts"}:
+            ways.append(dict.fromkeys([*used, *rivals], "amounts"))  # the sum of them all
+
+        has_activities = any(slot.title for slot in self._plan.slots.values())
+        if has_activities and "total" not in used_fields:
+            # The grid skips 电话回访 (phoning people) for the word 电话, but it is an activity.
+            passed_over = [item for item in unused if item in self._numbers]
+            ways += (
+                used | {item: "amounts"}
+                for item in passed_over[:_MAX_WAYS]
+                if not _MEASURE.search(normalise_heading(item.name))
+            )
+
+        says_hours = any(TIME_WORD.search(item.label) and is_plain_duration(item) for item in used)
+        if not says_hours:
+            is_total = used_fields == {"total"}  # a bare 合计 may be the total of anything
+            computed = self._built_ways() if is_total else islice(self._span_ways(), _MAX_WAYS)
+            ways += (way for way in computed if not way.keys().isdisjoint(unused))
+        # A column that is known as a start cannot be an end.
+        return [way for way in ways if "end" not in map(way.get, self._starts)]
+
+    def _propose_present_way(self, others: Sequence[Way], unused: Sequence[Heading]) -> None:
+        """Propose the present source. Confirming it leaves out the columns of the other ways."""
+        question = self._ask([self._used, *others])
+        declined = [item for item in unused if any(item in way for way in others)]
+        present = question.options[0]._replace(choices=choose(declined, ""))
+        self._layout.propose(question._replace(options=[present, *question.options[1:]]))
 
     def _is_settled(self, rival: Heading) -> bool:
         """Check for hours that were not served, only claimed, or those of a whole group."""
@@ -209,6 +237,7 @@ class SourceFinder:
         return is_claimed or is_groups or bool(is_unserved)
 
     def _span_ways(self) -> Iterator[Way]:
+        """Yield the ways to read times of day: all spans added up, and then each span alone."""
         clocks = self._clocks
         ranges = dict.fromkeys(self._ranges, "times")
         named = {item: field for item, field in self._used.items() if field in SPAN_FIELDS}
@@ -223,6 +252,7 @@ class SourceFinder:
         yield from ({start: "start", end: "end"} for start, end in pairs)
 
     def _built_ways(self) -> Iterator[Way]:
+        """Yield the ways to compute hours: from spans, and then from a count times a length."""
         yield from islice(self._span_ways(), _MAX_WAYS)
         dated = [item for item in self._counts if self._meanings[item].is_dated]
         lengths = [item for item in self._numbers if not self._meanings[item].is_other]
@@ -239,6 +269,7 @@ class SourceFinder:
         yield from counts
 
     def _ask(self, ways: Sequence[Way]) -> Question:
+        """Build the question with one option for each distinct way."""
         layout = self._layout
         cleared = choose([*self._used, *layout.headings_of("subtotals")], "")
         options = [
@@ -258,6 +289,21 @@ class SourceFinder:
         return Question(f"hours in {names}", zh, en, options)
 
 
+def _holds_clock_times(layout: Layout, heading: Heading) -> bool:
+    """Check for times of day. Under 时长 (hours), 2:30 is a duration instead."""
+    return not TIME_WORD.search(heading.label) and holds(layout, heading, cells.is_clock_time)
+
+
+def _may_measure_service(layout: Layout, heading: Heading) -> bool:
+    return not (_HEAD_COUNT.search(heading.name) or holds_weekdays(layout, heading))
+
+
+def _holds_counts(layout: Layout, heading: Heading) -> bool:
+    if not holds(layout, heading, cells.is_count):
+        return False
+    return not all(map(cells.is_absence, filled(layout, heading)))
+
+
 def _is_in_and_out(clocks: Sequence[Heading]) -> bool:
     return bool(_IN_AND_OUT.match("|".join(item.label for item in clocks[:2])))
 
@@ -274,6 +320,7 @@ def _describe(layout: Layout, way: Way, meanings: Meanings) -> tuple[str, str]:
     if set(way.values()) == {"service_counts"}:
         return f"{formula} × 每次时长（下一步填写）", f"{formula} × a length that you type next"
     zh, en = (f"相加：{formula}", f"Add: {formula}") if " + " in formula else (formula, formula)
+    # Compute the example's result by reading a copy of the table that has only this row.
     fields = {item.name: "name" for item in layout.headings_of("name")[:1]}
     fields |= {heading.name: field for heading, field in way.items()}
     below = [row for row in layout.below if row is line or row.number in layout.skipped]

@@ -1,8 +1,12 @@
-"""Find the totals among columns of hours, and what each is the sum of."""
+"""Find the totals among columns of hours, and the columns that each one adds up.
+
+In 1月 | 2月 | 3月 | 一季度, the months are the *parts*, and the quarter *covers* them. Reading a
+row checks a subtotal against the parts that it covers, and never adds it to them.
+"""
 
 from collections.abc import Sequence
 
-from services.volunteers.earlier_hours.operations.cells import UNKNOWN
+from services.volunteers.earlier_hours.operations.cells import UNKNOWN, When
 from services.volunteers.earlier_hours.operations.reading.plan import Subtotal, TableInterpretation
 from services.volunteers.earlier_hours.operations.reading.table import (
     Meanings,
@@ -19,30 +23,38 @@ def assign_subtotals(
     served = layout.headings_of("amounts")
     if not (parts := [item for item in served if not meanings[item].is_balance]):
         return
-    balances = [one for one in served if one not in parts]
+    balances = [item for item in served if item not in parts]
     plan.is_cumulative = len(parts) > 1 and all(
-        meanings[one].is_cumulative and meanings[one].is_dated for one in parts
+        meanings[part].is_cumulative and meanings[part].is_dated for part in parts
     )
-    totals = [one for one in layout.headings_of("total") if one not in subtotals]
-    if len(totals) > 1 or any(map(layout.headings_of, ("hours", "minutes", "recognised"))):
-        subtotals = [*subtotals, *totals]
-    elif (
-        totals and meanings[totals[0]].is_cumulative and not add_up(layout, parts, balances, totals)
-    ):
+    totals = [item for item in layout.headings_of("total") if item not in subtotals]
+    has_cumulative_total = bool(totals) and meanings[totals[0]].is_cumulative
+    if len(totals) > 1 or layout.headings_of("hours", "minutes", "recognised"):
+        subtotals = [*subtotals, *totals]  # a row has only one duration of its own
+    elif has_cumulative_total and not add_up(layout, parts, balances, totals):
         layout.assign(totals[0], "running")
-    within = {one: [part for part in parts if lies_in(meanings, part, one)] for one in subtotals}
-    for heading in sorted(subtotals, key=lambda one: len(within[one] or parts)):
+
+    parts_in_period = {
+        total: [part for part in parts if lies_in(meanings, part, total)] for total in subtotals
+    }
+    # Narrow totals come first: a quarter stands in for its blank months when the year is checked.
+    for heading in sorted(subtotals, key=lambda total: len(parts_in_period[total] or parts)):
         meaning = meanings[heading]
-        inner = within[heading]
+        inner = parts_in_period[heading]
         if meaning.is_cumulative and not add_up(layout, inner or parts, (), [heading]):
             layout.assign(heading, "" if meaning.is_dated else "running")
             continue
-        covers = [inner] if inner else _guess_covers(heading, parts, balances, subtotals)
         layout.assign(heading, "subtotals")
-        plan.subtotals[heading.name] = Subtotal(
-            [frozenset(one.name for one in cover) for cover in covers if cover] or [frozenset()],
-            meaning.when if inner else UNKNOWN,
-        )
+        if inner:
+            plan.subtotals[heading.name] = _build_subtotal([inner], meaning.when)
+        else:
+            covers = _guess_covers(heading, parts, balances, subtotals)
+            plan.subtotals[heading.name] = _build_subtotal(covers, UNKNOWN)
+
+
+def _build_subtotal(covers: Sequence[Sequence[Heading]], when: When) -> Subtotal:
+    names = [frozenset(part.name for part in cover) for cover in covers if cover]
+    return Subtotal(names or [frozenset()], when)  # reading a row expects at least one cover
 
 
 def _guess_covers(
@@ -52,16 +64,21 @@ def _guess_covers(
     subtotals: Sequence[Heading],
 ) -> list[list[Heading]]:
     """List what a total without a period may sum up: its group, its neighbours or everything."""
+    covers: list[list[Heading]] = []
+    if len(total.parts) > 1:  # in a header of several lines, the upper ones group the columns
+        same_group = [item for item in parts if item.parts[:-1] == total.parts[:-1]]
+        same_top_group = [item for item in parts if item.parts[0] == total.parts[0]]
+        covers += [same_group, same_top_group]
+
     edges = [item.position for item in subtotals]
     left = max((edge for edge in edges if edge < total.position), default=-1)
     right = min((edge for edge in edges if edge > total.position), default=parts[-1].position + 1)
     before = [item for item in parts if item.position < total.position]
-    is_outside = len(before) in (0, len(parts)) or len(subtotals) == 1
-    return [
-        [item for item in parts if total.parts[1:] and item.parts[:-1] == total.parts[:-1]],
-        [item for item in parts if total.parts[1:] and item.parts[0] == total.parts[0]],
-        [item for item in before if item.position > left],
-        [item for item in parts if total.position < item.position < right],
-        before,
-        *([parts, [*parts, *balances]] if is_outside else []),
-    ]
+    since_last_total = [item for item in before if item.position > left]
+    until_next_total = [item for item in parts if total.position < item.position < right]
+    covers += [since_last_total, until_next_total, before]
+
+    may_be_grand_total = len(before) in (0, len(parts)) or len(subtotals) == 1
+    if may_be_grand_total:
+        covers += [parts, [*parts, *balances]]
+    return covers

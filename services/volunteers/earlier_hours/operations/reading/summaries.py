@@ -1,11 +1,15 @@
-"""Keep summaries from counting beside their details: summary sheets and total rows."""
+"""Keep summaries from counting beside their details: summary sheets and total rows.
+
+If a sheet named 汇总 (summary) gives 王兰 5 hours, and two monthly sheets give her 2 and 3,
+the summary is left out. If the numbers differ, the user is asked which tables to import.
+"""
 
 import re
 from bisect import bisect_left
 from collections import Counter, defaultdict
 from collections.abc import Sequence
 
-from services.volunteers.earlier_hours.domain import enclosing_periods
+from services.volunteers.earlier_hours.domain import Amount, enclosing_periods
 from services.volunteers.earlier_hours.operations.cells import read_minutes
 from services.volunteers.earlier_hours.operations.reading.amounts import ROUNDING_MINUTES
 from services.volunteers.earlier_hours.operations.reading.plan import Note, TableInterpretation
@@ -22,6 +26,7 @@ from shared.imports.reading.lines import TOTAL_ROW
 from shared.parsing.identity_numbers import redact
 from shared.parsing.numbers import HOURS, MINUTES
 
+# Matches "年度汇总" (annual summary), "Overview"; not "3月明细" (details for March).
 _SUMMARY = re.compile(r"汇总|总表|[合总累]计|总时|排[名行]|summary|total|overview", re.I)
 _MAX_NOTES = 10
 _MAX_EXAMPLES = 3
@@ -68,6 +73,7 @@ def leave_out_summaries(workbook: Workbook) -> None:
 
 
 def _named_summaries(layouts: Sequence[Layout]) -> list[Layout]:
+    """List the tables that are called a summary, unless all are. Try sheet names first."""
     for captions in ([[item.sheet_name] for item in layouts], [item.titles for item in layouts]):
         pairs = zip(layouts, captions, strict=True)
         named = [layout for layout, texts in pairs if any(map(_SUMMARY.search, texts))]
@@ -89,44 +95,74 @@ def _is_one_of_years(layout: Layout, captions: Counter[tuple[str, ...]]) -> bool
 
 
 def _compare(summary: Layout, people: Sequence[Sequence[Service]], *, is_named: bool) -> None:
-    """Compare each person's hours in a table with those that other tables give the same periods."""
-    equal = shared = 0
+    """Compare each person's hours in a table with those that other tables give the same periods.
+
+    ``people`` holds each person's rows in all tables. ``is_named`` says that the table's name or
+    title calls it a summary.
+    """
+    people_agreeing = 0
+    people_with_details = 0
+    people_without_hours = 0
     details: dict[int, Layout] = {}
     differing: list[tuple[str, int, int]] = []
     for services in people:
-        own = [
-            item for service in services if service.layout is summary for item in service.amounts
-        ]
+        own_rows = [service for service in services if service.layout is summary]
+        own = [amount for service in own_rows for amount in service.amounts]
         periods = {amount.period for amount in own}
-        around = {outer for period in periods for outer in enclosing_periods(period)}
-        others = [
-            (service, amount)
-            for service in services
-            if service.layout is not summary and not service.layout.problem
-            for amount in service.amounts
-            if amount.period in around or not periods.isdisjoint(enclosing_periods(amount.period))
-        ]
-        details |= {id(service.layout): service.layout for service, _ in others}
-        stated = sum(a.minutes for a in own)
+        others = _list_overlapping(services, summary, periods)
+        details |= {id(layout): layout for layout, _ in others}
+        if others:
+            people_with_details += 1
+        if not any(service.served for service in own_rows):
+            people_without_hours += 1
+        stated = sum(amount.minutes for amount in own)
         listed = sum(amount.minutes for _, amount in others)
+        # Undated details do not confirm a dated summary, even if their sum is the same.
         is_dated_alike = "" in periods or all(amount.period for _, amount in others)
-        shared += bool(others)
         if abs(stated - listed) > ROUNDING_MINUTES:
             differing.append((redact(services[0].person), stated, listed))
-        else:
-            equal += is_dated_alike
-    has_hours = sum(any(s.served for s in services if s.layout is summary) for services in people)
-    empty = len(people) - has_hours
-    if not shared or not (is_named or 2 * (equal - empty) >= shared):
-        return
+        elif is_dated_alike:
+            people_agreeing += 1
+
+    # Zero hours on both sides are no evidence.
+    half_agree = 2 * (people_agreeing - people_without_hours) >= people_with_details
+    if people_with_details and (is_named or half_agree):
+        is_certain = is_named and people_agreeing == len(people)
+        _choose_tables(summary, list(details.values()), differing, is_certain=is_certain)
+
+
+def _list_overlapping(
+    services: Sequence[Service], summary: Layout, periods: set[str]
+) -> list[tuple[Layout, Amount]]:
+    """List a person's amounts in other tables whose period contains, or lies in, one of these."""
+    around = {outer for period in periods for outer in enclosing_periods(period)}
+    return [
+        (service.layout, amount)
+        for service in services
+        if service.layout is not summary and not service.layout.problem
+        for amount in service.amounts
+        if amount.period in around or not periods.isdisjoint(enclosing_periods(amount.period))
+    ]
+
+
+def _choose_tables(
+    summary: Layout,
+    details: Sequence[Layout],
+    differing: Sequence[tuple[str, int, int]],
+    *,
+    is_certain: bool,
+) -> None:
+    """Leave out the summary or its details as the user answered. Ask unless the case is certain."""
     key = f"summary in {summary.reference(summary.header[0].number)}"
-    rule = summary.answers.get(key) or (_DETAILS if is_named and equal == len(people) else "")
-    if rule == _DETAILS:
+    to_import = summary.answers.get(key)
+    if is_certain and not to_import:
+        to_import = _DETAILS
+    if to_import == _DETAILS:
         summary.problem = SummaryLeftOut(field="file")
-    elif rule == _ONLY_SUMMARY:
-        for layout in details.values():
+    elif to_import == _ONLY_SUMMARY:
+        for layout in details:
             layout.problem = DetailsLeftOut(field="file")
-    elif rule != _BOTH and not any(other.questions for other in details.values()):
+    elif to_import != _BOTH and not any(layout.questions for layout in details):
         summary.ask(_ask_about_summary(key, summary, differing))
 
 
@@ -169,10 +205,15 @@ def check_total_rows(layout: Layout, plan: TableInterpretation) -> None:
 
 
 def _differing_totals(layout: Layout, heading: Heading) -> list[int]:
+    """List the total rows that are not the sum of a run of rows directly above or below them.
+
+    The run must reach another total, a section title or the table's edge. For a 小计 (subtotal) it
+    may have any length.
+    """
     unit = MINUTES if is_in_minutes(heading) else HOURS
     data = {item.number for item in layout.data}
-    sums = [0]
-    starts = [0]
+    sums = [0]  # the running sum after each record
+    starts = [0]  # the running sum at each total row and section title
     stated = []
     for line in layout.below:
         minutes = read_minutes(heading.text_in(line), unit)

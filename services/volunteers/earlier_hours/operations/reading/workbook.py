@@ -79,8 +79,10 @@ class Workbook:
         for name, services in self._group_by_name().items():
             given = [at for at in range(len(DETAILS)) if all(s.details[at] for s in services)]
             tables: dict[int, set[str]] = defaultdict(set)
-            for service in services if given else ():
-                tables[id(service.layout)].add(service.details[given[0]])
+            if given:
+                for service in services:
+                    tables[id(service.layout)].add(service.details[given[0]])
+            # A name stands for several people only if its details differ within one table.
             has_namesakes = any(len(details) > 1 for details in tables.values())
             for service in services:
                 people[name, service.details[given[0]] if has_namesakes else ""].append(service)
