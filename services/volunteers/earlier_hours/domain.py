@@ -11,7 +11,11 @@ from shared.refusal import Conflict, Forbidden, Invalid
 Status = Literal["pending", "approving", "approved", "rejected", "reversing", "reversed"]
 
 YEARS = range(1990, 2060)
-UNDATED, YEAR, MONTH, DAY = 0, 4, 7, 10  # the length of a period's text
+# A period is a text, and its length tells how precise it is.
+UNDATED = 0  # ""
+YEAR = 4  # "2019"
+MONTH = 7  # "2019-03"
+DAY = 10  # "2019-03-05"
 _OWN = 1
 _ENCLOSING = 2
 _POSSIBLE_HOURS = {DAY: 24, MONTH: 31 * 24, YEAR: 366 * 24, UNDATED: 100_000}

@@ -41,6 +41,7 @@ DIFFERENT = "different"
 _BALANCES = "balances"
 _EXCESS = "excess"
 _WHOLE = "whole"
+# A period in a file's name. Matches "时长2019.xlsx", "三月.xlsx" (March); not "时长(2).xlsx".
 _PERIOD_MARK = re.compile(
     r"(?<!\d)(?:19|20)\d\d(?!\d)|[\d一二三四五六七八九十]+(?:月|季)|[上下]半年"
 )
@@ -70,26 +71,35 @@ class EarlierImports:
         self._contained: dict[str, bool] = {}
 
     def is_same_file(self, stored: StoredRow, row: ParsedRow) -> bool:
-        """Judge by captions and file names and, for undated hours, by the whole contents."""
-        plan = plan_of(row)
-        name = self._name_of(stored.import_id)[0]
-        marks = [set(_PERIOD_MARK.findall(text)) for text in (name, self._job["file_name"])]
-        is_other_name = all(marks) and marks[0] != marks[1]
-        is_other_caption = bool(stored.captions) and plan.caption not in stored.captions
-        if stored.period:
-            is_captioned = bool(plan.caption) and "" not in stored.captions
-            is_yearly = len(stored.period) == YEAR and not stored.title
-            is_other_part = any(len(mark) != YEAR for mark in marks[0] ^ marks[1])
-            return not is_yearly or not (
-                (is_other_caption and is_captioned) or (is_other_name and is_other_part)
-            )
-        if is_other_name or is_other_caption:
+        """Judge whether a stored amount came from an earlier upload of the list being read.
+
+        For example, 10 hours in 2019 from 上半年.xlsx (first half-year) are not the 10 hours in
+        下半年.xlsx (second half-year).
+        """
+        caption = plan_of(row).caption
+        stored_name, _ = self._name_of(stored.import_id)
+        stored_marks = set(_PERIOD_MARK.findall(stored_name))
+        own_marks = set(_PERIOD_MARK.findall(self._job["file_name"]))
+        is_other_name = bool(stored_marks and own_marks) and stored_marks != own_marks
+        is_other_caption = bool(stored.captions) and caption not in stored.captions
+        if not stored.period:
+            return not (is_other_name or is_other_caption) and self._repeats_undated(stored, row)
+        if len(stored.period) != YEAR or stored.title:
+            return True  # a month or an activity identifies the amount well enough
+        both_have_captions = bool(caption) and "" not in stored.captions
+        if is_other_caption and both_have_captions:
             return False
-        if plan.workbook and stored.import_id not in self._contained:
+        names_other_part_of_year = any(len(mark) != YEAR for mark in stored_marks ^ own_marks)
+        return not (is_other_name and names_other_part_of_year)
+
+    def _repeats_undated(self, stored: StoredRow, row: ParsedRow) -> bool:
+        """Check that this file has every undated amount of the earlier import, except balances."""
+        workbook = plan_of(row).workbook
+        if workbook and stored.import_id not in self._contained:
             undated = self._repository.undated_rows(stored.import_id)
             contents = Counter(size for title, size in undated if not BALANCE.search(title))
             self._contained[stored.import_id] = all(
-                plan.workbook.contents["", minutes] >= count for minutes, count in contents.items()
+                workbook.contents["", minutes] >= count for minutes, count in contents.items()
             )
         return self._contained.get(stored.import_id, True)
 
@@ -138,6 +148,22 @@ class NewRow(NamedTuple):
     """True if it has it for a profile merged with this one. The ledger counts it once."""
 
 
+class _Candidate(NamedTuple):
+    """An amount of this file whose key is not among the approved ones."""
+
+    amount: Amount
+    content: str
+    """The hash of its period, activity, minutes and record ID."""
+    position: int
+    """Its number among the volunteer's amounts with this content, in all files."""
+    occurrence: int
+    """Its number among the profile's amounts with this content, in this file."""
+
+    @property
+    def key(self) -> str:
+        return f"{self.content}.{self.position}"
+
+
 class History:
     """One volunteer's stored hours, and their amounts so far in this file."""
 
@@ -169,8 +195,9 @@ class History:
         for row in sorted(stored, key=lambda row: row.position):
             self._by_content[row.content].append(row)
             self._by_period[row.period].append(row)
-            for period in enclosing_periods(row.period[:MONTH]) if row.is_approved else ():
-                self._within[period].append(row)
+            if row.is_approved:
+                for period in enclosing_periods(row.period[:MONTH]):
+                    self._within[period].append(row)
 
     def select_new(
         self, amounts: Sequence[Amount], row: ParsedRow, profile_id: str, source: str
@@ -186,46 +213,62 @@ class History:
                 raise RecordIdRepeated(field="reference")
             seen[content] += 1
             if position := self._free_position(amount, content, seen[content], row):
-                new.append((amount, content, position, seen[content]))
+                new.append(_Candidate(amount, content, position, seen[content]))
         if self._stored:
-            new = [item for item in new if not self._is_resized(item[0], row)]
-        if new and self._stored and not reference:
-            # Approval leaves out what a pending import brings first.
-            pending = [item for item in new if f"{item[1]}.{item[2]}" in self._pending_keys]
-            is_whole_row = len(new) == len(amounts) and not pending
-            if is_whole_row and self._was_read_otherwise(amounts, row):
-                return []
-            new = [item for item in new if not self._is_restated(item[0], row)]
-            new = [
-                item for item in new if item in pending or not self._is_reread(item[0], row, seen)
-            ]
-        others = [counts for key, counts in self._occurrences.items() if key != profile_id]
+            new = [item for item in new if not self._is_resized(item.amount, row)]
+            if new and not reference:
+                new = self._drop_imported_in_other_form(new, amounts, row, seen)
+
+        merged_profiles = [counts for key, counts in self._occurrences.items() if key != profile_id]
         rows = []
-        for amount, content, position, occurrence in new:
-            minutes = self._net_balance(amount, row) if amount.is_balance else amount.minutes
-            stored = _build_row(amount, f"{content}.{position}", source)
-            stored["minutes"] = minutes
-            is_shared = any(counts[content] >= occurrence for counts in others)
-            rows += [NewRow(stored, occurrence > 1, is_shared)] * bool(minutes)
+        for item in new:
+            amount = item.amount
+            stored = _build_row(amount, item.key, source)
+            if amount.is_balance:
+                stored["minutes"] = self._net_balance(amount, row)
+            if stored["minutes"]:
+                is_identical = item.occurrence > 1
+                is_shared = any(other[item.content] >= item.occurrence for other in merged_profiles)
+                rows.append(NewRow(stored, is_identical, is_shared))
         return rows
 
+    def _drop_imported_in_other_form(
+        self, new: list[_Candidate], amounts: Sequence[Amount], row: ParsedRow, seen: Counter[str]
+    ) -> list[_Candidate]:
+        """Drop the amounts that were imported under another key, for example as a year's total.
+
+        The user confirms each such match, so this raises MayBeImported until there is an answer.
+        """
+        # Approval leaves out what a pending import brings first.
+        pending = [item for item in new if item.key in self._pending_keys]
+        is_whole_row = len(new) == len(amounts) and not pending
+        if is_whole_row and self._was_read_otherwise(amounts, row):
+            return []
+        new = [item for item in new if not self._is_restated(item.amount, row)]
+        return [
+            item for item in new if item in pending or not self._is_reread(item.amount, row, seen)
+        ]
+
     def _content_of(self, amount: Amount, row: ParsedRow, seen: Counter[str]) -> str:
+        """Return an amount's hash, or the hash under which an earlier release imported it."""
         reference = row.values["reference"]
 
         def is_imported(content: str) -> bool:
             return len(self._by_content.get(content, ())) > seen[content]
 
         content = _hash(amount, reference)
-        for title in _former_titles(amount, row) if self._stored else ():
+        if not self._stored or is_imported(content):
+            return content
+        for title in _former_titles(amount, row):
             former = _hash(amount._replace(title=title), reference)
-            if is_imported(former) and not is_imported(content):
+            if is_imported(former):
                 return former
-        if self._stored and "month" in row.captioned and len(amount.period) == MONTH:
+        if "month" in row.captioned and len(amount.period) == MONTH:
             # Release 0.5 lost the title's year where a column held the hours brought forward.
             undated = amount._replace(period="", title=f"{int(amount.period[-2:])}月")
-            if is_imported(former := _hash(undated, reference)) and not is_imported(content):
+            if is_imported(former := _hash(undated, reference)):
                 return former
-        if self._stored and 0 < len(amount.period) < DAY and not is_imported(content):
+        if 0 < len(amount.period) < DAY:
             # Releases up to 0.3 read a date that shows only its month or year as the first day.
             first_day = _hash(amount._replace(period=f"{amount.period}-01-01"[:DAY]), reference)
             if is_imported(first_day):
@@ -239,13 +282,19 @@ class History:
         if content not in self._by_content:
             return occurrence
         if len(amount.period) == DAY or amount.is_balance or row.values["reference"]:
+            # These are identified by their content, whichever file they came from.
             return 0 if f"{content}.{occurrence}" in self._keys else occurrence
         same, others = self._split_by_file(content, row)
-        if others and (index := min(occurrence - len(same), len(others)) - 1) >= 0:
-            same = same + others if self._imports.is_confirmed_same(others[index], row) else same
+        surplus = occurrence - len(same)  # beyond what earlier uploads of this list account for
+        if others and surplus > 0:
+            counterpart = others[min(surplus, len(others)) - 1]
+            if self._imports.is_confirmed_same(counterpart, row):
+                same = same + others
         if occurrence > len(same):
             return self._by_content[content][-1].position + occurrence - len(same)
-        return 0 if same[occurrence - 1].is_approved else same[occurrence - 1].position
+        stored = same[occurrence - 1]
+        # Reuse a pending amount's key, so that it counts once if both imports are approved.
+        return 0 if stored.is_approved else stored.position
 
     def _split_by_file(
         self, content: str, row: ParsedRow
@@ -321,7 +370,8 @@ class History:
         """Return by period what was stored from the identical file, and is no longer read in it."""
         if self._outdated is None:
             stored = [*filter(self._imports.is_identical_file, self._stored)]
-            read = {_hash(amount, None) for amount in (_listed_amounts(row) if stored else ())}
+            listed = _listed_amounts(row) if stored else []  # listing reads the whole file
+            read = {_hash(amount, None) for amount in listed}
             self._outdated = {
                 item.period: item for item in stored if read and item.content not in read
             }
@@ -381,14 +431,18 @@ class History:
 
 
 def _former_titles(amount: Amount, row: ParsedRow) -> Iterator[str]:
-    """Release 0.3 ignored some activities, and 0.4 added weekdays or a sole column's heading."""
+    """Yield the titles that earlier releases may have given an amount.
+
+    Release 0.3 ignored some activities, and 0.4 added weekdays or a sole column's heading.
+    """
     plan = plan_of(row)
     own = row.values["title"] or ""
     rest = amount.title.removeprefix(own)
     if plan.has_new_titles or (row.values["reference"] and "title" in row.captioned):
         yield rest
-    for part in row.parts if len(plan.slots) == 1 else ():
-        yield f"{own} {read_heading(part.heading.parts).title} {rest}"
+    if len(plan.slots) == 1:
+        for part in row.parts:
+            yield f"{own} {read_heading(part.heading.parts).title} {rest}"
     for day in {day for part in row.parts for day in WEEKDAY.findall(part.heading.label)}:
         yield from (f"{own} {day.strip('()')} {rest}", f"{amount.title} {day.strip('()')}")
 
@@ -424,25 +478,43 @@ def _build_row(amount: Amount, key: str, source: str) -> EarlierRow:
 
 
 def _other_readings(amounts: Sequence[Amount], row: ParsedRow) -> Iterator[Amount]:
-    """Yield the amounts that releases up to 0.3 may have read from a row."""
+    """Yield the amounts that releases up to 0.3 may have read from a row.
+
+    These are all combinations of the periods, minutes and titles that they may have read.
+    """
     values = row.values
-    plan = plan_of(row)
-    cells = [
+    own_title = values["title"] or ""
+    titles = [own_title]
+    if "title" in row.inherited:
+        titles += ["", "同上"]  # the cell itself is blank, or says "as above"
+    if plan_of(row).has_new_titles:
+        titles.append("")
+    sizes = _list_former_minutes(amounts, row)
+    for period in _list_former_periods(row):
+        for minutes in sizes:
+            yield from (Amount("", period, minutes, title) for title in titles)
+        for name in ("credit", "honorary"):
+            if values[name]:
+                yield Amount("", period, values[name], own_title, is_honorary=name == "honorary")
+
+
+def _list_former_periods(row: ParsedRow) -> list[str]:
+    """List a row's period without captions, and vaguer ones if its date was once not read."""
+    values = row.values
+    dates = [
         values[name] for name in ("date", "year") if values[name] and name not in row.captioned
     ]
-    periods = [cells[0].period if cells else ""]
-    if plan.has_new_dates or "date" in row.inherited or "year" in row.inherited:
-        periods += [periods[0][:YEAR], ""]
-    titles = [values["title"] or "", *["", "同上"] * ("title" in row.inherited)]
-    titles += [""] * plan.has_new_titles
-    sizes = [values[name] for name in ("recognised", "hours", "minutes", "total", "running")]
+    period = dates[0].period if dates else ""
+    if plan_of(row).has_new_dates or "date" in row.inherited or "year" in row.inherited:
+        return list(dict.fromkeys([period, period[:YEAR], ""]))
+    return [period]
+
+
+def _list_former_minutes(amounts: Sequence[Amount], row: ParsedRow) -> list[int]:
+    """List the distinct numbers in a row that may have been read as its one duration."""
+    sizes = [row.values[name] for name in ("recognised", "hours", "minutes", "total", "running")]
     sizes += [part.value for part in row.parts if part.field == "subtotals"]
     sizes += [part.value for part in row.parts if "时" in part.heading.name][:1]
     if not {item.column for item in amounts} & {"credit", "honorary"}:
         sizes.insert(0, sum(item.minutes for item in amounts if not item.is_balance))
-    for period in dict.fromkeys(periods):
-        for minutes in dict.fromkeys(size for size in sizes if size and isinstance(size, int)):
-            yield from (Amount("", period, minutes, title) for title in titles)
-        for name in ("credit", "honorary"):
-            if values[name]:
-                yield Amount("", period, values[name], titles[0], name == "honorary")
+    return list(dict.fromkeys(size for size in sizes if size and isinstance(size, int)))

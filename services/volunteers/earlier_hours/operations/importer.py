@@ -143,10 +143,11 @@ class HoursImporter(Importer):
         if history.counts[person.named_id] + len(amounts) > MAX_ROWS_PER_VOLUNTEER:
             raise TooManyRowsForVolunteer(field="name", limit=MAX_ROWS_PER_VOLUNTEER)
         is_exported = self._is_exported(row, person)
-        for amount in () if is_exported else amounts:  # the ledger holds them, whatever their date
-            check_possible(amount, person.birth_date, self._today)
-            if person.death:
-                require(lifetime_conditions(person.death, amount.period, amount.date_column))
+        if not is_exported:  # the ledger already holds exported hours, whatever their date
+            for amount in amounts:
+                check_possible(amount, person.birth_date, self._today)
+                if person.death:
+                    require(lifetime_conditions(person.death, amount.period, amount.date_column))
         self._last = person.label, amounts
         source = row.values["source"] or job["source"]
         new = history.select_new(amounts, row, person.named_id, source)

@@ -258,7 +258,9 @@ class Preview:
         return summary
 
     def _warning(self, kind: str) -> RowWarning:
-        count, (zh, en), sheets = self._counts[kind], _WARNINGS[kind], self._listed[kind].items()
+        count = self._counts[kind]
+        zh, en = _WARNINGS[kind]
+        sheets = self._listed[kind].items()
         rows = "; ".join(f"{sheet} {format_ranges(numbers)}".strip() for sheet, numbers in sheets)
         rows += " …" if count > _MAX_LISTED_ROWS else ""
         subjects = "; ".join([*self._subjects[kind]][:_MAX_SUBJECTS])
