@@ -79,7 +79,22 @@ def _has_office_in(colleague: Volunteer, county: Organisation) -> bool:
 
 
 def _list_confirmers(person: Volunteer, store: Store) -> list[Confirmer]:
-    """Return the nearest offices with the rank, preferring staff who took no part."""
+    """Return the nearest offices in which somebody can confirm this person's account."""
+    path = person["organisation_path"]
+    # The office with the longest path is the nearest, so it sorts first.
+    offices = {
+        (-len(grant["organisation_path"]), grant["organisation_id"], grant["role"])
+        for colleague in _list_confirming_staff(person, store)
+        for grant in colleague["grants"]
+        if grant["role"] != "organiser" and path.startswith(grant["organisation_path"])
+    }
+    nearest = sorted(offices)[:_MAX_CONFIRMERS]
+    places = get_by_ids(store, [key for _, key, _ in nearest])
+    return [{"role": role, "organisation": places[key]["name"]} for _, key, role in nearest]
+
+
+def _list_confirming_staff(person: Volunteer, store: Store) -> list[Volunteer]:
+    """List the staff who may manage the account, preferring any who took no part in changing it."""
     path = person["organisation_path"]
     participants = evidence.list_participants(person)
     staff = [
@@ -92,14 +107,9 @@ def _list_confirmers(person: Volunteer, store: Store) -> list[Confirmer]:
     county = store.organisations.find_county(path)
     has_powers = bool(store.powers.by_holder([person["_id"]]).get(person["_id"]))
     if county and roles.is_confirmed_within_county(person, has_powers=has_powers):
-        staff = [row for row in staff if _has_office_in(row, county)] or staff
+        county_staff = [row for row in staff if _has_office_in(row, county)]
+        staff = county_staff or staff
     uninvolved = [row for row in staff if row["_id"] not in participants]
-    offices = {
-        (-len(grant["organisation_path"]), grant["organisation_id"], grant["role"])
-        for row in (uninvolved if uninvolved or roles.needs_second_person(person) else staff)
-        for grant in row["grants"]
-        if grant["role"] != "organiser" and path.startswith(grant["organisation_path"])
-    }
-    nearest = sorted(offices)[:_MAX_CONFIRMERS]
-    places = get_by_ids(store, [key for _, key, _ in nearest])
-    return [{"role": role, "organisation": places[key]["name"]} for _, key, role in nearest]
+    if uninvolved or roles.needs_second_person(person):
+        return uninvolved
+    return staff

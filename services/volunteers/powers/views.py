@@ -132,7 +132,9 @@ def _team_tasks(merged_ids: list[str], by: Identity, context: Context) -> Iterat
 
 def _guardian_tasks(merged_ids: list[str], by: Identity, context: Context) -> Iterator[Task]:
     store = context.store
-    for linked_child in store.people.find_links_of(merged_ids) if merged_ids else ():
+    if not merged_ids:
+        return
+    for linked_child in store.people.find_links_of(merged_ids):
         child = _get_kept(linked_child, store)
         linked_ids = {link["guardian_id"] for link in child.get("guardian_links", ())}
         is_child_merged = child is not linked_child

@@ -190,7 +190,9 @@ def _replace_childrens_phone(
     old = before["phone"]
     is_proved = before.get("phone_proved_at") and not evidence.needs_confirmation(before)
     by = evidence.get_editor(guardian, "phone") or (None if is_proved else guardian["_id"])
-    for child_id in store.people.find_child_ids(guardian) if old else ():
+    if not old:
+        return
+    for child_id in store.people.find_child_ids(guardian):
         child = store.people.get(child_id, session)
         is_reached = actor.volunteer_id == guardian["_id"] or actor.reaches(
             "coordinator", child["organisation_path"]

@@ -168,7 +168,7 @@ def _reset_tasks(search: Search, by: Identity, context: Context) -> list[Task]:
             href=f"/office/people/{person['_id']}?tab=account",
             urgency="normal",
         )
-        for person in (_filter_manageable(people, by, context) if people else ())
+        for person in _filter_manageable(people, by, context)
         if person["_id"] != by.volunteer_id
     ]
     return _shorten(PROVISIONAL, tasks, search if has_more else None, context)
@@ -199,6 +199,8 @@ def _shorten(
 
 
 def _filter_manageable(people: list[Volunteer], by: Identity, context: Context) -> list[Volunteer]:
+    if not people:
+        return []
     ids = [by.volunteer_id, *(person["_id"] for person in people)]
     roles = {row["_id"]: row for row in context.store.people.find_many(ids, "grants")}
     actor = roles.get(by.volunteer_id)  # an API key is nobody

@@ -133,7 +133,9 @@ def send_code(
 
 def _reserve(people: Sequence[Volunteer], channel: str, context: Context) -> bool:
     """Count a code for its recipient and for the office; return whether both limits allow it."""
-    contact = (people[0]["phone"] if channel == "sms" else people[0]["email"]) if people else None
+    contact: str | None = None
+    if people:
+        contact = people[0]["phone"] if channel == "sms" else people[0]["email"]
     is_allowed = not _count_daily(f"to {contact}", CODES_PER_RECIPIENT_A_DAY, context)
     is_allowed = is_allowed and bool(people)
     if channel != "sms":

@@ -46,7 +46,9 @@ def replicate_powers(events: Sequence[Event], context: Context) -> None:
     """Store other services' powers. Under the baseline, make desk members renew their tokens."""
     store = context.store
     store.powers.keep(events)
-    for event in events if context.settings.baseline else ():
+    if not context.settings.baseline:
+        return
+    for event in events:
         if any(power["kind"] in _DESK_POWERS for power in event["data"]["powers"]):
             holder_id = event["data"]["volunteer_id"]
             store.transaction(partial(store.token_revocations.revoke, holder_id, context.clock()))

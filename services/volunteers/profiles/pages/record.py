@@ -225,12 +225,15 @@ def _list_badges(volunteer: Volunteer, person: Profile, context: Context) -> lis
 
 
 def _list_offers(volunteer: Volunteer, person: Profile, reader_id: str, context: Context) -> Offers:
+    """Decide which actions a volunteer's page offers to the member of staff who reads it."""
     is_other = volunteer["_id"] != reader_id
     is_editable = not person["merged_into"] and "erased_at" not in volunteer
-    manage = is_other and is_editable
+    manage = is_other and is_editable  # staff cannot manage their own record
     is_active = person["status"] == "active"
     has_left = person["status"] == "left"
-    is_unconfirmed = manage and is_active and evidence.needs_confirmation(volunteer)
+    manages_active = manage and is_active
+    is_unconfirmed = manages_active and evidence.needs_confirmation(volunteer)
+    # If the volunteer holds a role, only a reader who may manage that role controls the account.
     controls_account = manage and (
         not volunteer["grants"] or can_manage(context.store.people.get(reader_id), volunteer)
     )
@@ -238,14 +241,14 @@ def _list_offers(volunteer: Volunteer, person: Profile, reader_id: str, context:
     return Offers(
         edit=is_editable,
         manage=manage,
-        invite=manage and is_active,
+        invite=manages_active,
         certify=is_editable and is_active,
         attest=manage and not has_left,
         link_guardians=is_minor(volunteer, context.today) or bool(volunteer.get("guardian_links")),
-        assign_role=manage and is_active,
+        assign_role=manages_active,
         audit=is_other and bool(person["role_history"]),
         issue_code=controls_account and not has_left,
-        invite_to_account=manage and is_active and has_invitation_page,
+        invite_to_account=manages_active and has_invitation_page,
         reset_second_factor=controls_account and person["second_factor"],
         vouch=is_unconfirmed and controls_account,
         refer_vouching=is_unconfirmed and not controls_account,
