@@ -103,8 +103,10 @@ def _trace(row: Inherited, survivor: Volunteer, duplicates: list[Volunteer]) -> 
 
 def _opted_out_by_merge(database: Db, person_ids: set[str]) -> set[str]:
     """Return those whose latest opt-out from invitations was published together with a merge."""
+    if not person_ids:
+        return set()
     states: dict[str, set[tuple[int, bool, int]]] = defaultdict(set)
-    for event in _events(database) if person_ids else ():
+    for event in _events(database):
         if event["type"] in _STATE_TYPES and (data := event["data"])["volunteer_id"] in person_ids:
             accepts = data.get("accepts_invitations", True)
             merges = data.get("merged_ids", ())
