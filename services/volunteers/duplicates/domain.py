@@ -185,25 +185,34 @@ def duplicate_reasons(first: Volunteer, second: Volunteer) -> list[str]:
     is_estimated = any(
         row.get("by_name_only") and not row.get("from_list") for row in (first, second)
     )
-    years = [int(person["birth_date"][:4]) for person in (first, second) if person["birth_date"]]
-    years_apart = max(years) - min(years) if years else 0
-    upper, lower = sorted((first["organisation_path"], second["organisation_path"]))
     same_name = first["name"].casefold().split() == second["name"].casefold().split()
     same_phone = bool(first["phone"]) and first["phone"] == second["phone"]
     born = first["birth_date"]
     same_birth = not is_estimated and is_full_date(born) and born == second["birth_date"]
     lacks_document = not (has_document(first) and has_document(second))
     if lacks_document:
-        is_plausible = (
-            {first["sex"], second["sex"]} != set(SEXES)
-            and years_apart <= (_MAX_ESTIMATE_ERROR_YEARS if is_estimated else 1)
-            and lower.startswith(upper)
-        )
+        is_plausible = _may_be_one_person(first, second, is_age_estimated=is_estimated)
         is_likely = same_phone or same_birth or (is_plausible and (same_name or is_estimated))
     else:
+        # Each record has its own ID document, so two of the three details must agree.
         is_likely = same_name + same_phone + same_birth >= 2
+    if not is_likely:
+        return []
     evidence = (same_name, not same_name, same_phone, same_birth, lacks_document)
-    return [name for name, holds in zip(REASONS, evidence, strict=True) if holds and is_likely]
+    return [reason for reason, holds in zip(REASONS, evidence, strict=True) if holds]
+
+
+def _may_be_one_person(first: Volunteer, second: Volunteer, *, is_age_estimated: bool) -> bool:
+    """Check that gender, age and organisation do not contradict each other.
+
+    A record in a town fits a record in one of its villages. Records in two villages do not fit.
+    """
+    sexes_differ = {first["sex"], second["sex"]} == set(SEXES)
+    years = [int(person["birth_date"][:4]) for person in (first, second) if person["birth_date"]]
+    years_apart = max(years) - min(years) if years else 0
+    max_years_apart = _MAX_ESTIMATE_ERROR_YEARS if is_age_estimated else 1
+    upper, lower = sorted((first["organisation_path"], second["organisation_path"]))
+    return not sexes_differ and years_apart <= max_years_apart and lower.startswith(upper)
 
 
 def survivor_rank(person: Volunteer) -> tuple[bool, bool, bool, bool, bool, int, float]:

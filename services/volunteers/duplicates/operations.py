@@ -366,6 +366,11 @@ def _save(
     events += notices
     store.accesses.record(step["by"], [key], "change", at, session)
     status = changes.get("status", person["status"])
-    told = "details" if status == person["status"] else "left" if status == "left" else "returned"
+    if status == person["status"]:
+        told = "details"
+    elif status == "left":
+        told = "left"
+    else:
+        told = "returned"
     changes = changes | {"merge_history": [*person.get("merge_history", ()), step]}
     store.people.change(person, changes, told=told, at=at, session=session, events=events)

@@ -47,7 +47,8 @@ def list_organisations(filters: OrganisationFilter, store: Store) -> CursorPage[
 def list_subtrees(store: Store, ids: Sequence[str] | None, *, limit: int) -> list[OrganisationView]:
     """Return the active organisations in these subtrees (None for all), in tree order."""
     rows: list[OrganisationView] = []
-    for root_id in [None] if ids is None else ids:
+    root_ids: Sequence[str | None] = [None] if ids is None else ids
+    for root_id in root_ids:
         remaining = limit - len(rows)
         if remaining > 0:
             filters = OrganisationFilter(under=root_id, limit=remaining)

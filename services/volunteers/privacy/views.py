@@ -76,7 +76,8 @@ def _cells(value: object, path: str, zone: ZoneInfo) -> Iterator[tuple[str, obje
     if isinstance(value, list) and not any(isinstance(item, dict) for item in value):
         yield path, ", ".join(map(str, value))
     elif isinstance(value, dict | list):
-        for key, item in value.items() if isinstance(value, dict) else enumerate(value, 1):
+        children = value.items() if isinstance(value, dict) else enumerate(value, 1)
+        for key, item in children:
             yield from _cells(item, f"{path}.{key}" if path else str(key), zone)
     else:
         with suppress(ValueError, OverflowError):
@@ -199,7 +200,8 @@ _TERMS: dict[str, Words] = {
 def heading_of(path: str, language: str) -> str | None:
     """Return the heading for a dotted path, or None if a part of it has no everyday name."""
     words = []
-    for part in [path] if path in _TERMS else path.split("."):
+    parts = [path] if path in _TERMS else path.split(".")
+    for part in parts:
         if part in _TERMS:
             words.append(_TERMS[part][language != "zh"])
         elif part.isdecimal() and words:  # a position in a list

@@ -146,7 +146,8 @@ class ImportLookups:
                 continue
             while more := {mergers[key]["successor_id"] for key in parents & {*mergers}} - parents:
                 parents |= more
-            for key in parents if merger else parents - {node["parent_id"]}:
+            former_parents = parents if merger else parents - {node["parent_id"]}
+            for key in former_parents:
                 children.setdefault(key, []).append(node)
         return children
 

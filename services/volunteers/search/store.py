@@ -55,7 +55,9 @@ def _first_named(
     people: Collection[Document], condition: Document, filters: Search
 ) -> list[Document]:
     """Sort the matches in their index, and load only the first."""
-    [field], paths, limit = condition, tuple(filters.paths), filters.limit
+    [field] = condition  # the condition has one key
+    paths = tuple(filters.paths)
+    limit = filters.limit
     query = in_subtrees("organisation_path", paths) | condition
     index = SCOPED_INDEXES[field]
     if any("/" not in path.strip("/") for path in paths):
@@ -81,7 +83,8 @@ def _holder_ids(people: Collection[Document], ability: Document, filters: Search
     scope = in_subtrees("organisation_path", filters.paths)
     rows = list[Document]()
     for part in ability.get("$or", [ability]):
-        [field], query = part, {"$and": [scope, part, ability]}
+        [field] = part
+        query = {"$and": [scope, part, ability]}
         rows += people.find(query, ["_id"], hint=SCOPED_INDEXES[field], limit=_FEW)
     if len(rows) >= _FEW:
         query = {"$and": [within(filters.paths), ability, listed(filters)]}

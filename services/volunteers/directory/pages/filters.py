@@ -164,7 +164,12 @@ def build_filter_bar(store: Store) -> FilterBar:
     active = active_filters()
 
     def field(name: str, label: Bilingual) -> FilterField:
-        kind = "date" if name in _DATES else "number" if name in _NUMBERS.fields else "text"
+        if name in _DATES:
+            kind = "date"
+        elif name in _NUMBERS.fields:
+            kind = "number"
+        else:
+            kind = "text"
         return FilterField(name, label, options.get(name), kind)
 
     texts = {

@@ -93,8 +93,9 @@ class _Tables:
         return path.startswith(self._scope.path)
 
     def _collect(self, person: Volunteer) -> None:
-        for team_id in person["team_ids"] if person["status"] == "active" else ():
-            self._members[team_id].append((person["_id"], format_person(person)))
+        if person["status"] == "active":
+            for team_id in person["team_ids"]:
+                self._members[team_id].append((person["_id"], format_person(person)))
         adult = person.get("adult")
         age = person.get("stated_age")
         if (adult or age) and not person["birth_date"]:

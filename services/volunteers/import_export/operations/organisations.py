@@ -193,7 +193,8 @@ class OrganisationImporter(BaseImporter):
             except Refusal:
                 record_outdated(self._store.database, job["_id"], node["name"], session)
                 continue
-            node["parent_id"], node["path"] = parent["_id"], build_path(node["_id"], parent)
+            node["parent_id"] = parent["_id"]
+            node["path"] = build_path(node["_id"], parent)
             organisations.insert(node, self._clock(), session)
             recorder.note_organisation(node)
         recorder.save()

@@ -119,9 +119,12 @@ def _is_about_known_person(record: ListedRecord) -> bool:
 
 
 def _person_id_of(record: ListedRecord) -> str:
+    """Return the id of the known volunteer to whom a record adds, or else of the new one."""
     if "remark" in record:
         return record["remark"]["volunteer_id"]
-    return ("listing" in record and record["listing"]["completes"]) or record["_id"]
+    if "listing" in record and (completed_id := record["listing"]["completes"]):
+        return completed_id
+    return record["_id"]
 
 
 def _restore_exported_state(person: Volunteer, values: Mapping[str, Any]) -> None:
@@ -165,7 +168,7 @@ class VolunteerImporter(Importer):
             leave_out_ages(layout)
 
     def group_of(self, row: ParsedRow) -> None:
-        """Note what the questions must know of the whole file. Each row stands alone."""
+        """Collect the file's names and teams before any row is checked. Rows are never grouped."""
         values = row.values
         self._name_counts[normalise_name(values["name"] or "")] += 1
         self._has_listed_rows |= not (values["identity_number"] or has_external_id(values))
@@ -205,18 +208,25 @@ class VolunteerImporter(Importer):
             raise doubts.attached_to(error) from None
         if doubts.errors:
             raise doubts.attached_to(doubts.errors[0])
-        record = cast(ListedRecord, entry.record)
-        self._awaiting_consent += bool(record and lacks_consent and is_declared_later)
-        if record and not _is_about_known_person(record):
-            self._unknown_ages += _lacks_age(record, row) and not record.get("adult")
-        if record:
-            person_id = _person_id_of(record)
-            self._listed_again += person_id in self._person_ids
-            self._person_ids.add(person_id)
+        if entry.record:
+            awaits_consent = bool(lacks_consent and is_declared_later)
+            self._count(cast(ListedRecord, entry.record), row, awaits_consent=awaits_consent)
         return entry
 
+    def _count(self, record: ListedRecord, row: ParsedRow, *, awaits_consent: bool) -> None:
+        """Add an accepted row to the numbers that ``summary`` reports."""
+        if awaits_consent:
+            self._awaiting_consent += 1
+        is_new_person = not _is_about_known_person(record)
+        if is_new_person and _lacks_age(record, row) and not record.get("adult"):
+            self._unknown_ages += 1
+        person_id = _person_id_of(record)
+        if person_id in self._person_ids:
+            self._listed_again += 1
+        self._person_ids.add(person_id)
+
     def summary(self) -> Mapping[str, Any]:
-        """Count who is yet to be declared adult or to consent, and the further rows of a person."""
+        """Count the people of unknown age, the rows that await consent and the repeated people."""
         awaiting = {"awaiting_consent": self._awaiting_consent} if self._awaiting_consent else {}
         again = {"listed_again": self._listed_again} if self._listed_again else {}
         return {"unknown_ages": self._unknown_ages, **awaiting, **again}
@@ -289,6 +299,7 @@ class VolunteerImporter(Importer):
         return self._store.vault.decrypt_file(data, job_id)
 
     def _start(self, job: Document) -> None:
+        """Load the places, teams and known people, once for the whole file."""
         if not self._is_started:
             self._places = Places(job, self._context)
             self._teams = ListTeams(self._rows_with_teams, self._places, job, self._context)
@@ -299,6 +310,10 @@ class VolunteerImporter(Importer):
             self._is_started = True
 
     def _build_entry(self, row: ParsedRow, job: Document, doubts: Doubts) -> Entry:
+        """Match a row by its IDs, then by its name, and otherwise plan a new volunteer.
+
+        An entry with an empty record means that the person is known and the row adds nothing.
+        """
         values = row.values
         context = self._context
         for key in map(import_key, self._keys_before_mergers(values, job)):
@@ -370,6 +385,7 @@ class VolunteerImporter(Importer):
     def _plan_new(
         self, person: Volunteer, row: ParsedRow, memberships: Sequence[Membership]
     ) -> ListedRecord:
+        """Build a new volunteer's record, with the places and teams that must be created for it."""
         teams = zip(self._join(person, row, memberships), memberships, strict=True)
         new_teams = [team for team, each in teams if each.is_new]
         record = cast(ListedRecord, dict(person))
@@ -410,7 +426,7 @@ class VolunteerImporter(Importer):
         return person
 
     def _find_holder(self, person: Volunteer, keys: Sequence[str]) -> Volunteer | None:
-        """Return who has one of a row's IDs. Raises if that is not the row's person."""
+        """Return the volunteer with one of a row's IDs. Raises if the name or number differs."""
         name = (person["name"],)
         today = self._context.today
         holders = [self._holders[key] for key in keys if key in self._holders]
@@ -511,6 +527,7 @@ class VolunteerImporter(Importer):
         occurrence: int,
         job: Document,
     ) -> None:
+        """Refuse a row that would bring back the details of a deleted account."""
         if occurrence:
             self._former.check_not_erased(listed, row, occurrence)
             return
@@ -560,6 +577,7 @@ class VolunteerImporter(Importer):
         registered = self._phones[phone]
         pending = self._pending_by_phone.setdefault(phone, [])
         if registered + len(pending) >= limit and not self.known(keys):
+            # Earlier rows about registered people add no account to the phone.
             new = [others for others in pending if not self.known(others)]
             if registered + len(new) >= limit:
                 blank = ("", "这是公用电话，都不填", "It is a shared phone: leave it out")

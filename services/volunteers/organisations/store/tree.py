@@ -316,6 +316,11 @@ def _read_codes() -> frozenset[str]:
 
 def is_district(code: str) -> bool:
     """Return whether a six-digit code is a current district, city (…00) or province (…0000)."""
-    unpadded = code[:2] if code.endswith("0000") else code[:4] if code.endswith("00") else code
+    if code.endswith("0000"):
+        unpadded = code[:2]
+    elif code.endswith("00"):
+        unpadded = code[:4]
+    else:
+        unpadded = code
     codes = _codes()
     return unpadded in codes or code in codes

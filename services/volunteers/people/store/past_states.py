@@ -60,7 +60,9 @@ class PastStates:
             if any(event["time"] >= format_instant(before) for event in events):
                 break
             expired_ids.append(message["_id"])
-            for event in events if message["type"] in _STATE_EVENT_TYPES else ():
+            if message["type"] not in _STATE_EVENT_TYPES:
+                continue
+            for event in events:
                 if _revision(event) > _revision(latest.get(event["subject"])):
                     latest[event["subject"]] = event
         if latest:

@@ -18,4 +18,6 @@ def options(
     labels: Mapping[str, Bilingual], keys: Iterable[str] | None = None
 ) -> list[tuple[str, str]]:
     """Return (value, label) options in the current language."""
-    return [(key, str(labels[key])) for key in (labels if keys is None else keys)]
+    if keys is None:
+        keys = labels.keys()
+    return [(key, str(labels[key])) for key in keys]
