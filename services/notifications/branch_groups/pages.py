@@ -45,7 +45,12 @@ def pages(context: Context) -> Pages:
             return done(url, "已提交，请在群里查收。", "Submitted. Check the group.")
         if off.sent and off.attempt(lambda: disable_channel(channel, by=by, context=context)):
             return done(url, "已停用。", "The group has been turned off.")
-        form = test if test.sent else off if off.sent else edit
+        if test.sent:
+            form = test
+        elif off.sent:
+            form = off
+        else:
+            form = edit
         return show(
             "branch_groups/group.html",
             title=title,

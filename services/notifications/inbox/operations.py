@@ -44,20 +44,29 @@ def notify_volunteers(
     messages = [message for message in messages if message.volunteer_id not in closed]
     if EMAIL in by:
         context.store.deliveries.add(_select_for_email(messages, people))
-    reaches_phones = WECHAT in by or SMS in by  # SMS must skip what WeChat took before its removal
-    by_wechat = queue_for_wechat(events, messages, store=context.store) if reaches_phones else set()
-    if SMS in by:
-        urgent = [
-            row for row in messages if row.kind in SMS_KINDS and row.event_id not in by_wechat
-        ]
-        context.store.queues[SMS.name].add(
-            [replace(message, to=None) for message in urgent]
-            + _address_to_replaced_numbers(events, messages)
-        )
+    if WECHAT in by or SMS in by:
+        _queue_for_phones(events, messages, context.store, has_sms=SMS in by)
     context.store.inbox.put(messages)
     # A message may arrive after its recipient was merged, or after that was undone.
-    former = {key for key, (person, _) in people.items() if person and person.status == "left"}
-    context.store.merges.follow(former | {row.merged_from for row in messages if row.merged_from})
+    left_ids = {key for key, (person, _) in people.items() if person and person.status == "left"}
+    merged_ids = {message.merged_from for message in messages if message.merged_from}
+    context.store.merges.follow(left_ids | merged_ids)
+
+
+def _queue_for_phones(
+    events: Sequence[Event], messages: Sequence[Message], store: Store, *, has_sms: bool
+) -> None:
+    """Queue messages for WeChat, and queue an SMS for the urgent ones that WeChat does not take."""
+    # This runs even if WeChat has been turned off: SMS must skip what WeChat took before that.
+    wechat_event_ids = queue_for_wechat(events, messages, store=store)
+    if not has_sms:
+        return
+    urgent = [
+        replace(message, to=None)
+        for message in messages
+        if message.kind in SMS_KINDS and message.event_id not in wechat_event_ids
+    ]
+    store.queues[SMS.name].add(urgent + _address_to_replaced_numbers(events, messages))
 
 
 def _address_to_replaced_numbers(

@@ -82,7 +82,12 @@ def tell_group(events: Sequence[Event], *, context: Context, by: Collection[Chan
     messages = []
     for event in events:
         key = group_of(branch_id_of(event["data"]["organisation_path"])).key
-        to = key if key in own_groups else GROUP.key if GROUP in by else None
-        if to and (message := build_group_message(event, context.zone, context.url)):
+        if key in own_groups:
+            to = key
+        elif GROUP in by:
+            to = GROUP.key
+        else:
+            continue
+        if message := build_group_message(event, context.zone, context.url):
             messages.append(replace(message, to=to))
     context.store.queues[GROUP.name].add(messages)
