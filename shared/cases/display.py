@@ -447,7 +447,8 @@ class CaseDisplay:
         case = self._case
         parts = []
         if self.heading() or (case.get("title") and not case_type.confidential):
-            parts.append(format_title(case_type, {"number": case.get("number")}))
+            type_and_number = format_title(case_type, {"number": case.get("number")})
+            parts.append(self._layout.type_label or type_and_number)
         return " · ".join([*parts, *(row.text for row in self._pick(self._layout.subtitle))])
 
     def lead(self) -> list[FieldRow]:

@@ -105,6 +105,8 @@ class Layout:
     """The rules and effects to know before adding a case, listed beside the form."""
     cautions: tuple[str, ...] = ()
     """The fields to know before acting. An action's page shows them on every screen size."""
+    type_label: str = ""
+    """Opens a case's subtitle in place of the type's noun, if that says too little."""
 
     @property
     def list_columns(self) -> list[ListColumn]:

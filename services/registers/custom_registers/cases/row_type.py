@@ -162,6 +162,7 @@ def build_row_type(register: Register) -> CaseType:
             ),
             heading=(title_key,) if title_key else (),
             has_optional_first_column=True,
+            type_label=register["title"],
         ),
         editable=True,
         timeline=True,
