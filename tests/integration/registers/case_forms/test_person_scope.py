@@ -64,3 +64,16 @@ def test_a_person_named_by_a_superior_stays_through_an_edit(api, app, visitor, p
     form["title"] = "新名称"
     form.submit(status=303)
     assert api("GET", f"{path}/{key}").json[field] == STRANGER
+
+
+def test_the_form_shows_a_name_unless_it_is_shared(api, app, visitor, deliver, path, body, field):
+    wider = [("organiser", VILLAGE_PATH), ("organiser", ELSEWHERE)]
+    key = api("POST", path, {**body, field: STRANGER}, wider).json[f"{path[:-1]}_id"]
+    browser = visitor(app, USER_ID, wider)
+    form = browser.get(f"/desk/{path}/{key}/change").forms[0]
+    assert form[field].value == "赵敏"
+    form.submit(status=303)
+
+    namesake = {"volunteer_id": "6" * 24, "name": "赵敏", "number": "V15"}
+    deliver([event(volunteers.VolunteerRegistered, **namesake, organisation_path=ELSEWHERE)])
+    assert browser.get(f"/desk/{path}/{key}/change").forms[0][field].value == "V14"
