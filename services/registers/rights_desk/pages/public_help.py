@@ -174,10 +174,11 @@ def _show_failure(error: Exception) -> Response:
 
 
 def _render(page: str, status: int = 200, token: str = "", **variables: Any) -> Response:
-    contacts = {**_FIELDS["safe_contact"].choices, "none": ("不要联系", "Do not make contact")}
     options = {
         "dangers": [(value, t(*_PLAIN_DANGERS[value])) for value in _FIELDS["dangers"].choices],
-        "safe_contact": [(value, t(*label)) for value, label in contacts.items()],
+        "safe_contact": [
+            (value, t(*label)) for value, label in _FIELDS["safe_contact"].choices.items()
+        ],
     }
     options["desks"] = [(desk.id, desk.name) for desk in variables.get("desks", ())]
     body = render_template(

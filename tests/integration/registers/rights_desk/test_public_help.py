@@ -127,7 +127,7 @@ def test_a_request_does_not_close_over_an_unread_addition(app, browser, city, vi
     desk, page = visitor(app, *credentials(city.county), language="en"), f"/desk/requests/{key}"
     follow_up = desk.get(f"{page}/follow_up")
     shown_on_phones = follow_up.html.select("#record-summary .case-lead > :first-child")
-    assert any("not asked. Do not make contact" in row.text for row in shown_on_phones)
+    assert any("Do not make contact" in row.text for row in shown_on_phones)
     form = follow_up.forms[0]
     form["satisfaction"] = "satisfied"
     form.submit(status=409).mustcontain("sent an addition")

@@ -37,7 +37,7 @@ FIELDS = (
         en="safe way to make contact",
         kind="choice",
         choices={
-            "none": ("没有或未问明，不要联系", "None, or not asked. Do not make contact"),
+            "none": ("不要联系", "Do not make contact"),
             "call": ("可以打电话", "Phone calls are safe"),
             "sms": ("可以发短信", "Text messages are safe"),
             "any": ("电话、短信、信件均可", "Calls, texts and letters are safe"),
