@@ -1,0 +1,1 @@
+"""The commands and configuration that install, run, back up and verify Kindhours."""

@@ -1,0 +1,1 @@
+"""Generate the project's diagrams, illustrations and screenshots."""

@@ -53,7 +53,10 @@ def _on_attendance(context: Context, batch: Batch) -> None:
 
 
 def _on_credits(context: Context, batch: Batch) -> None:
-    """A duty's day that was only back-entered counts as held too."""
+    """Replicate the credits, then publish which shifts of their duty days were attended.
+
+    A duty's day that was only back-entered counts as held too.
+    """
     if activity_ids := replicate_credits(batch.events, context=context):
         note_staffing(activity_ids, context=context)
 

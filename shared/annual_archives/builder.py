@@ -64,7 +64,7 @@ class _Build:
         self._clock = clock
 
     def run(self, source: Source) -> None:
-        """Number the year's records, store those that are not stored yet, and add the catalogue."""
+        """Give the year's records numbers, store those not stored yet, and add the catalogue."""
         package = self._package
         store = self._store
         entries, notices = self._list_entries(source)

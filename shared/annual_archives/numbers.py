@@ -11,7 +11,7 @@ from shared.storage.archives import ArchiveStore, FileNumber, Package
 def assign_numbers(
     package: Package, entries: Iterable[Entry], store: ArchiveStore
 ) -> list[FileNumber]:
-    """Number the year's new entries by date, and return all of the year's numbers."""
+    """Assign numbers to the year's new entries by date, and return all of the year's numbers."""
     organisation_id = package["organisation_id"]
     year = package["year"]
     unnumbered = {entry.key: entry for entry in entries if entry.day.startswith(str(year))}

@@ -141,7 +141,11 @@ class Archives:
         return self.store.page(in_scope, creator, cursor, limit)
 
     def get(self, archive_id: str, by: Identity) -> Package:
-        """Raises NoSuchArchive, OutOfScope."""
+        """Return an archive package to a coordinator who has its organisation in scope.
+
+        A private package is returned only to the person who requested it. Raises NoSuchArchive,
+        OutOfScope.
+        """
         package = self.store.get(archive_id)
         if package is None or (self._is_private and package["by"] != by.volunteer_id):
             raise NoSuchArchive

@@ -126,7 +126,8 @@ class AlertUnanswered(UrgentAlert):
 
 
 class AlertEnded(Contract):
-    """This person's alert about a case is over, so nothing more of it may be sent."""
+    # AsyncAPI publishes this docstring, so its wording stays.
+    """This person's alert about a case is over, so nothing more of it may be sent."""  # noqa: D404
 
     type = "registers.alert_ended"
     volunteer_id = text()

@@ -1,0 +1,1 @@
+"""Relay events from the outboxes to RabbitMQ, and consume them in batches."""

@@ -174,7 +174,10 @@ def _render_error(error: Exception, status: int, text: str, wait: int | None = N
 
 
 def _needs_confirmation(error: Exception) -> bool:
-    """A provisional account's token has no roles, so its owner is refused as if she had none."""
+    """Return whether the request was refused for lack of a confirmation.
+
+    A provisional account's token has no roles, so its owner is refused as if she had none.
+    """
     if isinstance(error, RoleMissing):
         return bool((identity := g.get("identity")) and identity.provisional)
     return isinstance(error, ConfirmationNeeded | NotVouched)

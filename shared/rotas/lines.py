@@ -79,7 +79,10 @@ class LineReader:
             self._read_heading(line)
 
     def _start_message(self, sender: str) -> None:
-        """A rota may go on in its sender's next message, but not in somebody else's."""
+        """Begin a chat message, and forget the current days if its sender is a different one.
+
+        A rota may go on in its sender's next message, but not in somebody else's.
+        """
         if self._sender and sender != self._sender:
             self.days = []
             self._takes_bare_names = False

@@ -161,7 +161,10 @@ def _drop_vacant(gap: list[Token]) -> list[Token]:
 def _assign_labels(
     mentions: list[Mention], gaps: list[list[Token]], brackets: list[list[Token]]
 ) -> None:
-    """A label such as 带班领导 or 请假： holds until the next label, day or shift."""
+    """Give each mentioned person the label and place that apply to her.
+
+    A label such as 带班领导 or 请假： holds until the next label, day or shift.
+    """
     label = None
     place = ""
     for index, mention in enumerate(mentions):

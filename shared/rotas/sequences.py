@@ -48,7 +48,10 @@ def _complete(found: list[tuple[int, Token]], months: tuple[int, ...]) -> None:
 
 
 def _restore_tens(tokens: Sequence[Token]) -> list[Day]:
-    """A spreadsheet shows the number 11.10 as 11.1."""
+    """Return the tokens' days, restoring a final zero where neighbouring dates suggest one.
+
+    A spreadsheet shows the number 11.10 (10 November) as 11.1.
+    """
     days = [_first(token) for token in tokens]
     for at, token in enumerate(tokens):
         if re.fullmatch(r"\d\d?\.[123]", token.text):

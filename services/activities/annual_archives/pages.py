@@ -1,4 +1,4 @@
-"""This service's part of the Annual archives page, which the registers service shows."""
+"""The activities service's part of the Annual archives page, which the registers service shows."""
 
 from typing import cast
 

@@ -50,7 +50,10 @@ class Bulletins:
         return cast(Bulletin | None, self._rows.find_one({"_id": bulletin_id}))
 
     def require(self, bulletin_id: str) -> Bulletin:
-        """Raises NoSuchBulletin."""
+        """Return the bulletin with this id.
+
+        Raises NoSuchBulletin.
+        """
         if (bulletin := self.get(bulletin_id)) is None:
             raise NoSuchBulletin
         return bulletin

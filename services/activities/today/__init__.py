@@ -1,1 +1,1 @@
-"""This service's share of Today: its tasks, the shifts on now and those short of people."""
+"""The activities service's share of Today: tasks, the shifts on now and those short of people."""

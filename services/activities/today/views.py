@@ -205,7 +205,10 @@ def _duty_task(duty: Unconfirmed) -> Task:
 
 
 def _stand_in_tasks(rows: Sequence[SignUp], context: Context) -> Iterator[Task]:
-    """A duty's or series' request leads to its month, with the people who could take over."""
+    """Yield a task for each sign-up whose volunteer seeks a stand-in.
+
+    A duty's or series' request leads to its month, with the people who could take over.
+    """
     ids = {row["activity_id"] for row in rows}
     activities = context.store.activities.get_many(ids) if ids else {}
     namesakes = Namesakes(rows)

@@ -1,4 +1,4 @@
-"""This service's part of the overview, and its figure at the top of Today."""
+"""The activities service's part of the overview, and its figure at the top of Today."""
 
 from flask import Response, render_template
 

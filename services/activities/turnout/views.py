@@ -34,7 +34,7 @@ _RATES = {"fill_rate": ("filled", "needed"), "no_shows": ("absent", "expected")}
 
 
 class WeekFilled(NamedTuple):
-    """This week's fill rate and short shifts, and the rates of the weeks up to this one."""
+    """The current week's fill rate and short shifts, and the rates of the weeks up to it."""
 
     organisation_id: str
     reading: MeasureValue

@@ -1,1 +1,1 @@
-"""This service's tasks, for Today and the To review list, and the first-day checklist."""
+"""The hours service's tasks, for Today and the To review list, and the first-day checklist."""

@@ -134,7 +134,10 @@ def is_adult_by_birth(born: str, today: date) -> bool | None:
 
 
 def _consents_as_adult(family: Mapping[str, Any], other_children: list[Person]) -> bool:
-    """The main person's own consent declares an adult, unless the record suggests a child."""
+    """Return whether the family's main person counts as an adult by her consent.
+
+    The main person's own consent declares an adult, unless the record suggests a child.
+    """
     is_childs_record = not other_children and CHILD_TYPES.intersection(family["types"])
     suggests_child = is_childs_record or family.get("schooling") or family.get("head_was_child")
     return family["consent"] == "self" and not suggests_child

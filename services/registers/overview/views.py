@@ -37,7 +37,7 @@ VOLUNTEERS = Figure("different:who", {"what": "presence"})
 
 
 class MonthFigure(NamedTuple):
-    """This month so far against the same days of last year, and the twelve months before."""
+    """The month so far against the same days of last year, and the twelve months before."""
 
     comparison: Comparison
     trend: list[float]

@@ -1,1 +1,1 @@
-"""This service's tasks for Today."""
+"""The registers service's tasks for Today."""

@@ -40,13 +40,17 @@ class DocumentContradictsList(Invalid):
 
 
 def check_not_merged(person: Volunteer) -> None:
-    """Raises AlreadyMerged."""
+    """Raise AlreadyMerged if the person's record was merged into another."""
     if person.get("merged_into"):
         raise AlreadyMerged(number=person["number"])
 
 
 def check_document_fits(person: Volunteer, document: IdentityDocument) -> None:
-    """Raises DocumentOnRecord, DocumentContradictsList. An age given on site is an estimate."""
+    """Check that the person is unverified, and that the document fits her sex and birth date.
+
+    An age given on site is an estimate, so it is not compared. Raises DocumentOnRecord,
+    DocumentContradictsList.
+    """
     if person["identity"]["kind"] != UNVERIFIED:
         raise DocumentOnRecord()
     is_estimate = person.get("by_name_only") and not person.get("from_list")

@@ -1,1 +1,1 @@
-"""This service's share of Today: its tasks."""
+"""The volunteers service's share of Today: its tasks."""

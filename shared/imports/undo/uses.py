@@ -96,7 +96,10 @@ def use_check_handler(
 
 
 def _answer(question: Document, database: Db, references: Sequence[Reference]) -> Document:
-    """Raises NotYet until this service knows of the removals, and so accepts no new use."""
+    """Build the reply that lists which of the records this service uses, and why.
+
+    Raises NotYet until this service knows of the removals, and so accepts no new use.
+    """
     subject = question["kind"]
     ids = question["record_ids"]
     known = find_known(database, ASKED[subject].replica, ids)

@@ -49,7 +49,7 @@ def _follow(data: Mapping[str, Any], context: Context, session: ClientSession) -
 
 
 def _decide_state(status: str, batch_status: str) -> MarkState:
-    """A line that was rejected while the others go ahead is struck."""
+    """Return a line's state: "struck" if it was rejected while the other lines go ahead."""
     if status == "declined" and batch_status in _STATES:
         return "struck"
     return _STATES.get(status, "returned")

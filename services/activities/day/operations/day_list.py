@@ -117,7 +117,10 @@ class DayList:
 
 
 def get_day(shift_id: str, caller: Identity, *, context: Context) -> Day:
-    """Raises NoSuchShift, OutOfScope."""
+    """Return a shift that the caller manages, with its activity and current phase.
+
+    Raises NoSuchShift, OutOfScope.
+    """
     activity = get_managed_activity_by_shift(shift_id, caller, context.store)
     shift = find_shift(activity, shift_id)
     now = context.clock()

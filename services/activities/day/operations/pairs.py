@@ -34,7 +34,10 @@ def can_be_checked(row: SignUp, checker: Identity, now: datetime) -> bool:
 
 
 def open_check(shift_id: str, volunteer_id: str, by: Identity, *, context: Context) -> None:
-    """Raises NoSuchShift, OutOfScope, NothingToCheck."""
+    """Publish ``PairCheckOpened`` for a volunteer on the shift, unless this is a retry.
+
+    Raises NoSuchShift, OutOfScope, NothingToCheck.
+    """
     store = context.store
     now = context.clock()
     get_managed_activity_by_shift(shift_id, by, store)

@@ -76,7 +76,10 @@ class PastedResult:
 
 
 def add_pasted_list(message: AddPastedList, *, context: Context) -> PastedResult:
-    """Raises NoSuchShift, OutOfScope, NotOpen, ShiftOver, EmptyList, TooManyPeople, TextTooLong."""
+    """Enter the people of a pasted list into a shift, and return each line's outcome.
+
+    Raises NoSuchShift, OutOfScope, NotOpen, ShiftOver, EmptyList, TooManyPeople, TextTooLong.
+    """
     activity = get_managed_activity_by_shift(message.shift_id, message.by, context.store)
     shift = find_shift(activity, message.shift_id)
     check_shift_active(activity, shift)

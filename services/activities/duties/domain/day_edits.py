@@ -174,9 +174,10 @@ class _DayEditor:
         }
 
     def _with_own_period(self, duty: Duty) -> Duty:
-        """A day that staff moved out of the duty's period is held as long as its usual date is.
+        """Return the duty, with its period adjusted for a day that staff moved out of it.
 
-        For example, the last Wednesday may be held on the Thursday after the duty's last day.
+        Such a day is held as long as its usual date is. For example, the last Wednesday may be held
+        on the Thursday after the duty's last day.
         """
         is_own = not self.day.get("is_dropped") or "period" in self.day.get("own_keys", ())
         if not is_own or pattern.is_in_period(self.change.old, self.date):
@@ -242,7 +243,10 @@ class _DayEditor:
         return shift
 
     def _edit_times(self, shift: Shift, before: DutyTime, after: DutyTime) -> Shift:
-        """A day that was moved as a whole takes the new times on its own date."""
+        """Return the shift with the new times, if it follows the duty and they lie ahead.
+
+        A day that was moved as a whole takes the new times on its own date.
+        """
         old = pattern.period_on(self.date, before, self.change.zone)
         start, end = pattern.period_on(self.date, after, self.change.zone)
         follows = self.follows(shift["shift_id"], (shift["start"], shift["end"]), old, (start, end))

@@ -71,7 +71,10 @@ def find_day_off(
 
 
 def check_closure(duty: Duty, first_day: date, last_day: date, today: date) -> None:
-    """Raises ClosurePeriodInvalid, AlreadyClosedThen, TooManyClosures."""
+    """Check that the duty can be closed from ``first_day`` to ``last_day``.
+
+    Raises ClosurePeriodInvalid, AlreadyClosedThen, TooManyClosures.
+    """
     if first_day < today:
         raise ClosurePeriodInvalid(field="first_day", days=MAX_CLOSURE_DAYS)
     if not 0 <= (last_day - first_day).days < MAX_CLOSURE_DAYS:

@@ -458,7 +458,10 @@ class Month:
                     self.draft(key, cell)
 
     def _is_in_force(self, addition: Entry, cell: Cell) -> bool:
-        """A drafted removal hides an addition, which comes back if that removal is discarded."""
+        """Return whether an addition still has the same basis and is not hidden.
+
+        A drafted removal hides an addition, which comes back if that removal is discarded.
+        """
         key = addition["volunteer_id"]
         removal = self.find_removal(key, cell)
         is_hidden = removal is not None and not removal.get("is_settled")

@@ -96,7 +96,10 @@ def period_on(day: date, shift: Mapping[str, object], zone: tzinfo) -> tuple[dat
 
 
 def check_pattern(duty: Duty, today: date, longest_hours: int, zone: tzinfo) -> None:
-    """Raises DutyTimeUnlikely, DutyTimesOverlap, DutyStartsLate."""
+    """Check that the duty's times are plausible and do not overlap, and that it starts in time.
+
+    Raises DutyTimeUnlikely, DutyTimesOverlap, DutyStartsLate.
+    """
     periods = sorted(period_on(today, shift, zone) for shift in duty["times"])
     for start, end in periods:
         is_reversed = end.date() > start.date() and (start.hour < 12 or end.hour >= 12)
@@ -112,7 +115,10 @@ def check_pattern(duty: Duty, today: date, longest_hours: int, zone: tzinfo) -> 
 
 
 def check_change_day(duty: Duty, day: date, today: date) -> None:
-    """Raises ChangeDayInvalid, ChangeAfterEnd."""
+    """Check that a change to the duty can take effect on ``day``.
+
+    Raises ChangeDayInvalid, ChangeAfterEnd.
+    """
     if not today <= day < add_months(today, MONTHS_AHEAD + 1):
         raise ChangeDayInvalid(field="from_day", months=MONTHS_AHEAD)
     if day > today and day.isoformat() > (duty["ends_on"] or "9999"):
@@ -120,6 +126,6 @@ def check_change_day(duty: Duty, day: date, today: date) -> None:
 
 
 def check_last_day(duty: Duty, today: date) -> None:
-    """Raises DutyEndsEarly."""
+    """Raise DutyEndsEarly if the duty ends before its first day or before today."""
     if duty["ends_on"] and duty["ends_on"] < max(duty["starts_on"], today.isoformat()):
         raise DutyEndsEarly(field="ends_on")

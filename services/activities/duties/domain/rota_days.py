@@ -115,7 +115,10 @@ def _to_date(day: Day, slot: Slot, month: date) -> date:
 
 
 def _list_range(first: Day, last: Day, slot: Slot, month: date) -> list[date]:
-    """A range may end on the 31st of a shorter month."""
+    """List the dates from ``first`` to ``last``, both included.
+
+    A range may end on the 31st of a shorter month. Raises NotPlaced if it is reversed or too long.
+    """
     start = _to_date(first, slot, month)
     last_month = _find_first(last, slot, month)
     if last.month and not last.year:

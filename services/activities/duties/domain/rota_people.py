@@ -63,7 +63,10 @@ class RotaPeople:
         return _unpad(name) in self._by_name or name in self._remembered
 
     def _find(self, turn: Turn, namesakes: Mapping[str, VolunteerReplica]) -> str | None:
-        """A phone or number decides between namesakes. Otherwise the duty's own person is meant."""
+        """Return the id of the volunteer whom a turn names, or None if that is unclear.
+
+        A phone or number decides between namesakes. Otherwise the duty's own person is meant.
+        """
         if not namesakes:
             return self._remembered.get(turn.name)
         if len(self._villages[turn.name]) > 1:

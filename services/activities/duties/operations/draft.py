@@ -168,7 +168,10 @@ def unassign(request: SeatRequest, *, onwards: bool, context: Context) -> None:
 
 
 def require_removable_seat(month: Month, volunteer_id: str, cell: Cell) -> Seat:
-    """Raises NotInCell, HasAttendance."""
+    """Return the volunteer's seat in the cell, after checking that it can be removed.
+
+    Raises NotInCell, HasAttendance.
+    """
     seat = cell.find_seat(volunteer_id)
     if seat is None:
         raise NotInCell()

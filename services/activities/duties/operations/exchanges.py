@@ -90,7 +90,10 @@ def _exchange(
     context: Context,
     session: ClientSession,
 ) -> None:
-    """A clash elsewhere is no refusal but the seat's problem, as it is for ``assign``."""
+    """Draft the removals and additions of one exchange, linked by an ``exchange_id``.
+
+    A clash elsewhere is not refused. It becomes the seat's problem, as it does for ``assign``.
+    """
     for volunteer_id, cell in leaving:
         if require_removable_seat(month, volunteer_id, cell).cause == "cover":
             raise NotInCell()  # a colleague has just given her place away

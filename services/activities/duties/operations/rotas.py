@@ -162,7 +162,10 @@ def review_rotas(month: Month, search: NameSearch, by: Identity, context: Contex
 def _change_rota(
     request: RotaRequest, change: Callable[[Rota, Month, ClientSession], None], context: Context
 ) -> None:
-    """Raises NoSuchRota and the errors of change_month."""
+    """Apply ``change`` to the requested rota, as a change of its month.
+
+    Raises NoSuchRota and the errors of change_month.
+    """
 
     def work(month: Month, session: ClientSession) -> None:
         stored = context.store.duty_rotas.list_for_month(request.duty_id, month.key)

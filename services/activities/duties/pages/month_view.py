@@ -174,7 +174,10 @@ def _describe_member(month: Month, key: str, today: date) -> list[str]:
 
 
 def _describe_bar(refusal: Refusal) -> str:
-    """An unknown age is only named, as the page explains it once for everybody."""
+    """Return the text that says why a volunteer is barred.
+
+    An unknown age is only named, as the page explains it once for everybody.
+    """
     is_explained = isinstance(refusal, AgeUnknown)
     return t("年龄不明", "Age unknown") if is_explained else refusal.text(language())
 

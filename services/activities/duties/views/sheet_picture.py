@@ -44,7 +44,7 @@ def render_sheet(sheet: Sheet) -> bytes:
 
 
 def check_length(sheet: Sheet) -> None:
-    """Raises SheetTooLongToDraw."""
+    """Lay the sheet out on trial, and raise SheetTooLongToDraw if it does not fit."""
     _arrange(sheet, Canvas(_PIXELS, 1))
 
 

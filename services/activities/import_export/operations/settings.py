@@ -147,7 +147,10 @@ class _Labels:
     """The names of teams or venues, with their organisation's where several share one."""
 
     def __init__(self, records: Iterable[tuple[str, str, str]]) -> None:
-        """``records`` are (id, name, organisation's label)."""
+        """Index the records by "name" and "organisation/name", where that text is unique.
+
+        ``records`` are (id, name, organisation's label).
+        """
         texts = {key: (name, f"{organisation}/{name}") for key, name, organisation in records}
         uses = Counter(text for forms in texts.values() for text in forms)
         unique = [(text, key) for key, forms in texts.items() for text in forms if uses[text] == 1]

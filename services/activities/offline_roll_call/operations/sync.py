@@ -196,7 +196,7 @@ def read_personal_code(code: str, at: datetime, context: Context) -> str:
 
 
 def _get_volunteer_id(sign_up_id: str, sync: SyncContext) -> str:
-    """Raises NotSignedUp."""
+    """Return the sign-up's volunteer id. Raises NotSignedUp unless it is for the synced shift."""
     row = sync.store.sign_ups.get(sign_up_id)
     if row is None or row["shift_id"] != sync.shift_id:
         raise NotSignedUp()

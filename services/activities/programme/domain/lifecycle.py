@@ -102,7 +102,10 @@ class InThePast(Conflict):
 
 
 def check_publishable(activity: Activity, now: datetime) -> None:
-    """Raises WrongStatus, NotComplete, InsuranceMissing, NoShifts, InThePast, WindowOver."""
+    """Check that the activity is a complete draft whose deadline and shifts lie ahead.
+
+    Raises WrongStatus, NotComplete, InsuranceMissing, NoShifts, InThePast, WindowOver.
+    """
     check_status(activity, "draft")
     check_complete(activity)
     if activity["closes_at"] is not None and activity["closes_at"] <= now:
@@ -130,7 +133,7 @@ def missing_field_errors(activity: Record) -> list[NotComplete]:
 
 
 def check_status(activity: Activity, *allowed: str) -> None:
-    """Raises WrongStatus unless the activity is in one of ``allowed``."""
+    """Raise WrongStatus unless the activity's status is one of ``allowed``."""
     if activity["status"] not in allowed:
         raise WrongStatus(activity)
 

@@ -21,7 +21,10 @@ def can_manage_activity(identity: Identity, activity: Activity) -> bool:
 
 
 def require_activity_manager(identity: Identity, activity: Activity) -> None:
-    """Raises OutOfScope, and the errors of ``Identity.require_powers``."""
+    """Check that the caller is in charge of the activity, or an organiser with it in scope.
+
+    Raises OutOfScope, and the errors of ``Identity.require_powers``.
+    """
     if not is_in_charge(identity, activity):
         identity.must_reach("organiser", activity["organisation_path"])
 

@@ -38,7 +38,10 @@ def hand_over_activities(from_id: str, to_id: str, by: Identity, *, context: Con
 
 
 def _keep_in_charge(person_id: str, activities: list[Activity], context: Context) -> None:
-    """Raises UnknownPerson if she has left or is suspended."""
+    """Record that the person stays in charge of the activities, although her role has ended.
+
+    Raises UnknownPerson if she has left or is suspended.
+    """
     person = context.store.people.get(person_id)
     if person is None or person["status"] != "active":
         raise UnknownPerson(field="person_in_charge_id")

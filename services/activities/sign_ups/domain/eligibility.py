@@ -133,7 +133,7 @@ def check_walk_in(activity: Activity, shift: Shift, now: datetime, early: timede
 
 
 def check_not_ended(shift: Shift, now: datetime) -> None:
-    """Raises ShiftOver."""
+    """Raise ShiftOver if the shift has ended."""
     if shift["end"] <= now:
         raise ShiftOver()
 
@@ -145,7 +145,7 @@ def check_shift_active(activity: Activity, shift: Shift) -> None:
 
 
 def check_not_started(shift: Shift, now: datetime) -> None:
-    """Raises ShiftBegun."""
+    """Raise ShiftBegun if the shift has started."""
     if shift["start"] <= now:
         raise ShiftBegun()
 
@@ -176,7 +176,10 @@ class Requirements:
         return not teams or bool((teams - self.dissolved_teams) & {*person["team_ids"]})
 
     def check(self, person: VolunteerReplica, row: SignUp) -> None:
-        """Raises NotActive, TeamsOnly, TooYoung, TooOld, AgeUnknown, QualificationMissing."""
+        """Check that the volunteer is active and eligible for this sign-up.
+
+        Raises NotActive, TeamsOnly, TooYoung, TooOld, AgeUnknown, QualificationMissing.
+        """
         check_active(person)
         for refusal in self._refusals(person, row):
             raise refusal
@@ -234,7 +237,7 @@ class Requirements:
 
 
 def check_active(person: VolunteerReplica) -> None:
-    """Raises NotActive."""
+    """Raise NotActive unless the volunteer's status is "active"."""
     if person["status"] != "active":
         raise NotActive()
 

@@ -150,7 +150,7 @@ def answers_for(guardian: SignUp, child: SignUp) -> bool:
 
 
 def check_not_course(role: Role) -> None:
-    """Raises CourseIsIndividual."""
+    """Raise CourseIsIndividual if the role is credited as training."""
     if get_credit_type(role) == TRAINING:
         raise CourseIsIndividual()
 

@@ -73,7 +73,7 @@ class OwnAttendance(Forbidden):
 
 
 def check_not_own_attendance(recorder: str, volunteer_id: str) -> None:
-    """Raises OwnAttendance when the recorder is the volunteer."""
+    """Raise OwnAttendance when the recorder is the volunteer."""
     if recorder == volunteer_id:
         raise OwnAttendance()
 

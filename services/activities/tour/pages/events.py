@@ -1,4 +1,4 @@
-"""This service's lines in the guided tour's strip: its events, and the check-in, which has none."""
+"""The activities lines in the guided tour's strip: events, and the check-in, which has none."""
 
 from services.activities.context import Context
 from services.activities.sign_ups.domain.roster_rows import valid_intervals

@@ -97,7 +97,7 @@ def _draw_certificate(
 
 
 def _number_pages(sheet: PdfDocument, labels: Mapping[str, str], first: int, address: str) -> None:
-    """Number a certificate's own pages, and put the verification ``address`` on the annex."""
+    """Write a certificate's own page numbers, and the verification ``address`` on the annex."""
     pages = sheet.pages_count - first + 1
     for page in range(1, pages + 1):
         sheet.return_to_page(first + page - 1)

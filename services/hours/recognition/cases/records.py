@@ -196,7 +196,7 @@ def _check_revoked_by_office(record: Record, _by: Identity, _context: Context) -
 
 
 def _publish_decision(change: CaseChange, contract: type[TrainingDecision]) -> None:
-    """Number and publish a decision on a course's training."""
+    """Publish a decision on a course's training, with the record's next decision number."""
     record = change.record
     if record["by"]:  # recorded by hand, so no qualification depends on it
         return

@@ -34,7 +34,7 @@ class EntryRow(NamedTuple):
 
 
 class YearComparison(NamedTuple):
-    """This year's hours against last year's up to the same month, with both years by month."""
+    """The hours of this year against last year's up to the same month, and both by month."""
 
     minutes: int
     change: int

@@ -1,4 +1,4 @@
-"""This service's contribution to the first-day checklist: those of its steps that are done."""
+"""The hours service's contribution to the first-day checklist: which of its steps are done."""
 
 from flask import Response
 

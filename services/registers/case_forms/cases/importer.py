@@ -51,7 +51,11 @@ class RegisterImporter(BaseImporter):
         return self._names[organisation_id]
 
     def _find_organisation(self, row: ParsedRow, job: Document) -> Document:
-        """A sheet or section may be named after a hamlet, which has no organisation."""
+        """Return the organisation that the row names, or else the one in ``row.home``.
+
+        A sheet or section may be named after a hamlet, which has no organisation. Its rows use
+        ``row.home`` too.
+        """
         names = self._names_within(job["organisation_id"])
         text = row.values["organisation"]
         is_other_place = "organisation" in row.captioned and not names.matches(text or "")

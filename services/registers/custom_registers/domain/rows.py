@@ -100,7 +100,7 @@ def format_row_id(row_id: str) -> str:
 
 
 def parse_row_id(text: str, field: str) -> str:
-    """Raises RegisterRowIdUnclear."""
+    """Return the 24 hex digits after a row id's "R". Raises RegisterRowIdUnclear for other text."""
     if not re.fullmatch("R[0-9a-f]{24}", text):
         raise RegisterRowIdUnclear(field=field)
     return text[1:]

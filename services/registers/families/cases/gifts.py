@@ -99,7 +99,10 @@ class GiftPolicy(LocalPolicy):
     read_role = "coordinator"
 
     def check_transition(self, caller: Caller, record: Record, name: str, role: str) -> None:
-        """The level above decides on repeats for an organisation without a coordinator."""
+        """Check that the caller may edit the record or, for a decision on a repeat, decide it.
+
+        The level above decides on repeats for an organisation without a coordinator.
+        """
         is_decision = name in ("stop_repeat", "allow_repeat")
         if not (is_decision and any(map(caller.is_person, deciders(record, caller.context)))):
             self.check_edit(caller, record)

@@ -32,7 +32,7 @@ class PlanItemPages(CasePages):
         self._context = context
 
     def _state_options(self) -> dict[str, Words]:
-        """The open state also covers the items that have not started."""
+        """Label the open state "Not completed", as it also covers items that have not started."""
         return super()._state_options() | {"open": ("未完成", "Not completed")}
 
     def detail_context(self, case: CaseView) -> dict[str, Any]:

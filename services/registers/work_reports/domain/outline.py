@@ -99,7 +99,7 @@ def spare_section(sections: Sequence[Section]) -> str:
 
 
 def add_numbering(sections: Sequence[Section], language: str) -> None:
-    """Number the included sections (一、) and paragraphs (一是), unless their author did.
+    """Add numbers to included sections (一、) and paragraphs (一是), unless their author did.
 
     An only section or paragraph has no number, since no 二 follows.
     """

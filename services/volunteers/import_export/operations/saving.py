@@ -140,7 +140,10 @@ class ListWriter:
         return ids
 
     def create_places(self, planned: Sequence[Organisation]) -> None:
-        """Raises NoSuchOrganisation, OrganisationClosed."""
+        """Create the planned organisations, unless all of them are already known.
+
+        Raises NoSuchOrganisation, OrganisationClosed.
+        """
         if any(node["_id"] not in self._places for node in planned):
             self._places |= create_places(planned, self._context, self._session, self._recorder)
 
