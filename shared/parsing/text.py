@@ -7,6 +7,8 @@ records stored by earlier releases may hold characters that Word and Excel rejec
 import re
 import unicodedata
 
+# Chinese characters, for use inside the brackets of a regular expression.
+HAN = "〇\u3400-\u4dbf\u4e00-\u9fff\U00020000-\U0003ffff"
 # Word and PowerPoint use \v for a line break inside a paragraph.
 _LINE_BREAK = re.compile("\r\n|[\r\v\f\u2028\u2029]")
 # Joiners and variation selectors stay: emoji and several scripts need them.

@@ -10,12 +10,11 @@ import phonenumbers
 
 from shared.parsing.cells import strip_list_marker
 from shared.parsing.identity_numbers import IDENTITY_NUMBER, check_character, redact
-from shared.parsing.text import clean_text
+from shared.parsing.text import HAN, clean_text
 from shared.people.emoji import TEXT_EMOJI
 from shared.refusal import Invalid
 
 MAX_LINE_LENGTH = 200
-HAN = "〇\u3400-\u4dbf\u4e00-\u9fff\U00020000-\U0003ffff"
 LABELS = (
     "姓名|名字|性别|年龄|出生日期|出生年月日?|出生年份|生日|联系方式|(?:联系)?(?:电话|手机)(?:号码?)?"
     "|身份证(?:号码?)?|证件号码?|(?:志愿者)?编号|name|sex|gender|age|born|birth date|phone|mobile"

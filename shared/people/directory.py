@@ -8,7 +8,8 @@ from datetime import date
 from pymongo.collection import Collection
 
 from shared.parsing.identity_numbers import redact
-from shared.people.details import HAN, PersonDetails, parse_person
+from shared.parsing.text import HAN
+from shared.people.details import PersonDetails, parse_person
 from shared.people.matching import (
     MAX_CANDIDATES,
     Match,

@@ -26,7 +26,8 @@ from datetime import date
 from itertools import pairwise
 
 from shared.parsing.identity_numbers import IDENTITY_NUMBER, redact
-from shared.people.details import HAN, LABELS, is_emoji, parse_person, strip_line_number
+from shared.parsing.text import HAN
+from shared.people.details import LABELS, is_emoji, parse_person, strip_line_number
 from shared.people.lists import TooManyPeople, split_people
 from shared.people.names import is_form_of_address, is_full_name
 from shared.refusal import Invalid

@@ -4,7 +4,8 @@ import re
 from dataclasses import dataclass, field
 
 from shared.parsing.cells import read_pasted
-from shared.people.details import HAN, LABELS, strip_line_number
+from shared.parsing.text import HAN
+from shared.people.details import LABELS, strip_line_number
 from shared.refusal import Invalid
 
 _TAG = re.compile(r"[#＃]\s*(?:接龙|接龍|group note)", re.IGNORECASE)

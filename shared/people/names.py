@@ -5,7 +5,7 @@ A judgement only decides whether to ask: a rare surname leads to a question, nev
 
 import re
 
-from shared.people.details import HAN
+from shared.parsing.text import HAN
 
 _SURNAMES = (
     "王李张刘陈杨黄赵吴周徐孙马朱胡郭何林高罗郑梁谢宋唐许邓韩冯曹彭曾肖田董潘袁蔡蒋余于杜叶程魏苏吕丁任"

@@ -5,7 +5,8 @@ from collections.abc import Iterator
 from functools import cached_property
 
 from shared.parsing.identity_numbers import redact
-from shared.people.details import HAN, parse_person
+from shared.parsing.text import HAN
+from shared.people.details import parse_person
 from shared.people.directory import Directory
 from shared.people.matching import MAX_CANDIDATES, PersonNotFound, PersonUnclear
 from shared.people.names import is_full_name

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 
 from shared.imports.dates import numeral_to_digits
-from shared.people.details import HAN
+from shared.parsing.text import HAN
 from shared.rotas.records import Day, Slot, list_minutes
 
 WEEKDAY_SIGNS = {sign: number for number, sign in enumerate("一二三四五六日")} | {"天": 6, "七": 6}

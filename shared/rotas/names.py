@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Iterator
 from itertools import product
 
-from shared.people.details import HAN
+from shared.parsing.text import HAN
 from shared.people.names import is_full_name
 
 _PADDED = re.compile(rf"(?<![{HAN}\d])[{HAN}](?:\s+[{HAN}](?![{HAN}]))+")

@@ -9,7 +9,7 @@ import unicodedata
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
-from shared.people.details import HAN
+from shared.parsing.text import HAN
 from shared.people.names import is_form_of_address, is_full_name
 from shared.rotas import dates
 from shared.rotas.names import KnownNames, cut_into_names

@@ -16,7 +16,7 @@ from shared.imports.quoting import OPENING, quote
 from shared.imports.reading.void_values import Subject, Verdict, find_subject, judge_text
 from shared.imports.rows import Row, Share
 from shared.parsing.cells import split_list, strip_list_marker
-from shared.people.details import HAN
+from shared.parsing.text import HAN
 from shared.people.names import DOUBLE_SURNAMES, is_full_name
 from shared.refusal import Invalid
 

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable, Sequence
 
-from shared.people.details import HAN
+from shared.parsing.text import HAN
 
 _CHINESE = "志愿服务"
 _ENGLISH = "Volunteer service"

@@ -61,7 +61,7 @@ from shared.imports.store.changes import ChangeLog
 from shared.imports.undo.reverser import Reverser
 from shared.parsing.cells import split_list
 from shared.parsing.phones import parse_phone
-from shared.people.details import HAN
+from shared.parsing.text import HAN
 from shared.refusal import Conflict, Invalid, Refusal
 from shared.storage.mongo import Document
 from shared.time.periods import first_day, is_day, last_day

@@ -15,7 +15,7 @@ from typing import NamedTuple
 
 from services.volunteers.organisations.domain.tree import LEVELS
 from shared.parsing.cells import PastedRow, read_pasted, strip_list_marker
-from shared.people.details import HAN
+from shared.parsing.text import HAN
 from shared.refusal import Invalid, Refusal
 
 MAX_LINES = 500
