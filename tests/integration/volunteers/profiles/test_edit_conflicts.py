@@ -43,7 +43,7 @@ def test_a_stale_form_keeps_both_the_new_phone_and_what_was_typed(service):
     refused = form.submit(status=412)
     assert service.person("volunteer")["name"] == "王小芳"
     [(_, latest, _)] = conflict_rows(refused)
-    assert latest.endswith("13700001111")
+    assert latest.endswith("137 0000 1111")
     edit_form(refused).submit(status=303)
     person = service.person("volunteer")
     assert (person["name"], person["phone"][-11:]) == ("王晓芳", "13700001111")
