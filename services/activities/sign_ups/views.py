@@ -1,4 +1,9 @@
-"""Serialise sign-ups, and load an activity's details with the caller's own sign-ups."""
+"""Serialise sign-ups, and load an activity's details with the caller's own sign-ups.
+
+The module also lists who has accepted an activity's service agreement. An *acceptance* is one
+person's consent to one version of its text, and a *signer* is a person who has accepted it or is
+expected to.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -98,6 +103,7 @@ def _deadline_and_conflict(
     settings: ActivitySettings,
 ) -> _DeadlineAndConflict:
     """Return the cancellation deadline and any conflicting shift."""
+    # ``busy`` holds the times of the shifts that the volunteer is booked for.
     busy = people.get(row["volunteer_id"], {"busy": ()})["busy"]
     until = rules.withdraw_until(activity, row, settings.withdrawal_grace, busy)
     live = row["status"] == "accepted" and row["end"] > now

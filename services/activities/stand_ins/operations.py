@@ -2,6 +2,15 @@
 
 One transaction ends the giver's sign-up and makes the taker's by the ordinary rules, so a refusal
 leaves the place with the giver, and of two takers one gets it.
+
+The *giver* is the volunteer who cannot come, and the *taker* replaces her. The first people on the
+waitlist (the *claimants*) become entitled to the place one after another; from ``open_at`` anyone
+may take it. With two claimants, an offer at 9:00 and ``open_at`` at 10:00, the first may take it
+from 9:00 and the second from 9:30.
+
+An offer is tied to the *generation* of the giver's account, a number that rises to revoke all her
+links (shared/security/generations.py). ``list_party`` returns a sign-up followed by those of its
+family, so ``list_party(...)[1:]`` asks whether family members come too.
 """
 
 import secrets
@@ -133,6 +142,7 @@ def withdraw_offer(sign_up_id: str, volunteer_id: str, *, context: Context) -> N
         if row["status"] != "accepted":
             raise stand_ins.OfferClosed()
         if stand_ins.is_offered(row):
+            # ``bound_at`` None marks the offer as withdrawn.
             _save(row, {**row["stand_in_offer"], "bound_at": None}, transaction)
             activity = context.store.activities.require(row["activity_id"], session)
             handovers.notify_organiser(row, activity, "withdrawn", transaction)
@@ -206,8 +216,10 @@ def list_offers(
 ) -> list[OfferView]:
     """Return the open offers that the caller may see, oldest first. They do not name the givers.
 
-    Until the cancellation deadline an offer shows only to the waitlist, and to whoever has the id
-    from its link. Without either argument, an activity before its deadline costs no query.
+    Until the cancellation deadline an offer shows only to the waitlist, and to whoever has its
+    link. ``link_id`` is the offer id from such a link, and limits the result to that offer. Pass
+    ``may_be_waiting`` if the caller could be on a waitlist. Without either of the two, an activity
+    before its deadline gives an empty list and costs no query.
     """
     store = context.store
     now = context.clock()

@@ -87,8 +87,10 @@ def _build(message: StartActivity, now: datetime, context: Context) -> Activity:
     try:
         activity = build_draft(with_draft_defaults(draft, context), context)
     except (validation.EndBeforeStart, validation.ShiftTooLong) as error:
+        # The request has no list of shifts, so report the error on its own field.
         error.field = "end"
         raise
+    # Of the fields that publishing requires, insist only on those that this request includes.
     for missing in lifecycle.missing_field_errors(activity):
         if missing.field in message.fields:
             raise missing

@@ -39,7 +39,8 @@ def pages(context: Context, propose: Callable[[], JsonDict] = dict) -> Pages:
         organisation_ids = [option[0] for option in organisations]
         form = Form(_default_values(organisation_ids, kinds, context) | propose())
         if form.sent and _is_over_or_long_begun(form, context):
-            return redirect(f"{RECORD_URL}?from=now", 307)  # the browser posts her input there
+            # Status 307 makes the browser post the same input to "Log a past activity".
+            return redirect(f"{RECORD_URL}?from=now", 307)
         if form.sent and form.attempt(lambda: start_from_input(_read_form(form, context), context)):
             url = f"/onsite/{form.result['shifts'][0]['shift_id']}"
             if form.value("people").strip():  # the browser posts the list again, to its preview
@@ -70,6 +71,7 @@ def _is_over_or_long_begun(form: Form, context: Context) -> bool:
         hours=MAX_HOURS_AGO
     )
     end = form.value("end")
+    # ``end`` is text such as "2026-05-03T11:30", which sorts in time order.
     return is_long_begun or f"{now:%Y-%m-%d}T{start:%H:%M}" < end <= f"{now:%Y-%m-%dT%H:%M}"
 
 

@@ -65,6 +65,7 @@ from shared.time.clock import Clock, system_clock
 Result = TypeVar("Result")
 
 _LOCK_COUNT = 64
+# The collections whose documents hold events that are waiting to be published.
 OUTBOXES = (
     sign_ups.COLLECTION,
     activities.COLLECTION,
@@ -149,6 +150,7 @@ class Store:
         """
         if lock_key is None:
             return transaction(self.database, work)
+        # Keys share a fixed pool of locks, so two unrelated keys may wait for each other.
         lock = self._locks[crc32(lock_key.encode()) % len(self._locks)]
         if not lock.acquire(timeout=RETRY_TIMEOUT_SECONDS):
             raise Busy(seconds=2)

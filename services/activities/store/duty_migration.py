@@ -1,4 +1,10 @@
-"""Migrations of the duties that release 0.5 stored. Each is safe to repeat."""
+"""Migrations of the duties that release 0.5 stored. Each is safe to repeat.
+
+A duty (值班) is a set of shifts that repeat weekly. An organiser edits one month as a *draft* and
+then confirms it. ``duty_entries`` holds the edits (duties/domain/records.py): a *standing* entry
+assigns a volunteer every week, a *stop* gives that entry a last day, a *removal* takes her off a
+shift, and *leave* is a period in which she is away.
+"""
 
 from datetime import timedelta
 from typing import cast
@@ -11,10 +17,12 @@ from shared.storage.format import Progress
 from shared.storage.mongo import Db
 from shared.time.clock import system_clock
 
+# Removals that were written this close together are taken to come from one request.
 _ONE_COMMAND = timedelta(seconds=5)
 
 
 def record_causes(database: Db, _: Progress) -> None:
+    """Record which month's draft caused a removal or stop, and which sign-ups leave ended."""
     _link_later_removals(database)
     _separate_drafted_stops(database)
     _mark_leave(database)

@@ -78,7 +78,7 @@ def _republish_closed(database: Db, progress: Progress) -> None:
 
 
 def _hand_over_sign_ups(database: Db, _: Progress) -> None:
-    """Bring along the ended sign-ups of activities that passed to a successor, or back."""
+    """Give sign-ups their activity's organisation, where a merger or its undo changed that."""
     for row in database[activities.COLLECTION].find({"handed_over_from": {"$exists": True}}):
         owner_id = row["organisation_id"]
         database[sign_ups.COLLECTION].update_many(
@@ -98,6 +98,7 @@ def _count_turnout(database: Db, progress: Progress) -> None:
 
 
 def _publish_left_off_names(database: Db, _: Progress) -> None:
+    """Publish whose names are to be left off shared lists, if any duty has such an entry."""
     if latest := database["duty_entries"].find_one({"kind": "unnamed"}, sort=[("at", -1)]):
         PublishedLeftOffNames(database).publish(latest["at"])
 

@@ -1,4 +1,13 @@
-"""The migration to format 6, which repairs sign-ups and gives ids to their forms' options."""
+"""The migrations to formats 6 and 8, which mostly repair the sign-ups of merged profiles.
+
+When two profiles of one person are merged, their sign-ups for a shift become one document. It
+belongs to the remaining profile, the *holder*, and shows the better of the two places, such as
+accepted rather than waitlisted. An *origin* is the profile that a place came from.
+
+Before format 6, ``displaced`` holds only the places that are not shown, by origin. From format 6,
+``originals`` lists every profile's place and form responses (a *part* each), so that undoing the
+merge can return them. See sign_ups/domain/originals.py.
+"""
 
 from functools import partial
 from typing import cast
@@ -21,7 +30,13 @@ from shared.time.clock import system_clock
 
 
 def repair_sign_ups(database: Db, progress: Progress) -> None:
-    """Record what merged profiles brought, make departures final, and leave no child alone."""
+    """Migrate to format 6, in four steps.
+
+    1. Give ids to the options of sign-up forms.
+    2. Convert ``displaced`` to ``originals``.
+    3. For volunteers who have left, record leaving as the cause that ended their sign-ups.
+    4. Withdraw the children who are signed up without a guardian.
+    """
     without_ids = {"sign_up_form.questions": {"$elemMatch": {"option_ids": {"$exists": False}}}}
     rewrite(database["activities"], without_ids, _add_option_ids, progress)
 
@@ -79,6 +94,7 @@ def _convert_merged(document: Document) -> Document:
     for part in brought:
         if part.get("guardian_id") == holder:
             part["guardian_id"] = part["origin"]
+    # The holder's own part comes first.
     brought.sort(key=lambda part: part["origin"] != holder)
     fields: Document = {"originals": brought, "guardian_id": guardian_id}
     if any(part.get(name) for part in brought for name in questions.FORM_FIELDS):
@@ -110,7 +126,11 @@ def _withdraw_child(database: Db, child: SignUp, session: ClientSession) -> None
 
 
 def skip_reused_revisions(database: Db, _: Progress) -> None:
-    """Continue far above the revisions that earlier merges forgot, but copies still hold."""
+    """Migrate to format 8: raise the revisions of sign-ups that merges moved to at least 1,000.
+
+    Those merges did not record the revisions of the sign-ups that they deleted, but other services'
+    replicas still hold them. Continuing far above them avoids using a revision twice.
+    """
     unused = 1_000
     for moved in database["merged_sign_ups"].find():
         database[COLLECTION].update_one({"_id": moved["_id"]}, {"$max": {"revision": unused}})

@@ -1,4 +1,8 @@
-"""The cards beside Today's list: On now and Short of people."""
+"""Render the cards "On now" and "Short of people" for Today, the office's start page.
+
+A shift is *short* if it has fewer people than it needs. A caller sees the shifts of the
+organisations in which she is an organiser, and of any activity that she is in charge of.
+"""
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
@@ -122,12 +126,14 @@ def _find_running(
     queries = context.store.organiser_queries
     find = partial(queries.list_running, now=now, starts_by=starts_by, limit=_MAX_RUNNING + 1)
     in_offices = find(queries.owner_filter(None, by.paths("organiser")))
+    # Query the caller's own activities only if that could change the order or add one.
     if len(in_offices) > 1 or _leads_elsewhere(by, context):
         return find(queries.owner_filter(by.holder_id, None)) + in_offices
     return in_offices
 
 
 def _leads_elsewhere(by: Identity, context: Context) -> bool:
+    """Return whether the caller is in charge of an activity outside her organisations."""
     schedule = context.store.schedule
     return bool(schedule.paths_led_elsewhere(by.holder_id or "", by.paths("organiser")))
 
@@ -154,7 +160,8 @@ def _list_short(by: Identity, context: Context) -> tuple[list[ShiftRow], int]:
 
 def _find_short(by: Identity, context: Context) -> ShortShifts:
     now = context.clock()
-    if _leads_elsewhere(by, context):  # the counts know no leaders
+    # The stored turnout counts can be searched by organisation, but not by person in charge.
+    if _leads_elsewhere(by, context):
         shifts = list_short_shifts(by, now, end_of_next_week(context), context=context)
         names = _organisation_names((row.organisation_id for row in shifts[:_MAX_SHORT]), context)
         return ShortShifts(shifts[:_MAX_SHORT], names, len(shifts[_MAX_SHORT:]))

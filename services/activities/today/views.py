@@ -1,5 +1,10 @@
-"""The tasks of the activities service. Closing an activity is listed by the hours service,
-which knows its legal deadline.
+"""List the activities service's tasks for Today, the office's to-do page.
+
+A task is one row, such as "王芳 applied for River clean-up", with a link and perhaps buttons. Its
+``parts`` are sub-rows, such as the applicants to one activity. ``is_capped`` means that a query
+reached ``_MAX_COUNT``, so there may be more than were counted.
+
+Closing an activity is listed by the hours service, which knows its legal deadline.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -104,7 +109,7 @@ def _group_by_decision(rows: Iterable[SignUp]) -> Iterable[list[SignUp]]:
 
 
 def _application_tasks(rows: Sequence[SignUp], by_activity: bool) -> list[Task]:
-    """Word only the tasks that are listed. ``rows`` are in the order of their deadlines."""
+    """Build the first ``MAX_PER_KIND`` tasks and count the rest. ``rows`` are sorted by deadline."""
     namesakes = Namesakes(rows)
     lines: dict[str, list[list[SignUp]]] = {}
     for group in _group_by_decision(rows):

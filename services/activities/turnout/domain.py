@@ -1,7 +1,15 @@
-"""What each shift adds to the series: the counts needed, filled, expected and absent.
+"""Count how well each shift was staffed: the people needed, filled, expected and absent.
 
 A shift is counted from its publication, on the local date of its start. ``expected`` and ``absent``
 leave out lessons, and ``absent`` holds only the no-shows who have been marked.
+
+The counts are added to *series*: running totals by organisation, year and day
+(shared/office/overview/series.py). A shift's ``place`` is not a venue, but the year and its
+organisation's path in that year. A shift at "2026/county/town/" on 5 March adds to the *slot*
+"0305" of the 2026 series of both the town and the county.
+
+A *holder* is a sign-up that occupies one of a role's places. A shift is *short* if it needs more
+people.
 """
 
 from collections import Counter
@@ -15,6 +23,7 @@ from services.activities.programme.domain.staffing import count_staffing
 from shared.office.overview.series import Locate, Tally, slot_of, targets_of
 
 HOLDING_STATUSES = ("accepted", "no_show")
+# ``short_from`` of an activity that has no opening time for sign-ups.
 _ALWAYS = datetime(1970, 1, 1, tzinfo=UTC)
 
 Holders = Counter[tuple[str, str, str]]

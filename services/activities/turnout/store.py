@@ -1,4 +1,13 @@
-"""The ``shift_turnout`` collection: one ``CountedShift`` per shift, written with the series."""
+"""The ``shift_turnout`` collection: one ``CountedShift`` per shift, written with the series.
+
+The *series* are running totals by organisation, year and day (shared/office/overview/series.py).
+Each document records what its shift last added to them. When a shift goes from 3 people to 4,
+``refresh`` subtracts the stored counts and adds the new ones.
+
+The field ``place`` is a year and an organisation's path, such as "2026/county/town/". The
+``places`` collection is unrelated: it counts the places taken in each role. *Holders* are the
+sign-ups that occupy those places.
+"""
 
 from collections.abc import Iterable, Iterator
 from datetime import date, datetime, tzinfo
@@ -102,9 +111,10 @@ class Turnout:
         return self._group_sign_ups({"activity_id": {"$in": activity_ids}}, session=session)
 
     def _read_holders(self, activity_ids: list[str], session: ClientSession) -> Holders:
-        """Take them from the place counters, so that a rush does not read its sign-ups again.
+        """Count the holders from the place counters, to avoid reading every sign-up in a rush.
 
-        A back-entry takes no place, so the counters are first compared with the index.
+        A back-entry adds a sign-up without raising a counter. So if the counters' sum differs from
+        the number of sign-ups, count from the sign-ups after all.
         """
         query = {"activity_id": {"$in": activity_ids}}
         counters = list(self._database[places.COLLECTION].find(query, session=session))
@@ -139,6 +149,7 @@ class Turnout:
 
         The lock stops an older count from being committed after a newer one that changed nothing.
         """
+        # Concurrent transactions conflict on this document, which is deleted again below.
         self._shifts.insert_one({"_id": "lock"}, session=session)
         stored = self.get_for_activities(activity_ids, session)
         holders = self._read_holders(activity_ids, session)

@@ -1,4 +1,9 @@
-"""Read fill rates and no-shows from the series."""
+"""Read fill rates and no-shows from the series.
+
+The *series* are running totals by organisation, year and day, in which the *slot* "0305" is 5 March
+(shared/office/overview/series.py). A *reading* is one rate with its two counts, such as 8 places
+filled out of 10 needed. *Units* are the organisations by which the overview is broken down.
+"""
 
 from collections.abc import Iterable
 from datetime import date, datetime, time, timedelta
@@ -96,7 +101,11 @@ class TurnoutFigures:
         )
 
     def _adjustments(self, series: list[str]) -> Tally:
-        """Return what depends on the time: a shift and its no-shows count as soon as it ends."""
+        """Return corrections to the stored series, so that a shift counts from its end.
+
+        They subtract the shifts up to today that have not ended, and add the absent people of ended
+        shifts who are not yet marked as no-shows.
+        """
         context = self._context
         now = self._context.clock()
         tally = Tally()
@@ -106,6 +115,7 @@ class TurnoutFigures:
         return tally
 
     def _week(self, path: str) -> WeekFilled:
+        # The organisation's own id: "/county/town/" gives "town".
         root = path.split("/")[-2]
         context = self._context
         today = self._context.today

@@ -86,6 +86,7 @@ def restore(activity: Activity, reason: str, by: str, now: datetime) -> Activity
         raise NotVoided
     log = _append_log(activity, "restored", reason, by, now)
     changes: ActivityChanges = {**previous, "voided": None, "void_log": log}
+    # Undoing an import both voids its activities and hides ("folds") them in lists.
     if activity.get("import_undone"):
         changes |= {"import_undone": False, "is_folded": False}
     return changes
@@ -115,6 +116,7 @@ def void_sign_up(row: SignUp, activity: Activity, now: datetime) -> SignUpUpdate
         "first_in_at": row.get("first_in_at"),
         "attendance_ids": [],
     }
+    # A restore must not bring back an attendance whose credit was already reversed.
     restorable = [interval["attendance_id"] for interval in to_void if not is_reversed(interval)]
     changed = [_with_void(interval, True, decision, now) for interval in to_void]
     fields: SignUpChanges = {
@@ -143,7 +145,7 @@ def restore_sign_up(row: SignUp, activity: Activity, now: datetime) -> SignUpUpd
         "intervals": intervals,
     }
     if any(not item["void"] and item["checked_in_by"] == BACK_ENTRY for item in intervals):
-        fields["status"] = "accepted"  # its credit came back before this restore
+        fields["status"] = "accepted"  # a back-entry was credited again before this restore
     return SignUpUpdate(fields, first_check_in_time(row, intervals) or previous["first_in_at"])
 
 
@@ -154,11 +156,14 @@ def _with_void(
     revised = revise_interval(
         interval, {**interval, "void": is_void}, interval["recorded_by"], decision["reason"], now
     )
+    # ``ending`` records what ending the activity did to this attendance, for undoing that.
     trace = interval.get("ending")
     if trace and trace["revision"] == interval["revision"]:
-        # A voiding corrects no times, so the ending can still be undone once it is taken back.
+        # Voiding changes no times. Keep the revisions equal, so that the ending can still be undone
+        # after a restore.
         revised["ending"] = {**trace, "revision": revised["revision"]}
         if is_void and not is_reversed(interval):
+            # The number of the ledger's reversal that this voiding will cause.
             revised["ending"]["voiding_journal"] = journal_number(interval) + 1
     return {**revised, **key_used(interval.get("api_key"))}
 

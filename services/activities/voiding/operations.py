@@ -32,7 +32,10 @@ from shared.storage.repeats import is_retry
 
 @dataclass(frozen=True, slots=True)
 class VoidActivity:
-    """A request to void an activity or, with ``undo``, to restore it."""
+    """A request to void an activity or, with ``undo``, to restore it.
+
+    ``consent`` is the caller's confirmation of the *impact*: the people and hours affected.
+    """
 
     activity_id: str
     reason: str
@@ -59,6 +62,7 @@ def void_activity(message: VoidActivity, *, context: Context) -> Activity:
     is_coordinator = message.by.reaches("coordinator", activity["organisation_path"])
     if not is_coordinator and store.voiding.count_attendees(key):
         raise voiding_domain.CoordinatorNeeded
+    # ``check`` takes a function that measures the impact. A restore has an empty ``Impact()``.
     message.consent.check(Impact if message.undo else partial(measure_voiding, activity, context))
     voided = {"voided": not message.undo}
     announcement = Announcement(ActivityChanged, {**voided, "changes": ["status"]})

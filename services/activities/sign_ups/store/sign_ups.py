@@ -2,6 +2,10 @@
 
 It holds everything that a check-in needs and a roster shows, so both touch one document. The cost
 of reading a volunteer's own sign-ups does not depend on the activity's size.
+
+The fields are described on ``SignUp`` in sign_ups/domain/records.py. An *offer* is a volunteer's
+request for a stand-in, and the *giver* is the volunteer who offers her place. A *family* is the
+sign-ups for one shift that share a ``guardian_id``.
 """
 
 from collections.abc import Collection, Iterable, Sequence
@@ -27,12 +31,16 @@ from shared.storage.subtrees import in_subtrees
 
 LIVE = ("applied", "accepted", "waitlisted")
 MAX_WAITLIST_COUNT = 1000
+# ``unmet`` lists the requirements that the volunteer no longer meets. On an array, ``$type`` tests
+# the elements, so an empty list does not match.
 FLAGGED: Document = {"unmet": {"$type": "string"}}
+# "Greater than the empty string" matches any id, but neither None nor a missing field.
 _IN_FAMILY: Document = {"guardian_id": {"$gt": ""}}
 HAS_OFFER: Document = {"stand_in_offer": {"$exists": True}}
 _HAS_CONTACT: Document = {"emergency_contact.phone": {"$exists": True}}
 
 
+# After a merge of duplicate profiles, ``originals`` holds each profile's own sign-up for an undo.
 _HAS_ORIGINAL_CONTACT: Document = {"originals.emergency_contact.phone": {"$exists": True}}
 
 RECORDED_ON_SITE: Document = {
@@ -121,7 +129,7 @@ class SignUps(SignUpWriter):
     def list_givers_and_applicants(
         self, shift_ids: Collection[str], session: ClientSession | None = None
     ) -> list[SignUp]:
-        """Return these shifts' held places that were offered, and the applications for any."""
+        """Return these shifts' accepted sign-ups with an offer, and applications to stand in."""
         applied = {"status": "applied", "stands_in_for": {"$exists": True}}
         query = {
             "shift_id": {"$in": [*shift_ids]},
@@ -148,7 +156,10 @@ class SignUps(SignUpWriter):
     def record_decision(
         self, rows: Iterable[SignUp], decision: Decision, session: ClientSession
     ) -> None:
-        """Note the decision on those of the sign-ups that it has just given its status."""
+        """Store an organiser's decision on the sign-ups whose stored status matches it.
+
+        Call it after saving the new statuses.
+        """
         query = {"_id": {"$in": [row["_id"] for row in rows]}, "status": decision["status"]}
         self.annotate(query, {"$set": {"decision": decision}}, session=session)
 
@@ -256,6 +267,7 @@ class OwnSignUps:
             self._rows.find_one(
                 {
                     "volunteer_id": volunteer_id,
+                    # ``end`` is not in the index, so this bound keeps the scan short.
                     "start": {"$gt": now - LONGEST_SHIFT},
                     "end": {"$gt": now},
                     "status": {"$in": list(LIVE)},

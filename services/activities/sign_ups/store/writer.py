@@ -1,6 +1,12 @@
 """The writer of the ``sign_ups`` collection: a change, its revision and its events are one write.
 
 Only check-in and check-out have updates of their own, in attendance/store/.
+
+A ``Change`` (changes.py) holds a sign-up as it was read (``row``) and as it will be (``after``).
+``save`` and ``apply`` write it with optimistic locking. ``annotate`` writes without a revision or
+an event, and so only to fields that no event publishes.
+
+On a sign-up, ``open`` is the current check-in, and ``intervals`` are the finished attendances.
 """
 
 from collections.abc import Iterable, Sequence
@@ -22,11 +28,15 @@ from shared.storage.repeats import command_id_field, push_command_id
 COLLECTION = "sign_ups"
 SignUpWrite = InsertOne[Document] | UpdateOne
 _GUARDED_FIELDS = frozenset({*PUBLISHED_FIELDS, "revision", "open", "intervals"})
-_CONTESTED_FIELDS = frozenset({"marks", "remind_at"})  # unpublished, with independent writers
+# Roster flags and the reminder's time. Other writers change them without raising ``revision``.
+_CONTESTED_FIELDS = frozenset({"marks", "remind_at"})
 
 
 def build_write(change: Change) -> SignUpWrite:
-    """Build the write in the context of its request, whose ids it records."""
+    """Build the insert or update for a change.
+
+    Call it while handling the request that caused the change: it records that request's ids.
+    """
     if change.is_new:
         return InsertOne({**change.after, "outbox": change.build_events(), **command_id_field()})
     return UpdateOne(unchanged_filter(change), build_update(change), hint="_id_")
@@ -35,6 +45,7 @@ def build_write(change: Change) -> SignUpWrite:
 def build_update(change: Change) -> Document:
     fields: Document = {**change.fields, "revision": change.after["revision"]}
     pushed: Document = {"outbox": {"$each": change.build_events()}}
+    # MongoDB rejects an update that both pushes to a field and sets or unsets it.
     if COMMANDS not in (*fields, *change.unset):
         pushed |= push_command_id()
     if change.open_until:
@@ -102,10 +113,15 @@ class SignUpWriter:
         return change.after
 
     def delete(self, row: SignUp, heir_id: str, at: datetime, session: ClientSession) -> None:
-        """Withdraw and delete a sign-up that a merge has moved. The heir publishes its events."""
+        """Withdraw and delete a sign-up that a profile merge has moved.
+
+        Its unpublished events move to the outbox of the sign-up ``heir_id``.
+        """
         last = self.apply(Change(row, {"status": "withdrawn"}, at), session)
         deleted = self.rows.find_one_and_delete({"_id": row["_id"]}, session=session) or {}
         self.push_events([(heir_id, event) for event in deleted["outbox"]], session)
+        # A new sign-up of this person for this shift would have the same id. Remember the revision,
+        # so that the new one continues above it.
         self.rows.database["people"].update_one(
             {"_id": row["volunteer_id"]},
             {"$max": {"deleted_sign_up_revision": last["revision"]}},
@@ -130,7 +146,10 @@ class SignUpWriter:
         session: ClientSession | None = None,
         **options: Any,
     ) -> int:
-        """Update fields of which there is no copy, and return the number of changed sign-ups."""
+        """Update unpublished fields without an event, and return the number of changed sign-ups.
+
+        Raises ValueError if the update writes one of ``_GUARDED_FIELDS``.
+        """
         return self.annotate_many([(query, update)], session, **options)
 
     def annotate_many(

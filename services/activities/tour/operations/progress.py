@@ -1,4 +1,9 @@
-"""Work out the guided tour's progress from its activity and sign-up, so that nothing is stored."""
+"""Work out the guided tour's progress from its activity and sign-up, so that nothing is stored.
+
+In the tour, a visitor plays an example organiser and an example volunteer, from starting an
+activity to reading its roster. Hours count in whole clock minutes, so some steps wait: after a
+check-in at 15:12:40, the check-out waits 20 seconds and earns one minute.
+"""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -49,7 +54,10 @@ def whole_minute(moment: datetime) -> datetime:
 
 
 def propose_end(volunteer_id: str, *, context: Context) -> datetime:
-    """Return the end of a shift that starts now: 15:12 gives 15:55, unless her next is sooner."""
+    """Return the end of a shift that starts now, rounded down to five minutes: 15:12 gives 15:55.
+
+    If the volunteer's next shift starts sooner, return that start.
+    """
     minute = whole_minute(context.clock())
     usual = minute + _LENGTH - minute.minute % 5 * _MINUTE
     starts = [row["start"] for row in _list_booked(volunteer_id, context) if row["start"] > minute]
@@ -76,7 +84,7 @@ def tour_progress(visit: Visit, *, context: Context) -> Progress:
 
 
 def are_all_credited(progress: Progress, *, context: Context) -> bool:
-    """Return whether the roster is final, because everyone's minutes have come back."""
+    """Return whether the hours service has reported the minutes of every attendance at the shift."""
     rows = context.store.endings.list_expected([progress.shift["shift_id"]], _MAX_SIGN_UPS, None)
     return all(None not in _list_credits(row) for row in rows)
 
@@ -102,7 +110,10 @@ def _list_credits(row: SignUp) -> list[int | None]:
 
 
 def _wait_until_free(volunteer_id: str, context: Context) -> int:
-    """Wait out the minute in which her last shift ended, with which a new one would overlap."""
+    """Return the seconds to the next minute if the volunteer's shift ended in this one, else 0.
+
+    A new shift starts on the whole minute, and would overlap the one that has just ended.
+    """
     now = context.clock()
     minute = whole_minute(now)
     has_just_ended = any(minute < row["end"] <= now for row in _list_booked(volunteer_id, context))

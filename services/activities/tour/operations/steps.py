@@ -1,4 +1,10 @@
-"""Take the guided tour's steps, and end its activity, through the ordinary operations."""
+"""Take the guided tour's steps, and end its activity, through the ordinary operations.
+
+In the tour, a visitor plays an example organiser and an example volunteer. A *visit* is one
+browser's run through it, and all browsers share the two accounts. progress.py works out the
+*stage*, which decides the next step: at "check_in", for example, ``take_step`` checks the volunteer
+in.
+"""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -90,6 +96,7 @@ def take_step(
 def build_list(shift_id: str, visit: Visit, script: Script, by: Identity) -> AddPastedList:
     """Build the request that adds the WeChat group's numbered list."""
     text = "\n".join(f"{number}. {name}" for number, name in enumerate(script.names, 1))
+    # Tie the first name on the list to the example volunteer's profile.
     choices = {0: EntryDecision(visit.volunteer_id)}
     return AddPastedList(shift_id, text, by, script.consent, choices)
 
@@ -127,6 +134,9 @@ def _end(activity: Activity, script: Script, by: Identity, context: Context) -> 
 
 
 def _free_people(activity: Activity, context: Context) -> None:
-    """Release an ended tour's booked times at once. An absent person's last to the planned end."""
+    """Release the times that an ended tour's participants are booked for.
+
+    An absent person would otherwise stay booked until the shift's planned end.
+    """
     rows = list_expected([activity["shifts"][0]["shift_id"]], context)
     context.store.people.remove_busy_times((row["volunteer_id"], row["_id"]) for row in rows)

@@ -1,4 +1,8 @@
-"""Lead from the guided tour's closing cards to the months of the example's duty."""
+"""Redirect from the cards at the end of the guided tour to a task that the visitor can try.
+
+There are two such *jobs*, both on the example data's duty: filling a month's rota, and recording a
+month's attendance. Visitors share the data, so each link looks for a month that is still to do.
+"""
 
 from flask import Response, make_response, redirect
 

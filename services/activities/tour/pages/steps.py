@@ -1,4 +1,9 @@
-"""The guided tour's buttons, each of which acts in a screen's name, and its prefilled pages."""
+"""Handle the guided tour's buttons, and prefill the forms that the tour shows.
+
+The tour has two *screens*: frames in which one browser is signed in as an example organiser and an
+example volunteer (shared/pages/tour_screens.py). A button's request runs as one of these accounts.
+``leave_screen`` then addresses the response, with its cookies, to the visitor instead of the frame.
+"""
 
 from flask import Response, abort, make_response, redirect, request
 
