@@ -1,5 +1,8 @@
-"""Review of anomalies (possible fraud): an uninvolved coordinator dismisses the anomaly, or freezes
-wallets during an investigation.
+"""Define the review of anomalies (possible fraud), which are stored as *findings*.
+
+A coordinator dismisses a finding, or freezes wallets of time credits during an investigation. She
+must be neither one of its ``people`` (the credited volunteers) nor one of its ``recorders`` (the
+staff who recorded or approved the hours).
 """
 
 from services.hours.anomalies.domain.evidence import MAX_PEOPLE
@@ -37,6 +40,7 @@ def _freeze(change: CaseChange) -> None:
     selected_ids = row["decision"].pop("volunteer_ids")
     volunteer_ids = list(dict.fromkeys(selected_ids)) or row["people"]
     people = copies.people(volunteer_ids, change.session)
+    # Everyone selected must be named in the finding and have a known profile.
     if not {*row["people"], *row["recorders"]} & {*people} >= {*volunteer_ids}:
         raise NotInFinding(field="volunteer_ids")
     for person in people.values():

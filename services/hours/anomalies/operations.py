@@ -44,6 +44,12 @@ def detect(*, context: Context, limits: Thresholds) -> int:
 
 
 def _save_findings(anomalies: Iterable[Anomaly], now: datetime, store: Store) -> int:
+    """Store the anomalies as findings, and return how many are new.
+
+    A *base* identifies an anomaly's subject across scans, such as night hours at one activity. Its
+    ``size`` is the number of credits in evidence. An open finding is updated as it grows. One that
+    was decided at 5 credits is followed by a new finding at 10 (``REOPEN_FACTOR``).
+    """
     bases = {id_from("finding", anomaly.kind, *anomaly.about): anomaly for anomaly in anomalies}
     latest = store.findings.latest_by_base(bases) if bases else {}
     new: list[Document] = []

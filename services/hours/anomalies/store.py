@@ -170,7 +170,11 @@ _PROJECTION = dict.fromkeys(
 
 
 class DetectorQueries:
-    """Read-only queries that feed the anomaly detectors."""
+    """Read-only queries that feed the anomaly detectors.
+
+    They read the ledger's journals. A journal's id is "<attendance id>-<number>", its first line
+    has the volunteer's minutes, and its ``volume`` is the UTC month of the check-in (202605).
+    """
 
     def __init__(self, database: Db) -> None:
         self._journals = journal_collection(database)
@@ -226,6 +230,8 @@ class DetectorQueries:
         approved = {"decision.at": {"$gte": at}, "status": {"$in": ["approved", "accepted"]}}
         keys = [row["_id"] for row in self._back_entries.find(approved, {"_id": 1})]
         for first in range(0, len(keys), _BATCH_SIZE):
+            # A back-entry's journals have the ids "<its id>-000", "-001" and so on. "." follows "-"
+            # in ASCII, so the range matches that prefix.
             chains = [
                 {"_id": {"$gte": f"{key}-", "$lt": f"{key}."}}
                 for key in keys[first : first + _BATCH_SIZE]

@@ -97,6 +97,9 @@ def pages(context: Context) -> Pages:
                 back=_back_link(people),
                 warnings=_list_warnings(form.result, rows),
             )
+        # If the period leaves out some hours, show the form again with that warning before issuing.
+        # The coordinator has already seen it if she comes from the preview (which sends
+        # ``fingerprint``) or from a form that was rendered for this period.
         is_reviewed = "fingerprint" in request.form or (
             request.form.get("shown_period") == "/".join(period)
         )
@@ -165,7 +168,10 @@ def _back_link(people: list[Document]) -> tuple[str, str]:
 
 
 def _minutes_within(volunteer_id: str, period: list[str], context: Context) -> int | None:
-    """Return None for a period that issuing would refuse, which then gives the reason."""
+    """Return the minutes that would be certified for ``period``: [from, to], each a date or "".
+
+    Return None if the request is invalid. Issuing reports the reason.
+    """
     with suppress(ValueError, Refusal):
         last = date.fromisoformat(period[1]) if period[1] else context.today
         first = date.fromisoformat(period[0]) if period[0] else None

@@ -55,6 +55,7 @@ from shared.web.schemas import Id, Text
 
 VOLUNTEER_HREF = "/my/certificates"
 _MAX_CHOICES = 200
+# Form fields that the preview does not copy into its own form.
 _NOT_KEPT = ("csrf", "command", "step", "fingerprint")
 
 _STATUS = {"unknown": 404, "too_many": 429}
@@ -150,7 +151,10 @@ def volunteer_pages(context: Context) -> Pages:
 
 
 def posted_ticket() -> str | None:
-    """Return the ticket of a POST. A missing one is empty, so that it is refused."""
+    """Return the posted *ticket*, which authorises printing ID numbers, or None for a GET.
+
+    None means a PDF without ID numbers. A POST without a ticket gives "", which is refused.
+    """
     return request.form.get(TICKET_FIELD, "") if request.method == "POST" else None
 
 
@@ -162,7 +166,10 @@ def show_preview(
     back: tuple[str, str],
     warnings: Sequence[str] = (),
 ) -> Response:
-    """Show drafts in answer to a form, whose fields the page sends again with their fingerprint."""
+    """Render unsigned certificates, with a button that posts the submitted form again.
+
+    The page adds the drafts' *fingerprint*, so that issuing is refused if their content changes.
+    """
     fields = [field for field in request.form.items(multi=True) if field[0] not in _NOT_KEPT]
     return show(
         "certificates/preview.html",
@@ -225,7 +232,8 @@ def _period_choices(chosen: tuple[str, str], context: Context) -> list[Link]:
         longest: (earliest, today),
     }
     since_last_year = (date(today.year - 1, 1, 1), today)
-    if tuple(map(str, since_last_year)) == chosen:  # the default until she has hours this year
+    # The default period of a volunteer who has no hours this year needs a link too.
+    if tuple(map(str, since_last_year)) == chosen:
         periods = {t("去年至今", "Since last year"): since_last_year, **periods}
     return [
         Link(

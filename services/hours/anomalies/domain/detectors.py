@@ -153,6 +153,7 @@ def _night_minutes(line: CreditRow, limits: Thresholds, zone: tzinfo) -> int:
     if line.minutes <= 0:
         return 0
     wraps = limits.night_from > limits.night_until
+    # Start a day early: a check-in at 02:00 lies in the night that began the evening before.
     day = local_day(line.check_in_at, zone) - timedelta(days=1)
     last = local_day(line.check_out_at, zone)
     seconds = 0.0
@@ -216,6 +217,7 @@ def detect_impossible_travel(lines: Iterable[CreditRow], limits: Thresholds) -> 
                 continue
             metres = metres_between(first.place, second.place)
             seconds = (second.check_in_at - first.check_out_at).total_seconds()
+            # The metres that can be covered in the gap. Dividing by 3.6 turns km/h into m/s.
             reach = limits.apart_speed / 3.6 * max(0.0, seconds)
             if metres >= limits.apart_metres and metres > reach:
                 facts = {"metres": round(metres), "between": max(0, int(seconds // 60))}

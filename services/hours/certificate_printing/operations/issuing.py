@@ -2,6 +2,9 @@
 
 A coordinator of the volunteer's organisation gets the same certificates as the volunteer would,
 with the coordinator's name on them and an entry in the volunteer's access log.
+
+A *print* is one such batch, for one or more volunteers. A *draft* is a certificate that has no
+number or signature yet.
 """
 
 from collections.abc import Sequence
@@ -76,7 +79,7 @@ def draft_print(
 
 
 def _close_period(request: PrintRequest, today: date) -> PrintRequest:
-    """Return the request with its last day. Raises CertificatePeriodInvalid."""
+    """Validate the period, and end it today if it has no end. Raises CertificatePeriodInvalid."""
     last = request.last or today
     DateRange(request.first or last, last).must_be_certifiable(today, has_imports=True)
     return request._replace(last=last)
@@ -100,6 +103,7 @@ def _draft_all(
         except tuple(SKIP_REASONS) as error:
             errors[person["_id"]] = error
     if not drafts:
+        # Nobody gets a certificate: raise the error that comes first in ``SKIP_REASONS``.
         raise min(errors.values(), key=lambda error: list(SKIP_REASONS).index(type(error)))
     entries = sum(len(draft["services"]) + len(draft.get("imported", ())) for draft in drafts)
     if len(drafts) > MAX_PRINTED_CERTIFICATES or entries > MAX_PRINTED_ENTRIES:
@@ -110,7 +114,10 @@ def _draft_all(
 
 
 def _draft_for(person: Document, request: PrintRequest, context: Context) -> list[Certificate]:
-    """Draft a person's certificates. An open period starts with the first hours on each."""
+    """Draft a person's certificates, one for each issuing organisation.
+
+    If the request has no first day, each certificate's ``from`` is set to cover its earliest hours.
+    """
     if person["status"] != "active":
         raise NotActive
     period = request.first or date.min, request.last or context.today

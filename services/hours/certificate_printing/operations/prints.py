@@ -1,4 +1,7 @@
-"""Read a print again: its summary, and the certificates for its PDF. Only its coordinator may."""
+"""Read a *print*: a batch of certificates that a coordinator issued together.
+
+Only that coordinator may read its summary or download its PDF.
+"""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -69,6 +72,8 @@ def prepare_print(print_id: str, *, by: Identity, context: Context) -> list[Cert
     """Return the print's certificates that are still valid and whose holders are still active.
 
     Raises NoSuchPrint, OutOfScope, CertificateNoLongerValid (none is left), TooManyCertificates.
+
+    The call counts towards the caller's rate limit and is written to the volunteers' access logs.
     """
     store = context.store
     record = get_print(print_id, by.volunteer_id, context=context)

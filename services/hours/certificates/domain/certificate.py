@@ -122,7 +122,7 @@ def certified_journal_ids(certificate: Mapping[str, Any]) -> list[str]:
 
 
 def reversal_ids_for(journals: Sequence[str]) -> list[str]:
-    """Return the ids that reversals of these credits would have: the next in each chain."""
+    """Return the ids that reversals of these credits would have: "abc-000" gives "abc-001"."""
     split = (key.rpartition("-") for key in journals)
     return [f"{attendance}-{int(entry) + 1:03d}" for attendance, _, entry in split]
 
@@ -138,7 +138,10 @@ def certificate_state(certificate: Mapping[str, Any], reversed_at: datetime | No
 
 
 def lists_other_people(certificate: Mapping[str, Any], profile_ids: Sequence[str]) -> bool:
-    """Return whether it has hours or the number of a profile that an undo has separated again."""
+    """Return whether the certificate has hours or a number from a merge that was since undone.
+
+    ``profile_ids`` are the holder's id and those of the duplicates still merged into her profile.
+    """
     return not set(certificate.get("merged_origins", ())) <= set(profile_ids)
 
 

@@ -33,6 +33,7 @@ from shared.hour_counting import is_full_date
 
 ServiceLine = dict[str, Any]
 BACK_ENTRY = "back_entry"
+# Roles and categories that do not describe the service: "volunteer", "other" and blanks.
 _UNSPECIFIC = ("志愿者", "其他", "", None)
 
 
@@ -65,6 +66,7 @@ def active_credits(journals: Iterable[Journal], days: DateRange, zone: tzinfo) -
 
 def count_attendances(lines: Sequence[ServiceLine]) -> int:
     """Count the attendances (人次) in these lines, as the volunteer's account does."""
+    # A line without a ``turnout`` key counts on its own, by its position.
     return len({line.get("turnout", place) for place, line in enumerate(lines)})
 
 
@@ -205,7 +207,8 @@ def service_period(lines: Iterable[Mapping[str, Any]]) -> list[str]:
     dates = [line["date"] for line in lines]
     if not (dates and all(dates)):
         return []
-    return [min(dates), max(dates, key=lambda iso: f"{iso}-99")]  # a year ends after its months
+    # With the suffix, "2024" sorts after "2024-12", and "2024-12" after "2024-12-31".
+    return [min(dates), max(dates, key=lambda iso: f"{iso}-99")]
 
 
 def stated_period(certificate: Mapping[str, Any]) -> list[str]:

@@ -36,6 +36,8 @@ def summarise_by_activity(certificate: Mapping[str, Any]) -> list[SummaryRow]:
     """
     labels = LABELS[certificate["language"]]
     minutes: Counter[str] = Counter()
+    # ``turnout`` identifies a shift and day. Its checked-in and back-entered lines count as one
+    # time served; a line without the key counts on its own.
     titles_by_turnout: dict[object, str] = {}
     for place, line in enumerate(certificate["services"]):
         minutes[line["title"]] += line["minutes"]

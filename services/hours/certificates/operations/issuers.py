@@ -80,7 +80,9 @@ def set_signatories(
 
 
 def renew_signing_keys(*, store: Store) -> int:
-    """Return the number of keys re-encrypted; 0 means older master keys can be removed.
+    """Re-encrypt signing keys and back-entry proofs with the newest master key.
+
+    Return the number re-encrypted; 0 means that older master keys can be removed.
 
     Safe to rerun. Raises KeyMissing if a required master key is not configured.
     """

@@ -121,6 +121,8 @@ def draft_certificates(
         if services.imported or any(line["minutes"] for line in services.lines):
             draft = draft_certificate(request, person, issuer, *services, issued_on=today, at=at)
             journal_ids = certified_journal_ids(draft)
+            # Note the merged duplicate profiles that supplied hours or the volunteer number. If
+            # such a merge is undone, verification withholds the certificate's details.
             origins = set(context.store.certificates.credits.merged_origins(journal_ids))
             if lender_id := person.get("number_from"):
                 origins.add(lender_id)
@@ -190,6 +192,7 @@ def gather_services(
         if (request.activity_ids is None or credit["activity_id"] in request.activity_ids)
         and request.organisation_id in (None, credit["organisation_id"])
     ]
+    # A credit that a profile merge posted again is on public notice under its earlier id.
     credit_ids = {noticed_id(credit): credit["_id"] for credit in selected}
     objections = context.store.certificates.credits.in_notice(credit_ids)
     notice = {credit_ids[key]: count for key, count in objections.items()}
@@ -202,6 +205,7 @@ def gather_services(
         for credit in certifiable_imports(
             context.store.imported.active([volunteer_id]), days, context.zone
         )
+        # The form offers each import as if it were an activity, under the import's id.
         if (request.activity_ids is None or credit["import_id"] in request.activity_ids)
         and request.organisation_id in (None, credit["organisation_id"])
     ]

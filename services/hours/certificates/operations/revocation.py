@@ -39,6 +39,8 @@ def revoke_certificate(number: str, reason: str, *, by: Identity, context: Conte
         raise NoSuchCertificate
     by.must_reach("coordinator", issuer["path"])
     is_own = certificate["volunteer_id"] == by.volunteer_id
+    # ``waive`` raises the error unless the caller may decide alone, in an office of one.
+    # ``decide_alone`` then returns the fields that record this on the decision.
     waiver = waive(OwnHours(), by, issuer["path"], context) if is_own else None
     if is_retry(certificate):
         return certificate
@@ -57,6 +59,7 @@ def supersede_certificates(events: Sequence[Event], *, store: Store) -> None:
     """Supersede each affected certificate once, at the first reversal received. Idempotent."""
     corrections: defaultdict[str, list[tuple[int, Event]]] = defaultdict(list)
     for event in events:
+        # An event describes either one journal or, in ``entries``, several.
         for journal in event["data"].get("entries", [event["data"]]):
             attendance, _, entry = journal["journal_id"].rpartition("-")
             corrections[attendance].append((int(entry), event))
@@ -73,7 +76,10 @@ def supersede_certificates(events: Sequence[Event], *, store: Store) -> None:
 def _later_corrections(
     certificate: Certificate, corrections: Mapping[str, Sequence[tuple[int, Event]]]
 ) -> list[Event]:
-    """Return the corrections that follow one of the certificate's credits in its chain.
+    """Return the corrections that were posted after one of the certificate's credits.
+
+    An attendance's journals are numbered in order: "abc-003" affects a certificate that lists
+    "abc-002", but "abc-001" does not.
 
     Events can arrive late, so corrections that the certificate already reflects are ignored.
     So are merges that leave the service with the certificate's holder.

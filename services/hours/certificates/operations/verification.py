@@ -36,6 +36,8 @@ def check_certificate(number: str, code: str, *, address: str, context: Context)
     ``state`` is "stands" (valid), "superseded", "revoked" or "unknown"; ``since`` is when it became
     invalid. A wrong code looks the same as an unknown number. The fields are withheld if an undone
     merge has made some of the hours somebody else's. Raises TooManyChecks.
+
+    ``address`` is the client's network address, by which attempts are rate-limited.
     """
     at = context.clock()
     count_attempt(VERIFY_LIMIT, address, store=context.store, at=at)
@@ -46,14 +48,18 @@ def check_certificate(number: str, code: str, *, address: str, context: Context)
         return _UNKNOWN
     state, since = current_state(certificate, store=context.store)
     if _is_withheld(certificate, context.store):
-        state = "superseded" if state == "stands" else state  # the hours are yet to move back
+        # The merge is undone, but the ledger may not have reversed the moved credits yet.
+        state = "superseded" if state == "stands" else state
         return {"state": state, "since": since or at, "certificate": None}
     withhold_shelters([certificate], context.store)
     return {"state": state, "since": since, "certificate": printed_fields(certificate)}
 
 
 def withhold_shelters(certificates: Sequence[Certificate], store: Store) -> None:
-    """Hide, in these copies, the address of a venue that has since become a shelter."""
+    """Hide the address of a venue that has since become a shelter.
+
+    The given dicts are changed in place; the stored certificates are not.
+    """
     lines = [line for certificate in certificates for line in certificate["services"]]
     hidden = store.certificates.names.served_at_shelters(line["journals"][0] for line in lines)
     for line in lines:

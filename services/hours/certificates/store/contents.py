@@ -38,7 +38,7 @@ _PROJECTION = dict.fromkeys(
 
 
 class Credits:
-    """Read-only queries on credits. Each method is one round trip."""
+    """Read-only queries on the ledger's credits and their public notices."""
 
     def __init__(self, database: Db) -> None:
         self._rows = journal_collection(database)
@@ -56,7 +56,9 @@ class Credits:
     def earliest_written_at(self, journals: Sequence[str], holder: str = "") -> datetime | None:
         """Return when the earliest of these reversals was written, or None if none exists.
 
-        Where a merge left the service with ``holder``, the new credit's reversal counts instead.
+        ``holder`` is the profile that the certificate was issued to. A profile merge moves hours by
+        reversing a credit ("abc-001") and crediting it again ("abc-002"). If ``holder`` is among
+        that reversal's ``merged_ids``, the hours are still hers, so look for "abc-003" instead.
         """
         times = []
         while journals:
@@ -84,6 +86,7 @@ class Credits:
 
 def _volumes(first: datetime, last: datetime) -> list[int]:
     """Return the ledger volumes (UTC months) that cover the time range."""
+    # Step through the range by half a month, so that no month is skipped.
     day = 24 * 60
     minutes = range(
         to_epoch_minute(first), to_epoch_minute(last), _DAYS_TO_THE_NEXT_MONTH // 2 * day

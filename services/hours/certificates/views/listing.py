@@ -103,7 +103,7 @@ def activities_to_certify(
 
 
 def default_start(volunteer_id: str, *, context: Context) -> date:
-    """Return 1 January of this year, or of last year until she has hours in this one."""
+    """Return 1 January of this year, or of last year if the volunteer has no hours this year."""
     today = context.today
     this_year = DateRange(date(today.year, 1, 1), today)
     if activities_to_certify(volunteer_id, this_year, today, context=context):
