@@ -39,14 +39,15 @@ def handlers(
     """
 
     def handle_volunteer_events(batch: Batch) -> None:
-        # A merge has one message of its own, not one for each credit that it moves.
-        # So has a duty's month, not one for each of its shifts.
+        # Skip events that another message covers: credits moved by a merge of profiles
+        # (``merged_ids``), and single shifts of a duty or series (``summarised``).
         covered = {"merged_ids", "summarised"}
         if events := [event for event in batch.events if covered.isdisjoint(event["data"])]:
             notify_volunteers(events, context=context, by=by())
 
     def replicate_volunteers(states: Sequence[State]) -> None:
         context.store.people.keep(states)
+        # Move inbox messages when duplicate profiles are merged, or the merge is undone.
         context.store.merges.follow(
             state["volunteer_id"] for state in states if state.get("merge_targets")
         )

@@ -1,4 +1,8 @@
-"""Entry point of the notifications worker: consume events, send deliveries, delete old data."""
+"""Entry point of the notifications worker: consume events, send deliveries, delete old data.
+
+Danger alerts have jobs of their own, so that they never wait behind other messages. A job with
+``on_any_clock`` keeps running while the server's clock is in doubt (docs/operate/clock.md).
+"""
 
 from shared.background.worker import WorkerConfig  # isort: skip  (first: it prepares for eventlet)
 from shared.background.worker import run  # isort: skip  (first: it prepares for eventlet)

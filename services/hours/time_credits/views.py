@@ -1,4 +1,9 @@
-"""Read wallet balances and statements, and look up a gift's recipient for the sender to confirm."""
+"""Read wallet balances and statements, and look up a gift's recipient for the sender to confirm.
+
+A wallet holds time credits, counted in minutes. Its id names its owner, as in "volunteer:<id>" or
+"team:<id>". A journal is one ledger transaction between wallets. "Order 685" is the Regulations on
+Voluntary Service (志愿服务条例).
+"""
 
 from collections.abc import Mapping, Sequence
 from datetime import date, tzinfo
@@ -140,6 +145,7 @@ def serialise_wallet_entries(
 
     Other volunteers are identified only by number (order 685, article 20).
     """
+    # For earnings, ``refers`` names the journal in the hours ledger that records the service.
     services = context.store.journals.services(
         [
             journal["refers"]

@@ -1,4 +1,9 @@
-"""Office page for the working-day calendar: official holidays and local exceptions."""
+"""Office page for the working-day calendar: official holidays and local exceptions.
+
+An exception makes one date a working day or a day off. The page's forms post a hidden field,
+``asks``. For today or a later date, it leads to a confirmation page that shows the effect on
+duties. That page posts the same values without ``asks``, which saves the change.
+"""
 
 from datetime import date
 

@@ -3,6 +3,10 @@
 _id        the date, "2027-02-08"
 working    whether it is a working day
 by, at, reason
+
+The other services get the overrides by event. ``self.replica`` holds the state that was last
+published, under the id ``PUBLISHED``. Saving an override publishes nothing by itself:
+``publish_changes`` does that.
 """
 
 from collections.abc import Mapping
@@ -51,6 +55,7 @@ class Calendar(office_calendar.Calendar):
             change = {"$set": state, "$push": {FIELD: event}}
             self.replica.rows.update_one({"_id": PUBLISHED}, change, upsert=True, session=session)
 
+        # Our ``_load`` reads the current overrides; the base class reads the published ones.
         if self._load() != super()._load():
             transaction(self._rows.database, publish)
 

@@ -21,7 +21,7 @@ def pages(context: Context) -> Pages:
     @routes.get("")
     @allow("volunteer")
     def show_year() -> Response:
-        """Embed the picture, so that WeChat can save it without asking for it signed out."""
+        """Show the card inline, as WeChat would request a linked picture without the session."""
         args = _read_args()
         review = get_year_review(current().volunteer_id, args["year"], context)
         card = (

@@ -1,4 +1,9 @@
-"""The page on which a branch sets up, tests and turns off its WeCom group."""
+"""The page on which a branch sets up, tests and turns off its WeCom group.
+
+A branch is an organisation directly below the top one, such as a county in a city's installation.
+Its group is a WeCom (企业微信) chat in which a bot announces the branch's activities. A branch
+without a group of its own uses the site's, if there is one.
+"""
 
 from flask import Response
 

@@ -37,10 +37,12 @@ INDEXES = [
     IndexModel(_BY_VOLUNTEER, name="unread", partialFilterExpression={"read_at": None}),
     IndexModel([("at", ASCENDING)], name="age"),
 ]
+# Messages about the recipient herself, not about her staff work or her child.
 OWN_MATTERS: Document = {"kind": {"$nin": POWER_KINDS}, "is_about_child": {"$ne": True}}
 
 
 def _readable_by(reader: Identity) -> Document:
+    """Match the reader's messages. Those about others need a full sign-in with the password."""
     return {"volunteer_id": reader.volunteer_id, **({} if reader.opens_powers else OWN_MATTERS)}
 
 
@@ -66,7 +68,10 @@ class Inbox:
     def has_later(
         self, volunteer_id: str, sign_up_id: str, kinds: Sequence[str], after: datetime
     ) -> bool:
-        """Return whether a later message of these kinds, or a duty's, overtakes a sign-up's."""
+        """Check for a message after ``after`` that makes earlier ones about a sign-up obsolete.
+
+        That is one of ``kinds`` about the sign-up, or a summary that lists it in ``supersedes``.
+        """
         own = {"about.sign_up_id": sign_up_id, "kind": {"$in": list(kinds)}}
         query = {"volunteer_id": volunteer_id, "at": {"$gt": after}}
         alternatives = [own, {"supersedes": sign_up_id}]

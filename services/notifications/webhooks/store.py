@@ -119,6 +119,7 @@ def secret_revision(endpoint: Endpoint) -> str:
 
 
 def _time_prefix(at: datetime) -> str:
+    """Return the time in milliseconds as 12 hex digits, which sort in time order."""
     return f"{max(0, int(at.timestamp() * 1000)):012x}"
 
 
@@ -178,6 +179,7 @@ class WebhookDeliveries:
 
     def claim(self, endpoint_id: str, now: datetime, until: datetime) -> Delivery | None:
         """Lease the delivery that has been due the longest."""
+        # Also due: a time beyond any retry delay, which was set while the clock was ahead.
         is_due = {"$not": {"$gt": now, "$lte": now + LONGEST_WAIT}}
         row = self._rows.find_one_and_update(
             {"endpoint_id": endpoint_id, "state": "pending", "due_at": is_due},

@@ -1,6 +1,10 @@
 """List closed cases, such as projects and awards, for the annual archive export.
 
 Only the cases that the person who started the export may read are included.
+
+Each case becomes an ``Entry`` in a *series*, which is a section of the archive such as "awards". An
+ordinary case's content is loaded later, through ``load``. A confidential case is listed only by its
+type, number and year of closing.
 """
 
 from collections.abc import Iterator, Sequence
@@ -53,10 +57,12 @@ def list_cases(scope: Scope, context: Context) -> Iterator[Entry]:
                     title=f"{case_type.label()[0]}：{subject}",
                     reference=case["number"] if case_type.number_prefix else "",
                     author=names[case["organisation_id"]],
+                    # The step that closed a case is stored under the name of its status.
                     day=f"{case[case['status']]['at'].astimezone(context.zone):%Y%m%d}",
                     load=partial(_load_content, case_type, case["_id"], scope.by, context),
                     restricted=case_type is NOMINATIONS,
                 )
+    # Confidential cases cannot be read without the encryption keys.
     if not context.store.data_keys.available:
         return
     for registered in REGISTERED.values():

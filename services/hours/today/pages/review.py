@@ -1,4 +1,8 @@
-"""To review: all hours queues as one list."""
+"""The "To review" page, which lists the pending tasks of all hours queues.
+
+A queue is one kind of pending decision, such as back-entries or objections. A chip is a filter
+button above the list. Its key is a queue's name, "overdue", or "" for all tasks.
+"""
 
 from flask import Response, request
 

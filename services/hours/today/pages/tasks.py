@@ -1,4 +1,12 @@
-"""Everything that waits in the hours queues, as tasks."""
+"""Build the hours service's tasks for Today (the office's to-do list) and for "To review".
+
+A queue is one kind of pending decision, such as back-entries or star rating requests. A task has no
+button if the caller is involved and must leave it to a colleague. ``is_alone`` lifts that rule
+where no colleague could decide.
+
+Two limits share a name. ``MAX_PER_KIND`` (200) is how many records of a queue are loaded, and
+``shared_tasks.MAX_PER_KIND`` (10) is how many of them Today lists.
+"""
 
 from collections.abc import Callable, Iterable, Iterator
 from datetime import date, timedelta
@@ -63,7 +71,7 @@ def list_tasks(by: Identity, *, context: Context) -> list[Task]:
 
 
 def _server_tasks(context: Context) -> Iterator[Task]:
-    """Yield the faults that have no banner, and advice if no fault message would reach her."""
+    """Yield a task for server faults, and one if fault messages may reach no administrator."""
     kind = kinds.SYSTEM_STATUS
     checks = load_report(context.store.database, system_clock()).checks
     if faults := [
@@ -122,6 +130,7 @@ def _build_tasks(deadlines: list[Deadline], by: Identity, context: Context) -> l
     # These queues are mostly empty in the whole installation, which one query finds out.
     in_use = context.store.pending_tasks.find_nonempty(
         {
+            # Hours on hold because the volunteer recorded her own attendance.
             HELD_ATTENDANCES: OWN_WITNESS,
             STARS.collection: STARS.state_filter(STARS.initial_state),
             TRANSFERS.collection: TRANSFERS.state_filter(TRANSFERS.initial_state),
@@ -140,7 +149,7 @@ def _build_tasks(deadlines: list[Deadline], by: Identity, context: Context) -> l
 
 
 def list_frozen_wallets(by: Identity, context: Context) -> Iterable[Task]:
-    """List the frozen wallets. They may stay so, which makes them no task for Today."""
+    """List the frozen wallets. Today leaves them out, because a freeze need not be ended."""
     if not by.has("coordinator"):
         return []
     return _case_tasks(kinds.FREEZE, FREEZES, _freeze_title, by, context)

@@ -1,4 +1,8 @@
-"""Draw the card of a volunteer's year, in the request's language."""
+"""Draw the card of a volunteer's year, in the request's language.
+
+The card is a JPEG to share. It shows the total hours, up to three figures, a bar for each month and
+a QR code. ``canvas.fit`` takes pairs of (font size, maximum lines) and uses the first that fits.
+"""
 
 from calendar import month_abbr
 from dataclasses import dataclass
@@ -135,6 +139,7 @@ def _draw_months(canvas: Canvas, card: Card, theme: Theme) -> None:
 
 
 def own_card(review: YearReview, by: Identity, context: Context, *, named: bool) -> Card:
+    """Build the caller's card. With ``named``, show her name and her branch's letterhead."""
     person = context.store.copies.person(by.volunteer_id) if named else None
     # A card without a name does not give away her county either.
     name, branch_id = (person["name"], viewer_branch_id(by)) if person else ("", "")

@@ -1,6 +1,7 @@
 """Rules for configuring a channel, and errors that explain why a test message failed.
 
-All extend ``NotTaken``, the error for a message that the provider did not accept.
+Stored secrets are never displayed, so a secret that is left empty in the form keeps its value.
+``NotTaken`` and its subclasses mean that the provider did not accept a message.
 """
 
 from collections.abc import Mapping
@@ -88,6 +89,9 @@ def push_secrets(stored: Secrets, mode: str, token: str, key: str) -> Secrets:
     """Return the secrets that this mode of WeChat's pushes needs.
 
     Raises SecretWanted, or PushModeWanted rather than discard what was entered.
+
+    A push is a delivery result that WeChat posts to us. The mode "plain" needs the token that signs
+    it, "safe" also needs the key that encrypts it, and "off" needs neither.
     """
     if (key and mode != "safe") or (token and mode == "off"):
         raise PushModeWanted(field="push_mode")

@@ -9,8 +9,9 @@ has left) | expired (not sent within the channel's maximum age) | cancelled (an 
 that a newer one replaced; a notice discarded after a restore) | withheld (an SMS that would have
 used the number's reserve for new alerts).
 
-The registers service numbers the events of each case, so they may arrive late, twice or out of
-order. Events of release 0.3 have no number and are ordered by their time.
+An alert warns a member of a rights desk (权益岗) that someone in a case is in danger. Its events
+may arrive late, twice or out of order, so the registers service numbers them (``sequence``). Events
+of release 0.3 have no number and are ordered by their time.
 
 The first SMS of an alert is always attempted: only the provider knows its real limits. Repeats, and
 a desk member's notices and reset codes, must leave a reserve.
@@ -41,6 +42,7 @@ _FOOTERS = {
 Outcome = Literal["sent", "failed", "off"]
 """The result of submitting on one channel; "off" means that the channel is not set up."""
 
+# Retry delays for alerts and WeChat messages.
 FIRST_RETRY = timedelta(seconds=30)
 LONGEST_RETRY = timedelta(minutes=2)
 # An unnumbered event after this much silence begins a new alert.
@@ -162,7 +164,11 @@ def is_stale(delivery: Delivery, now: datetime) -> bool:
 
 
 class Alert(TypedDict):
-    """One person's alert about one case. ``sequence``, ``at`` and ``kind`` are the last event's."""
+    """One person's alert about one case. ``sequence``, ``at`` and ``kind`` are the last event's.
+
+    ``number`` is the case's number. ``started`` identifies the alert within the case: repeats keep
+    the value, and a new alert has another.
+    """
 
     number: str
     case_id: str
@@ -213,7 +219,7 @@ def is_open(alert: Alert) -> bool:
 
 
 def still_open(alerts: dict[str, Alert], keys: Iterable[AlertKey]) -> list[Alert]:
-    """Return the alerts that have neither ended nor begun again since a message stood for them."""
+    """Return the alerts named by ``keys`` that have not ended or been replaced by a new alert."""
     return [
         alert
         for key in keys
@@ -224,7 +230,10 @@ def still_open(alerts: dict[str, Alert], keys: Iterable[AlertKey]) -> list[Alert
 
 
 def due_by_sms(alerts: dict[str, Alert], now: datetime) -> list[Alert]:
-    """Return the alerts that an SMS sent now would stand for. It names no case, so one does."""
+    """Return the open alerts that are recent enough for an SMS.
+
+    The SMS names no case, so a single one covers all of them.
+    """
     return [row for row in alerts.values() if is_open(row) and now <= row["at"] + SMS.max_age]
 
 
@@ -272,7 +281,12 @@ def _midnight(now: datetime) -> datetime:
 
 @dataclass(frozen=True)
 class Allowance:
-    """One number's daily limit, and the times of its SMS since ``usage_start``."""
+    """One number's daily limit, and the times of its SMS since ``usage_start``.
+
+    The ``allows_*`` checks keep a reserve for new alerts. With a limit of 10, repeats and notices
+    stop when 5 SMS are left, and reset codes when 1 is left. The default limit of 2 allows no
+    notice.
+    """
 
     limit: int
     sent: list[datetime]

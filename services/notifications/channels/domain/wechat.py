@@ -2,6 +2,10 @@
 
 A *topic* is one template that the office chooses from WeChat's library. A template's field has a
 name such as ``thing1``, which begins with its type.
+
+A *part* is a value that we can supply: activity, time, place or hours. The office's settings
+(``templates``) map each part to a field, for example
+``{"reminder_template": "<id>", "reminder_activity": "thing1", "reminder_time": "time2"}``.
 """
 
 import re
@@ -44,6 +48,7 @@ FIELD_TYPES = {
 }
 FALLBACK_KINDS = SMS_KINDS | {"sign_up_reminded"}
 """The kinds that go by SMS if WeChat fails. Credited hours are not worth a number's few SMS."""
+# A later message of these kinds makes a waiting one about the same sign-up obsolete.
 SUPERSEDING_KINDS = (
     *("sign_up_rescheduled", "sign_up_cancelled", "sign_up_withdrawn", "sign_up_declined"),
 )
@@ -124,7 +129,10 @@ def _shorten(text: str) -> str:
 
 
 def quiet_until(kind: str, details: Details, now: datetime, zone: tzinfo) -> datetime | None:
-    """Return the morning that a message waits for, unless it concerns an early shift."""
+    """Return the 07:00 until which a message waits at night, or None to send it now.
+
+    A message about a shift that starts before 10:00 on that morning does not wait.
+    """
     local = now.astimezone(zone)
     if _QUIET_UNTIL <= local.time() < _QUIET_FROM:
         return None

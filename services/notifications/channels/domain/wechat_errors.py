@@ -8,6 +8,7 @@ BUSY = -1
 STALE_TOKEN = (40001, 40014, 42001)
 RECIPIENT_ERRORS = (40003, 43004, 43101)
 """The codes that concern one recipient and are no fault of the settings."""
+# Temporary errors, after which the message is retried. 45011 is a rate limit.
 PASSING_ERRORS = (BUSY, 45011)
 
 _QUOTA = ("已达到微信的发送上限，请稍后再试。", "WeChat's quota is used up. Try again later.")

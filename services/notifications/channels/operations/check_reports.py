@@ -2,6 +2,9 @@
 
 The provider repeats a report as often as it is asked, and a result is stored in one transaction
 with its event. A restart therefore loses none and publishes none twice.
+
+An alert warns the members of a rights desk (权益岗) that someone is in danger. A *submission* is an
+alert SMS that the provider accepted, and a *report* is the carrier's result for it.
 """
 
 import time
@@ -50,6 +53,7 @@ class ReportChecker:
 
     def check_due(self) -> None:
         due = self.context.store.sms_reports.list_due(self.context.clock(), _BATCH_SIZE)
+        # A restored backup contacts nobody until it is confirmed as the live installation.
         if due and not restore_hold.is_held(self.context.store.database):
             self._load_settings()
             with ThreadPoolExecutor(_MAX_THREADS) as threads:
@@ -93,6 +97,7 @@ class ReportChecker:
         store = self.context.store
         state = state_without_report(submission, now, is_refused=is_refused)
         due_at: datetime | None = now + (FIRST_INTERVAL if state == "awaited" else LATE_INTERVAL)
+        # Stop asking after a day, unless the server's clock is in doubt.
         if is_abandoned(submission, now) and is_trusted(store.database, now):
             due_at = None
         if state == "overdue" and state != submission.state:

@@ -52,6 +52,7 @@ def _apply(event: Event, context: Context, by: Collection[Channel], change: Aler
     now = context.clock()
     session = change.session
     queues[EMAIL.name].cancel_alerts(change.volunteer_id, now, session, alert["number"])
+    # Cancel the waiting SMS if a new one replaces it below, or if no open alert needs it.
     if is_open(alert) or not due_by_sms(change.alerts, alert["at"]):
         queues[SMS.name].cancel_alerts(change.volunteer_id, now, session)
     if not is_open(alert):

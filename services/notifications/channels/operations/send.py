@@ -6,6 +6,15 @@ notice is any notification other than a danger alert or a password reset code.
 
 Alerts share nothing with other deliveries: not the connection, the batch or the back-off. Each
 person's are sent in a thread of their own, so that a slow call holds up nobody else's.
+
+Terms and checks used here:
+
+- A *lane* is the part of a queue with alerts, with codes or with notices.
+- A *desk member* belongs to a rights desk (权益岗) and receives danger alerts. The provider limits
+  the daily SMS per number, so her other SMS must leave *room* for an alert.
+- ``is_trusted`` is false while the server's clock is in doubt. Nothing expires meanwhile.
+- ``restore_hold.is_held`` is true for a restored backup until it is confirmed as the live
+  installation. Nothing is sent meanwhile.
 """
 
 from collections import defaultdict
@@ -388,12 +397,17 @@ class AlertSender:
         now = self.context.clock()
         if any(map(needs_first_sms, alerts)):
             return False
+        # A delivery without stored alerts is a repeat only if an alert SMS was sent since.
         if not (alerts or self._queue.has_sent_alert(delivery.volunteer_id, delivery.at)):
             return False
         return not store.sms_allowance(delivery.volunteer_id, self.daily_limit, now).allows_repeat
 
     def _attempt(self, delivery: Delivery, alerts: list[AlertKey]) -> None:
-        """Try to send. A failure counts unless a short wait is likely to help."""
+        """Try to send an alert, and record the outcome for the desk to see.
+
+        Two failures are not reported on the first attempt, because a short wait usually ends them:
+        details that have not been replicated yet, and the provider's 30-second limit.
+        """
         store = self.context.store
         volunteer_id = delivery.volunteer_id
         person, preferences = store.people.look_up([volunteer_id])[volunteer_id]
@@ -419,7 +433,7 @@ class AlertSender:
             with self.sender.connect() as connection:
                 serial = connection.send(outgoing)
         except Refused as error:
-            self._record_failure(delivery, alerts)  # first, because nothing follows a refusal
+            self._record_failure(delivery, alerts)  # first: a refused delivery is not retried
             self._queue.finish(delivery, "refused", self.context.clock(), str(error))
         except (TemporaryFailure, ServerDown) as error:
             self._retry(delivery, str(error))

@@ -1,4 +1,12 @@
-"""Queue and send WeChat template messages, handing over to SMS those that WeChat cannot deliver."""
+"""Queue and send WeChat template messages, handing over to SMS those that WeChat cannot deliver.
+
+WeChat can refuse a message at once, or accept it and later push a *result* that reports a failure.
+The result's key matches it to the delivery. ``is_trusted`` is false while the server's clock is in
+doubt.
+
+In the channel's stored record, ``said`` holds the settings and exists only while WeChat is on.
+``account`` remains after it is turned off.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -155,7 +163,7 @@ class WeChatSender:
             self._send(delivery, content, language_of(person, preferences))
 
     def _is_superseded(self, delivery: Delivery, content: Content) -> bool:
-        """Return whether a reminder or a place that had to wait has been overtaken by events."""
+        """Check whether a later message has changed or ended the sign-up that this is about."""
         sign_up_id = content.details["sign_up_id"]
         if not sign_up_id or delivery.kind in SUPERSEDING_KINDS:
             return False

@@ -1,4 +1,9 @@
-"""The calls to WeChat that a web process makes: a test, and the exchange of a sign-in code."""
+"""The calls to WeChat that a web process makes: a test, and the exchange of a sign-in code.
+
+WeChat sends a user back to us with a one-time *code*, which we exchange for her openid (her id
+under our service account). The *ticket* is that openid with the sign-in attempt's ``state``, signed
+so that the volunteers service can trust it.
+"""
 
 from dataclasses import replace
 from threading import BoundedSemaphore
@@ -26,6 +31,7 @@ from shared.observability.logs import logger
 from shared.security.keyring import KeyMissing
 from shared.security.wechat_tickets import Ticket, sign_ticket
 
+# Concurrent exchanges are limited, so that a slow WeChat cannot occupy every web thread.
 MAX_EXCHANGES = 6  # of a process's 16 threads
 _EXCHANGE_SECONDS = 3.0
 _SLOT_SECONDS = 0.3

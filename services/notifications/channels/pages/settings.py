@@ -285,5 +285,6 @@ def _channel_view(channel: Channel, submitted: Form, context: Context) -> Channe
         has_code_template=bool(
             getattr(env_config, "code_template", config and config.get("code_template"))
         ),
+        # Only email has a ``user``. If that is empty, no password is stored.
         has_secrets=bool(config and config.get("user", True)),
     )

@@ -64,7 +64,10 @@ class WeChatClient:
         return str(reply.get("msgid", ""))
 
     def identify(self, code: str) -> str | None:
-        """Exchange a code for an openid; None for a snapshot's made-up user. Raises WeChatError."""
+        """Exchange a sign-in code for the user's openid. Raises WeChatError.
+
+        Returns None if WeChat showed the page as a preview ("snapshot") with a virtual user.
+        """
         query = {
             "appid": self._account.app_id,
             "secret": self._account.secret,

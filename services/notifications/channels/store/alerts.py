@@ -1,6 +1,6 @@
 """Each person's danger alerts: the ``alerts`` collection.
 
-_id = volunteer_id, alerts [see domain/alerts], revision, outbox
+_id = volunteer_id, alerts [see ``Alert`` in domain/deliveries.py], revision, outbox
 
 Every change to a person's alerts or queued alert deliveries writes this document in the same
 transaction, so concurrent changes take turns.

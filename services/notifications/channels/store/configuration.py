@@ -2,7 +2,7 @@
 
 _id              "email" | "sms" | "group" | "wechat"; "live" has only an outbox;
                  "group/<organisation id>" for a branch's group, which publishes no event
-account          for WeChat, as in its event; it stays while the channel is off, and so do links
+account          for WeChat, as in its event; kept while off, so volunteers' links stay valid
 said             non-secret values, named as in settings.py; absent when the channel is off
 cipher, version  the encrypted secrets and the version of their key
 revision, commands, outbox
@@ -147,7 +147,7 @@ class ChannelSettings:
         self._write(before, {"$set": {}, "$unset": removed}, codes=False, stamp=stamp)
 
     def publish_live(self, restore_id: str, by: str, at: datetime, session: ClientSession) -> None:
-        """Store the event that ends a restore's hold in other services."""
+        """Store the event that confirms a restored backup as the live installation."""
         data = {"restore_id": restore_id, "by": by, "at": format_instant(at)}
         change = {"$push": {"outbox": outbox_entry(LiveConfirmed, restore_id, data, at=at)}}
         self._rows.update_one({"_id": "live"}, change, upsert=True, session=session)
@@ -157,6 +157,7 @@ class ChannelSettings:
         return self._vault.renew(self._rows)
 
     def _write(self, before: Document, change: Document, codes: bool, stamp: ChangeStamp) -> None:
+        """Apply a change and store its event. ``codes`` says whether reset codes can be sent."""
         name = before["_id"]
         revision = before["revision"] + 1
         data = {"channel": name, "codes": codes, "by": stamp.by, "revision": revision}
@@ -169,12 +170,16 @@ class ChannelSettings:
         unchanged = {"_id": before["_id"], "revision": before["revision"]}
         try:
             self._rows.update_one(unchanged, change, upsert=True)
-        except DuplicateKeyError:
+        except DuplicateKeyError:  # the revision differed, so the upsert tried to insert
             raise Changed from None
 
 
 def _wechat_account(before: Document, app_id: str, ticket_key: str) -> Document:
-    """Describe the account. An app ID that comes back gets a new id, so void links stay void."""
+    """Describe the service account, with a new id whenever the app ID changes.
+
+    Volunteers' WeChat links are valid for one account id. Changing from app A to B and back to A
+    therefore does not revive the old links.
+    """
     previous = before.get("account", {})
     is_same = previous.get("app_id") == app_id
     account_id = previous["id"] if is_same else f"{app_id}/{before['revision'] + 1}"

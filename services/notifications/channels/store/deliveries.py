@@ -11,6 +11,10 @@ code, until: a reset code and its expiry (codes only; the code and texts go once
 claim: the current lease's id | None, settled_at: set on reaching a final state,
 to: a previous address or a group's key; the current address is looked up at sending time,
 report: whether an alert SMS arrived (see sms_reports.py).
+
+A *lane* is the part of a queue with danger alerts, with reset codes, or with all other messages
+(*notices*). The site's WeCom group shares its collection with the groups of the branches (the
+organisations directly below the top one). ``to`` tells them apart: "group" or "group/<branch id>".
 """
 
 from collections.abc import Sequence
@@ -94,7 +98,10 @@ class Deliveries:
         self._own: Document = {"to": channel.key} if channel.branch_id else {}
 
     def _due(self, now: datetime, lane: Lane) -> Document:
-        """Match due deliveries. The site's group counts and cancels branches', but sends none."""
+        """Match due deliveries. For the site's group, leave out those of the branches' groups.
+
+        ``count_notices`` and ``cancel_notices`` of the site's group do include them.
+        """
         own = {"to": {"$not": _BRANCH_GROUP}} if self._channel is GROUP else self._own
         return _due_query(now, lane) | own
 
@@ -235,7 +242,10 @@ def list_waiting_groups(database: Db) -> list[Channel]:
 
 
 def _due_query(now: datetime, lane: Lane) -> Document:
-    """Also match deliveries that are due later than any retry, as a fast clock scheduled them."""
+    """Match a lane's deliveries that are due now, or implausibly far in the future.
+
+    A time beyond the longest retry delay was set while the server's clock was ahead.
+    """
     latest = now + TOLERANCE + (timedelta() if lane == "alerts" else LONGEST_WAIT)
     return {"state": "waiting", "due_at": {"$not": {"$gt": now, "$lte": latest}}, **_LANES[lane]}
 

@@ -3,9 +3,8 @@
 people       _id = volunteer_id, language, email | None, wants_email, status, closed, revision:
              replicated from the volunteers service; the highest revision wins
 preferences  _id = volunteer_id, language | None, email{kind: bool}, sms, wechat
-
-_id = volunteer_id, phone (E.164) | None, revision. Replicated from the volunteers service; the
-highest revision wins. It is separate from ``people`` because a different handler fills it.
+phones       _id = volunteer_id, phone (E.164) | None, revision: replicated like ``people``, but
+             separate because a different handler fills it
 """
 
 from collections.abc import Iterable

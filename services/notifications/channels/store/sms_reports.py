@@ -53,7 +53,10 @@ class SmsReports:
         self._deliveries.update_one(query, {"$set": {"report": report}}, session=session)
 
     def list_due(self, now: datetime, limit: int) -> list[Submission]:
-        """List the submissions to ask about, the newest first, also those of a fast clock."""
+        """List the submitted SMS whose report is due to be requested, the newest first.
+
+        A due time beyond the longest interval also counts: it was set while the clock was ahead.
+        """
         not_waiting = {"$not": {"$gt": now, "$lte": now + LATE_INTERVAL + TOLERANCE}}
         rows = self._deliveries.find({_DUE: {"$exists": True, **not_waiting}}, limit=limit)
         return [_from_document(row) for row in rows.sort("at", -1)]
@@ -66,7 +69,10 @@ class SmsReports:
         due_at: datetime | None,
         session: ClientSession | None = None,
     ) -> bool:
-        """Store a state; without ``due_at``, for good. Return False if another worker was first."""
+        """Store a report's state. Return False if another worker changed it first.
+
+        Without ``due_at`` the state is final, and the phone number and other polling fields go.
+        """
         report: Document = {"state": state, "detail": detail}
         change: Document = {"report": report}
         if due_at:

@@ -1,8 +1,11 @@
-"""WeChat's pushes, which name nobody and expire.
+"""Store the delivery results that WeChat pushes to us. The records name nobody, and expire.
 
 wechat_results     _id = the message's result key, status, at, is_pending: True until a failure has
                    been acted on. A result may arrive before its message is recorded as sent.
 wechat_signatures  _id = a used signature that does not cover its content, digest, at
+
+In WeChat's "plain" mode, a signature covers only a time and a nonce. Remembering each signature
+with its body's digest prevents it from being replayed with another body.
 """
 
 import hashlib
@@ -25,6 +28,7 @@ INDEXES: Indexes = {
         ExpiryIndex("at", 2 * WECHAT.max_age // timedelta(seconds=1)),
         IndexModel("is_pending", name="pending", partialFilterExpression=_PENDING),
     ],
+    # A timestamp is accepted for MAX_PUSH_AGE on either side, so this outlasts its signature.
     SIGNATURES: [ExpiryIndex("at", 3 * MAX_PUSH_AGE // timedelta(seconds=1))],
 }
 

@@ -52,6 +52,8 @@ def pages(context: Context) -> Pages:
         try:
             row = mark_read(message_id, current(), context=context)
         except MessageNotFound:
+            # Messages about other people are hidden from some sessions, such as one without a
+            # password. Explain how to get access instead of answering 404.
             current().require_powers()
             raise
         message: dict[str, Any] = inbox_views.serialise_message(

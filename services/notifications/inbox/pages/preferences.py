@@ -57,6 +57,7 @@ def pages(store: Store) -> Pages:
             data = form.load(Chosen())
             ticked = set(data["email"])
             default = effective["usual_email"]
+            # Store only kinds that were chosen before or now differ from the default.
             email = {
                 kind: kind in ticked
                 for kind in KINDS

@@ -96,11 +96,11 @@ class Message:
     to: str | None = None
     """A previous email address or phone number; notified regardless of preferences."""
     merged_from: str | None = None
-    """The duplicate whose record it is about, to which it moves if the merge is undone."""
+    """The merged duplicate profile that it concerns. It moves there if the merge is undone."""
     is_about_child: bool = False
-    """It concerns the recipient's child, and is treated like one of the ``POWER_KINDS``."""
+    """It concerns the recipient's child, so reading it needs a sign-in with the password."""
     supersedes: tuple[str, ...] = ()
-    """The sign-ups that a duty's or series' one message removes or changes."""
+    """In a summary for a duty or series, the ids of the sign-ups that were removed or changed."""
 
     def to_dict(self) -> dict[str, Any]:
         """Return the fields to store, without the slow deep copy of ``dataclasses.asdict``."""
@@ -151,6 +151,7 @@ def build_message(event: Event, zone: tzinfo) -> Message:
     origin = data.get("merged_from")
     recipient = data["volunteer_id"]
     is_about_child = data.get("is_about_child", False)
+    # In the order of Message's fields: to, merged_from, is_about_child, supersedes.
     rest = (previous_email, origin, is_about_child, list_superseded(data))
     return Message(event["id"], recipient, kind, at, about, texts, *rest)
 

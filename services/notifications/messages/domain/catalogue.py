@@ -126,7 +126,8 @@ POWER_KINDS = (
     *("tasks_due", "projects_due", "calls_due", "places_unused"),
     *("system_status", "code_not_sent"),
 )
-"""The kinds that a person receives because of a power.
+"""The kinds that a person receives because of a power: a right to other people's data.
 
-Only a session that opens powers reads them, and they stay with a profile that is merged.
+Reading them needs an unrestricted session in which the password was entered. When a duplicate
+profile is merged, they do not move to the remaining one.
 """

@@ -1,4 +1,9 @@
-"""The one message about all of a volunteer's changed shifts in a duty or series."""
+"""Word the single message that summarises a volunteer's changed shifts in a duty or series.
+
+A duty (值班) is a set of weekly shifts at one place. Its event lists shifts under their *effect* on
+the volunteer, such as ``added`` or ``removed``, and each effect becomes one sentence. A series'
+event lists further shifts under ``other_dates``. Pairs of texts are (Chinese, English).
+"""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime, tzinfo
@@ -83,6 +88,7 @@ def _format_shifts(shifts: Sequence[Mapping[str, str]], language: str, zone: tzi
 def list_superseded(data: Mapping[str, Any]) -> tuple[str, ...]:
     """Return the sign-ups whose earlier messages a duty's or series' change has made untrue."""
     if "duty_id" not in data:
+        # ``was`` is the status before a sign-up ended.
         is_ended_or_changed = "was" in data or "changes" in data
         return tuple(
             row["sign_up_id"] for row in data.get("other_dates", ()) if is_ended_or_changed

@@ -1,7 +1,7 @@
 """Templates and placeholder values of sign-up notifications.
 
 Keys are event names; a suffix after a dot selects a variant. ``{because}`` is an optional sentence
-giving the reason. The other optional sentences are described in sign_up_placeholders.py.
+giving the reason. The other optional sentences are described in ``sign_up_placeholders``.
 
 A variant is an alternative wording of a notification, such as for a sign-up made by the organiser.
 """
@@ -14,6 +14,7 @@ from services.notifications.messages.domain.formatting import MessageTemplate, f
 
 Data = Mapping[str, Any]
 _HAD_PLACE = ("accepted", "waitlisted")
+# Event fields that select the variant of the same name. The first one that is set wins.
 _VARIANT_FLAGS = (
     *("restored", "profiles_changed", "reopened_revision", "family", "handed_over"),
     *("is_about_child", "is_minor", "line_count", "is_undone"),
@@ -445,7 +446,11 @@ SIGN_UP_TEMPLATES: dict[str, dict[str, MessageTemplate]] = {
 
 
 def template_variant(kind: str, data: Data) -> str:
-    """Return the template variant for an event, or "" for the default template."""
+    """Return the template variant for an event, or "" for the default template.
+
+    It serves all kinds of notification, not only sign-ups. If the variant has no template, the
+    caller uses the default.
+    """
     for name in _VARIANT_FLAGS:
         if data.get(name):
             return name
@@ -493,6 +498,7 @@ def sign_up_placeholders(
         name: format_datetime(datetime.fromisoformat(data[name]).astimezone(zone), language)
         for name in data.keys() & {"claim_at", "open_at"}
     }
+    # English templates leave no space before an optional text, so each brings its own.
     return times | (
         values
         if language == "zh"

@@ -69,8 +69,10 @@ def build_payload(event: Event) -> Payload | None:
     topic = topic_of(payload_type)
     data = {name: source[name] for name in _COPIED_FIELDS[topic]}
     if topic == "hours":
+        # An attendance's journal ids end in a counter from 0, so "…-002" is revision 3.
         data["revision"] = int(source["journal_id"].rpartition("-")[2]) + 1
     elif topic == "attendance":
+        # Each move to another profile also counts as a revision.
         data["revision"] += source.get("reassignments", 0)
     elif topic == "sign_up":
         data["shift_count"] = source.get("lessons") or source.get("dates") or 1

@@ -1,4 +1,9 @@
-"""Commands on endpoints. Each needs an administrator of the organisation, and is logged."""
+"""Commands on endpoints. Each needs an administrator of the organisation, and is logged.
+
+An endpoint is another system's URL to which we post events (webhooks), signed with its secret. A
+*retry* is a repeated request with the same command id, and changes nothing. A new secret is shown
+only to the command that made it, and to that command's retries for ten minutes.
+"""
 
 from collections.abc import Callable, Sequence
 from contextlib import suppress

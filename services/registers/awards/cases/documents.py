@@ -109,7 +109,11 @@ def format_field(nomination: Record, name: str, names: Names) -> str:
 
 
 def get_certificate(nomination_id: str, by: Identity, context: Context) -> Certificate:
-    """Return a valid award's certificate. Only an approved round may speak of conferring."""
+    """Return the certificate of an awarded nomination. Raises NoSuchCase for any other.
+
+    It says "awarded the title" (授予) only if the award round has an official approval reference,
+    and otherwise "recognised as" (揭晓).
+    """
     nomination = CaseRepository(NOMINATIONS, context).get(nomination_id, by=by)
     if nomination["status"] != "awarded":
         raise NoSuchCase

@@ -1,4 +1,9 @@
-"""The nomination form (推荐表) of a person, a family or a collective."""
+"""The nomination form (推荐表) of a person, a family or a collective.
+
+The form is a grid of seven columns, whose widths are ``_WIDTHS``. A ``Box`` is a cell that may span
+several. The *host* is the organisation that runs the award round. Each *level* from the nominee's
+organisation up to the host gets a box for its opinion and official stamp (盖章).
+"""
 
 from collections.abc import Iterator
 from datetime import date
