@@ -1,4 +1,8 @@
-"""Scheduled jobs of the registers service."""
+"""Scheduled jobs of the registers service.
+
+A job's number is its interval in seconds while the service writes records, and ``rest`` its
+interval otherwise. With ``on_any_clock`` it also runs while the server's clock is in doubt.
+"""
 
 from services.registers.case_catalogue.cases import TIMED_TYPES
 from services.registers.case_catalogue.operations import count_cases, follow_moves
@@ -26,6 +30,7 @@ def jobs(context: Context) -> tuple[Job, ...]:
     deadlines = DeadlineJob(TIMED_TYPES, context, context.store.calendar)
 
     def publish_powers() -> None:
+        """Publish changes in who may access others' data here, such as through a pairing."""
         database = context.store.database
         now = context.clock()
         powers.publish_powers(
@@ -33,6 +38,7 @@ def jobs(context: Context) -> tuple[Job, ...]:
         )
 
     def publish_usage() -> None:
+        """Publish changes in which areas of the product each organisation uses."""
         database = context.store.database
         usage.publish_usage(
             database,

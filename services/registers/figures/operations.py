@@ -2,6 +2,9 @@
 
 Each batch is one transaction. Batches run one at a time, because attendance and hours events arrive
 together and touch the same rows and rollups. If two workers conflict, the later one retries.
+
+A *fact row* (``Line``) is one countable event, such as a session held (see domain/rows.py).
+*Rollups* and *series* are sums of these rows, which are updated in the same transaction.
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -81,6 +84,7 @@ def count_activity(events: Sequence[Event], *, context: Context) -> None:
         after: dict[str, Line | None] = {}
         for key, event in fresh.items():
             shifts = stored[key]["shifts"] if key in stored else []
+            # None deletes a row. Those that still count are put back below.
             after |= dict.fromkeys([key, *(shift["shift_id"] for shift in shifts)])
             after |= dict.fromkeys(class_row_ids(key))
             held = activity_rows(event["data"], event["time"], context.zone)
@@ -143,6 +147,8 @@ def count_hours(events: Sequence[Event], *, context: Context) -> None:
         context=context,
         attendances=True,
     )
+    # An import's event has many ``entries``. Each gets the row named by its journal id without the
+    # sequence number, so that later journals of the entry update the same row.
     imported: list[tuple[str, Event]] = [
         (entry["journal_id"].rpartition("-")[0], {**event, "data": event["data"] | entry})
         for event in events
@@ -192,7 +198,10 @@ def count_unit(events: Sequence[Event], what: str, *, context: Context) -> None:
 
 
 def move_series(*, context: Context) -> int:
-    """Count service where each year's tree now puts it; return the number of changed histories."""
+    """Update the series after organisations have moved; return the number of histories changed.
+
+    A history holds one volunteer's days of service (see store/histories.py).
+    """
     store = context.store
     changed = 0
     if not (places := store.histories.outdated_places()):
@@ -215,6 +224,7 @@ def follow_merges(events: Iterable[Event], *, context: Context) -> None:
 
 
 def _reassign(origin: str, store: Store, session: ClientSession) -> None:
+    """Move the duplicate profile ``origin``'s rows to the one it is merged into, or back."""
     merge = store.merges.lock(origin, session)
     before = store.lines.list_for_people(merge.holders, session)
     rows = reassign_rows(before, origin, merge.holder)

@@ -56,6 +56,7 @@ def active_during(organisation_ids: Iterable[str], period: Period) -> Document:
     return {
         **in_organisations(organisation_ids),
         "status": {"$ne": "void"},
+        # Projects have starts and ends, venues since and left_on. $not also matches a missing key.
         "starts": {"$not": {"$gt": period.last}},
         "since": {"$not": {"$gt": period.last}},
         "ends": {"$not": {"$lt": period.first}},

@@ -1,4 +1,8 @@
-"""The case type of monitored indicators, and the entry of one year's values."""
+"""The case type of monitored indicators, and the entry of one year's values.
+
+A monitored indicator is one goal of a multi-year plan, such as "screening rate at least 70% by
+2030". Its yearly values are entered by hand, or read from the indicator named in ``source``.
+"""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -74,6 +78,7 @@ def _check_source(change: CaseChange) -> None:
 
 
 def _check_room(change: CaseChange, span: Span) -> None:
+    """Refuse a duplicate, or more than MAX_MONITORED indicators in overlapping years."""
     record = change.record
     store = change.context.store
     store.indicators.lock(f"monitoring-{record['organisation_id']}", change.session)

@@ -1,4 +1,7 @@
-"""The monitored indicators with each year's result, and their table."""
+"""The monitored indicators with each year's result, and their table.
+
+A record's values are entered by hand, or read from the indicator that its ``source`` names.
+"""
 
 from collections.abc import Sequence
 from typing import cast
@@ -54,6 +57,7 @@ def monitoring_rows(
             value = read.get(year, {}).get(source.key)
             is_running = period_of(year).last > min(until, context.today.isoformat())
             can_grow = is_running and source.kind in ("amount", "running")
+            # A count that is below its upper limit in June may still exceed it by December.
             if can_grow and record["direction"] == "fall" and domain.is_met(record, value):
                 return YearResult(year=year, value=value, is_met=None)
         return YearResult(year=year, value=value, is_met=domain.is_met(record, value))
@@ -71,7 +75,11 @@ def monitoring_rows(
 def _read_sources(
     sources: Sequence[Indicator], home: Document, period: Period, by: Identity, context: Context
 ) -> dict[str, float]:
-    """Read one year. No stock is carried over, and of a rate only the own latest entry counts."""
+    """Read the source indicators' values for one year, by key.
+
+    A stock (a level on one day) that was entered only in an earlier year gives no value. Rates such
+    as % cannot be added up, so only ``home``'s own latest entry counts.
+    """
     store = context.store.indicators
     rates = {row.key for row in sources if row.kind != "ratio" and domain.is_rate(row.unit)}
     summed = {row.key: row for row in sources if row.key not in rates}
@@ -110,6 +118,7 @@ def monitoring_tables(
     rows: Sequence[MonitoringRow], last_year: int, language: str, *, has_numbers: bool = False
 ) -> list[Table]:
     """Build a table for each plan. Values are text, which Word does not round, or numbers."""
+    # Used as an index into (Chinese, English) pairs.
     english = language == "en"
     tables = []
 

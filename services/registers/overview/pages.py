@@ -1,4 +1,8 @@
-"""The overview page (/office/overview), and the strip of figures at the top of Today."""
+"""The overview page (/office/overview), and the strip of figures at the top of Today.
+
+The routes under /registers/parts/ return pieces of a page. The overview *gathers* its measures from
+the services, and this service *contributes* hours, active volunteers and retention.
+"""
 
 from datetime import date
 from urllib.parse import urlencode

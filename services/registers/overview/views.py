@@ -1,4 +1,10 @@
-"""Read hours, active volunteers and retention from the same series as the work report."""
+"""Read hours, active volunteers and retention from the same series as the work report.
+
+A *series* holds an organisation's precomputed counts for one year, and *slots* select a period in
+it. The counts named "year" and "month" are the distinct volunteers in a year and in a month.
+Retention is the share of a month's newcomers (a *cohort*) who served again. A cohort is *judged*
+only after it has had the time to do so.
+"""
 
 from datetime import date
 from typing import NamedTuple

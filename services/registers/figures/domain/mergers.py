@@ -6,6 +6,10 @@ A successor's own running total or stock includes the units that had merged into
 For example, a town enters a total of 100, which includes a village's 20. The village then merges
 into a village of another town. The first town's total now counts as 80. A total that the second
 town entered before the merger *excludes* the village, whose 20 are added to it.
+
+An ``Entry`` is one reported value of an indicator (see entries.py). A *total* covers the
+organisation and all below it; a *stock* is a level on one day, such as 12 centres. A *return* is an
+answer to a higher office's notice. A merged unit lies below its successor in the tree.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -34,6 +38,7 @@ class Placement(NamedTuple):
 
     @property
     def link(self) -> tuple[Sequence[str], bool]:
+        """The parent's id (a list of at most one), and whether the unit is merged into it."""
         return self.ancestors[-1:], self.is_merged
 
 
@@ -117,6 +122,7 @@ class Mergers:
             and any(row.link == placement.link and row.day <= entry.day for row in unit.history)
         }
         paths = [entry.path]
+        # Follow chains: if C merged into B and B into A, then A includes both.
         while ids := {*map(organisation_id_of, paths)} & {*links.values()}:
             paths += [path for path, successor in links.items() if successor in ids]
             links = {path: successor for path, successor in links.items() if path not in paths}
@@ -124,6 +130,7 @@ class Mergers:
 
     def _is_in_predecessor(self, unit: Unit, key: str) -> bool:
         """Check whether the unit is, or lies within, one that has merged into this organisation."""
+        # The id after ``key`` in the path is that of the direct child leading to the unit.
         child = self.units.get(unit.path.partition(f"/{key}/")[2].partition("/")[0])
         return child is not None and child.history[-1].is_merged
 
@@ -144,6 +151,8 @@ class Mergers:
         for unit in changed:
             if _was_in(total, unit) and not total.covers(unit.path):
                 nested = (row for row in self.units.values() if row.path.startswith(unit.path))
+                # Do not deduct these subtrees of the departed unit: the total's own, units that
+                # changed separately, and answers that were already moved out of the total.
                 apart = (
                     *([total.path] if total.path.startswith(unit.path) else ()),
                     *(row.path for row in _changed_since(total, nested) if row is not unit),
@@ -159,6 +168,7 @@ def _changed_since(entry: Entry, units: Iterable[Unit]) -> list[Unit]:
 
 
 def _was_in(total: Entry, unit: Unit) -> bool:
+    """Check whether the unit lay below the total's organisation when the total was entered."""
     return organisation_id_of(total.path) in unit.placement_at(total.at).ancestors
 
 
@@ -172,6 +182,7 @@ def _restated(total: Entry, unit: Unit, entries_of: Callable[[str], Sequence[Ent
 
 
 def _value_within(span: Entry, entries: Sequence[Entry]) -> Decimal:
+    """Combine the entries over the days that the entry ``span`` is for."""
     period = Period(span.first or f"{span.day[:4]}-01-01", span.day)
     if span.meaning == "stock":
         return combine_stocks(entries, period, {}) or Decimal(0)

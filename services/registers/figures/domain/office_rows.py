@@ -7,6 +7,9 @@ added up. ``who`` is a random id of the recipient.
 
 "Unit" means an organisation or a team, and ``what`` says which. ``day`` is its founding date and
 ``until`` its closing date.
+
+A fact row is one countable event; rows.py describes its keys. For example, a county-level model
+venue has two rows: one of its type, and one of the kind "<type>_model".
 """
 
 from collections.abc import Mapping
@@ -66,6 +69,7 @@ def place_rows(record: Mapping[str, Any]) -> Lines:
 
 
 def _stated(period: str | None) -> Line:
+    """Return the key for the founding date as given. "" means unknown; None gives no key."""
     return {} if period is None else {"stated": period}
 
 
@@ -96,6 +100,7 @@ def gift_rows(gift: Mapping[str, Any]) -> Lines:
 
 
 def _row(record: Mapping[str, Any], what: str) -> Line:
+    """Build the row of a visit or gift, whose ``kind`` says whether the family has children."""
     return {
         "_id": record["_id"],
         "what": what,
@@ -160,7 +165,10 @@ def _history(line: Line) -> dict[str, Line]:
 
 
 def _closures(states: list[Line]) -> Line:
-    """Return the row's ``until`` and ``gaps``, where they apply."""
+    """Return the row's ``until`` and ``gaps``, where they apply.
+
+    ``until`` is the day of a closure that still lasts. Reopening turns it into one of the ``gaps``.
+    """
     fields: Line = {}
     for state in states:
         if not state["active"]:

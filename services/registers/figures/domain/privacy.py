@@ -1,6 +1,9 @@
 """Privacy rules for statistics: a small count in one village could identify a help seeker.
 
 A help seeker is someone who asked the federation for advice or legal aid.
+
+A *desk* is the group of coordinators who handle an organisation's confidential cases. Everyone else
+is an *outsider*, and gets only totals that were frozen after a half-year ended.
 """
 
 from collections import Counter
@@ -53,6 +56,7 @@ def is_confidential(figure: Figure, marked: Iterable[str] = ()) -> bool:
     what = figure.filters["what"]
     kind = figure.filters.get("kind")
     kinds = {*kind} if isinstance(kind, tuple) else {kind}
+    # None stands for a figure without a kind, which also matches the confidential indicators.
     return what == "reported" and bool(kinds & {None, *CONFIDENTIAL_INDICATORS, *marked})
 
 

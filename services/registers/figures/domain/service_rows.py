@@ -131,6 +131,7 @@ def apply_attendance(line: Line | None, event: Event, zone: tzinfo) -> Line:
         "revision": data["revision"],
         "void": data["void"],
         "day": day_of(data["shift_start"], zone),
+        # 0 for a check-in on the shift's first day, 1 on its second, and so on.
         "turn": (check_in - shift_start + _EARLY) // timedelta(days=1),
     }
     what = ROW_TYPE_BY_CREDIT[data.get("gives", "service")]
@@ -178,6 +179,8 @@ def _merge_part(
     """Merge a part into the row if it is newer. The highest-ranked event sets the dimensions.
 
     Attendance outranks credits, then the later event wins. ``told`` stores the winning rank.
+
+    A rank is the event's id after "2" for an attendance or "1" for a credit, compared as text.
     """
     line = line or {"parts": {}, "told": ""}
     old = line["parts"].get(attendance_id, {})
@@ -228,12 +231,16 @@ def _learner_totals(line: Line, course: Line | None) -> Line:
 
 def _is_credited(part: Part) -> bool:
     """Check whether the part's latest journal is a credit (even-numbered) that is not void."""
+    # A journal's id is "<attendance id>-<sequence number>".
     if "journal" not in part or int(part["journal"].rpartition("-")[2]) % 2:
         return False
+    # Without ``ledger_day``, ``stands`` was inferred from the minutes, so prefer the attendance's
+    # own ``void`` flag if that has arrived.
     return bool(part["stands"] if "ledger_day" in part or "void" not in part else not part["void"])
 
 
 def _ledger_day(part: Part) -> str:
+    """Return the day on which the ledger counts a part, deriving it if the credit gave none."""
     if "ledger_day" in part or "day" not in part:
         return str(part.get("ledger_day") or part["entered"])
     return (date.fromisoformat(part["day"]) + timedelta(days=part.get("turn", 0))).isoformat()
@@ -262,6 +269,7 @@ def apply_imported_entry(line: Line | None, event: Event) -> Line:
 def apply_honour(line: Line | None, event: Event, path: str) -> Line:
     """Apply ``honour_awarded`` or ``honour_revoked`` to the row. Revocation is final."""
     data = event["data"]
+    # Only a revocation has a reason.
     if "reason" in data or (line and line["revoked"]):
         return {"revoked": True}
     return {
@@ -278,7 +286,11 @@ def apply_honour(line: Line | None, event: Event, path: str) -> Line:
 
 
 def reassign_rows(lines: Mapping[str, Line], origin: str, holder: str) -> dict[str, Line]:
-    """Return the rows, all of which belong to the merge's records, as they should be stored."""
+    """Return the rows of merged volunteer profiles as they should be stored.
+
+    ``origin`` is the duplicate profile. ``holder`` is the profile that it is merged into, or the
+    origin itself after an undo. ``merged_from`` marks the origin's rows, so they can move back.
+    """
     rows = {key: dict(line) for key, line in sorted(lines.items())}
     for row in rows.values():
         is_movable = row.get("for", row.get("what")) in ("learner", "honour")
@@ -300,6 +312,7 @@ def _mark_repeated_learners(rows: list[Line]) -> None:
 
 def _copy_teams(rows: list[Line]) -> None:
     """Give a moved credit's row the teams that only its attendance event names."""
+    # A part has the key "void" only if it has received an attendance event.
     attended = {key: row for row in rows for key, part in row["parts"].items() if "void" in part}
     for row in rows:
         sources = [attended[key] for key in sorted(row["parts"]) if key in attended]

@@ -1,4 +1,9 @@
-"""The indicators of an organisation with their values (/desk/indicators), and their definitions."""
+"""The indicators of an organisation with their values (/desk/indicators), and their definitions.
+
+An indicator is a named statistic, such as women trained. *Presets* are built in; an office defines
+others as cases. A *reading* is the value for one organisation and period, and a ratio's *parts* are
+its numerator and denominator.
+"""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -103,12 +108,12 @@ class IndicatorPages(CasePages):
         return {
             "lead": [*display.lead(), instruction],
             "details": display.details(),
-            "obstacle": "",  # reading a parent's definition is no failed decision
+            "obstacle": "",  # do not warn a lower office that it cannot change the definition
             **self._this_year(indicator, case),
         }
 
     def _this_year(self, indicator: Indicator, case: CaseView) -> dict[str, Any]:
-        """Read the value where the indicator is defined or, if that is above, for the reader."""
+        """Read this year's value for the defining organisation, or else for the caller's own."""
         by = current()
         context = self._context
         key = indicator.key

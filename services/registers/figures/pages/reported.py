@@ -1,4 +1,11 @@
-"""The pages of reported figures (/desk/reported), and the question about unclear entries."""
+"""The pages of reported figures (/desk/reported), and the question about unclear entries.
+
+An entry's *meaning* says whether it is a separate amount, a running total or a stock (a level on
+one day). Entries stored without one can be *unclear*: 30 in March and 80 in June make 110 as
+amounts, but 80 as running totals. They are added up until a coordinator says which is meant.
+
+The stored field ``fact`` holds the indicator's key.
+"""
 
 from collections.abc import Iterable, Sequence
 from typing import Any, NamedTuple
@@ -172,6 +179,8 @@ class ReportedPages(CasePages):
         indicator = self._context.store.indicators.get_many([key]).get(key)
         if key and indicator is None:
             raise UnknownIndicator(field="fact")
+        # The schema validates a bare number. Restore the text afterwards, so that a form with
+        # errors shows what the user entered.
         form.submitted = submitted.copy()
         try:
             if indicator and text.strip():

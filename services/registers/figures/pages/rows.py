@@ -1,4 +1,10 @@
-"""The drill-down page that lists the rows behind a figure (/desk/figures)."""
+"""The drill-down page that lists the rows behind a figure (/desk/figures).
+
+For example, "12 sessions" in the work report links to a list of those sessions. The query's
+``what`` is the row type and ``take`` the aggregate, such as "rows" or "sum:minutes". A row with a
+``value`` is a reported entry. One with ``is_replaced`` is listed but adds nothing, usually because
+another entry includes it.
+"""
 
 from collections.abc import Mapping
 from decimal import Decimal
@@ -224,6 +230,7 @@ def _entry_row(row: dict[str, Any], indicator: Indicator, *, has_lower: bool) ->
     value = format_value(Decimal(row["value"]), indicator)
     if "is_replaced" in row:
         value = t(f"（{value}）", f"({value})")
+    # A row with a URL comes from a return: the answer to a higher office's notice.
     meaning = indicator.kind if "url" in row else row.get("meaning")
     days = " – ".join(format_day(row[name]) for name in ("first", "day") if name in row)
     details = [
@@ -262,4 +269,5 @@ def _record_row(row: dict[str, Any]) -> ListedRow:
 def _href(line: dict[str, Any]) -> str:
     if "activity_id" in line:
         return f"/organise/{line['activity_id']}"
+    # Drop a suffix such as "-model" or "-goods" to get the source record's id.
     return _RECORD_URLS.get(line["what"], "").format(id=line["id"].partition("-")[0])

@@ -4,6 +4,11 @@ _id, scope and links as in ``Sheet``; slots = {slot: {name: amount}}
 
 Sheets follow the present tree. An earlier year's tree is reached by adding and subtracting the
 sheets of the organisations that have moved since.
+
+A *sheet* holds the sums of the sessions and courses held in one organisation's subtree: for a year
+with a *slot* per month, or for a month with a slot per day. Its *links* are ALL, or the plan items
+and projects that the rows belong to. For example, a query from 1 January to 10 March of a past year
+reads January and February from the year's sheet, and ten slots from March's sheet.
 """
 
 from collections import defaultdict
@@ -63,7 +68,7 @@ class HeldQuery:
 
     @cached_property
     def split_months(self) -> set[str]:
-        """The months that are read by day."""
+        """The months that are read by day: those that the period may cut, and the current one."""
         first = self.days["$gte"]
         last = self.days["$lte"]
         edges = [first] if len(first) == DATE_LENGTH else []
@@ -131,6 +136,8 @@ class HeldSums:
         for sheet in self._sheets.find(match, batch_size=_BATCH_SIZE):
             period, _, key = sheet["scope"].partition("|")
             for day, named in sheet["slots"].items():
+                # Skip a month in the year's sheet if its own sheet is read, or it would count
+                # twice.
                 is_split = period not in split and len(day) == DATE_LENGTH and day[:7] in split
                 if is_split or not query.covers(day):
                     continue
@@ -146,7 +153,10 @@ class HeldSums:
         return list(self._database["lines"].find(query, HELD_FIELDS, hint="unfinished"))
 
     def _defer(self, amounts: Amounts, rows: list[Line], query: HeldQuery, terms: Terms) -> None:
-        """Count as ahead what has begun by today, but not ended."""
+        """Count as ahead what has begun by today, but not ended.
+
+        The sheets know only days. At noon, tonight's session would otherwise count as held.
+        """
         for row in (row for row in rows if query.covers(row["day"])):
             named = amounts_of(row)
             month = row["day"][:7] if query.by_month else ""

@@ -2,6 +2,10 @@
 
 title, english, unit, kind, numerator, denominator, confidential: see ``Indicator``
 is_used   values have been written, so the unit and kind are fixed
+
+*Presets* are the built-in ``INDICATORS``, which are not stored. A *source* is a record that
+supplies values, such as the answer to a notice. Its rows have the ids "<source id>-<indicator
+key>".
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -37,6 +41,7 @@ def at_paths(paths: Iterable[str]) -> Document:
 
 def spanning(roots: Sequence[str]) -> Document:
     """Return a filter for these subtrees and those between them. One range is quicker than many."""
+    # A path ends with "/" and "0" is the next character, so "/a/b0" sorts after all of "/a/b/".
     return {"path": {"$gte": min(roots), "$lt": max(roots)[:-1] + "0"}}
 
 
@@ -137,12 +142,17 @@ class Indicators:
         self._lines.put(before, dict.fromkeys(before), session)
 
     def _source_rows(self, source_id: str, session: ClientSession) -> dict[str, Line]:
+        # "." is the character after "-", so the range is all ids that start with "<source id>-".
         query = {"_id": {"$gt": f"{source_id}-", "$lt": f"{source_id}."}, "what": "reported"}
         found = self._rows.find(query, session=session)
         return {row["_id"]: row for row in found if row["_id"] == f"{source_id}-{row['kind']}"}
 
     def lock(self, name: str, session: ClientSession) -> None:
-        """Make transactions conflict that check for what the other is about to insert."""
+        """Make concurrent transactions that lock the same name conflict, so that one retries.
+
+        Call it before checking for records that another transaction may be inserting. MongoDB
+        detects only writes to the same document, so both insert and delete one.
+        """
         lock = {"_id": f"indicators-lock-{name}"}
         self._rows.insert_one(lock, session=session)
         self._rows.delete_one(lock, session=session)

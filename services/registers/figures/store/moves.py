@@ -1,4 +1,8 @@
-"""The paths under which fact rows are stored and counted after organisations have moved."""
+"""The paths under which fact rows are stored and counted after organisations have moved.
+
+A row is stored under its organisation's current path, but counts in the tree of its own year. If a
+village was in town A in 2025 and is now in town B, its rows of 2025 still count for A.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 
@@ -30,6 +34,7 @@ class Moves:
         current = {row["path"] for row in copies.within([path])}
         last_year = int(period.last[:4])
         changes = {entry["last_year"] for row in moved for entry in row["former_parents"]}
+        # Divide the period into runs of years with the same tree, each with its own path filter.
         spans: list[tuple[Document, Document]] = []
         for year in [*sorted(changes.intersection(range(first_year, last_year))), last_year]:
             paths = {row["path"] for row in copies.within_year([path], year)}
@@ -50,6 +55,8 @@ class Moves:
             key = organisation_id_of(root)
             for path in {root, *moved}:
                 pair = path, path.removesuffix(f"{organisation_id_of(path)}/")
+                # Was this organisation under the root that year, and was its present parent? Add
+                # its subtree if only the organisation was, and subtract it if only the parent was.
                 own, parent = (f"/{key}/" in former_path(each, parents) for each in pair)
                 if own != parent:
                     yield key, path, own - parent

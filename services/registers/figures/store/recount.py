@@ -97,6 +97,7 @@ def build_held_sums(database: Db, progress: Progress) -> None:
     while batch := list(islice(rows, _SERIES_BATCH_SIZE)):
         writes = []
         for row in batch:
+            # Count the team and venue ids at the end of ``ids``. The first id is the activity's.
             count = len([*takewhile(others.__contains__, row["ids"][:0:-1])])
             if count > row.get("other_links", 0):
                 row["other_links"] = count
@@ -112,6 +113,7 @@ def count_imported_attendances(database: Db, progress: Progress) -> None:
     """Count an attendance for each imported row with a full date, also in the rollup and series."""
     rows = database[COLLECTION]
     lines = Lines(database)
+    # A full date has ten characters, unlike "2026-11" and "2026".
     uncounted = {"what": "presence", "kind": IMPORTED, "people": 0, "day": {"$regex": "^.{10}$"}}
 
     def count(keys: list[str], session: ClientSession) -> None:
@@ -128,7 +130,10 @@ def count_imported_attendances(database: Db, progress: Progress) -> None:
 
 
 def _add_end(database: Db, zone: tzinfo, row: Document) -> Document:
-    """Build a row's update. One without a shift, or of a cancelled activity, is already over."""
+    """Build a row's update. One without a shift, or of a cancelled activity, is already over.
+
+    An ``ends`` of "" sorts before every instant, so such a row always counts as ended.
+    """
     activity = database[subjects.COLLECTION].find_one({"_id": row["ids"][0]})
     if not activity or activity["status"] == "cancelled":
         return {"$set": {"ends": ""}}

@@ -172,6 +172,8 @@ class Lines:
         if course_ids:
             self._lock_courses(session)
             courses = self.get_many(course_ids, session)
+        # A shift that spans months has an extra row for each later one. Mark all former rows for
+        # deletion (None), then overwrite those that still exist.
         rows: dict[str, Line | None] = {}
         for row in before.values():
             rows |= dict.fromkeys(attendance_rows(row, None))
@@ -192,6 +194,7 @@ class Lines:
 
     def _lock_courses(self, session: ClientSession) -> None:
         """Make a course's change conflict with a concurrent new learner, which it cannot see."""
+        # Two transactions that write the same document conflict, even if it is deleted again.
         lock = {"_id": "courses-lock"}
         rows = self._collections[COLLECTION]
         rows.insert_one(lock, session=session)
@@ -369,7 +372,9 @@ def build_filter(
     if isinstance(period, PeriodToDate) and figure.filters["what"] in ("honour", "session"):
         when["day"].pop("$nin", None)  # also those dated only by the running month or year
     if figure.filters["what"] in FOUNDED_TYPES:
+        # A row whose founding date is unknown is new in no period.
         when["stated"] = {"$ne": ""}
+    # "standing" counts what exists on the period's last day, whenever it began.
     if figure.timing == "standing":
         when = {"day": {"$lte": period.last}, "until": {"$not": {"$lte": period.last}}}
         closed = {"day": {"$lte": period.last}, "until": {"$gt": period.last}}

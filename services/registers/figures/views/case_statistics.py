@@ -69,6 +69,7 @@ def released_totals(context: Context) -> list[ReleasedTotal]:
 def _totals_by_area(
     entry: ConfidentialType, period: Period, context: Context
 ) -> list[ReleasedTotal]:
+    """Sum the facts by half-year for the nearest county or city at or above each desk."""
     facts = CaseRepository(entry.case_type, context).sum_facts(*period, by=SYSTEM)
     handlers = context.store.copies.organisations({fact.organisation_id for fact in facts})
     lineages = {key: row["path"].strip("/").split("/") for key, row in handlers.items()}
@@ -212,6 +213,7 @@ def build_table(statistics: CaseStatistics, scope: str | None) -> CaseTable:
     if now.categories is not None and before.categories is not None:
         fields = statistics.entry.case_type.fields
         labels = next(({**field.choices} for field in fields if field.name == "category"), {})
+        # Move "Other" to the end.
         labels[OTHER_CATEGORY] = labels.pop(OTHER_CATEGORY, ("其他", "Other"))
         for name in now.categories.keys() - labels.keys():
             labels[name] = (name, name)
@@ -236,6 +238,7 @@ def _count(statistics: CaseStatistics, scope: str) -> _Counts:
             categories[row.category] += row.value
     totals["total"] = sum(totals[name] for name in _RECEIVED)
     if totals["visits"] or totals["calls"]:
+        # Counter.update adds, so this only creates the missing keys, whose rows then show 0.
         totals.update(dict.fromkeys(_BESIDE_THE_RATE, 0))
     return _Counts(totals, categories if scope == "desk" else statistics.released_categories())
 

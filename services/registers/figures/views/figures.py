@@ -384,6 +384,7 @@ class FigureScope:
         parts = self._definitions([key for part in self._parts(figure) for key in part.parts])
         replaced: dict[str, str | None] = {}
         for key, part in parts.items():
+            # Only the row types are needed, so "" stands in for the ids of plan items.
             types = {record.filters["what"] for record in recorded_figures(key, ("",))}
             own = [
                 row
@@ -568,6 +569,7 @@ def figure_api_url(figure: Figure, scope: FigureScope) -> str:
     """Return the API URL that lists a figure's rows."""
     params = {"take": figure.aggregate, **figure.filters, "when": figure.timing}
     params |= {"share": figure.denominator} if figure.denominator else {}
+    # An empty period ends before it starts; max keeps the URL's days in order.
     period = {"first": scope.period.first, "last": max(scope.period)}
     query = {**params, **period, "organisation_id": scope.organisation["_id"]}
     return "/api/v1/figures?" + "&".join([_encode(*pair) for pair in query.items()])

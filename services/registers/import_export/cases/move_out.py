@@ -2,6 +2,8 @@
 
 The files are not encrypted and go to any coordinator above, so they hold nothing confidential:
 no confidential case, and no value of a confidential indicator.
+
+*Move out* is the export of an organisation's data, to which each service contributes files.
 """
 
 import re
@@ -205,6 +207,7 @@ class _Records:
         return [*CaseRepository(case_type, self._context).iterate(where, by=SYSTEM)]
 
     def _valid(self, case_type: CaseType) -> list[CaseView]:
+        """List the cases of the exported organisations, except voided ones."""
         return self._find(case_type, {"organisation_id": self._in_scope, "status": {"$ne": "void"}})
 
     def _indicator_names(self, records: Sequence[CaseView], *fields: str) -> Labels:

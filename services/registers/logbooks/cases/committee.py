@@ -21,6 +21,7 @@ def _rows(scope: FigureScope) -> list[Row]:
     duties = list_duties("organisation_id", units, period, SYSTEM, context)
     counts = Counter((duty["member_id"], duty["kind"]) for duty in duties)
     members = list_serving(units, period, (key for key, _ in counts), MAX_ROWS, context)
+    # Reversed, because the register's page expects the newest row first and reverses the list.
     members.sort(key=lambda row: (row["organisation_path"], domain.roster_order(row)), reverse=True)
     term_ids = sorted({member["term_id"] for member in members})
     terms = CaseRepository(TERMS, context).find_by_ids(term_ids, by=SYSTEM)

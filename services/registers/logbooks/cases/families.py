@@ -46,6 +46,7 @@ _OTHER_COLUMNS = {
 
 
 def _each_child(family: CaseView, scope: FigureScope) -> Sequence[Record]:
+    """Return a record for each child. A masked family gives at most the children's names."""
     if "birth_date" in family:  # unmasked
         children = children_of(family, date.fromisoformat(scope.period.last))
         return [{**family, **child} for child in children]
@@ -68,6 +69,7 @@ class _Source:
         return Register(title, columns, self.rows, summed=summed, unmasked_rows=self.rows)
 
     def rows(self, scope: FigureScope, reason: str = "") -> list[Row]:
+        """Build the rows. A ``reason`` unmasks them, and is logged on each case that is read."""
         where = in_organisations(row["_id"] for row in scope.members)
         where |= self.where(scope.period, scope.context.zone)
         cases = _read(self.case_type, where, scope, reason)
@@ -108,6 +110,8 @@ class _Source:
             if not value:
                 yield field.name, ""
             elif masked and sensitivity >= Sensitivity.ENCRYPTED and not field.choices:
+                # A MASKED field's value has been masked already. Other encrypted text is masked
+                # here.
                 is_mask = sensitivity is Sensitivity.MASKED
                 yield field.name, value if is_mask else mask_text(format_value(field, value, names))
             elif field.kind in ("money", "date", "number"):

@@ -1,4 +1,9 @@
-"""The venue and project registers, whose columns are the fields of their case kinds."""
+"""The venue and project registers, whose columns are the fields of their case kinds.
+
+A venue's *criteria* are its yes/no fields, which share one column such as "5/7". The key ``own``
+holds the values of an office's custom fields. The ``_EXPORTED`` tables give the English wording of
+downloads and the API, which programs rely on, where the pages differ.
+"""
 
 from collections.abc import Mapping
 from functools import partial
@@ -96,6 +101,8 @@ def _rows(kind: CaseType, use: bool, scope: FigureScope) -> list[Row]:
                 field.name: cell_of(field, row.get(field.stored_name), names)
                 for field in _column_fields(kind)
             },
+            # A project has ``starts``. A venue has ``since``, or its founding date as it was
+            # stated.
             "day": row.get("starts") or row.get("since_period", row["since"]),
             "organisation": units[row["organisation_id"]],
             "standard": _criteria_met(kind, row, form),

@@ -1,4 +1,9 @@
-"""Read a notice, answer it, and send an answer back."""
+"""Read a notice, answer it, and send an answer back.
+
+A *return* is one recipient's record of a notice, and holds its answer. The answer is the *own
+part*, which the recipient enters, plus the answers *collected* from organisations below it: a town
+that enters 5, and whose villages answered 20, sends 25.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -79,6 +84,7 @@ def mark_read(key: str, *, by: Identity, context: Context) -> None:
 def _add_reader(writes: Writes, record: Return, by: Identity) -> None:
     def add(change: CaseChange) -> None:
         change.record["readers"].append({"by": by.volunteer_id, "at": change.at})
+        # Reading completes the recipient's task, unless the notice asks for an answer.
         change.record["is_awaited"] &= record["needs_answer"]
 
     if all(receipt["by"] != by.volunteer_id for receipt in record["readers"]):
@@ -155,6 +161,7 @@ def _read_entry(
     below = {item.indicator.key: str(item.collected or 0) for item in questions}
     figures = {key: as_text(total) for key, total in sum_figures([own, below]).items()}
     asked = indicators_of(asks, writes.context)
+    # A percentage above 100 is accepted only after the user confirms it.
     if not entry.is_rate_checked and (
         rates := rates_above_100(own, asked) or rates_above_100(figures, asked)
     ):

@@ -1,4 +1,8 @@
-"""Assigned plan items as notices: assigning sends one, and finishing the item answers it."""
+"""Assigned plan items as notices: assigning sends one, and finishing the item answers it.
+
+Each assignee gets a *copy* of the item in its own plan, and a *return* (its record of the notice)
+whose ``task_id`` names that copy.
+"""
 
 from collections.abc import Sequence
 

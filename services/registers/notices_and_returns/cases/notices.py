@@ -1,4 +1,10 @@
-"""Send a notice, pass it on, remind its recipients, extend it and withdraw it."""
+"""Send a notice, pass it on, remind its recipients, extend it and withdraw it.
+
+Each recipient gets a *return*, the record that holds its answer. ``asks`` is what the notice
+requests: indicators, a table, files or a work report. When a town *passes on* a county's notice to
+its villages, that creates a new notice, and the town's return *collects* the villages' returns:
+their figures and rows are added to the town's answer.
+"""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
@@ -111,12 +117,14 @@ def pass_on(return_id: str, dispatch: Dispatch, *, by: Identity, context: Contex
         notice = create_notice(writes, key, sender["_id"], values | {"return_id": return_id}, by=by)
         recipients = _recipients(sender, dispatch, context)
         new = _deliver(writes, notice, [row for row in recipients if row["_id"] not in asked])
+        # Also collect from the organisations below that had already received the notice.
         below = store.copies.within([sender["path"]])
         earlier = [asked[row["_id"]] for row in below if row["_id"] in asked]
         earlier = [row for row in earlier if row["_id"] != return_id]
         has_sums = bool(received["asks"]["indicators"] or received["asks"]["columns"])
         collects = [row["_id"] for row in (*new, *earlier)] if has_sums else []
         writes.set_values([record], passed_on_id=key, collects=collects)
+        # Existing answers change this office's sum, so any answer that it has sent is outdated.
         if has_sums and any(row["status"] == "answered" for row in earlier):
             writes.set_values([record], revision=record["revision"] + 1, is_awaited=True)
         return notice

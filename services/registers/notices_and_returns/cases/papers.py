@@ -106,11 +106,13 @@ def _paper(notice: Notice, returns: Sequence[Return], context: Context) -> list[
 def _letter(
     notice: Notice, received: Notice | None, requests: Sequence[str], context: Context
 ) -> Letter:
+    """Build one office's letter. ``received`` is the notice that it passes on, if any."""
     issuer = context.store.copies.known_organisation(notice["organisation_id"])["name"]
     title = notice["title"]
     opening = []
     typed = parse_text(own_words(notice["text"], received["text"] if received else ""), title)
     if received:
+        # A title within a title takes the single marks 〈〉.
         quoted = "《" + title.replace("《", "〈").replace("》", "〉") + "》"
         opening = [Passage(t(f"现将{quoted}转发给你们。", f"We are passing on “{title}”."))]
         zh = f"转发{title}" if title.endswith("通知") else f"关于转发{quoted}的通知"

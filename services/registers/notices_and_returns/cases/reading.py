@@ -1,4 +1,9 @@
-"""Load notices and returns for a caller: one of them, a list, or a file."""
+"""Load notices and returns for a caller: one of them, a list, or a file.
+
+A *return* is one recipient's record of a notice. A ``Standing`` is a return with its organisation
+and displayed state. ``collected`` sums the answers from below, and the *own part* is what the
+recipient adds to them.
+"""
 
 from dataclasses import dataclass
 from typing import NamedTuple, cast
@@ -99,6 +104,7 @@ def _versions(return_id: str, asked: set[str], context: Context) -> list[Version
     history = CaseRepository(RETURNS, context).history(return_id, by=SYSTEM, limit=_MAX_HISTORY)
     versions = []
     rejection = None
+    # The history is newest first, so a rejection comes just before the answer that it rejects.
     for entry in history["items"]:
         if entry.transition == "send_back":
             rejection = Rejection(by=entry.by or "", at=entry.at, reason=entry.values["reason"])

@@ -1,4 +1,10 @@
-"""The steps that the use cases of notices and returns share, within one transaction."""
+"""The steps that the use cases of notices and returns share, within one transaction.
+
+A *return* is one recipient's record of a notice; domain/records.py describes its keys. A
+*collector* is a return that adds lower organisations' answers to its own. To *count* an answer is
+to write its figures as indicator values, which the work report reads. To *restate* it is to adjust
+those values, but not the answer, after organisations have moved (see domain/shares.py).
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -143,7 +149,11 @@ class Writes:
         by: Principal = SYSTEM,
         uploads: Uploads | None = None,
     ) -> None:
-        """Store the next version, whose ``content`` has some keys of an Answer, and count it."""
+        """Store the next version, whose ``content`` has some keys of an Answer, and count it.
+
+        Unless it repeats the current answer, also mark its collectors as outdated, and notify those
+        that have answered. The notice's sender is notified of a correction.
+        """
         store = self.context.store
         previous = record["answer"]
         now = self.context.clock()
@@ -187,6 +197,7 @@ class Writes:
         self.returns.apply(record["_id"], "answer", values, by=by)
         if figures := content.get("figures"):
             self._count(record, sum_figures([figures]), asks, organisation["path"], now)
+            # The ancestors' ids: "/county/town/village/" gives county and town.
             above = organisation["path"].split("/")[1:-2]
             if has_others or store.returns.has_totals(record["original_id"], above, self.session):
                 self.restate_totals(record["original_id"])
@@ -209,6 +220,7 @@ class Writes:
                 key = record["organisation_id"]
                 figures = shares.restate(key, tree)
                 differs = figures != sum_figures([answer["figures"]])
+                # A total that was restated before may have to return to the answer's own figures.
                 if differs or record.get("is_restated"):
                     self._count(
                         record, figures, asks, organisations[key]["path"], answer["sent_at"]

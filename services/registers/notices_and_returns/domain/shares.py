@@ -2,7 +2,10 @@
 
 The report takes a total in place of everything below its organisation. After a move, a total may
 include a village that lies elsewhere, or lack one that lies below. So each total is restated for
-the organisation's present area, from the *shares* of the answers: what each adds to those in it.
+the organisation's present area, from the *shares*: each answer less the answers that it includes.
+
+For example, town A answers 25, including a village's 20, so their shares are 5 and 20. If the
+village then moves to town B, which answered 30, the report counts 5 for A and 50 for B.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -37,6 +40,7 @@ class Shares:
             for record in returns
             if (answer := current_answer(record))
         }
+        # By organisation: its own share, and the shares of the others that its answer includes.
         self._own: dict[str, Figures] = {}
         self._included: dict[str, dict[str, Figures]] = {}
         for key in sorted(self._answers, key=self._rank):
@@ -49,6 +53,7 @@ class Shares:
             self._own[key] = _less(answer, included.values())
 
     def _rank(self, key: str) -> tuple[int, datetime]:
+        """Sort answers for fewer organisations first, so that parts come before their totals."""
         return len(self._answers[key]["covers"]), self._answers[key]["sent_at"]
 
     def parts_of(self, collected_ids: Iterable[str]) -> dict[str, Figures]:
@@ -76,6 +81,7 @@ class Shares:
 
 
 def _less(answer: Answer, shares: Iterable[Figures]) -> Figures:
+    """Subtract the shares from the answer's figures, never going below zero."""
     figures = sum_figures([answer["figures"]])
     for share in shares:
         figures = {
@@ -92,6 +98,7 @@ def covered_ids(
     One that has moved stays with the return that collects it, until its successor answers for it.
     """
     key = record["organisation_id"]
+    # The recipient with its descendants and ancestors.
     own_line = {*tree, *tree[key].path.split("/")}
     collected_elsewhere = {
         return_id

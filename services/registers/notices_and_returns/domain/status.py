@@ -1,4 +1,8 @@
-"""The state of a return as its sender and its recipient see it."""
+"""The state of a return as its sender and its recipient see it.
+
+A return is one recipient's record of a notice. Its ``State`` is derived from the stored status, the
+read receipts and whether the organisation is still active.
+"""
 
 from collections.abc import Mapping
 from typing import Any, Literal
@@ -15,7 +19,10 @@ _CONTENT = ("figures", "parts", "covers", "rows", "files", "note")
 
 
 def state_of(record: Return, organisation: Mapping[str, Any], *, is_covered: bool) -> State:
-    """Return the state. A merged organisation's duty passes to its successor, unless covered."""
+    """Return the state. ``is_covered`` means that another answer includes this organisation.
+
+    A closed organisation owes no answer. A merged one stays missing until it is covered.
+    """
     if record["status"] == "withdrawn":
         return "withdrawn"
     if answer := current_answer(record):

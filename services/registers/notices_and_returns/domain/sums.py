@@ -1,4 +1,8 @@
-"""Add up answers, so that no organisation counts at two levels."""
+"""Add up answers, so that no organisation counts at two levels.
+
+An answer's ``covers`` lists the other organisations that it is for. If a town's answer covers a
+village that has answered too, only the town's is added.
+"""
 
 from collections.abc import Iterable, Mapping, Sequence
 from decimal import Decimal
@@ -40,6 +44,7 @@ def covering_ids(returns: Iterable[Return]) -> dict[str, str]:
         for record in returns
         if (answer := current_answer(record))
     ]
+    # Wider answers come last, so they overwrite the narrower ones.
     answers.sort(key=lambda pair: (len(pair[1]["covers"]), pair[1]["sent_at"]))
     covering: dict[str, str] = {}
     for holder, answer in answers:

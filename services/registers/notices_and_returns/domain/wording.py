@@ -1,4 +1,9 @@
-"""Divide a notice's typed text into the parts of an official document."""
+"""Divide a notice's typed text into the parts of an official document.
+
+For example, a first line 各镇妇联： is the addressee, 一、工作要求 a heading of level 1, and
+（一）报送时间 one of level 2. 特此通知 starts the ending. The last two lines are the signature if
+they are an issuer and a date, such as 县妇联 and 2026年3月1日.
+"""
 
 import re
 from typing import NamedTuple

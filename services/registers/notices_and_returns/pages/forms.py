@@ -135,7 +135,11 @@ def count_rows(form: Form, opened: OpenReturn) -> int:
 
 
 def basis_of(form: Form, opened: OpenReturn) -> str:
-    """Return the revision that the user has seen, which advances only after she is warned."""
+    """Return the revision that the form sends back, for optimistic locking.
+
+    After a validation error the form keeps its old revision. It gets the current one only when it
+    is first opened, or together with the warning that the return has changed.
+    """
     is_unwarned = form.sent and form.status != HTTPStatus.CONFLICT
     return form.value("basis") if is_unwarned else str(opened.own_part.revision)
 

@@ -1,4 +1,9 @@
-"""The recipient's pages: the list of received notices, answering one, and passing it on."""
+"""The recipient's pages: the list of received notices, answering one, and passing it on.
+
+A *return* is the recipient's record of a notice. Its form asks for the *own part*, to which the
+answers *collected* from lower organisations are added. ``counted`` is the value that the system's
+records give, for comparison.
+"""
 
 from dataclasses import dataclass
 from decimal import Decimal
@@ -88,6 +93,7 @@ def pages(context: Context) -> Pages:
 
 
 def _handle_return(key: str, context: Context) -> Response:
+    """Show a return, or process its forms. A GET by the recipient also records a read receipt."""
     by = current()
     url = f"{RETURNS_URL}/{key}"
     if request.method == "GET":
@@ -172,7 +178,10 @@ class _ShownVersion:
 def _merger_hints(
     question: AskedIndicator, units: list[MergedUnit], *, is_prefilled: bool
 ) -> list[str]:
-    """State the merged units' amounts. A form that shows typed values can only ask for them."""
+    """Say which merged organisations' amounts the value includes or leaves out.
+
+    A form that is shown again holds the user's input, so there the hints are instructions.
+    """
     added = t("应含{0}的 {1}。", "Include {1} from {0}.")
     removed = t("不应含{0}的 {1}。", "Leave out {1} from {0}.")
     if is_prefilled:

@@ -1,4 +1,10 @@
-"""The figures that a recipient is asked for, with what is already known about each."""
+"""The figures that a recipient is asked for, with what is already known about each.
+
+The recipient of a notice enters its *own part*; the answers *collected* from below are added to it.
+``counted`` is the own part according to the system's records, and ``suggested`` prefills the form.
+For example, a town's records give 25, of which 20 are in villages whose answers it has collected.
+The form suggests 5. For merged *units*, see ``mergers``.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -79,6 +85,7 @@ def _nearest_above(places: Mapping[str, Document], year: int, context: Context) 
     paths = {key: row["path"] for key, row in places.items()}
     if len(paths) > 1 and copies.moves_since(year):
         paths |= {row["_id"]: row["year_path"] for row in copies.within_year(["/"], year)}
+    # The ancestors come from the root down, so the nearest one overwrites the others.
     return {key: above for key in places for above in paths[key].split("/")[:-2] if above in places}
 
 
@@ -160,7 +167,10 @@ class _Figures:
         return _not_negative(sum_of(self._alone(key).recorded for key in ids))
 
     def _shares(self, change: int) -> dict[str, Decimal]:
-        """Return the signed figures of the units that joined or left: answers, or else readings."""
+        """Return the signed figures of the units that joined or left: answers, or else readings.
+
+        ``change`` is 1 for the units that joined, and -1 for those that left.
+        """
         shares = {}
         for unit in (unit for unit in self.units if unit.change == change):
             key = unit.organisation["_id"]

@@ -1,4 +1,9 @@
-"""The status and sums of a notice's returns, in a fixed number of queries."""
+"""The status and sums of a notice's returns, in a fixed number of queries.
+
+A *return* is one recipient's record of a notice. An answer *covers* the organisations that it is
+for, and a *share* is the part of it that one of them entered. If a town answers 25 and covers a
+village that answered 20, both get a line, but the total is 25.
+"""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
@@ -132,6 +137,7 @@ def _standings(returns: Sequence[Return], organisations: dict[str, Document]) ->
 def _tree_order(standing: Standing, organisations: dict[str, Document]) -> list[tuple[str, str]]:
     """Order by the official codes of the listed organisations, and otherwise as they were added."""
     ids = standing.organisation["path"].strip("/").split("/")
+    # "~" sorts after digits and letters, so organisations without a code come last.
     return [(organisations.get(key, {}).get("code") or "~", key) for key in ids]
 
 

@@ -1,4 +1,9 @@
-"""Assign a plan item to lower organisations."""
+"""Assign a plan item to lower organisations.
+
+Each assignee gets its own copy of the item. The copy's ``above`` lists the items that it descends
+from, nearest first. For example, a county assigns "12 lectures" to three towns, and each town's
+plan gets an item with a target of 4.
+"""
 
 from collections.abc import Callable, Mapping, Sequence
 
@@ -40,7 +45,7 @@ def assign_item(
 ) -> list[CaseView]:
     """Create a copy of the item, with a share of its targets, in each given lower organisation.
 
-    ``shares`` gives each one's targets by measure. For the others they divide what is left.
+    ``shares`` gives each one's targets by measure. Other targets' remainders are divided.
     An organisation that cancelled its copy can be assigned it again. Raises StepTaken if the item
     is no longer open, NobodyChosen for an empty list, NotBelow for a non-descendant, HandedDown if
     already assigned, and NoSuchCase, NoOrganisation or OutOfScope.
@@ -114,6 +119,7 @@ def _assignment_ids(
     key = item["_id"]
     cancellations = plan_items.count_cancelled_assignments(key, session)
     ids = {
+        # Each cancelled copy keeps its id, so the next assignment needs a different one.
         assignee: id_from("handed", key, assignee, *["again"] * cancellations[assignee])
         for assignee in organisation_ids
     }

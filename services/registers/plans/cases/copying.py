@@ -1,4 +1,9 @@
-"""Copy last year's plan."""
+"""Copy last year's plan.
+
+A copy's id is derived from its original's (``copy_id``). So a town's copy can refer to the county's
+copy before that exists. ``above`` lists the higher offices' items from which an item was assigned,
+nearest first, and ``part_of`` names the item of a multi-year plan that it belongs to.
+"""
 
 from functools import partial
 
@@ -56,6 +61,7 @@ def _copy(home: Document, year: int, by: Identity, context: Context) -> list[Cas
     batch = CaseBatch(TASKS, context, writes)
 
     def commit(session: ClientSession) -> None:
+        """Write the batch, which was prepared outside the transaction, unless it is outdated."""
         latest = store.plans.get(home, Span(year), session)
         is_moved = store.copies.known_organisation(home["_id"])["path"] != home["path"]
         stored = store.plan_items.plan(home["_id"], year, session=session)
@@ -76,7 +82,7 @@ def _copy(home: Document, year: int, by: Identity, context: Context) -> list[Cas
 def _copies(
     items: list[Document], planned: list[Document], home: Document, year: int, context: Context
 ) -> dict[str, Document]:
-    """Return the values of the items' copies by id, without those that the year has otherwise."""
+    """Return the copies' values by id, skipping items already entered or assigned this year."""
     keys = {copy_id(item["_id"]): item for item in items}
     long_term = context.store.plans.long_term_items(home["_id"], year)
     assigned = {item["above"][0] for item in planned if item.get("above")}

@@ -1,4 +1,9 @@
-"""Edit a plan's text. Each command changes single blocks of the latest version."""
+"""Edit a plan's text. Each command changes single blocks of the latest version.
+
+The text is a list of *blocks*, such as headings, paragraphs and tables. Plan *items* are separate
+records with targets; a block's ``item_ids`` names those shown beside it. A block of the kind ITEM
+is a placeholder for an item that has no text.
+"""
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
@@ -166,6 +171,7 @@ class PlanEditor:
         return self.context.store.plans.items(self.home["_id"], self.span, session)
 
     def _write(self, change: Callable[[StoredPlan, ClientSession], None]) -> None:
+        """Apply a change in a transaction. Renaming a chapter also updates its items."""
         self.by.must_reach("organiser", self.home["path"])
         plans = self.context.store.plans
 
