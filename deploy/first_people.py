@@ -153,6 +153,7 @@ def check(office: str) -> None:
 
 
 def _person(account: Account, password: str | None, initial: InitialData) -> InitialAccount:
+    # A made-up resident ID number: area code, birth date and serial number, then a check character.
     seventeen = "330603" + account.birth_date.replace("-", "") + "002"
     identity = account.identity or seventeen + check_character(seventeen)
     registration: dict[str, Any] = {

@@ -24,6 +24,7 @@ from shared.contracts.catalogue import SERVICES
 
 KINDS = ("systemd", "kubernetes")
 _FIRST_PORT = {"web": 8001, "metrics": 9101}
+# A setting that .env.example leaves empty ("NAME=") is treated as a secret.
 _SECRETS = set(re.findall(r"^([A-Z_]+)=$", ENV_EXAMPLE.read_text(), re.MULTILINE)) | {
     name for names in (*OWN_SECRETS.values(), OPERATOR_SECRETS) for name in names
 }

@@ -1,7 +1,11 @@
 """Replay events from the publishers' histories, for new handlers and lost queues.
 
 Each service keeps a history of the events it has published. Refilling sends those events to a
-handler's queue again.
+handler's queue again. A handler's name, such as ``activities.keep_volunteer``, starts with its
+service and is also the name of its queue.
+
+``seen`` is the workers' last stored snapshot of their service's queues. Its ``trouble`` names the
+error if the queues could not be read.
 """
 
 from collections.abc import Callable, Collection, Iterator, Sequence
@@ -57,6 +61,7 @@ def refill(
             for kind, count, body in _rebatch(
                 _read_history(database_of(service), event_types, since)
             ):
+                # The default exchange, "", delivers to this queue alone, not to other subscribers.
                 messages += [("", queue, body, {"refilled": True}) for queue in subscribers[kind]]
                 sent += count * len(subscribers[kind])
                 if len(messages) >= _BATCH_SIZE:
@@ -148,6 +153,7 @@ def has_run(handler: str, database_of: Callable[[str], Db]) -> bool:
 
 
 def _read_history(database: Db, kinds: Sequence[str], since: datetime | None) -> Iterator[Message]:
+    """Yield stored messages. ``since`` cannot filter UNDATED types, whose ids hold no time."""
     dated = [kind for kind in kinds if since is None or kind not in outbox.UNDATED]
     yield from outbox.archived_messages(database, dated, since)
     yield from outbox.archived_messages(database, [kind for kind in kinds if kind not in dated])
@@ -168,6 +174,7 @@ def _rebatch(messages: Iterator[Message]) -> Iterator[tuple[str, int, bytes]]:
 
 
 def _merge(messages: Sequence[Message]) -> tuple[str, int, bytes]:
+    # Each body is a JSON array. Without their brackets, they can be joined unparsed.
     events = ",".join(decode_body(message["body"])[1:-1] for message in messages)
     return (
         messages[0]["type"],

@@ -1,7 +1,8 @@
 """Validate the settings in the environment without contacting a server.
 
-The services' own readers run first. The rules here add values that those readers accept but that
-fail later, and the settings of gunicorn and nginx.
+A "reader" is the function with which a service parses its settings at start-up. The readers are run
+here, and their messages take precedence. ``_RULES`` also rejects values that the readers accept but
+that fail later, and covers the settings of gunicorn and nginx.
 """
 
 import ipaddress
@@ -42,6 +43,7 @@ _SAMPLERS = [
     for name in ("always_on", "always_off", "traceidratio")
 ]
 _FREE_TEXT = {"CONSENT_VERSION", "MEMORY_LIMIT"}
+# A setting is numeric if .env.example shows a number for it ("# NAME=5"), except the two above.
 _NUMERIC = {*re.findall(r"(?m)^# ([A-Z_]+)=\d+(?:\.\d+)?$", ENV_EXAMPLE.read_text())} - _FREE_TEXT
 _EMPTY_IS_AN_ERROR = ("TIMEZONE", "WEB_WORKERS", "WEB_THREADS", "METRICS_PORT")
 
@@ -60,6 +62,7 @@ def _is_broker_uri(text: str) -> bool:
     return all(_is_url(uri, ("amqp", "amqps", "pyamqp")) for uri in node_uris(text))
 
 
+# Setting -> (test, what the value must be). A test fails by raising or by returning a false value.
 _RULES: Mapping[str, tuple[Callable[[str], object], str]] = {
     **dict.fromkeys(_NUMERIC, (lambda text: float(text) >= 0, "a number, 0 or more")),
     **dict.fromkeys(_POSITIVE, (lambda text: int(text) > 0, "a whole number above 0")),

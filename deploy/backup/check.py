@@ -1,4 +1,9 @@
-"""The "last backup" health check."""
+"""The "last backup" health check, which reads the document described in ``status.py``.
+
+There, ``failure`` means that writing the backup failed, and ``later_failures`` that it was written
+but copying or pruning failed. ``attempts`` rises when a run starts and returns to 0 after a
+flawless one. A recent first or second attempt without a failure is taken to be still running.
+"""
 
 import os
 from datetime import datetime, timedelta

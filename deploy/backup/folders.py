@@ -86,7 +86,11 @@ class CopyFolder(Folder):
         return self.path.stat().st_dev in {path.stat().st_dev for path in (self.source, Path("/"))}
 
     def require_available(self, *, was_used: bool) -> None:
-        """Raise BackupFailed if the folder is missing, or has become an empty mount point."""
+        """Raise BackupFailed if the folder is missing, or has become an empty mount point.
+
+        Otherwise leave a marker file in it. If the folder ``was_used`` for earlier copies, but is
+        now on the server's own disk and has no marker, its disk is taken to be unmounted.
+        """
         if not self.path.is_dir() or (
             was_used and self.is_on_server_disk() and not (self.path / COPY_MARKER).exists()
         ):

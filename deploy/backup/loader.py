@@ -133,6 +133,7 @@ def load(
             if inserted:
                 inserted.result()
             builds.append(indexer.submit(_build_indexes, client, name, indexes.pop(name, [])))
+        # The collections that are left had no batch of documents.
         builds += [indexer.submit(_build_indexes, client, *empty) for empty in indexes.items()]
         for build in builds:
             build.result()
@@ -154,6 +155,7 @@ def _pool(threads: int) -> Iterator[ThreadPoolExecutor]:
 
 def _insert(client: Client, part: DocumentBatch) -> None:
     database, _, name = part.of.partition(".")
+    # Do not wait for a majority: the final ``_update_markers`` makes these writes durable.
     rows = client[database].get_collection(name, write_concern=WriteConcern(1))
     rows.insert_many(part.documents(), ordered=False)
 

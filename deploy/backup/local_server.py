@@ -14,6 +14,7 @@ _SORT_MIB = (200, 1024)
 def prepare_for_loading(mongo_uri: str) -> None:
     """Use up to half of the free memory. Otherwise the same index pages are written many times."""
     free = psutil.virtual_memory().available // _MIB
+    # A quarter for the cache, and an eighth for each of the loader's two parallel index builds.
     cache = _within(free // 4, *_CACHE_MIB)
     sort = _within(free // 8, *_SORT_MIB)
     eviction = "eviction_target=80,eviction_dirty_target=40,eviction_updates_target=20"
@@ -27,7 +28,7 @@ def prepare_for_loading(mongo_uri: str) -> None:
 
 
 def finish_loading(mongo_uri: str) -> None:
-    """Keep the usual history again, which the services' queries need."""
+    """Put the snapshot history back to MongoDB's default, which the services' queries need."""
     with MongoClient[Document](mongo_uri, appname="restore") as client:
         client.admin.command("setParameter", minSnapshotHistoryWindowInSeconds=300)
 

@@ -1,4 +1,12 @@
-"""One run of the nightly backup: write, check, copy and prune. ``watch`` runs this module."""
+"""One run of the nightly backup: write, check, copy and prune. ``watch`` runs this module.
+
+A "place" holds backups: the backup folder, the folder for copies, or an S3 bucket. The catalogue
+lists the files that were written to each. If tonight's backup exists already, a run only makes its
+missing copies and prunes.
+
+A restored installation is "held" until somebody confirms that it is the live one. It still writes
+backups, but neither copies nor prunes them. Nothing is pruned while the clock looks wrong either.
+"""
 
 import fcntl
 import os
@@ -36,7 +44,7 @@ from shared.time.clock import Clock, system_clock
 START = time(2, 0)
 """When the night's backup becomes due, in the office's time zone."""
 REPORTED = 3
-"""The exit code of a run that needs no failure recorded for it."""
+"""The exit code of a run that recorded its own failure, or found another run in progress."""
 _LOCK = ".nightly.lock"
 _NO_KEY = Bilingual("缺少 BACKUP_KEYS。", "BACKUP_KEYS is not set.")
 _NAME_TAKEN = Bilingual(
@@ -198,6 +206,7 @@ class NightlyBackup:
         is_own = any(entry["name"] == last["name"] for entry in catalogue.entries(place))
         if not is_own and place.size_of(last["name"]) is not None:
             raise BackupFailed(_NAME_TAKEN)
+        # List the file first, so that a retry recognises an interrupted copy as its own.
         catalogue.add(place, self._entry(last, is_checked=False))
         place.store(self.settings.folder / last["name"])
         catalogue.add(place, self._entry(last, is_checked=True))

@@ -30,7 +30,11 @@ class Schedule:
         self._started: float | None = None
 
     def advance(self, database: Db, now: datetime, *, is_held: bool = False) -> None:
-        """Collect a finished run, and start one if a backup is due, or a copy that is not held."""
+        """Collect a finished run, and start one if a backup or a copy of it is missing.
+
+        ``is_held`` means a restored installation that nobody has confirmed as live. It makes no
+        copies, so a missing copy starts no run.
+        """
         if self._is_running(database):
             return
         try:
@@ -62,7 +66,10 @@ class Schedule:
         return False
 
     def _must_wait(self, state: BackupStatus, now: datetime) -> bool:
-        """Double the pause after each failure. A restart, as after a repair, shortens it."""
+        """Return whether it is too early to retry. The pause doubles with each failed attempt.
+
+        A new ``watch`` process uses the shortest pause, as the restart may follow a repair.
+        """
         if not (attempts := state.get("attempts")):
             return False
         doublings = 0 if self._started is None else min(attempts - 1, 10)

@@ -19,6 +19,7 @@ from shared.storage.format import COLLECTION, FIRST, Unfit
 Client = MongoClient[Document]
 _WINDOW = "minSnapshotHistoryWindowInSeconds"
 _DEFAULT_WINDOW = 300
+# MongoDB's error codes SnapshotTooOld and SnapshotUnavailable.
 _TOO_OLD = 239
 _UNAVAILABLE = 246
 
@@ -48,6 +49,7 @@ class Snapshot:
                     raise Unfit(
                         f"{name} is only partly restored: run `kindhours restore` again first"
                     )
+                # ``towards`` is the format version, or the target of a migration in progress.
                 versions[name] = int(records["data"]["towards"]) if "data" in records else FIRST
         return versions
 

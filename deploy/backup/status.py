@@ -21,7 +21,13 @@ class LastBackup(TypedDict):
 
 
 class BackupStatus(TypedDict):
-    """``attempts`` counts the runs since the last flawless one. Texts are [zh, en]."""
+    """The stored status. Each failure is a [Chinese, English] text.
+
+    since      when backups were first expected
+    attempts   the scheduled runs that have started since the last flawless one
+    copied_to  the addresses of the folder and bucket that have a copy of ``last``
+    failure    why the latest run could not write a backup, or did not finish
+    """
 
     since: datetime
     is_enabled: bool

@@ -1,4 +1,10 @@
-"""Turn an unpacked bundle or a clone into a self-contained release."""
+"""Turn an unpacked bundle or a clone into a self-contained release.
+
+A clone is a git checkout. A bundle is the output of ``make bundle``: the source with every package
+that it needs, for a server without a network. A release is a folder that is ready to run: the
+source, Python with its packages, and the servers (MongoDB, RabbitMQ, nginx and Caddy). Its
+"description", ``release.json``, is written last.
+"""
 
 import hashlib
 import json
@@ -215,7 +221,8 @@ def _copy_python_packages(bundle: Path, release: Path) -> None:
 def _finish(release: Path) -> None:
     """Compile the templates, and check that the release starts."""
     templates: list[str | Path] = [release / ".venv/bin/python", "-m", "deploy.compile_templates"]
-    subprocess.run(templates, cwd=release, check=False, capture_output=True)  # not in 0.4
+    # A failure is ignored, because release 0.4 has no such module.
+    subprocess.run(templates, cwd=release, check=False, capture_output=True)
     _run("set the permissions", ["chmod", "-R", "a+rX,go-w", release], release)
     _run("start the release", [release / "kindhours", "--version"], release)
 

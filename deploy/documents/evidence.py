@@ -19,6 +19,7 @@ _TEST = re.compile(r"`(?:tests/)?([\w/]+\.py)::(\w+)`")
 _PATH = re.compile(r"`([\w/.]+)`")
 _LAW_ROW = re.compile(r"^\| (?!article |--- )([^|]+) \|[^|]*\| ([^|]+) \| ([^|]+) \|$", re.M)
 _SECURITY_ROW = re.compile(r"^\| (\d[^|]*) \| [^|]+ \| ([^|]+) \|$", re.M)
+# Matches a requirement or a range of them: "6.2.1", "6.2.1–4" or "10.1.1–10.7.3".
 _RANGE = re.compile(r"(\d+)\.(\d+)\.(\d+)(?:–(?:(\d+)\.\d+\.)?(\d+))?")
 
 # The articles of the Regulations (order 685) and the Measures (order 67) that the product meets.
@@ -44,7 +45,7 @@ _REQUIREMENTS = [
 
 
 def law_problems(page: str) -> Iterator[str]:
-    """Each article needs a row that cites its code and at least one test."""
+    """Yield the law page's problems. Each article needs a row that cites its code and a test."""
     rows = _LAW_ROW.findall(page)
     for article, places, tests in rows:
         for place in _PATH.findall(places):
@@ -56,7 +57,7 @@ def law_problems(page: str) -> Iterator[str]:
 
 
 def security_problems(page: str) -> Iterator[str]:
-    """Each requirement needs exactly one row, which cites a test or says why there is none."""
+    """Yield the problems. Each requirement needs one row, which cites a test or says why not."""
     listed: list[str] = []
     for requirements, evidence in _SECURITY_ROW.findall(page):
         excused = evidence.startswith(("not applicable", "not yet, because "))

@@ -27,6 +27,7 @@ _ENTRY = re.compile(r"- \[([^\]]+)\]\(([^)]+\.md)\)")
 _LANGUAGE_LINE = re.compile(r"^(?:[*\[]+(?:English|中文)(?:\*\*|\]\(\S+\))(?: · )?)+$", re.M)
 _GLOSSARY_TERMS = re.compile(r"^\| \[?([\w、]+)", re.M)
 _LIST_ITEM = re.compile(r"(?:-|\d+\.) ")
+# Finds "for(let j=i+1;j<" in the theme's minified search script; on_post_build makes it "<=".
 _WORD_END_LOOP = re.compile(r"(new Uint16Array.{30,60}?for\(let (\w+)=\w+\+1;\2)<(?!=)")
 
 NavItems = list[dict[str, Any] | str]
@@ -76,7 +77,7 @@ def on_page_context(
     """Show the navigation and the theme's labels in the page's language."""
     path = page.file.src_uri
     language = _language(path)
-    half = len(nav.items) // 2
+    half = len(nav.items) // 2  # on_config lists the English sections, then the Chinese ones
     items = nav.items[:half] if language == "en" else nav.items[half:]
     context["nav"] = Navigation(items, nav.pages)
     config.theme["language"] = language

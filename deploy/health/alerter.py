@@ -86,7 +86,7 @@ class Alerter:
         self._unsaved_sms: list[Message] = []
 
     def report(self, faults: Sequence[Check], now: datetime) -> Check | None:
-        """Send the message that is due, if any, and return whether administrators are reachable.
+        """Send the message that is due, if any, and return a check of whether messages can go out.
 
         Returns None until the database has responded once.
         """
@@ -140,8 +140,11 @@ class Alerter:
     def _send(self, notice: _Notice, faults: Sequence[Check], now: datetime) -> None:
         """Try every route, and retry later if none works.
 
-        An SMS has a fixed text, so it cannot give an all-clear. None follows one that the
-        allowance has yet to count. Volunteers read the group, so it gets no details.
+        A route is one administrator's email address or phone, or the WeCom group. Volunteers read
+        that group, so it gets no details.
+
+        An SMS has a fixed text, so it cannot give an all-clear. No SMS is sent while an earlier one
+        is unsaved, because the daily SMS allowance counts only stored messages.
         """
         allows_sms = notice.occasion != "all_clear" and not self._unsaved_sms
         routes = [item for item in self._contacts.routes if allows_sms or item.channel is not SMS]

@@ -21,6 +21,7 @@ from shared.security.keyring import KeyMissing
 from shared.storage import restore_hold
 from shared.storage.mongo import Db
 
+# Matches "/" and "/<id>/": a role for the whole installation or for a top-level organisation.
 _ROOT_PATH = {"$regex": "^/([^/]+/)?$"}
 
 
@@ -37,7 +38,10 @@ class Route:
 
 @dataclass(frozen=True, slots=True)
 class Contacts:
-    """The administrators' ids, and the routes that can be used now."""
+    """The administrators' ids, and the routes that can be used now.
+
+    ``is_held`` means a restored installation that nobody has confirmed as live. It has no routes.
+    """
 
     administrators: list[str] = field(default_factory=list)
     routes: list[Route] = field(default_factory=list)
@@ -81,7 +85,12 @@ def _find_routes(
 
 
 def _has_spare_sms(volunteer_id: str, sms: Sms, store: Store, now: datetime) -> bool:
-    """Return whether an SMS leaves the number's reserve for danger alerts, larger on a desk."""
+    """Return whether the administrator's phone number can spare an SMS about a fault.
+
+    Each number has a daily SMS limit, shared by its ``holders``: the people with that number. Part
+    of it is reserved for danger alerts, and an alert that awaits its first SMS takes priority. The
+    reserve can be larger if a holder's inbox has messages for the rights desk.
+    """
     holders = store.phones.sharing_number(volunteer_id)
     alerts = (alert for holder in holders for alert in due_by_sms(store.alerts.get(holder), now))
     allowance = store.sms_allowance(volunteer_id, sms.daily_limit, now)

@@ -84,7 +84,10 @@ def _deliveries(site: Installation) -> Finding:
 
 
 def _restore(site: Installation) -> Finding | None:
-    """Fail on a held copy, which also keeps it from requesting the live one's ``HEARTBEAT_URL``."""
+    """Fail while this is a restored installation that nobody has confirmed as live.
+
+    The failure also keeps it from requesting the live installation's ``HEARTBEAT_URL``.
+    """
     if not restore_hold.is_held(site.database_of(restore_hold.OWNER)):
         return None
     return "failing", HELD
@@ -169,7 +172,10 @@ def _wechat(site: Installation) -> Finding | None:
 
 
 def _desks(site: Installation) -> Finding | None:
-    """Count the desk members whom the security baseline locks out, without naming them."""
+    """Count the rights desk members who lack the two-step verification that the baseline requires.
+
+    They cannot open help requests. The check fails if a desk has nobody who can.
+    """
     seats = list_desk_seats(site.database_of("volunteers")) if read_baseline(environment()) else []
     if not (members := len({seat.volunteer_id for seat in seats if not seat.has_second_factor})):
         return None

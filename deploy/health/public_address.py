@@ -1,6 +1,8 @@
 """Try PUBLIC_URL as a visitor would, and name what a proxy in front of Kindhours gets wrong.
 
-Our nginx reports at /proxy-check how the request reached it.
+Our nginx reports at /proxy-check how the request reached it, in three words such as
+"kindhours passed https". The last is the scheme. The second says what became of X-Forwarded-For:
+"direct" (no proxy), "passed" (correct), or a key of ``_ADDRESS_FAULTS``.
 """
 
 from collections.abc import Iterator, Mapping

@@ -35,7 +35,10 @@ _UPGRADE = Bilingual(
 
 
 def installed_versions(folder: Path) -> dict[str, Version]:
-    """Return the embedded servers' versions: none in routes that bring their own servers."""
+    """Return the embedded servers' versions.
+
+    There are none if ``kindhours run`` has never used the folder, as under Compose or Kubernetes.
+    """
     if not (folder / "run.json").exists():
         return {}
     versions = {}

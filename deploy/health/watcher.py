@@ -33,7 +33,9 @@ _RUNNING = Check(
 def check_health(site: Installation) -> None:
     """Run and record the checks. Report faults, or else request ``HEARTBEAT_URL``."""
     checks = {check.name: check for check in run_checks(site)} | {WATCH: _RUNNING}
+    # CONTACT says whether administrators can be reached. The alerter works it out again below.
     checks.pop(CONTACT, None)
+    # None removes a stored result: the probe gave none, or only the operator is to see it.
     probed = {name: checks.get(name) for name in (*(probe.name for probe in PROBES), WATCH)}
     probed |= {probe.name: None for probe in PROBES if probe.is_for_operator}
     if "database" not in checks and (fault := _record(site, probed)):
@@ -87,7 +89,11 @@ def check_data(site: Installation) -> None:
 
 
 def remind_of_secrets(site: Installation) -> None:
-    """Ask for the secrets in use to be stored, and offer their sealed file until that is done."""
+    """Remind the administrators to store the secrets away from the server.
+
+    The "offer" is an encrypted file of the secrets for an administrator to download. It is
+    withdrawn a day after an administrator confirms storing it, or at once if the operator does.
+    """
     secrets = secret_store.load_secrets()
     digest = secret_store.digest(secrets)
     with pymongo.timeout(TIMEOUT_SECONDS):

@@ -89,7 +89,7 @@ def wait_until_served(https: Https, log: Path, since: float) -> None:
 
 
 def _is_served(https: Https) -> bool:
-    """Only the handshake matters: this server need not trust the office's own authority."""
+    """Check that a certificate is served. This server need not trust its issuer."""
     try:
         with sockets.connect(https.address or LOOPBACK, https.port, 5, proxy=None) as stream:
             return bool(sockets.served_certificate(stream, https.host))

@@ -4,6 +4,12 @@
 
 The copy's folder is named after its state, and every change of state is one rename, so each step
 can be interrupted and repeated. The service never serves while a complete copy exists.
+
+upgrade-unusable   partly written or partly deleted
+upgrade-saved      complete
+upgrade-restoring  the live data is deleted, and the copy's entries are being moved into its place
+
+To "settle" is to end an upgrade: delete the copy if the upgrade succeeded, or else restore it.
 """
 
 import os

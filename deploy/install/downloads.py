@@ -60,7 +60,11 @@ def require_servers(source: Path, settings: Mapping[str, str]) -> None:
 
 @contextmanager
 def environment(settings: Mapping[str, str]) -> Iterator[None]:
-    """Set the variables for the installers. The shell may name a proxy, but not the servers."""
+    """Change ``os.environ`` for the block, in which the package installers download.
+
+    The shell's proxy variables override ``settings``. Those that replace a server, such as
+    MONGO_URI, come only from ``settings``. A failure with a known cause is raised with advice.
+    """
     before = dict(os.environ)
     variables = outgoing.given(settings) | outgoing.given(before)
     variables |= {name: settings.get(name, "") for name in programs.SETTINGS.values()}
@@ -68,7 +72,7 @@ def environment(settings: Mapping[str, str]) -> Iterator[None]:
         variables["CADDY_PROGRAM"] = "unused"
     try:
         with tempfile.TemporaryDirectory() as folder:
-            # They trust this one file in place of all other authorities.
+            # The installers trust only SSL_CERT_FILE, so it must hold every certificate authority.
             files = trusted_files(variables.get("SSL_CERT_FILE", ""))
             combined = Path(folder, "authorities.pem")
             combined.write_bytes(b"\n".join(file.read_bytes() for file in files))

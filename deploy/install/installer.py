@@ -1,4 +1,9 @@
-"""Install Kindhours on this server, or remove it. A failed installation is undone."""
+"""Install Kindhours on this server, or remove it. A failed installation is undone.
+
+``Changes`` is an ExitStack of undo actions. Each ``callback`` runs, in reverse order, only if the
+block fails before ``pop_all``. ``way_out`` handles the settings for outgoing connections: the proxy
+and the trusted certificate authorities.
+"""
 
 import fcntl
 import os
@@ -144,6 +149,7 @@ def _configure_again(files: Mapping[Path, bytes], report: Report) -> None:
     }
     with Changes() as changes:
         if differing:
+            # Undone from the bottom up: stop, put the earlier files back, start.
             changes.callback(service.start)
             _write_configuration(changes, differing)
             changes.callback(service.stop)
@@ -182,7 +188,7 @@ def start(report: Report) -> None:
 
 def _remove_program() -> None:
     service.stop()
-    if layout.PENDING.exists():
+    if layout.PENDING.exists():  # first complete or undo an interrupted upgrade of the data
         with trial.closed_gate() as gate:
             trial.copy_data("settle", gate)
     if layout.UNIT.exists() and service.has_systemd():

@@ -1,4 +1,10 @@
-"""Choose what an upgrade installs, and place it beside the release in use."""
+"""Choose what an upgrade installs, and place it beside the release in use.
+
+An upgrade brings new source code, newer "programs" (Python and servers such as MongoDB), or both. A
+bundle carries its programs, and a git clone carries none. ``with_latest`` means that they are
+downloaded from the "channel": conda-forge or its mirror. For example, if the source is unchanged
+but the channel has a patched nginx, the installed source is placed again with the latest programs.
+"""
 
 import hashlib
 import json

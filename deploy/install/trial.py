@@ -1,6 +1,10 @@
 """Run a release on the installation's data while the service waits and nobody can reach it.
 
-Every process that is started here ends with this one, and keeps the gate closed until it has.
+An upgrade tries the new ("pending") release this way. The "gate" is a lock file that the service
+must acquire before it starts, so the gate is closed while the upgrade holds the lock.
+
+Every child process ends when this one does. A child that is given ``gate`` inherits the lock, so
+even if the upgrade is killed, the service waits until that child has exited.
 """
 
 import fcntl

@@ -3,6 +3,10 @@
 The new release migrates and verifies the data in private, while the service waits at the gate.
 Switching the ``current`` link is the one step that commits. However the upgrade ends, the gate
 opens, and the service puts back the copy of the data unless that step was taken.
+
+The gate is a lock file that the service must acquire before it starts (see trial.py). The
+``pending`` link names the new release until its upgrade is completed or undone. A finding is an
+inconsistency that ``kindhours verify`` reports; ``tolerated`` is how many the data had before.
 """
 
 from collections.abc import Sequence

@@ -1,4 +1,10 @@
-"""The installed ``kindhours`` command: load the settings, drop root and run the release."""
+"""The installed ``kindhours`` command: load the settings, drop root and run the release.
+
+The installer writes ``SCRIPT`` to disk as that command, and it calls ``main``. An upgrade locks the
+file ``layout.GATE``: ``kindhours run`` then waits, and other commands fail, except ROOT_COMMANDS.
+
+The "way out" is the settings for outgoing connections: the proxy and the trusted authorities.
+"""
 
 import os
 import stat
@@ -50,7 +56,7 @@ def main(arguments: list[str]) -> None:
         environment = way_out.without(os.environ) | settings
     command = [str(Path(__file__).parents[2] / "kindhours"), *arguments]
     if os.geteuid() == 0 and name not in layout.ROOT_COMMANDS:
-        if name == "restore":
+        if name == "restore":  # open its files as root: the service's user may have no access
             command[2:] = map(open_for_child, command[2:])
         if arguments[:3] == ["secrets", "export", "-"] and stat.S_ISREG(os.fstat(1).st_mode):
             os.fchmod(1, 0o600)  # the shell created the file for all to read

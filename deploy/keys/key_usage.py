@@ -46,7 +46,9 @@ def count_key_usage(database_of: DatabaseOf) -> dict[str, KeyUsage]:
     """Return the record counts for each key setting."""
     people = database_of("volunteers")["people"]
     signing = database_of("hours")["signing_keys"]
+    # A blind index, the keyed hash by which an ID number is looked up, starts with "<version>:".
     versions = {"$map": {"input": "$identity.indexes", "in": {"$split": ["$$this", ":"]}}}
+    # Setting -> (collection, expression for the key version, pipeline stages that prepare it).
     sources: dict[str, tuple[Any, Any, list[Document]]] = {
         "IDENTITY_KEYS": (people, "$identity.key_version", []),
         "BLIND_INDEX_KEYS": (

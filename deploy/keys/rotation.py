@@ -1,4 +1,13 @@
-"""Rotate keys in safe steps, with a restart of the services after each step."""
+"""Rotate keys in safe steps, with a restart of the services after each step.
+
+No progress is stored: the secrets themselves show which step is next.
+
+- A data key goes from "1:old" to "2:new,1:old", and to "2:new" once no record uses the old one.
+  Backup keys are only added to.
+- For tokens, the new public key is added while its private key waits in ``NEXT``. Then the new key
+  signs, and finally the old public key is removed.
+- The code secret is replaced, and the old one stays valid in ``BEFORE`` until the second step.
+"""
 
 import re
 from collections.abc import Mapping

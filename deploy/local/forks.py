@@ -80,6 +80,7 @@ class Fork(Process):
             return
         lines = Path(f"/proc/{self.pid}/status").read_text(errors="replace").splitlines()
         status = dict(line.split(":", 1) for line in lines)
+        # State "S" is asleep and "T" stopped. A process that wakes raises its count of switches.
         switches = int(status.get("voluntary_ctxt_switches", 0))  # 0 if the kernel does not count
         state = status["State"].split()[0]
         waiting = state == "T" or (state == "S" and switches > 0)

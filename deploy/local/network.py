@@ -95,6 +95,7 @@ def read(values: Mapping[str, str], *, lan: bool = False) -> Network:
 def own_addresses() -> list[str]:
     """Return this machine's IPv4 addresses except loopback, the default route's first."""
     routes = [line.split() for line in _ROUTES.read_text().splitlines()[1:]]
+    # The columns start with the interface and the destination, which is zero for a default route.
     preferred = {route[0] for route in routes if route[1] == "00000000"}
     states = psutil.net_if_stats()
     candidates = [

@@ -87,6 +87,7 @@ def remove_broker_plugins(prefix: Path) -> None:
 
 
 def _is_installed(prefix: Path) -> bool:
+    """Look for the marker file that an installation writes last."""
     return (prefix / "whole").exists()
 
 

@@ -1,4 +1,9 @@
-"""Start, supervise and stop the complete system on this machine."""
+"""Start, supervise and stop the complete system on this machine.
+
+A ``Template`` is a fork server: it imports the shared code once, and the web or worker processes
+are forked from it. The optional "waiting room" is a page that nginx shows on the public port until
+``admit_visitors``. Meanwhile the real site is served on a private port.
+"""
 
 import os
 import shutil

@@ -131,6 +131,7 @@ class Supervisor:
                 if time.monotonic() >= next_inspection:
                     next_inspection = time.monotonic() + INSPECT_SECONDS
                     self._inspect()
+        # Outlive the children, or the kernel would terminate them all at once, out of order.
         while any(entry.process.alive for entry in self._entries.values()):
             time.sleep(_POLL_SECONDS)
 

@@ -122,7 +122,7 @@ def _die_with(parent: int) -> None:
 
 
 def _record_exit_code(path: str) -> None:
-    """Return in a further child. This process waits for it, writes its exit code and ends."""
+    """Fork, and return only in the child. The parent writes the child's exit code and exits."""
     parent = os.getpid()
     if child := os.fork():
         _, status = os.waitpid(child, 0)

@@ -2,6 +2,10 @@
 
 A journal is one ledger transaction: a credit of hours or its reversal. A chain is the journals of
 one attendance, in order. A back-entry records hours afterwards, without a check-in.
+
+An interval is an attendance's check-in and check-out; a correction raises its ``revision``. Merging
+duplicate profiles moves journals to another volunteer, so both sides are compared ``by_origin``:
+under the volunteer for whom they were first written. ``merged_ids`` marks a merge's journals.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Set

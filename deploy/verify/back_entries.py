@@ -45,7 +45,11 @@ def proofs(databases: Databases) -> dict[str, Document]:
 
 
 def find_batch_faults(databases: Databases, files: Mapping[str, Document]) -> Iterator[str]:
-    """Yield the batches that have lost a photo. Each line names only the first."""
+    """Yield a fault for each lost photo of a batch: back-entries that were submitted together.
+
+    The entries name only the first photo as their proof, and that one is checked with them. So only
+    batches with several photos are read here.
+    """
     query = {"photos.1": {"$exists": True}}
     for batch in databases.hours["back_entry_batches"].find(
         query, ["photos"], session=databases.session

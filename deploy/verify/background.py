@@ -2,6 +2,9 @@
 
 It checks what has changed since the checkpoint, or everything if there is none. An event that is
 still being processed looks like a fault, so a finding counts only if a second reading repeats it.
+
+The checkpoint is the point up to which the data is verified. The ``target`` is the next checkpoint:
+the first attempt fixes it, and later attempts skip the checks that have passed since then.
 """
 
 import os
@@ -36,12 +39,13 @@ def run_attempt(databases: Databases, clock: Clock, pause: Callable[[], None]) -
     scoped = replace(databases, scope=find_scope(databases, checkpoint, now))
     failed = set[str]()
     has_passed = True
+    # The broker's URI can be empty, because the checks that need it are skipped.
     for invariant, checks in list_checks(scoped, "", Evidence(since=since)).items():
         for check in checks:
             name = f"{check.func.__module__}.{check.func.__name__}"
             if name in state.get("passed", ()) or check.func in _WATCHED_EVERY_MINUTE:
                 continue
-            if first := check():
+            if first := check():  # a check returns its findings, so an empty list is a pass
                 pause()
             if not (second := first and check()):
                 status.record_passed(database, name)

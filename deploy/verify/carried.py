@@ -1,4 +1,12 @@
-"""Check the balances that imports carried into wallets against those that were approved."""
+"""Check the balances that imports carried into wallets against those that were approved.
+
+An import of earlier hours can include a volunteer's time credits from another system. A "group" is
+one volunteer's rows in one import, and its ``bank`` holds the minutes deposited and spent there. A
+"carry" is the ledger transaction (journal) that puts them into the wallet, stored as "purse".
+
+A "chain" is one group's journals: carry:<volunteer id>:<import id>-000, -001 and so on. Even
+numbers are carries, and odd ones reverse them. The chain of a reversed import ends in ``is_final``.
+"""
 
 from collections.abc import Iterator
 from itertools import groupby
@@ -63,6 +71,7 @@ def _groups(databases: Databases) -> Iterator[tuple[str, Document]]:
 
 
 def _chains(databases: Databases) -> Iterator[tuple[str, list[Document]]]:
+    # ";" follows ":" in ASCII, so this range is every id that starts with "carry:".
     query = {"_id": {"$gt": "carry:", "$lt": "carry;"}}
     journals = databases.hours["currency_journals"].find(
         query | databases.scope.of_volunteers("carried.volunteer_id"), session=databases.session

@@ -1,4 +1,12 @@
-"""Find what has changed since a checkpoint, from the event histories and the ledgers' blocks."""
+"""Find what has changed since a checkpoint, from the event histories and the ledgers' blocks.
+
+A checkpoint says how far the data is verified: a time for events, and the last block ("head") of
+each hash chain of the ledgers. A block lists journals, which are ledger transactions.
+
+An "issuer" is the monthly account from which an organisation credits hours, such as
+issued:<organisation id>:2026-03. A "volume" is the month under which a journal is indexed, such as
+202603. ``has_moves`` means that an organisation may have moved in the tree.
+"""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -43,6 +51,7 @@ def take_checkpoint(databases: Databases, now: datetime, previous: Checkpoint | 
         outboxes = import_module(f"services.{service}.store").OUTBOXES
         for collection in outbox.list_pending_collections(databases.of(service), outboxes):
             for record in outbox.pending(databases.of(service), collection, 1):
+                # An event id starts with its Unix time, in eight hexadecimal digits.
                 seconds = min(int(entry["id"][:8], 16) for entry in record[outbox.FIELD])
                 at = min(at, datetime.fromtimestamp(seconds, UTC))
     if previous and previous.at <= now:
@@ -106,7 +115,10 @@ def _with_merged_profiles(databases: Databases, people: set[str]) -> list[str]:
 
 
 def _volumes_of(months: Iterable[str]) -> list[int]:
-    """Include the months before and after: accounts follow local months, and volumes UTC."""
+    """Return the volumes that can hold these months' journals, and that of imported hours.
+
+    Accounts follow local months and volumes UTC, so "2026-01" gives 202512, 202601 and 202602.
+    """
     numbers = {int(month[:4]) * 12 + int(month[5:]) - 1 for month in months if month[4:5] == "-"}
     near = {number + step for number in numbers for step in (-1, 0, 1)}
     return [IMPORTED_VOLUME, *sorted(number // 12 * 100 + number % 12 + 1 for number in near)]

@@ -2,6 +2,10 @@
 
 Time credits (stored as "currency") are spendable minutes earned by volunteering. A journal is one
 double-entry transaction between wallets (stored as "purses"). ``verifier`` lists the invariants.
+
+A "credit" here is a journal of the hours ledger. An earning names its credit in ``refers`` and has
+the id earn:<credit id>. It moves minutes to the volunteer from the organisation's "minted:" wallet,
+which may therefore be negative.
 """
 
 from collections import Counter
@@ -148,6 +152,8 @@ def _sums(group: Iterator[Document]) -> Counter[str]:
         )
         if kind in _EARNED:
             totals.update(earned=minutes, reversals=kind != "earn")
+        # Usually minutes coming in are received, and those going out are spent. A _RETURNING kind
+        # undoes a transfer: going out it lowers "received", and coming in it lowers "spent".
         elif into is (kind not in _RETURNING):
             totals.update(received=minutes)
         else:

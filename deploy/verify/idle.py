@@ -43,6 +43,7 @@ def _counts_match(databases: Databases, amqp_uri: str) -> bool:
     of_events = {"kind": {"$nin": KINDS_WITHOUT_EVENT}}
     if databases.notifications["messages"].count_documents(of_events) < events:
         return False
+    # Each check-out is either credited, or held until its volunteer's identity is confirmed.
     chains = _count_published(databases.hours, ["hours.hours_credited"])
     held = databases.hours["unidentified"].count_documents({})
     return chains + held >= _closed_intervals(databases)

@@ -1,6 +1,8 @@
 """Check imported hours against the rows that were approved (invariants I1 to I3).
 
 A group is one volunteer's rows in one import. A chain is the journals of one row, in order.
+A journal is one ledger transaction. Credits and reversals alternate, so ``chain[::2]`` is the
+credits. A credit is "withheld" if a merge of duplicate profiles moved it with zero minutes.
 """
 
 from collections.abc import Iterator

@@ -101,6 +101,8 @@ def _find_overlaps(volunteer_id: str, active_credits: Iterable[Document]) -> Ite
 
 def _attended_minutes(credit: Document) -> int:
     """Return a credit's minutes without the travel time and rounding up that its rules allow."""
+    # ``held`` minutes await approval, and ``overlap`` minutes are covered by other credits.
+    # Rounding to the nearest ``step`` adds at most half a step.
     rules = credit["rules"]
     window = credit["window"]
     travel = min(credit.get("travel", 0), rules.get("travel", 0))
@@ -164,6 +166,7 @@ def imported_totals(
         {"$match": IMPORTED | in_scope},
         {"$set": {"attendances": _IMPORTED_ATTENDANCES}},
         {"$unwind": "$lines"},
+        # ";" follows ":" in ASCII, so this range is every account that starts with "<kind>:".
         {"$match": {"lines.account": {"$gte": f"{kind}:", "$lt": f"{kind};"}}},
         {"$group": {"_id": "$lines.account", **sums}},
         {"$sort": {"_id": 1}},

@@ -1,6 +1,10 @@
 """Check that events, inbox messages and totals match the stored records (invariant I6).
 
-A journal is one ledger transaction: a credit of hours or its reversal.
+A journal is one ledger transaction: a credit of hours or its reversal. A message is an entry in a
+volunteer's inbox, and its ``kind`` is its event's type without the service's name.
+
+A merge joins two profiles of one person and can be undone. What it moves names the original profile
+in ``merged_from``, and the ledger events that it causes have ``merged_ids``.
 """
 
 from collections.abc import Iterator

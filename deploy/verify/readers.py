@@ -133,7 +133,8 @@ def journals(
 ) -> Iterator[tuple[str, Chains]]:
     """Yield (volunteer_id, journals by attendance), ordered by volunteer.
 
-    A merge splits a chain between volunteers. ``by_origin`` yields it whole, for the first one.
+    Merging duplicate profiles leaves one attendance's journals under several volunteer ids.
+    ``by_origin`` yields them together, under the volunteer for whom they were first written.
     ``match`` replaces the scope's filter.
     """
     match = databases.scope.journals if match is None else match
@@ -183,6 +184,7 @@ def attendances(databases: Databases) -> Iterator[tuple[str, dict[str, Document]
     Each interval gains its shift_id. Excludes back-entries, which the roster only mirrors from the
     hours service, and learners, who earn no hours.
     """
+    # After a merge of profiles, ``attendance_origins`` maps attendance ids to original volunteers.
     origins = {"$objectToArray": "$attendance_origins"}
     own = {"$filter": {"input": origins, "cond": {"$eq": ["$$this.k", "$intervals.attendance_id"]}}}
     ordered = databases.activities["sign_ups"].aggregate(

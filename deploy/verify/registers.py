@@ -1,4 +1,17 @@
-"""Check the figures behind registers, plans and reports against the hours ledger."""
+"""Check the figures behind registers, plans and reports against the hours ledger.
+
+The registers service stores "fact rows" in ``lines``, and their monthly totals (the "rollup") in
+``months``. In a fact row:
+
+what     the type of fact; "presence" is attendance, and ``people`` counts the attendances
+who      the volunteer
+path     the ids from the top of the tree down to the organisation, as "/id/id/"
+day      the local date; imported hours may have only a month or a year
+journal  the ledger transaction, only for imported hours
+fen      money, in hundredths of a yuan
+
+A row with ``for`` but no ``what`` is stored but not counted.
+"""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -108,6 +121,7 @@ def _account(row: Document) -> str:
 @check("I6")
 def check_rollups(databases: Databases) -> Iterator[str]:
     """Check that the monthly totals equal a recount of the fact rows."""
+    # "2026-03-05" and "2026-03" are totalled under "2026-03-01", and "2026" under "2026".
     year, month = ({"$substrBytes": ["$day", *span]} for span in ((0, 5), (5, 2)))
     first_day = {"$cond": [{"$eq": [month, ""]}, year, {"$concat": [year, month, "-01"]}]}
     key_parts = ["$what", "|", "$kind", "|", "$path", "|", first_day]
@@ -131,6 +145,7 @@ def _rollup_filter(scope: Scope) -> Document:
     """Return the filter for both the rows and the rollup. Only attendance is narrowed."""
     if scope.months is None:
         return {}
+    # The two ranges mean "not presence". "~" sorts after "-", so a span covers its whole month.
     others = [{"what": {"$exists": True, side: "presence"}} for side in ("$lt", "$gt")]
     days = ({"$gte": month, "$lt": f"{month}~"} for month in scope.months)
     return {"$or": [*others, *({"what": "presence", "day": span} for span in days)]}

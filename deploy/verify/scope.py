@@ -1,4 +1,9 @@
-"""The records that a check reads: all of them, or those that have changed since a checkpoint."""
+"""The records that a check reads: all of them, or those that have changed since a checkpoint.
+
+A journal is one ledger transaction. Its "volume" is the month under which it is indexed, such as
+202603, or 0 for imported hours. The methods return MongoDB filters, which are empty if everything
+is in scope.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -48,7 +53,7 @@ class Scope:
 
     @property
     def journals(self) -> Document:
-        """A filter for the volunteers' journals, however old."""
+        """A filter for the volunteers' journals, however old. The range covers every volume."""
         return self.of_volunteers() and {
             "volume": {"$gte": IMPORTED_VOLUME},
             **self.of_volunteers(),

@@ -1,6 +1,17 @@
 """Check the running counts behind the overview, Today, totals and the report against a recount.
 
-The series sum everyone's records, so only a check of everything compares them.
+The series sum everyone's records, so only a check of everything compares them. A scope with a
+``checkpoint`` covers only recent changes.
+
+series    one organisation's counts for one year, with the id "<year>|<organisation>"
+slot      a date within a series, such as "0305" for 5 March
+place     a year and an organisation's path in that year, such as "2026/id/id/"
+fact row  one countable fact, such as an attendance, in the registers' collection ``lines``
+history   one volunteer's days of service, by place
+sheet     the sums of the sessions and courses held in a year or a month
+subject   the ledger's amounts for one year of a volunteer, an activity or an organisation
+
+Places and the ids of series, sheets and subjects start with their year, which ``[:4]`` reads.
 """
 
 from collections import Counter

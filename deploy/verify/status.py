@@ -29,7 +29,11 @@ class StoredCheckpoint(TypedDict):
 
 
 class CheckStatus(TypedDict):
-    """The keys from ``target`` on describe a check that has not succeeded yet."""
+    """The stored state. ``checkpoint`` says how far the data is verified.
+
+    The keys from ``target`` on describe a check that has not succeeded yet. When it does, its
+    ``target`` becomes the checkpoint and those keys are removed.
+    """
 
     since: datetime
     checkpoint: NotRequired[StoredCheckpoint]

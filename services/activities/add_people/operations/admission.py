@@ -52,10 +52,13 @@ class PersonLine:
     """A line as ``written``, and the organiser's choice: ``volunteer_id``, or a ``new`` person.
 
     With ``is_adult``, the organiser's word takes the place of a new person's sex and age.
-    ``village_ids`` are the organisations that the village on the line may mean. A ``doubt`` makes
-    the line a question: one about the "name" unless somebody has it, one about "coming" always.
-    ``joined_name`` is that of a group note's entry. A program's line ``is_literal``: it is compared
-    neither with similar names nor with the office's earlier answers.
+    ``village_ids`` are the organisations that the village on the line may mean.
+
+    ``doubt`` makes the organiser decide. With "name", the text may not be a name, which is asked
+    unless a volunteer matches. With "coming", the person may not be coming, which is always asked.
+
+    ``joined_name`` is copied from the entry of a WeChat group note (接龙). A line sent by a program
+    ``is_literal``: it is compared neither with similar names nor with the office's earlier answers.
     """
 
     written: str = ""
@@ -170,6 +173,8 @@ class Admission:
         )
         self._similar_names = SimilarNames(self._directory)
         self._memory = OfficeMemory(activity["organisation_id"], self._directory, context)
+        # New people by id, with the details by which ``_register`` looks for a duplicate. None if
+        # the organiser said that the person is new.
         self._unsaved: dict[str, PersonDetails | None] = {}
         self._previewed_people: list[Document] = []
         self._previewed_places: Counter[str] = Counter()
@@ -217,6 +222,7 @@ class Admission:
         def work(session: ClientSession) -> None:
             if person["_id"] in self._unsaved:
                 self._register(person, session)
+            # A preview rolled back its earlier lines, so take their places again.
             for place_id, taken in self._previewed_places.items():
                 self._store.places.adjust_counts(place_id, session, taken=taken)
             previewed_ids = frozenset(other["_id"] for other in self._previewed_people)
@@ -334,7 +340,7 @@ class Admission:
             self._memory.forget(written)
 
     def _identify_for_key(self, line: PersonLine) -> LineOutcome:
-        """Find a volunteer in scope by id or number. A key can neither search nor register."""
+        """Find a volunteer in scope by id or number. An API key cannot search or register."""
         people: list[Document]
         if line.volunteer_id:
             people = [
