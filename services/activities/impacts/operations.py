@@ -1,4 +1,9 @@
-"""Work out what a change of activities means for the people signed up for them."""
+"""Work out what a change of activities means for the people signed up for them.
+
+An *effect* is the result for one sign-up: cancelled, changed or restored. A *seat* is that result
+reduced to person, shift, day and lost minutes. The *impact* is all seats with the people's names,
+which staff see before they confirm. Cancelling a shift of three people gives three seats.
+"""
 
 from collections.abc import Iterable, Sequence
 from datetime import timedelta

@@ -77,6 +77,7 @@ class Screening:
         return sum(at > self.now - WEEK for at in person.get("invited_at", ()))
 
     def _sign_up_obstacle(self, person: VolunteerReplica) -> str | None:
+        """Return why a sign-up would be refused, by checking an unsaved one for each session."""
         for shift in self.sessions:
             row = SignUp(_id="", shift_id=shift["shift_id"], start=shift["start"], end=shift["end"])
             if unmet := self.requirements.unmet(person, row):

@@ -1,6 +1,7 @@
 """Screen, suggest and invite people for a role of a shift, and decline an invitation.
 
 Listing suggested or invited people is logged. Accepting an invitation is an ordinary sign-up.
+To *screen* a person is to look for a reason not to invite her, such as a clash; see ``Screening``.
 """
 
 from collections.abc import Sequence
@@ -261,7 +262,7 @@ def invite_people(
         invited = {row["volunteer_id"] for row in existing if row["command_id"] == command}
         remaining = [key for key in volunteer_ids if key not in invited]
         people, skipped = screen_people(vacancy, remaining, context, session)
-        if invited:
+        if invited:  # a retry: this command has already sent its invitations
             return {"invited": sorted(invited), "skipped": skipped}
         check_open(vacancy, context)
         rows = [

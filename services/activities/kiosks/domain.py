@@ -1,4 +1,13 @@
-"""Records, secrets and rules of kiosks."""
+"""Records, secrets and rules of kiosks: tablets at a venue on which volunteers check in and out.
+
+There are three secrets:
+
+- the *pairing code*, which staff type into the tablet once;
+- the *token*, which the tablet gets in return and sends with each request;
+- a *kiosk code*, which belongs to one volunteer, who types or scans it.
+
+An account's *generation* is a counter. Raising it ends the kiosk code that was issued before.
+"""
 
 import hashlib
 import hmac
@@ -16,7 +25,10 @@ PAIRING_LIFETIME = timedelta(minutes=10)
 MAX_WRONG_CODES = 10
 WRONG_CODES_WINDOW = timedelta(minutes=2)
 MAX_REVOCATION_DELAY = timedelta(hours=24)
-"""Longer than a calendar link's, so that check-in outlasts an outage of other services."""
+"""How outdated this service's copy of the generations may be before kiosk codes are refused.
+
+It is longer than for calendar links, so that check-in outlasts an outage of other services.
+"""
 
 KioskStatus = Literal["waiting", "expired", "active", "paused", "revoked"]
 

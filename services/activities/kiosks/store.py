@@ -1,4 +1,8 @@
-"""The collections ``kiosks``, ``kiosk_codes`` and ``kiosk_attempts``."""
+"""The collections ``kiosks``, ``kiosk_codes`` and ``kiosk_attempts``.
+
+A *kiosk* is a venue's check-in tablet, and a *kiosk code* is the digits that identify a volunteer
+to it. Each code is stored twice: encrypted, to show it again, and hashed, to find its owner.
+"""
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime
@@ -104,7 +108,7 @@ class KioskCodes:
         return _decrypt(row, keys) if row else None
 
     def get_state(self, volunteer_id: str, generation: int, keys: Sequence[bytes]) -> CodeState:
-        """Return the code as it stands in this generation of the account."""
+        """Return the code, which has ended if the account's ``generation`` has risen since."""
         row = self.get(volunteer_id)
         if row and row.get("generation", 0) < generation:
             return CodeState(None, has_ended=True)

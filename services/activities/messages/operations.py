@@ -54,6 +54,8 @@ def send_message(message: SendMessage, *, context: Context) -> Document:
     messages_domain.check_can_message(activity, message.shift_id)
     rows = _find_recipients(message, context.store)
     unreachable = context.store.people.count_unclaimed(row["volunteer_id"] for row in rows)
+    # ``turn`` numbers an activity's messages of one day, under a unique index. If a concurrent
+    # message takes the number, count again, so that the daily limit holds.
     for _ in range(_ATTEMPTS):
         record = _build_record(message, message_id, len(rows), context)
         record["unreachable"] = unreachable

@@ -75,6 +75,7 @@ def _get_editable_news(news_id: str, by: Identity, context: Context) -> Document
 
 
 def _new_news_item(news_id: str, by: Identity) -> Document:
+    """Start an item that belongs to the highest organisation which the caller coordinates."""
     path = min(by.paths("coordinator"), key=len)
     organisation_id = path.strip("/").rpartition("/")[2]
     return {
@@ -88,6 +89,7 @@ def _new_news_item(news_id: str, by: Identity) -> Document:
 def change_picture(slot: str, data: bytes | None, *, by: Identity, context: Context) -> None:
     """Store the uploaded ``data``, or restore the default if it is None.
 
+    ``slot`` is "front" for the home page's banner, or "kind/<activity kind>".
     Requires a coordinator of the root organisation. Raises OutOfScope, NoPhoto, PhotoTooLarge,
     NotAPhoto.
     """

@@ -33,6 +33,7 @@ from shared.web.schemas import Input, Instant, Prose, Text
 
 _MAX_PUBLIC_NEWS = 30
 _PAGE_SIZE = 10
+# Width and height in pixels, and the size in bytes to stay within.
 _CARD = PreviewSize(144, 144, 2_500)
 _COVER = PreviewSize(640, 280, 16_000)
 _WHOLE = PreviewSize(640, 640, 28_000, is_cropped=False)
@@ -243,6 +244,7 @@ def _add_image_route(routes: Pages, context: Context) -> None:
 
         def act() -> None:
             place = form.load(PicturePage())["place"]
+            # "ours" is the name of the button that restores the default.
             data = None if "ours" in request.form else _read_upload()
             change_picture(place, data, by=current(), context=context)
 

@@ -1,4 +1,9 @@
-"""Close a duty for a period, and reopen it."""
+"""Close a duty for a period, and reopen it.
+
+A *closure* is a range of days, such as a week of repairs, in which a duty (值班) has no shifts.
+``consent`` is the effect on volunteers that the caller has accepted. If the real effect differs,
+ImpactNotConfirmed is raised and nothing is saved.
+"""
 
 from datetime import date, timedelta
 

@@ -1,7 +1,13 @@
-"""Confirm a month's draft.
+"""Confirm a month's draft of a duty (值班): turn the planned changes into sign-ups and messages.
 
-One transaction checks it again, writes the sign-ups and each person's one event, and clears the
-draft. An interrupted confirmation has therefore sent either everything or nothing.
+A *cell* is one role of one shift, and a *seat* is a person in it. The *draft* is the seats to add
+and remove, stored as *entries* (see ``Entry``). A *standing assignment* drafts a person every week
+or every other week. To *settle* an entry is to keep it after confirmation, no longer as a draft.
+
+For example, a draft takes Li off 4 May and adds Wang. Confirming withdraws Li's sign-up, creates
+Wang's and sends each one message. A seat with a problem, such as a clash, stays in the draft.
+
+One transaction does all of this, so an interrupted confirmation has sent everything or nothing.
 """
 
 from dataclasses import dataclass
@@ -65,7 +71,8 @@ def confirm_month(
 ) -> Confirmed | None:
     """Confirm the seats that have no problem. A retry returns None.
 
-    ``version`` is the draft that the caller saw. Raises DraftChanged, SeatRefused.
+    ``version`` is the ``draft_version`` that the caller saw; None skips that check.
+    Raises DraftChanged, SeatRefused.
     """
 
     def change(month: Month, session: ClientSession) -> Confirmed:
@@ -91,7 +98,7 @@ def confirm_month(
 def _remove(
     leaving: Changes, by: Identity, notices: Notices, transaction: TransactionContext
 ) -> None:
-    """Free the places for the draft first; the waitlist gets those that it leaves."""
+    """Withdraw the sign-ups. Nobody is promoted yet: drafted people go before the waitlist."""
     store = transaction.store
     session = transaction.session
     name = organiser_attribution(by.volunteer_id, store, by.key_name).get("done_by_name")
@@ -120,14 +127,17 @@ def _add(
         except (Conflict, Forbidden) as refusal:  # changed since the month was loaded
             texts = {language: refusal.word_for_staff().text(language) for language in ("zh", "en")}
             raise SeatRefused(field=None, name=seat.name, day=cell.day, **texts) from refusal
-        pending.extra["summarised"] = True
+        pending.extra["summarised"] = True  # ``notices`` sends one message for all shifts instead
         row = save_prepared(pending, 1, context, bookings)
         notices.add("added", row, cell.activity, cell.shift)
     bookings.flush()
 
 
 def _clear_draft(month: Month, context: Context, session: ClientSession) -> None:
-    """Keep the seats with a problem, with their exchanges, and settle what lasts."""
+    """Delete the draft entries that were carried out, and settle those that still have an effect.
+
+    An addition with a problem stays in the draft, as does the rest of its swap or replacement.
+    """
     waiting = {(cell.id, seat.volunteer_id) for cell, seat in month.changes() if seat.problem}
     kept = [
         entry
@@ -167,6 +177,7 @@ def _trace_imported(done: list[Entry], month: Month) -> list[Entry]:
 
 
 def _settle_standing(standing: Entry, key: str) -> Entry:
+    """Confirm the start or end of a standing assignment that month ``key`` (YYYY-MM) drafted."""
     stops = dict(standing.get("stops", {}))
     last_day = min(filter(None, (standing["last_day"], stops.pop(key, None))), default=None)
     month = None if standing["month"] == key else standing["month"]
@@ -174,7 +185,10 @@ def _settle_standing(standing: Entry, key: str) -> Entry:
 
 
 def _holds_off(removal: Entry, month: Month) -> bool:
-    """Return whether a removal ended no sign-up, so that only it keeps her from being drafted."""
+    """Return whether a removal must be kept to stop its volunteer from being drafted again.
+
+    That is so if she was only drafted: no withdrawn sign-up then records that she was taken off.
+    """
     cell = month.cells_by_id.get(removal["cell_id"])
     if cell is None:  # its day is dropped, and may come back with its draft
         return False

@@ -1,4 +1,10 @@
-"""Create a duty's days ahead, record which were staffed, and close them."""
+"""Create a duty's days ahead, record which were staffed, and close them.
+
+A duty (值班) is a pattern, such as "Mondays, 09:00-11:30". Each *day* of it is stored as an
+ordinary activity, and days are created a month at a time. Activity lists show only one day of each
+duty, its *lead*; the others are *folded*. A *dropped* day was cancelled by the duty itself, as for
+a holiday, and comes back when the cause in ``dropped_for`` has gone.
+"""
 
 from collections.abc import Iterable, Sequence
 from datetime import date, datetime, time, timedelta
@@ -96,6 +102,7 @@ def create_days(
     }
     held = [shift for day in days if day["status"] == "published" for shift in day["shifts"]]
     calendar = store.calendar.days()
+    # New days copy some settings from the existing ones, which serve as their models.
     models = store.duties.list_day_settings(duty["_id"])
     if models:
         common |= inherited_charge(models[-1], duty["person_in_charge_id"])

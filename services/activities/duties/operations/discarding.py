@@ -1,4 +1,10 @@
-"""Discard a month's draft, with whatever it has drafted in later months."""
+"""Discard a month's draft, with whatever it has drafted in later months.
+
+The *draft* is a duty's unconfirmed changes, stored as entries (see ``Entry``). It can reach beyond
+its month. Taking Li off "every Monday from 10 May" gives her weekly (*standing*) assignment a
+*stop*, which is a drafted last day, and drafts her removal from the Mondays confirmed in June.
+Discarding May's draft deletes both. A ``key`` is a month as YYYY-MM.
+"""
 
 from datetime import date
 
@@ -56,7 +62,7 @@ def _without_stop(standing: Entry, key: str) -> Entry:
 def _measure(
     month: Month, drafted: list[Entry], resumed: list[Entry], by: Identity, context: Context
 ) -> Impact:
-    """Seat each month without the draft, and return the changes that are gone."""
+    """Return the drafted changes that would be lost. Leaves ``month`` seated without the draft."""
     later_keys = {entry["month"] for entry in drafted if entry.get("drafted_in") == month.key}
     if resumed or any(entry["kind"] == "standing" for entry in drafted):
         later_keys.update(_list_later_keys(month))

@@ -1,4 +1,14 @@
-"""Edit a month's draft. Each edit touches only its own seats, so two editors lose nothing."""
+"""Edit a month's draft of a duty (值班): the changes of which nobody has been notified yet.
+
+- A *cell* is one role of one shift, and a *seat* is a person in it.
+- A *slot* is the same cell in every week, such as Monday mornings at the front desk.
+- The draft is stored as *entries*. An addition or removal concerns one cell, and a *standing
+  assignment* puts a person into a slot every week or every other week.
+- An *exchange* (``cover``) is a one-off swap, replacement or move; see exchanges.py.
+
+For example, assigning Li to a Monday "once" stores an addition, and "weekly" a standing assignment.
+Each edit touches only its own seats, so two editors do not overwrite each other.
+"""
 
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -96,7 +106,8 @@ def find_cell(month: Month, shift_id: str, role_id: str | None) -> Cell:
 def assign(request: SeatRequest, repeat: Repeat, *, context: Context) -> None:
     """Draft a person into a cell, or keep her in it, and make her one of the duty's people.
 
-    A clash is no refusal but the seat's problem, because learning of it is a logged look-up.
+    A clash with another shift raises nothing. It becomes the seat's ``problem``, because staff may
+    learn that somebody is busy only where that is written to the access log.
     Raises UnknownPerson, CellFull, the errors of find_cell and those of ``Month.find_refusal``.
     """
     key = request.volunteer_id
@@ -108,9 +119,11 @@ def assign(request: SeatRequest, repeat: Repeat, *, context: Context) -> None:
         seat = cell.find_seat(key)
         if key not in month.members and not seat:
             require_in_scope(month.people.get(key), by, "volunteer_id")
+        # Assigning her cancels her drafted removal from this cell, and any exchange behind it.
         removals = month.list_drafted("removal", key, cell)
         undone = _with_their_exchanges(removals, month)
         if not (seat and seat.takes_place):
+            # Check for room with that exchange undone, but with her still out of the cell.
             month.reseat(
                 [entry for entry in month.entries if entry not in undone or entry in removals]
             )
@@ -125,6 +138,7 @@ def assign(request: SeatRequest, repeat: Repeat, *, context: Context) -> None:
         cover = [entry for entry in additions if "exchange_id" in entry]
         entries.delete([*undone, *(entry for entry in additions if entry not in cover)], session)
         month.reseat([entry for entry in month.entries if entry not in undone])
+        # No addition is needed if the new standing assignment, an exchange or a sign-up seats her.
         is_covered = repeat != "once" and not month.has_left(key, cell)
         if not (is_covered or cover or (seat and seat.sign_up_id)):
             new.append(build_change("addition", month, key, cell, context))
@@ -181,7 +195,7 @@ def require_removable_seat(month: Month, volunteer_id: str, cell: Cell) -> Seat:
 
 
 def _needs_removal(month: Month, volunteer_id: str, cell: Cell) -> bool:
-    """Return whether she would still have the cell once her standing assignment has stopped."""
+    """Return whether the volunteer would keep the cell once her standing assignment stops."""
     seat = cell.find_seat(volunteer_id)
     if seat is None or month.list_drafted("removal", volunteer_id, cell):
         return False
@@ -197,7 +211,10 @@ def _later_months(month: Month, by: Identity, context: Context) -> list[Month]:
 def _stop_standing(
     month: Month, volunteer_id: str, cell: Cell, context: Context, session: ClientSession
 ) -> list[Entry]:
-    """Return the person's standing assignments to the cell's slot, ended before its day."""
+    """Return the person's standing assignments to the cell's slot, ended before its day.
+
+    The caller saves them. One that this month drafted and that would never apply is deleted here.
+    """
     day = cell.day.isoformat()
     stopped = []
     for entry in month.entries_of("standing", volunteer_id):

@@ -1,4 +1,9 @@
-"""Create, edit and end a duty. An edit applies from a day on, to the days that have not started."""
+"""Create, edit and end a duty. An edit applies from a day on, to the days that have not started.
+
+A duty (值班) is a weekly pattern of shifts at one place, and each of its *days* is an activity.
+Its settings can differ by *period*: after "three places from 1 June", May still has two.
+``consent`` is the effect on volunteers that the caller has accepted; see ``Consent``.
+"""
 
 from collections.abc import Mapping
 from datetime import date
@@ -127,6 +132,7 @@ def end_duty(
     get_duty(duty_id, by, context)
 
     def revise(old: Duty) -> Duty:
+        # "9999" sorts after every ISO date, and stands for no end.
         return old | {"ends_on": min(old["ends_on"] or "9999", context.today.isoformat())}
 
     revise_duty(duty_id, revise, consent, context)
@@ -157,7 +163,7 @@ def _merge(
     pattern.check_pattern(duty, context.today, context.settings.longest_shift_hours, context.zone)
     if any(duty.get(name) != old.get(name) for name in ("starts_on", "ends_on")):
         pattern.check_last_day(duty, context.today)
-    before = cast(Activity, old)  # they name their person in charge and location alike
+    before = cast(Activity, old)  # a duty has the same keys for person in charge and location
     check_references({**duty, "team_ids": []}, by, context.store, before=before)
     duty["address"] = with_venue_details(duty, before, context.store).get("address", "")
     if not duty["address"]:

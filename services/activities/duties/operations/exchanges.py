@@ -2,6 +2,9 @@
 
 The entries of such an *exchange* share an id. They are confirmed together or not at all, so a swap
 never takes a woman off her shift without giving her the other one.
+
+A *cell* is one role of one shift of a duty, a *seat* is a person in it, and an *entry* is a stored
+draft change. Swapping Li's Monday with Wang's Friday stores two removals and two additions.
 """
 
 from collections.abc import Sequence

@@ -1,7 +1,12 @@
 """Bring a duty's coming days in line with its settings, its closures and the office's calendar.
 
-A day that no longer belongs is *dropped*: cancelled, with its cause. It goes on following the duty,
-and comes back with its people once the cause has gone.
+Each *day* of a duty (值班) is an activity. A day on which the duty is no longer held is *dropped*:
+cancelled, with its cause. It still receives the duty's edits, and comes back with its people once
+the cause has gone. For example, entering 2 May as a holiday drops that day of a duty that skips
+holidays, and deleting the holiday restores it.
+
+A *plan* is the changes to one day, an *effect* is their result for one sign-up, and the *impact* is
+the summary that the caller accepts beforehand (``consent``).
 """
 
 from collections.abc import Callable, Sequence
@@ -113,17 +118,22 @@ def _apply(
     context: Context,
     session: ClientSession,
 ) -> list[str]:
-    """Return the ids of the days on which sign-ups come back."""
+    """Save the duty, update its coming days, create missing ones and notify the people affected.
+
+    Return the ids of the days on which sign-ups come back.
+    """
     store = context.store
     calendar = store.calendar.days()
     if old["person_in_charge_id"] != new["person_in_charge_id"]:
+        # New days get the duty's current person in charge, so create the earlier ones first.
         old = days.create_days_before(old, first_day, context, session)
         new = new | {"months": old["months"]}
     change = DutyChange(old, new, first_day, calendar, context.zone, context.clock())
     plans = _plan_days(store.duties.list_days(old["_id"], change.now, session), change, context)
     edits = _list_edits(plans)
     effects = list_effects(edits, context)
-    # A sign-up that arrives after this check conflicts with _save_day, which repeats both.
+    # A sign-up that arrives after this check conflicts with _save_day's write, so the
+    # transaction is retried and checks again.
     consent.check(lambda: _measure(old, edits, effects, context))
     if changes := {name: value for name, value in new.items() if old.get(name) != value}:
         store.duties.save(old["_id"], cast(Duty, changes), session)
@@ -155,7 +165,10 @@ def _plan_days(own_days: Sequence[Activity], change: DutyChange, context: Contex
 
 
 def _catch_up(day: Activity, context: Context) -> ActivityChanges:
-    """Return what a day that comes back has missed, because only published days follow it."""
+    """Return the updates that a restored day missed, as only published activities get them.
+
+    Its person in charge may have gone, or its organisation may have closed.
+    """
     person = context.store.people.get(day["person_in_charge_id"])
     is_gone = bool(day.get("charge_ended") or (person and person["status"] != "active"))
     changes: ActivityChanges = {"in_charge_gone": is_gone}
@@ -175,7 +188,7 @@ def _measure(duty: Duty, edits: list[Edit], effects: list[Effect], context: Cont
 
 
 def _list_lost_drafts(duty: Duty, edits: list[Edit], context: Context) -> list[SeatImpact]:
-    """Return the drafted seats of the shifts that go. A draft in a full shift stays, marked."""
+    """Return the unconfirmed assignments to the shifts that the edits cancel."""
     store = context.store
     cells = [
         cell
@@ -234,6 +247,7 @@ def _announce(old: Activity, changes: ActivityChanges) -> Announcement | None:
 def _note_effect(
     effect: Effect, notices: Notices, context: Context, session: ClientSession
 ) -> None:
+    """Add the effect to its volunteer's message, and store the requirements that she now fails."""
     row, outcome, day, shift, target = effect
     if outcome == "cancelled":
         notices.add("removed", row, day, shift)

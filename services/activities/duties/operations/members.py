@@ -1,4 +1,10 @@
-"""A duty's people, when each is available, and their leave."""
+"""A duty's people, when each is available, and their leave.
+
+A *member* is one of the people from whom a duty (值班) is staffed. Membership and leave are stored
+as *entries* (see ``Entry``). Putting a newcomer into May's unconfirmed *draft* also makes her a
+member, with May as the entry's ``month``. Confirming the draft *settles* the entry: its ``month``
+becomes None. A *cell* is one role of one shift.
+"""
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
@@ -125,12 +131,13 @@ def list_everyone(duty: Duty, by: Identity, context: Context) -> list[str]:
     host = context.store.copies.final_successor(duty["organisation_id"])
     is_reached = host is not None and by.reaches("organiser", host["path"])
     path = host["path"] if host and is_reached else duty["organisation_path"]
+    # One extra row may be the caller, and the other shows that there are too many.
     people = context.store.duties.list_active_people([path], None, MAX_PEOPLE + 2)
     return [row["_id"] for row in people if row["_id"] != by.volunteer_id][: MAX_PEOPLE + 1]
 
 
 def add_members(message: AddMembers, *, context: Context) -> int:
-    """Return how many were new. Raises UnknownPerson, UnknownTeam, TooManyMembers."""
+    """Add the people, and count the new ones. Raises UnknownPerson, UnknownTeam, TooManyMembers."""
     store = context.store
     by = message.by
     duty = get_editable(message.duty_id, by, context)
@@ -165,6 +172,7 @@ def change_member(
     def change(month: Month, session: ClientSession) -> None:
         member = require_member(month, volunteer_id) | fields | {"month": None}
         entries = month.entries_of("member", volunteer_id)
+        # A merge of profiles leaves several entries. The edited one overrides the others.
         if other_ids := [entry["_id"] for entry in entries if entry["_id"] != member["_id"]]:
             member["replaces"] = other_ids
         context.store.duty_entries.put([member], session)
@@ -173,7 +181,10 @@ def change_member(
 
 
 def remove_member(duty_id: str, volunteer_id: str, by: Identity, *, context: Context) -> None:
-    """End her standing assignments and drafted shifts. Confirmed ones stay. Raises NotAMember."""
+    """Remove a member with her leave, standing assignments and drafted shifts.
+
+    Her confirmed shifts stay. Raises NotAMember.
+    """
 
     def change(month: Month, session: ClientSession) -> None:
         require_member(month, volunteer_id)
@@ -185,7 +196,7 @@ def remove_member(duty_id: str, volunteer_id: str, by: Identity, *, context: Con
 def record_leave(
     duty_id: str, volunteer_id: str, period: tuple[date, date], by: Identity, *, context: Context
 ) -> Entry:
-    """Record leave, which drafts the removal of her shifts in it. No reason is stored.
+    """Record a member's leave, which drafts the removal of her shifts in it. No reason is stored.
 
     Raises NotAMember, LeavePeriodInvalid.
     """
@@ -205,12 +216,13 @@ def record_leave(
 
 
 def cancel_leave(duty_id: str, leave_id: str, by: Identity, *, context: Context) -> Returned:
-    """Delete the leave, and draft her back into the shifts that it took. Raises NoSuchLeave."""
+    """Delete the leave, and draft its member into the shifts that it took. Raises NoSuchLeave."""
 
     def change(this_month: Month, session: ClientSession) -> Returned:
         leave = _require_leave(duty_id, leave_id, context)
         returned = Returned()
-        eve = date.fromisoformat(leave["first_day"]) - timedelta(days=1)  # of a night shift
+        # A night shift that starts on the day before also overlaps the leave.
+        eve = date.fromisoformat(leave["first_day"]) - timedelta(days=1)
         first = max(eve, context.today).replace(day=1)
         while first.isoformat() <= (leave["last_day"] or ""):
             month = load_month(this_month.duty, first, by, context)
@@ -223,7 +235,7 @@ def cancel_leave(duty_id: str, leave_id: str, by: Identity, *, context: Context)
 
 
 def _give_back(leave: Entry, month: Month, returned: Returned, context: Context) -> list[Entry]:
-    """Return the additions for the month's shifts that this leave took, and count them."""
+    """Return the additions for the shifts that this leave took, and count them in ``returned``."""
     key = leave["volunteer_id"]
     taken = [
         cell

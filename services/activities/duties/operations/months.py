@@ -1,4 +1,10 @@
-"""Load a month of a duty or a weekly series for a caller, and change it under the duty's lock."""
+"""Load a month of a duty or a weekly series for a caller, and change it under the duty's lock.
+
+A duty (值班) has a stored record, from which one activity per day is created. A weekly series is
+only a set of repeated activities, so ``find_duty`` builds a partial ``Duty`` for it. ``first`` is
+the first day of the month. A *cell* is one role of one shift, a *seat* is a person in it, and a
+*gap* is a free place that none of the duty's people can take.
+"""
 
 from collections.abc import Callable, Collection, Iterable
 from datetime import date, datetime, time
@@ -38,7 +44,7 @@ def find_duty(duty_id: str, context: Context) -> Duty:
     """Return the duty, or describe the weekly series with this id. Raises NoSuchDuty."""
     if duty := context.store.duties.get(duty_id):
         return duty
-    first = context.store.activities.get(duty_id)
+    first = context.store.activities.get(duty_id)  # a series has the id of its first activity
     if first and context.store.series.find_series_id(first) != duty_id:
         raise NoSuchDuty()
     if first is None or first["status"] == "draft":
@@ -120,7 +126,7 @@ def change_month(
 
 
 def is_too_far_ahead(first: date, context: Context) -> bool:
-    """Return whether a duty has no shifts yet in the month that starts on this day."""
+    """Return whether the month that starts on this day is too distant for a duty to get shifts."""
     return first > pattern.add_months(context.today, pattern.MONTHS_AHEAD)
 
 

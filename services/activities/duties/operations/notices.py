@@ -42,14 +42,18 @@ class Notices:
     def publish(self, context: Context, session: ClientSession) -> None:
         events = []
         for volunteer_id, items in self._items.items():
-            key = items[0].sign_up_id
+            key = items[0].sign_up_id  # the event goes into this sign-up's outbox
             data = {"duty_id": self._duty["_id"], "volunteer_id": volunteer_id}
             data |= self._describe(items)
             events.append((key, outbox_entry(DutyRosterChanged, key, data, at=context.clock())))
         context.store.sign_ups.push_events(events, session)
 
     def _describe(self, items: list[_Item]) -> JsonDict:
-        """State each day's own address and title. The duty's stand in only where those differ."""
+        """Build one person's event data, with her shifts listed by effect.
+
+        The title and address are those that her days share, or else the duty's. If the addresses
+        differ, each shift that she still has also states its own.
+        """
         going = [item for item in items if item.effect != "removed"]
         addresses = {item.day["address"] for item in going}
         titles = {item.day["title"] for item in items}

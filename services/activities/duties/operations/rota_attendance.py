@@ -1,4 +1,12 @@
-"""Show the past turns of imported rotas on the month's sheet of attendance."""
+"""Pre-fill a month's attendance form from imported rotas.
+
+A *rota* is an office's own list of who is on duty when. Importing one credits no hours: for past
+shifts it stores entries of the kind "listed". The *sheet* is the form on which staff confirm
+attendance, with one tick box (a *place*) per person and shift. A *mark* is an answer that staff
+have already submitted for a place.
+
+If Li was planned for 4 May but the rota names only Wang, Li is unticked and Wang is added, ticked.
+"""
 
 from collections import defaultdict
 from collections.abc import Collection

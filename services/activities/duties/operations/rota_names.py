@@ -1,4 +1,9 @@
-"""Look up a rota's names among the people whom the caller may put on duty."""
+"""Look up a rota's names among the people whom the caller may put on duty.
+
+A *rota* is an office's own duty list, and a *turn* is one name in it with its day. If nobody has a
+name as written, such as 沈姐, staff are asked who is meant. The answer is *remembered* for the
+organisation, and *recalled* in later imports.
+"""
 
 from collections.abc import Sequence
 from functools import cached_property
@@ -41,6 +46,7 @@ class NameSearch:
         unknown = [name for name in names if name not in known][:_MAX_RECALLED]
         recalled = {name: self._memory.recall(_written(name)) for name in unknown}
         remembered = {name: person["_id"] for name, person in recalled.items() if person}
+        # An answer is a volunteer id or a word such as "skip". The length tells them apart.
         answers = (answer for answer in rota["answers"].values() if len(answer) == _ID_LENGTH)
         answered = {answer: self.directory.find_by_id(answer) for answer in set(answers)}
         chosen = {answer: person["_id"] for answer, person in answered.items() if person}
@@ -51,7 +57,7 @@ class NameSearch:
         return RotaPeople(rota, turns, month, people, chosen=chosen, remembered=remembered)
 
     def suggest(self, name: str) -> list[VolunteerReplica]:
-        """Return those whom a name that nobody has may mean, the duty's own people first."""
+        """Return the people whose names resemble an unknown one, the duty's own people first."""
         own = (self._month.people[key] for key in self._month.members)
         people = [person for person in own if _resembles(name, person["name"])]
         people += cast(list[VolunteerReplica], self._similar.find(name))

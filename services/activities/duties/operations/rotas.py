@@ -1,5 +1,11 @@
 """Import a rota into a month, answer its questions, and undo it.
 
+A *rota* is an office's own duty list, as a file or pasted text. It is read into *turns*, each a
+name with its day. To *place* a turn is to put that person on the shift. An unclear turn leads to a
+*question*, such as which of two people named 王芳 is meant. Only answers are stored: each request
+works out the *plan* again, which is what can be placed now and what is still open. Turns of another
+month can be passed on to it, as a *part* that is an import of its own.
+
 Coming shifts go into the draft, and past ones wait on the attendance page. So an import notifies
 nobody and credits nothing. Each change is one transaction under the duty's lock.
 """
@@ -110,6 +116,7 @@ def _place(
         entries.append(build_change("removal", month, row.volunteer_id, row.cell, context))
     for row in plan.additions:
         entries.append(build_change("addition", month, row.volunteer_id, row.cell, context))
+    # The rota names somebody whom the draft removes: cancel that, and keep a trace for an undo.
     for row in plan.reinstated:
         removals = month.list_drafted("removal", row.volunteer_id, row.cell)
         context.store.duty_entries.delete(removals, session)
@@ -180,7 +187,10 @@ def _change_rota(
 def answer_question(
     request: RotaRequest, key: str, value: str, *, person: str = "", context: Context
 ) -> date:
-    """Place what the answer settles, and return the month to show: this one while it asks more.
+    """Save the answer to question ``key``, place the turns that it decides, and return a month.
+
+    The month is the one to show next: the request's, unless the answer passed turns on to another
+    and no question remains. An answer about a name is also remembered for later imports.
 
     ``person`` is a typed name or number in place of a ``value``. With neither, a skipped question
     is asked again. Raises NoSuchRota, QuestionClosed, AnswerUnknown, UnknownPerson, PersonNotFound.
@@ -192,6 +202,7 @@ def answer_question(
     other_month = _find_other_month(request, key, seen, context) if value == rotas.THERE else None
     if other_month:
         load_editable(request.duty_id, other_month, by, context)  # which creates its days
+    # ``change`` reports through these lists, and runs again if its transaction is retried.
     names = []
     shown = [request.first]
 
@@ -265,13 +276,13 @@ def close_list(request: RotaRequest, *, context: Context) -> None:
 
 
 def undo_rota(request: RotaRequest, *, context: Context) -> Result:
-    """Take back an import, and return what it had. Raises NoSuchRota.
+    """Undo an import, and return its entries by the state that they were in. Raises NoSuchRota.
 
     The opposite of a confirmed change is drafted, since its person has been notified. Submitted
     attendance stays.
     """
     entries = context.store.duty_entries
-    results = [Result()]
+    results = [Result()]  # the empty result is for a retried command, which skips ``change``
 
     def change(rota: Rota, month: Month, session: ClientSession) -> None:
         result = sort_entries(rota["_id"], month)
@@ -294,7 +305,7 @@ def undo_rota(request: RotaRequest, *, context: Context) -> Result:
 
 
 def _leave_out_of_source(part: Rota, context: Context, session: ClientSession) -> None:
-    """Let the import that passed on an undone part list it as left out, to be answered again."""
+    """Mark an undone part as skipped in the import that it came from, which can then ask again."""
     key = rotas.question_key("month", part["month"], "")
     for source in context.store.duty_rotas.list_for_month(part["duty_id"], part["read_for"]):
         if id_from(source["_id"], part["month"]) == part["_id"] and key in source["answers"]:

@@ -1,4 +1,8 @@
-"""A month's attendance: the page on which it is confirmed, and its sign-in sheet for the wall."""
+"""A month's attendance: the page on which it is confirmed, and its sign-in sheet for the wall.
+
+Staff confirm a duty's attendance afterwards, for the weeks that they tick. ``Sheet`` is the data
+of that form, with one *place* per person and shift. The printed sign-in sheet uses the same data.
+"""
 
 from collections import defaultdict
 from datetime import date, datetime, timedelta
@@ -189,7 +193,11 @@ def _build_weeks(shifts: list[ShiftView], form: SheetForm) -> tuple[dict[int, st
 
 
 def _build_printed_shift(row: ShiftSheet, sheet: Sheet, context: Context) -> PrintedShift:
-    """List the planned people under the rule for shared names, in the order of the page."""
+    """List the planned people in the order of the page, then blank rows for the free places.
+
+    ``sheet.shared_names`` has the names that may be shown outside the office. Anybody else is
+    identified by the end of her volunteer number, which also tells namesakes apart.
+    """
     start = row.shift["start"].astimezone(context.zone)
     end = row.shift["end"].astimezone(context.zone)
     namesakes = labels.distinct_names(sheet.people[key] for key in sheet.shared_names)
@@ -204,6 +212,6 @@ def _build_printed_shift(row: ShiftSheet, sheet: Sheet, context: Context) -> Pri
             person = {"name": name, "number_ending": ending}
             rows.append((printed_name(person, language()), signature_note(person, language())))
     free = sum(role["places"] for role in row.shift["roles"]) - len(rows)
-    rows += [("", "")] * min(max(free, not rows), _MAX_BLANK_ROWS)
+    rows += [("", "")] * min(max(free, not rows), _MAX_BLANK_ROWS)  # at least one row per shift
     day = f"{short_date(start.date(), start.date())} {weekday_name(start.date())}"
     return PrintedShift(day, f"{start:%H:%M}–{end:%H:%M}", rows)

@@ -46,6 +46,7 @@ def pages(context: Context) -> Pages:
             (settings_on(duty, today), _describe_for_list(duty, today))
             for duty in store.list_within(paths)
         ]
+        # "9999" sorts after every ISO date, and stands for no end.
         ended = [row for row in rows if (row[0]["ends_on"] or "9999") < today.isoformat()]
         return show(
             "duties/list.html",
@@ -89,7 +90,7 @@ def pages(context: Context) -> Pages:
         person = context.store.people.get(duty["person_in_charge_id"])
         in_charge = f"{person['name']} {person['number']}" if person else ""
         form = EditForm({**shown, "person_in_charge_id": in_charge}, record=duty)
-        # These are questions and no stored values, so they take no part in a conflict of edits.
+        # "From when?" is not stored, so it stays out of EditForm's check for concurrent edits.
         timing = Form({"applies": month.isoformat() if month > context.today else ""})
         timing.errors = form.errors
 
@@ -99,7 +100,8 @@ def pages(context: Context) -> Pages:
         def save(consent: Consent) -> None:
             loaded = _load(form, schemas.DutyInput(), context, unchanged=in_charge)
             from_day = read_from_day()
-            # An unchanged form with another day brings its settings forward to that day.
+            # If no field was edited, compare with the settings of the chosen day. Saving June's
+            # form "from today" thus applies June's settings from today.
             seen_day = shown_day if select_changes(loaded, shown) else from_day
             changes = select_changes(loaded, settings_on(duty, seen_day))
             days = {"from_day": from_day, "seen_day": seen_day}
@@ -145,7 +147,10 @@ def _month_to_plan(duty: Duty, today: date) -> date:
 def _load(
     form: Form, schema: schemas.DutyInput, context: Context, unchanged: str = ""
 ) -> dict[str, Any]:
-    """Load the form without its blank last times, and with the person in charge by name."""
+    """Load the form without its blank times, and look up the person in charge by the entered text.
+
+    ``unchanged`` is the text that this field was shown with. If it comes back, it is left out.
+    """
     values = MultiDict(form.submitted)
     in_charge = values.pop("person_in_charge_id", "").strip()
     body = form_to_json(schema, values)

@@ -61,7 +61,8 @@ def read_change_day(answers: Mapping[str, Any], today: date) -> date:
 def select_changes(loaded: Mapping[str, Any], settings: Duty) -> dict[str, Any]:
     """Return the fields that differ from these settings.
 
-    Saving only those keeps a later change: fewer places from today leave February's new times.
+    Saving only those preserves a change that is already scheduled. If new times start in February,
+    lowering the places in January must not write January's times over them.
     """
     return {
         name: value

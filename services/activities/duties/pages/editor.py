@@ -1,4 +1,8 @@
-"""The view model of a cell's editor: a name's menu, or the people to add, put in or swap with."""
+"""The view model of the editor that opens in a duty's month calendar.
+
+A *cell* is one role of one shift, and a *seat* is a person in it. Selecting a free place lists the
+people to add. Selecting a name opens a menu, which leads to replacements or to partners for a swap.
+"""
 
 from dataclasses import dataclass
 from typing import Any, NamedTuple
@@ -28,7 +32,7 @@ class EditorArgs(Input):
     person = Id(load_default="")
     mode = Text(load_default="", validate=validate.OneOf(["swap", "replace"]))
     q = Text(min=0, max=50, load_default="")
-    part = Text(load_default="")
+    part = Text(load_default="")  # if set, only the editor's HTML fragment is returned
 
 
 class Partner(NamedTuple):
@@ -87,7 +91,7 @@ def build_editor(month: Month, args: dict[str, Any], context: Context) -> Editor
 def _list_partners(
     month: Month, cell: Cell, seat: Seat, text: str, context: Context
 ) -> list[Partner]:
-    """Return the month's other seats by date, then its free places, then the impossible."""
+    """Return the month's other seats by date, then its free places, then the barred swaps."""
     names = labels.distinct_names(month.people.values())
     wanted_ids = set(context.store.duties.filter_people(text, [*names]) if text else names)
     seats = []

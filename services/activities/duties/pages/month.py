@@ -1,4 +1,9 @@
-"""The month of a duty or a weekly series, edited in place."""
+"""The month of a duty or a weekly series, edited in place.
+
+The calendar's forms post to the page itself, and their ``do`` field selects one of ``_ACTIONS``.
+Changes to who serves go into the month's *draft*, of which nobody is notified until "confirm".
+A *seat* is a person in one role of one shift, and ``first`` is the first day of the month.
+"""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -163,7 +168,10 @@ def _replace(edit: _Edit) -> Response:
 
 
 def _swap(edit: _Edit) -> Response:
-    """``other`` is the value of the chosen button: "<shift id>:<role id> <volunteer id>"."""
+    """Swap two people, or move one to a free place.
+
+    The field ``other`` is "<shift id>:<role id> <volunteer id>", without the last for a free place.
+    """
     schema = schemas.DutySwapInput()
     cell_id, _, volunteer_id = edit.form.value("other").partition(" ")
     shift_id, _, role_id = cell_id.partition(":")

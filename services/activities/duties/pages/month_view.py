@@ -1,4 +1,8 @@
-"""The view model of the month page."""
+"""The view model of a duty's month page: the calendar, and the list of its people (members).
+
+A *cell* is one role of one shift, and a *seat* is a person in it. A *bar* is a requirement that a
+person does not meet, such as a minimum age. A *gap* is a free place that no member can take.
+"""
 
 from collections import defaultdict
 from dataclasses import dataclass
@@ -55,15 +59,15 @@ class MonthView:
     shows_roles: bool
     names: dict[str, str]
     members: list[Member]
-    drafted: int
-    problems: int
-    missing: int
+    drafted: int  # unconfirmed changes that can be confirmed
+    problems: int  # those that cannot
+    missing: int  # free places
     can_end: bool
     unknown_ages: int
     gaps: list[str]
     usual_address: str
     changes: list[str]
-    closures: list[tuple[str, str]]  # the address that reopens each, and its days and reason
+    closures: list[tuple[str, str]]  # the URL that reopens each, and its days and reason
 
 
 def build_view(month: Month, gaps: list[Gap], today: date) -> MonthView:
@@ -93,6 +97,7 @@ def build_view(month: Month, gaps: list[Gap], today: date) -> MonthView:
         drafted=sum(not seat.problem for seat in changes),
         problems=sum(bool(seat.problem) for seat in changes),
         missing=sum(cell.missing for cell in month.cells),
+        # A weekly series has no usual times. "9" sorts after any ISO date, and stands for no end.
         can_end=month.can_edit and bool(usual) and (month.duty["ends_on"] or "9") > str(today),
         unknown_ages=sum(isinstance(bar, AgeUnknown) for bar in bars.values()),
         gaps=_describe_gaps(month, gaps),
@@ -186,7 +191,7 @@ def _describe_gaps(month: Month, gaps: list[Gap]) -> list[str]:
     """Return one sentence per reason, with its days."""
     days_by_reason: dict[str, dict[str, None]] = defaultdict(dict)
     for gap in gaps:
-        day = month.cells_by_id[gap.shift_id].day
+        day = month.cells_by_id[gap.shift_id].day  # a gap's ``shift_id`` holds its cell's id
         days_by_reason[labels.describe_gap(gap)][t(f"{day.day}日", short_date(day, day))] = None
     return [
         t("{}无法补齐：{}", "{} cannot be filled. {}").format(t("、", ", ").join(days), reason)

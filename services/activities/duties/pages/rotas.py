@@ -1,4 +1,8 @@
-"""The page that takes a rota, and the actions of its result on the month's page."""
+"""The page that imports a rota: an office's own duty list, as a file or pasted text.
+
+The result appears on the month's page. Its buttons are ``ACTIONS``: answer a question, try the
+unplaced names again, close the list of results, and undo the import.
+"""
 
 from collections import defaultdict
 from datetime import date

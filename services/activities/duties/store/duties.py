@@ -2,6 +2,13 @@
 
 ``duties`` holds each ``Duty``, and ``duty_entries`` each ``Entry``. ``duty_locks`` has one document
 per duty or series, which every change writes first, so that changes are applied one after another.
+
+Each *day* of a duty (值班) is a document of ``activities``. Activity lists show one day per duty,
+its *lead*; the others have ``is_folded``. An *entry* is a planning record about one person, such as
+her leave or a drafted shift. A *seat* is a person on a shift.
+
+Days and months are ISO texts and compare as such: "2026-04-30" < "2026-05" < "2026-05-01".
+Filters use ``$not`` with ``$lt`` instead of ``$gte``, so that they also match None, meaning no end.
 """
 
 import re
@@ -86,10 +93,14 @@ class Duties:
         return before
 
     def lock_for_days(self, duty_id: str, session: ClientSession) -> None:
-        """Take the duty's lock without noting the command, which is yet to do its own work."""
+        """Take the duty's lock without recording the command's id.
+
+        A command may create days before its main change, which must not then look like a retry.
+        """
         self._write_lock(duty_id, {}, session)
 
     def _write_lock(self, duty_id: str, update: Document, session: ClientSession) -> None:
+        # The increment makes this a real write, with which a concurrent transaction conflicts.
         update = {"$inc": {"turn": 1}, **update}
         self._locks.update_one({"_id": duty_id}, update, upsert=True, session=session)
 
@@ -154,7 +165,10 @@ class Duties:
         return cast(list[Activity], list(rows))
 
     def list_day_settings(self, duty_id: str) -> list[Activity]:
-        """Return each day's agreement, form and charge by date, as before a running edit."""
+        """Return each day's latest agreement, sign-up form and person in charge, by date.
+
+        The read has no session, so it does not see the writes of a running transaction.
+        """
         fields = {"duty_day": 1, "status": 1, "sign_up_form": 1, "agreements": {"$slice": -1}}
         fields |= dict.fromkeys(("person_in_charge_id", "charge_ended", "in_charge_since"), 1)
         rows = self._days.find({"duty_id": duty_id}, fields).sort("ends_at")
@@ -287,7 +301,11 @@ class DutyEntries:
             self.rows.delete_many({"_id": {"$in": ids}}, session=session)
 
     def settle_listed(self, entries: Sequence[Entry]) -> None:
-        """Keep of submitted attendance only that an import had listed it, for its undo."""
+        """Retire the attendance that an imported rota proposed, once staff have submitted it.
+
+        Entries of people whom the rota named are kept as "imported", for the import's undo.
+        The others are deleted.
+        """
         if entries:
             own = {"_id": {"$in": [entry["_id"] for entry in entries]}, "kind": "listed"}
             settled = {"$set": {"kind": "imported", "change": "listed"}}

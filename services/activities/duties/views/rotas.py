@@ -1,4 +1,12 @@
-"""Word an imported rota's questions, and list every name and mark that was not placed."""
+"""Word an imported rota's questions, and list every name and mark that was not placed.
+
+A *rota* is an office's own duty list. A *turn* is one name in it with its day, and a *mark* is a
+sign in its grid, such as √. To *place* a turn is to put that person on the shift. An unplaced turn
+has an ``Issue``: either a question for staff, which has a ``key``, or only a reason.
+
+Turns with the same issue form one ``Group``, so an unknown name on four days is asked about once.
+The last of a question's ``options`` is always "skip"; ``options[:-1]`` are the real choices.
+"""
 
 from collections import defaultdict
 from collections.abc import Callable, Sequence
@@ -21,9 +29,10 @@ from shared.people.namesakes import Namesakes
 from shared.web.problems import language
 
 _ORDER = [*get_args(rotas.QuestionKind), *get_args(rotas.NoteKind)]
+# Kinds of issue that leave out a turn which the rota does mean as duty.
 _LOSSES = ("no_day", "unread", "bad_day", "no_shift", "refused")
 _ASIDES = ("leader", "role", "signer", "note", "off", "moved")  # no shift can be lost in these
-_SAFER_WITHOUT = ("role", "remark", "mark")  # their first option places nobody
+_SAFER_WITHOUT = ("role", "remark", "mark")  # questions that offer "skip" first
 _MAX_SEARCHED = 30  # names for which similar ones are offered at once
 _MAX_QUOTED_NAMES = 20
 _QUESTIONS = {
@@ -116,7 +125,7 @@ class Group(NamedTuple):
     options: list[Option]
     items: list[Item]
     is_skipped: bool
-    month: str  # of those that were passed on
+    month: str  # YYYY-MM if the items were imported into another month, or else ""
 
     @property
     def is_aside(self) -> bool:
@@ -128,12 +137,12 @@ class RotaView:
     rota_id: str
     at: datetime
     file_name: str
-    drafted: int
-    to_confirm: int
-    notified: int
-    kept: int
+    drafted: int  # unconfirmed changes to coming shifts
+    to_confirm: int  # past attendance that awaits confirmation
+    notified: int  # confirmed changes to coming shifts
+    kept: int  # submitted or past, so that an undo leaves them
     unchanged: int  # already in the month
-    placeable: int
+    placeable: int  # what placing the rota again would settle now
     joined: list[str]  # the names of those whom it added to the duty's people
     questions: list[Group]
     unplaced: list[Group]
@@ -264,7 +273,7 @@ class RotaWording:
             if value == rotas.THERE:
                 return t(f"导入到{name}", f"Import into {name}")
             return t(f"按{name}排入", f"Read them as {name}")
-        if issue.kind == "place":
+        if issue.kind == "place":  # the subject has one post per line, and the value is an index
             return issue.subject.split("\n")[int(value)]
         if issue.kind == "week":
             monday = date.fromisoformat(value)

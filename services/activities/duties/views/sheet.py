@@ -1,7 +1,8 @@
 """Collect what a month's duty sheet (值班表) shows, in the request's language.
 
 The sheet leaves the office and may be forwarded. So it holds days, times and confirmed names, but
-no address, phone, leave, absence, draft or link. It follows the rule for shared names.
+no address, phone, leave, absence, draft or link. Anybody who may be a minor, or whose name is to be
+left off, appears as "A volunteer" (see ``may_be_named``). A *cell* is one role of one shift.
 """
 
 from collections import Counter, defaultdict
@@ -60,7 +61,8 @@ def build_sheet(month: Month, context: Context) -> Sheet:
         )
         names += (anonymous,) * (len(cell.confirmed) - len(names))  # last, as the order is by name
         lines[cell.day].append(SheetLine(label.strip(), names, _describe_vacancies(cell)))
-    for day in month.closed_days:  # a cancellation's reason was written for those signed up
+    # Only a holiday is named. A cancellation's reason was written for those signed up alone.
+    for day in month.closed_days:
         lines[day].append(SheetLine("", (), _describe_closure(day, context)))
     days = sorted(lines)
     first = month.first
@@ -120,6 +122,7 @@ def _describe_vacancies(cell: Cell) -> str:
 def _format_times(cell: Cell) -> str:
     last = cell.planned_end
     end = f"{last:%H:%M}"
+    # Without the microsecond, a shift that ends at midnight would count as ending the next day.
     if (later := ((last - timedelta(microseconds=1)).date() - cell.day).days) == 1:
         end = t(f"次日{end}", f"{end} next day")
     elif later:

@@ -1,4 +1,9 @@
-"""Find the duties whose coming shifts have an unconfirmed draft, in a fixed number of queries."""
+"""Find the duties whose coming shifts have an unconfirmed draft, in a fixed number of queries.
+
+A *draft* is planned changes of which the volunteers have not been notified. Only the shifts within
+``NOTICE`` are checked. For each duty they are loaded into one ``Month``, even if they span two.
+A *cell* is one role of one shift, and a *seat* is a person in it.
+"""
 
 from collections import defaultdict
 from datetime import datetime, timedelta

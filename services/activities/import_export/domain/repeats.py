@@ -4,6 +4,11 @@ A list's key (its number for the activity, or else title and start) does not ide
 registers restart their numbers, and villages hold the same activity on one day. So an imported
 activity's id derives from its key and its content, and stays when the activity is edited. Releases
 up to 0.3 derived it from the key alone; their activities are compared with the rows instead.
+Those older activities are recognised by having no "key" in ``imported``.
+
+For example, number 17 was imported, and a later file has a number 17 too. If its filled cells
+agree, it is a *repeat*. With another title it is a new activity. If only a detail such as the
+description differs, ActivityDiffers is raised.
 """
 
 import json
@@ -33,6 +38,7 @@ _LABELS = {
     "maximum_age": ("最大年龄", "maximum age"),
     "qualifications": ("所需资格", "qualifications"),
 }
+# The values that say which activity is meant, as opposed to its details.
 _SUBJECT = {"title", "starts_at", "day_part", "organisation_id", "address"}
 _EDITABLE_IN_ARCHIVE = {"results", "summary"}
 _MAX_RESCHEDULING = timedelta(days=180)  # further apart is another year's activity
@@ -61,6 +67,7 @@ def fingerprint(given: Record) -> str:
 def is_repeat(new: Activity, stored: Activity, *, has_unique_key: bool) -> bool:
     """Compare a new activity with a stored one of the same key, but not of the same fingerprint.
 
+    ``has_unique_key`` is for Kindhours' own exports, in which one key always means one activity.
     Raises ActivityDiffers if both seem to be one activity with conflicting details.
     """
     differing = {name for name in _LABELS if _differs(name, new, stored)}

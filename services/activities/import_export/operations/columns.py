@@ -24,7 +24,9 @@ from shared.imports.units import PEOPLE, looks_like_duration
 from shared.imports.years import YEAR, Yearless
 from shared.parsing.numbers import HOURS, YUAN
 
+# A lower-cased time with a UTC offset, such as "t09:00z" or "09:00:00+08:00".
 _WITH_OFFSET = re.compile(r"(?:t\d\d:\d\d|t?\d\d:\d\d:\d\d(?:\.\d+)?)(?:z|[+-]\d\d:?\d\d)")
+# Text that begins with a date: "2024年", "2024-03-08", "8/3/2024", "2024.3" or "20240308".
 _DAY_FIRST = re.compile(
     r"\d{2,4} ?年|[〇零一二三四五六七八九]{4}年|\d{4} ?[-/.] ?\d\d? ?[-/.]"
     r"|\d\d?[-/.]\d\d?[-/.]\d{4}|(?:19|20)\d\d[-/.]\d\d?$|(?:19|20)\d{6}$"

@@ -71,8 +71,11 @@ def build_exporter(context: Context) -> Exporter:
 
 
 def _duty_files(path: str, names: _Names, context: Context) -> Iterator[ExportFile]:
-    """List the duties' settings, people and leave, to be read. Assignments stay behind."""
-    index = int(language() != "zh")
+    """Yield the duties' settings, people and leave, as files for reading and not for import.
+
+    Assignments to shifts are not exported.
+    """
+    index = int(language() != "zh")  # into the (Chinese, English) pairs
     duties = context.store.duties.list_within([path])
     rows = [
         [
@@ -177,6 +180,8 @@ def _held_rows(
         if shift["end"] > until or shift["cancelled"]:
             continue
         for role in shift["roles"]:
+            # Only a role that is not service has ``gives``. An imported head count covers the
+            # whole shift, so ``pop`` gives it to the first role alone.
             served = 0 if "gives" in role else attendees[shift["shift_id"], role["role_id"]]
             count = max(served, imported.pop(shift["start"], 0))
             yield {**_role_cells(activity, shift, role, zone), "volunteers": count or None}
@@ -185,7 +190,8 @@ def _held_rows(
 def _role_cells(activity: Activity, shift: Shift, role: Role, zone: tzinfo) -> Cells:
     start = shift["start"].astimezone(zone)
     end = shift["end"].astimezone(zone)
-    # An import would ask whether the end of 09:00-05:00 is in the afternoon.
+    # An import would ask whether the end of 09:00-05:00 is in the afternoon, so such a shift
+    # is written as its start and its hours.
     is_long = end - start >= timedelta(days=1) or (end.date() > start.date() and start.hour <= 12)
     parallel = [
         row

@@ -94,6 +94,7 @@ class ImportActivities(Importer):
         self._clock = context.clock
         self._settings = context.settings
         self._scope: _Scope | None = None
+        # The (sheet, section) in which each (number, title) first appeared.
         self._first_lists: dict[tuple[str, str], tuple[str, str]] = {}
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
@@ -117,7 +118,10 @@ class ImportActivities(Importer):
         return self._scope.names
 
     def entry(self, rows: Sequence[ParsedRow], job: Document) -> Entry | None:
-        """Build one activity from its rows. Raises parsing and validation errors."""
+        """Build one activity from its rows, or return None for a past one that is to be skipped.
+
+        Raises parsing and validation errors.
+        """
         scope = self._scope = self._scope or _Scope(job, self._context)
         values = [self._complete(row) for row in rows]
         now = self._clock()
@@ -130,6 +134,7 @@ class ImportActivities(Importer):
         except NotArchived as error:
             if values[0]["past"] == _SKIP:
                 return None
+            # Attach the question only if neither the file nor the user has answered it.
             raise error.asking(*[_ASK_ABOUT_PAST] * (not values[0]["past"])) from None
         system = given.pop("map", None)
         if point := given.get("point"):
@@ -158,12 +163,14 @@ class ImportActivities(Importer):
             "imported": {"source": source, "id": external_id, "job_id": job["_id"], "key": key},
             "revision": 1,
         }
+        # An undone import leaves a voided activity under this id, so derive the next one.
         while activity["_id"] in scope.undone_ids:
             activity["_id"] = id_from(activity["_id"])
         earlier_ids = scope.imported_ids.get(key, [])
         if is_exported and external_id:  # an export adds nothing to its own installation
             earlier_ids = [*earlier_ids, external_id.partition("/")[0]]
         stored_id = self._find_repeat(activity, earlier_ids, scope, is_exported=is_exported)
+        # The second key starts with the stored activity's id, so ``known`` reports it as existing.
         keys = [activity["_id"], *([f"{stored_id}/{activity['_id']}"] if stored_id else [])]
         return Entry(keys, dict(activity), rows=len(rows))
 

@@ -14,7 +14,9 @@ from shared.imports.quoting import OPENING, QUOTED, quote, unquote
 from shared.parsing.numbers import COUNT, YUAN, number_in
 from shared.refusal import Invalid
 
+# A name and a quantity: "N95口罩×50" (groups 1 and 2) or "大米20袋" (groups 3 and 4).
 _ITEM = re.compile(r"(.{1,30}?)\s*[×*]\s*(\d[^×*]*)|([^\d×*]{1,30}?)[\s:：]*(\d\S*)")
+# The comma of "1,000" separates no items.
 _ITEM_SEPARATOR = re.compile(r"(?:[、;；\n]|[,，](?!\d{3}))\s*")
 _EXPORTED_ITEM = re.compile(rf"({QUOTED}|[^×]{{1,30}})×(\d{{1,9}})(?:、|\Z)")
 
@@ -64,6 +66,7 @@ def _total(rows: Sequence[Mapping[str, Any]], name: str) -> str:
 
 
 def _amount(text: str, field: str, unit: str = COUNT, scale: int = 1) -> int:
+    """Parse a number that is whole once multiplied by ``scale``: 12.5 yuan are 1250 fen."""
     amount = number_in(text, unit)
     if amount is None or amount * scale % 1 or amount > MAX_QUANTITY:
         raise CellUnreadable(field=field, zh="确切的数目，如 80", en="an exact amount such as 80")
@@ -90,4 +93,4 @@ def _parse_goods(text: str) -> dict[str, int]:
                 en=f"up to {MAX_GOODS} items with quantities, such as rice×20, leaflets×300",
             )
         goods[match[1] or match[3]] += _amount(match[2] or match[4], "goods")
-    return dict(+goods)
+    return dict(+goods)  # the plus drops the counts of zero

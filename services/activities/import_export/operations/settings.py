@@ -1,6 +1,8 @@
 """Write and read the columns with which Move out carries an activity's settings.
 
-Their headings start with 设置, so that they never claim a column of an office's own register.
+Move out (数据迁出) exports an organisation's data for another installation to import. Teams and
+venues are written by name, and looked up again there. The headings start with 设置 ("Setting"),
+so that they never match a column of an office's own spreadsheet.
 """
 
 from collections import Counter
@@ -96,6 +98,7 @@ def _parse_questions(text: str, _formats: Sequence[str] = ()) -> list[SignUpQues
 
 
 def _column(name: str, parse: Parse | None = None, *words: str, **options: Any) -> Column:
+    """Define a column. ``words`` are its Chinese and English labels, by default the field's."""
     zh, en = words or (FIELDS_BY_NAME[name].zh, FIELDS_BY_NAME[name].en)
     help_texts = (
         "“数据迁出”的文件带有此列，无需手填。",
@@ -155,7 +158,7 @@ class _Labels:
         uses = Counter(text for forms in texts.values() for text in forms)
         unique = [(text, key) for key, forms in texts.items() for text in forms if uses[text] == 1]
         self._ids = dict(unique)
-        self.by_id = {key: text for text, key in reversed(unique)}
+        self.by_id = {key: text for text, key in reversed(unique)}  # the short form wins
 
     def find(self, text: str, field: str) -> str:
         if text not in self._ids:

@@ -1,5 +1,8 @@
 """Add, pair, list and revoke kiosks.
 
+A *kiosk* is a check-in tablet. Staff add it here and type its pairing code into the tablet, which
+receives a lasting token in return.
+
 A kiosk names only its venue. Its status and staff therefore follow the venue through a move, a
 village merger or a closure.
 """
@@ -97,7 +100,10 @@ def revoke_kiosk(kiosk_id: str, by: Identity, *, context: Context) -> KioskView:
 
 
 def pair_kiosk(pairing_code: str, address: str, *, context: Context) -> str:
-    """Exchange a pairing code for the token, once. Raises PairingCodeWrong, TooManyWrongCodes."""
+    """Exchange a pairing code for the token, once. Raises PairingCodeWrong, TooManyWrongCodes.
+
+    ``address`` is the client's network, by which wrong codes are counted.
+    """
     kiosks = context.store.kiosks
     now = context.clock()
     key = context.settings.code_keys[0]

@@ -1,5 +1,8 @@
 """Let a volunteer answer the tablet's question without entering her code again.
 
+A kiosk asks when a scan is ambiguous, as when it could be an arrival or a departure. She types the
+number of an answer, or scans the same code again to give the answer in ``rescan_choice``.
+
 The page holds a ticket: her code and the choices, encrypted for that kiosk and valid for a minute.
 """
 
@@ -44,6 +47,7 @@ def submit_input(
 def _interpret(
     text: str, ticket: str, question: KioskPrompt | None, now: float
 ) -> tuple[str, ScanChoice | None]:
+    """Return the volunteer's code and her answer, if any. One character is an answer's number."""
     typed = clean_code(text)
     if ticket and len(typed) == 1:
         for number, choice in enumerate(question.choices if question else (), 1):

@@ -1,4 +1,10 @@
-"""Check the owner of a code in or out at a kiosk, and ask if the scan has two readings."""
+"""Check the owner of a code in or out at a kiosk, and ask if the scan has two readings.
+
+A kiosk is a venue's check-in tablet. A *scan* is one entry of a ten-digit kiosk code or a personal
+QR code. A *reading* is one thing that it may mean, such as arriving or leaving, and its *moves* are
+the attendance changes to store. Of several readings, the first is recorded as *presumed* and the
+volunteer is asked. Her answer arrives as another scan, with a ``choice``.
+"""
 
 from contextlib import nullcontext, suppress
 from datetime import datetime, timedelta
@@ -154,7 +160,10 @@ def _build_scan(
 
 
 def _build_claim(row: SignUp, activity: Activity, method: str, context: Context) -> PresenceClaim:
-    """Build the kiosk's claim. Released consumers accept no new ``method``."""
+    """Build the evidence that the volunteer is present.
+
+    ``method`` is "code" or "qr", since event consumers of earlier releases accept no new value.
+    """
     shift_id = row["shift_id"]
     settings = context.settings
     early = timedelta(minutes=settings.check_in_opens_minutes)

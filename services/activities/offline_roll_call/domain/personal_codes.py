@@ -3,6 +3,8 @@
 A code is a volunteer id and local date, signed together with the account's generation. The offline
 roster holds only hashes of the codes, so the phone can recognise them but not generate them. A code
 only identifies the volunteer; the organiser records the attendance.
+
+The *generation* is a counter on the account. Raising it ends the codes that were signed before.
 """
 
 import base64
@@ -17,7 +19,7 @@ from zoneinfo import ZoneInfo
 from shared.refusal import Conflict, Invalid
 
 PREFIX = "KH1-"
-CODE_LENGTH = len(PREFIX) + 36
+CODE_LENGTH = len(PREFIX) + 36  # the 27 bytes of person, day and MAC, in Base64
 _PERSON_BYTES = 12
 _DAY_BYTES = 3
 _MAC_BYTES = 12

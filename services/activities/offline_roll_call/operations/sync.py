@@ -1,7 +1,8 @@
 """Sync the check-ins and check-outs ("taps") that an organiser's phone recorded offline.
 
 Each tap is applied as a roll-call entry at its corrected time and has its own outcome. Its
-idempotency key is saved in the same write, so resending it changes nothing.
+idempotency key is saved in the same write, so resending it changes nothing. A *visit* is a single
+tap, or a check-in paired with its check-out. A *walk-in* is somebody who came without a place.
 """
 
 from collections.abc import Sequence
@@ -109,6 +110,8 @@ def sync_taps(batch: Batch, *, context: Context) -> SyncResult:
         at = None
         try:
             at = clocks.to_server_time(tap)
+            # Stop a late walk-in before resolve_tap signs her up. Other taps are checked later,
+            # so that one which was applied before the deadline still reports success.
             if deadline_error and tap.walk_in:
                 raise deadline_error
             resolved_id = resolve_tap(tap, at, sync, batch.by, context=context)
@@ -140,6 +143,7 @@ def _apply_with_retries(
     sign_up_id: str, visit: Visit, sync: SyncContext, deadline_error: Refusal | None
 ) -> tuple[Outcome, Outcome | None]:
     def work(session: ClientSession | None) -> tuple[Outcome, Outcome | None] | None:
+        # A merge of profiles since the download may have given the sign-up another id.
         row = sync.store.sign_ups.get(sign_up_id, session) or sync.store.sign_ups.get(
             sync.store.merged_sign_ups.current_id(sync.shift_id, sign_up_id), session
         )
@@ -149,6 +153,8 @@ def _apply_with_retries(
         return apply_offline_visit(visit, row, sync, deadline_error, session)
 
     for _ in range(_ATTEMPTS):
+        # Only a daily check-in limit that spans several shifts needs a transaction.
+        # None means that the sign-up changed meanwhile.
         outcomes = sync.store.transaction(work) if sync.shared else work(None)
         if outcomes is not None:
             return outcomes
@@ -160,6 +166,7 @@ def resolve_tap(
 ) -> str:
     """Return the tap's sign-up id. A personal code must be valid at the server time ``at``.
 
+    A walk-in is signed up here, under an idempotency key that derives from the tap.
     Raises PersonalCodeNotOurs, PersonalCodeOver, NotSignedUp, NoSuchVolunteer and, for a walk-in,
     the errors of sign_up.
     """

@@ -1,5 +1,10 @@
 """Apply a visit recorded offline: a check-in, a check-out or both.
 
+A *tap* is one check-in or check-out that an organiser's phone stored without a connection. On the
+sign-up (``row``), ``open`` is a check-in without a check-out, and ``intervals`` are completed ones.
+The server may have checked the volunteer out meanwhile: if it did so at 12:00 and the tap says
+11:30, the tap corrects that interval.
+
 LaterRecord is raised if the sign-up already has later attendance.
 """
 
@@ -197,6 +202,7 @@ def _check_in(
             save_tap(entry, visit.tap, sync, session)
             return Outcome("done", serialise_check_in(row, entry.opened)), None
         assert visit.left_at is not None  # noqa: S101 (set together with visit.out)
+        # Called only for the errors that it raises.
         may_check_out({**row, "open": entry.opened}, visit.left_at)
         interval = close_interval(entry.opened, visit.left_at, OFFLINE, sync.recorder)
         save_tap(
@@ -233,11 +239,12 @@ def _validate_check_in(
         raise LaterRecord()
     check_in_count = None
     day = sync.rules.day(at)
-    if session:
+    if session:  # there is one only if the daily limit spans several shifts
         volunteer_ids = [row["volunteer_id"]]
         check_in_count = sync.store.attendance.lock_and_count_check_ins(
             sync.activity_id, volunteer_ids, day, session
         )[volunteer_ids[0]]
+    # The volunteer may have been marked absent only because this tap had not arrived yet.
     effective_row: SignUp = {**row, "status": "accepted"} if row["status"] == "no_show" else row
     if error := check_in_refusal(effective_row, at, sync.rules, pairs=check_in_count):
         raise error
