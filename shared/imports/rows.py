@@ -1,4 +1,9 @@
-"""A row of an imported table before it is parsed."""
+"""A row of an imported table before it is parsed.
+
+A line whose cell names three people becomes three rows with one number, told apart by ``share``.
+A *mapping* holds the user's corrections (choices.py), and refers to a row as "9" or "2019年!9".
+*Captions* are the sheet's name and the titles above the row.
+"""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -16,7 +21,7 @@ _BLOCK = re.compile(r"(.*?) ?\(([A-Z]+):([A-Z]+)\)")
 _NO_ORIGINS: Mapping[str, int] = MappingProxyType({})
 
 HOME = "(home)"
-"""The key in a row's ``stated`` of what becomes ``ParsedRow.home``."""
+"""The key in a row's ``stated`` for the id of the organisation that the table's title names."""
 
 
 class CellProblem(NamedTuple):
@@ -115,7 +120,7 @@ class Row:
         return self.origins.get(heading, self.number)
 
     def inherit(self, heading: str, origin: int, text: str) -> None:
-        """Take a text from a row above. It is empty for an amount that counts in that row."""
+        """Fill a cell from row ``origin``. Pass "" for a merged amount that counts only there."""
         self.cells[heading] = text
         self.origins = {**self.origins, heading: origin}
 

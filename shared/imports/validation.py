@@ -1,4 +1,10 @@
-"""Validate the rows of an import and classify them as new, already imported or invalid."""
+"""Validate the rows of an import and classify them as new, already imported or invalid.
+
+Parsed rows are collected into *groups*, the rows of one record; by default each row is alone.
+The importer turns a group into an *entry*: the record, and the keys that identify it. An entry
+counts as ``repeated`` if one of its keys is already stored (``known``). One invalid row makes its
+whole group ``refused``. The optional ``recorder`` receives each row's result for the review page.
+"""
 
 import time
 from collections.abc import Callable, Sequence
@@ -88,6 +94,7 @@ class ImportValidation:
         rows.reverse()
         while rows:
             self._read(rows.pop())
+            # With grouping, any later row may join a group, so the whole file is read first.
             if not self._group_of and len(self._groups) == BATCH_SIZE:
                 self._build_entries(progress)
         self._build_entries(progress)
@@ -109,7 +116,7 @@ class ImportValidation:
         return getattr(self.importer, "group_of", None)
 
     def _yield_if_due(self) -> None:
-        """Let other green threads run. After every row, busy ones would starve the import."""
+        """Let other green threads run now and then. Yielding at every row would starve this one."""
         if time.monotonic() > self._next_yield:
             time.sleep(0)
             self._next_yield = time.monotonic() + _TIME_SLICE_SECONDS
@@ -275,7 +282,7 @@ class ImportValidation:
 
 
 def _encode(entry: Entry) -> Entry:
-    """Hold the record in one block. As many small objects, it would enlarge the heap for good."""
+    """Encode the record as BSON. Kept as many small objects, it would enlarge the heap for good."""
     return entry._replace(record=cast(Document, RawBSONDocument(bson.encode(entry.record))))
 
 

@@ -50,10 +50,11 @@ def read_with_year(row: ParsedRow, field: str, parse: Parse, this_year: int) -> 
     if not isinstance(cell := row.values[field], Yearless):
         return cell
     if (year := get_year(row)) is None:
+        # The answer applies to all rows. It is asked only if the file has one table (``sheet`` "").
         raise YearMissing(field=field).asking(*[_ask_for_year(this_year)] * (not row.sheet))
     if short := re.fullmatch(r"(\d\d?)\.([123])", normalise_code(cell.text)):
         first, second = (f"{year}-{short[1]}-{short[2]}{zero}" for zero in ("", "0"))
-        raise DayUnclear(field=field, first=first, second=second)  # spreadsheets shorten 3.10
+        raise DayUnclear(field=field, first=first, second=second)  # 3.1 may be a shortened 3.10
     with blaming(field):
         return parse(f"{year}年{cell.text}", ())
 
@@ -63,7 +64,7 @@ def forget_unneeded_years(
 ) -> None:
     """Ignore the year in the captions of tables whose dates, in these fields, have their own.
 
-    With ``may_stand_alone``, it dates the rows of a table that has none of the fields.
+    With ``may_stand_alone``, that year dates the rows of a table that has none of the fields.
     """
     for layout in layouts:
         headings = [heading for name in fields for heading in layout.headings_of(name)]

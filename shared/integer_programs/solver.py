@@ -1,6 +1,6 @@
-"""Solve one program with HiGHS; ``minimise`` runs this file as a process.
+"""Solve one 0-1 integer program with HiGHS; ``minimise`` runs this file as a process.
 
-Argument: the most seconds. Reads a ``Program`` from stdin as JSON, and writes the list of the
+Argument: the time limit in seconds. Reads a ``Program`` from stdin as JSON, and writes the list of
 variables that are 1 to stdout.
 """
 
@@ -46,7 +46,8 @@ def _solve(program: Program) -> list[int]:
     for objective in program["objectives"]:
         costs = dict(objective)
         highs.changeColsCost(count, variables, [costs.get(variable, 0) for variable in variables])
-        # The relaxation is much quicker, and an assignment's is usually whole already.
+        # Allowing fractions (the LP relaxation) is much quicker, and for an assignment problem
+        # usually gives whole numbers anyway. Both branches bind later objectives to this optimum.
         solution = _run(highs, is_relaxed=True)
         if all(abs(value - round(value)) < _TOLERANCE for value in solution.col_value):
             _keep_relaxed_optimum(highs, solution)

@@ -158,6 +158,7 @@ def consumer_method(
                 milliseconds=round((time.monotonic() - started) * 1000, 1),
                 request_ids=_request_ids(events[:_MAX_REQUEST_IDS_LOGGED]),
             )
+        # Let events accumulate, so that the next batch is larger and cheaper per event.
         if handler.gathers and not consumer.has_backlog:
             time.sleep(_RUSH_GATHER_SECONDS if len(received) >= _RUSH_BATCH else _GATHER_SECONDS)
         return outcomes

@@ -27,7 +27,7 @@ _FILE_NAME = re.compile(r"(\d{4}-\d\d-\d\d)\.jsonl(\.gz)?")
 
 
 def require_space(folder: Path) -> None:
-    """Raise OSError on a nearly full disk, whose rest the database and the broker may need."""
+    """Raise OSError on a nearly full disk, to leave space for the database and the broker."""
     usage = shutil.disk_usage(folder)
     if usage.free <= min(_RESERVE_BYTES, usage.total // 10):
         raise OSError(errno.ENOSPC, "the disk is full or nearly full")
@@ -51,7 +51,7 @@ class DailyLog:
 
     def start(self) -> None:
         """Start the writing thread unless it runs. Call this after the process has forked."""
-        if self._started.acquire(blocking=False):
+        if self._started.acquire(blocking=False):  # never released, so only one call succeeds
             threading.Thread(target=self._run, name="daily-log", daemon=True).start()
             atexit.register(self.flush)
 

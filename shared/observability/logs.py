@@ -9,6 +9,7 @@ from contextlib import suppress
 from typing import Any, TextIO, cast
 
 if "rich" not in sys.modules:  # saves 4 MB per process; coloured tracebacks are not used
+    # None makes structlog's optional import of rich fail.
     sys.modules["rich"] = None  # type: ignore[assignment]
     import structlog
 

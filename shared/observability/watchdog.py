@@ -105,6 +105,7 @@ def start() -> None:
 
 def _check_tasks(activity: _DatabaseActivity) -> None:
     while True:
+        # Each pass postpones the alarm, so it fires only if this thread no longer gets to run.
         signal.setitimer(signal.ITIMER_REAL, CHECK_SECONDS + STUCK_SECONDS)
         activity.has_responded = False
         time.sleep(CHECK_SECONDS)

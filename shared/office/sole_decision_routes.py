@@ -1,4 +1,8 @@
-"""The routes by which a service lists its sole decisions: as JSON, and for the office's page."""
+"""The routes by which a service lists its sole decisions: as JSON, and for the office's page.
+
+A *sole decision* normally needs a second person, but was taken alone, with a stated reason, because
+the office had nobody else. shared/pages/gathering.py explains how the services' lists are joined.
+"""
 
 from typing import Any
 

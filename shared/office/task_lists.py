@@ -1,4 +1,8 @@
-"""View models of a task list: its rows with their due badges, and its chips."""
+"""View models of a task list: its rows with their due badges, and its filter buttons (chips).
+
+A task with ``more`` above 0 is a summary line, such as "12 more", for the unlisted tasks of a kind.
+A task's ``parts`` are the subtasks that its row unfolds into.
+"""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
@@ -38,7 +42,8 @@ class Chip(NamedTuple):
 def present_tasks(tasks: Iterable[Task], return_url: str, opened: str = "") -> list[TaskRow]:
     """Return a row for each task. Its forms lead back to ``return_url``.
 
-    ``opened`` is the subject of the row to unfold, which its parts' forms ask for by ``open``.
+    ``opened`` is the ``subject_id`` of the row to unfold. A subtask's form returns with that id in
+    ``?open=``, so that its parent stays unfolded.
     """
     reopen = f"{return_url}{'&' if '?' in return_url else '?'}open="
     then = f"?then={quote_local_url(return_url)}"
@@ -59,7 +64,7 @@ def present_tasks(tasks: Iterable[Task], return_url: str, opened: str = "") -> l
 
 
 def is_overdue(task: Task) -> bool:
-    """Check the deadline. A line for unlisted tasks follows the last listed one in this."""
+    """Check whether the deadline has passed. A summary line has that of the last listed task."""
     return task.due is not None and task.due < now()
 
 

@@ -1,4 +1,8 @@
-"""The routes by which a service offers its tasks: to Today, and as JSON."""
+"""The routes by which a service offers its tasks: to Today, and as JSON.
+
+Today is the office's start page, which joins the tasks of all services (shared/pages/gathering.py).
+A *card* is a box of HTML beside that list, such as the shifts that are short of people.
+"""
 
 import time
 from collections.abc import Callable, Mapping

@@ -1,4 +1,4 @@
-"""A service's share of Today, as it travels through nginx.
+"""Convert to and from JSON what a service sends through nginx to Today, the office's start page.
 
 Only our own services write it, so it is not validated: a schema would take longer than most
 services need to find their tasks.

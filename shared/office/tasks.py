@@ -71,7 +71,10 @@ class TaskKind:
         due: datetime | date | None = None,
         urgency: Urgency | None = None,
     ) -> Task:
-        """Build a task. By default its button opens ``href`` and ``due`` sets its urgency."""
+        """Build a task. By default its button opens ``href`` and ``due`` sets its urgency.
+
+        With ``actions=()`` it has no button, and does not count as a decision.
+        """
         deadline = _end_of(due) if due else None
         label = t("审核", "Review") if self.is_decision else t("办理", "Open")
         return Task(
@@ -107,7 +110,7 @@ class TaskKind:
         line = self.task(
             "", f"{self.label}{t('：', ': ')}{rest}", href=self.href, actions=[view_all]
         )
-        if listed:  # it takes its place right after the last one
+        if listed:  # the same sort key keeps the line after the last listed task
             line = replace(line, due=listed[-1].due, urgency=listed[-1].urgency)
         return [*listed, replace(line, more=more, is_capped=is_capped)]
 

@@ -1,4 +1,8 @@
-"""Today, the office's start page: one list of the tasks that all services have for the user."""
+"""Today, the office's start page: one list of the tasks that all services have for the user.
+
+``show_today`` renders the frame. nginx then fetches each service's ``Share``, its tasks and the
+HTML *cards* beside the list, and posts them to ``show_gathered_tasks`` (shared/pages/gathering.py).
+"""
 
 from collections.abc import Callable, Collection, Iterable, Mapping
 from typing import Any, NamedTuple
@@ -24,7 +28,7 @@ WEEK_SLOT = Markup("<!-- week -->")
 _SOURCES = ("registers", "activities", "hours", "volunteers")
 _ADMINISTRATORS_SOURCES = (*_SOURCES, "notifications")
 _CARDS = {"registers": ("figures",), "activities": ("on_now", "short_shifts", "week_filled")}
-_ROOT_PATH_SLASHES = 2
+_ROOT_PATH_SLASHES = 2  # a top organisation's path is "/<id>/"
 _ID_LENGTH = 40
 _FIRST_ROWS = 8
 _PHONE_ROWS = 5  # today.css hides the others

@@ -1,4 +1,7 @@
-"""The guided tour's strip of events, gathered at the edge from the services' own records.
+"""The guided tour's strip of events, which nginx gathers from the services' own records.
+
+The tour follows one volunteer of the example data through an activity. The *strip* lists the events
+that this causes, such as "Her time was credited", with the services that publish and consume them.
 
 A service lists only the events of the tour's activity that concern the example's volunteer or
 nobody, and of each only the type and time. The consumers come from the queues' bindings.
@@ -82,6 +85,7 @@ def list_published(subject: Subject) -> list[Event]:
         if event["data"].get("activity_id") == subject.activity_id
         and event["data"].get("volunteer_id", subject.volunteer_id) == subject.volunteer_id
     ]
+    # A star belongs to the tour if it was reached at the instant of one of these credits.
     credits_ = {event["time"] for event in events if event["type"] == hours.HoursCredited.type}
     stars = outbox.history(database, [hours.StarReached.type]) if credits_ else ()
     return events + [

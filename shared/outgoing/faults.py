@@ -1,4 +1,4 @@
-"""The failures of the way out, each explained in one line that holds no password and no URL."""
+"""Proxy and TLS errors of outgoing connections, each in one line without a password or URL."""
 
 import ssl
 

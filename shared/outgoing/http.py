@@ -1,4 +1,8 @@
-"""The HTTP client, as a ``requests`` session or a ``urllib3`` pool. Importing it takes 5 MB."""
+"""The HTTP client, as a ``requests`` session or a ``urllib3`` pool. Importing it takes 5 MB.
+
+The subclasses below make both libraries choose their proxy with ``proxy_for`` and verify
+certificates with ``tls_context``, in place of their own handling of the environment.
+"""
 
 import socket
 from http import HTTPStatus
@@ -72,7 +76,8 @@ class _SecureConnection(HTTPSConnection):
         return super()._new_conn()
 
     def connect(self) -> None:
-        if not (self.ca_certs or self.ca_cert_dir or self.cert_file):  # a trace collector's own
+        # Keep any certificates that the caller configured, as for a trace collector.
+        if not (self.ca_certs or self.ca_cert_dir or self.cert_file):
             self.ssl_context = tls_context()
         super().connect()
 

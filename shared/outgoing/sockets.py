@@ -59,7 +59,7 @@ def served_certificate(stream: socket.socket, name: str) -> bytes:
 
 
 def host_and_port(host: str, port: int) -> str:
-    """Write a target for a request line, to which a typed name can add nothing. Raises OSError."""
+    """Format "host:port". Raises OSError for a name that could inject text into a request line."""
     with suppress(UnicodeError):
         if re.fullmatch(r"[\w.:-]+", name := host.strip("[]").encode("idna").decode()):
             return f"[{name}]:{port}" if ":" in name else f"{name}:{port}"

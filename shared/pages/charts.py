@@ -51,6 +51,7 @@ class ColumnChart(NamedTuple):
 def column_chart(series: Sequence[Series]) -> ColumnChart:
     """Lay out grouped columns on an axis from zero to a round number."""
     largest = max((value or 0 for row in series for value in row.values), default=0)
+    # Half the axis is rounded, so that the middle grid line is round too: 73 gives 40 and 80.
     top = 2 * _round_up(max(largest, 2) / 2)
     bars = []
     for number, row in enumerate(series):

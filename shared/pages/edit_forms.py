@@ -175,7 +175,12 @@ class EditForm(Form):
         self._rendered[_pattern(name)] = _Field(_pattern(name), control)
 
     def _merge_concurrent_changes(self) -> bool:
-        """Return whether saving would overwrite a change that the user has not seen."""
+        """Return whether saving would overwrite a change that the user has not seen.
+
+        Each group has three sets of digests: as the form was ``opened``, as it is ``stored`` now,
+        and as the user ``entered`` it. A group that only someone else changed is *adopted*: its
+        stored values replace those in ``self.submitted``.
+        """
         revision = self.submitted.get("revision")
         # Clients written for earlier releases send no revision, or the record's revision number.
         if revision in (None, str(self._record.get("revision"))) or is_retry(self._record):

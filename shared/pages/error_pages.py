@@ -1,4 +1,9 @@
-"""Error handlers that render exceptions as translated HTML error pages."""
+"""Error handlers that render exceptions as translated HTML error pages.
+
+A *refusal* is a domain error. A URL with "/parts/" is a fragment that is embedded in another page,
+so it fails with an empty body. A client that prefers JSON gets the API's problem document.
+*Confirmation* means that staff verify in person who owns an account.
+"""
 
 from typing import Any
 
@@ -91,7 +96,7 @@ def find_confirmation_part(error: Exception) -> str | None:
 
 
 def _ask_for_alone_reason(error: Refusal) -> Response:
-    """Offer to send the form again with a reason. Passwords are never written into a page."""
+    """Ask why the user decides without a second person, and resend the form, except passwords."""
     submitted = [
         (name, value)
         for name, value in request.form.items(multi=True)

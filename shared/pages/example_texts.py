@@ -1,5 +1,8 @@
 """Show the example's content in the language of the page.
 
+The *example* is the demonstration data. Its *catalogue* is a TOML file that gives the English for
+each Chinese phrase.
+
 The example is stored in Chinese, or in English if an earlier release created it. While it is
 installed, whole phrases of its catalogue are replaced on pages in the other language. A form names
 its translated fields, whose unchanged lines are restored when it is posted. Files stay as stored.
@@ -25,6 +28,7 @@ _MARKUP = re.compile(
     re.DOTALL,
 )
 _POST_FORM = re.compile(r'(<form method="post".*?)(?=</form>)', re.DOTALL)
+# Groups 1 and 2: a textarea's tag and text. 3 to 5: a text input before, in and after its value.
 _TEXT_FIELD = re.compile(
     r'(<textarea\b[^>]*>)([^<]*)|(<input\b(?![^>]*\stype="(?!text"))[^>]*?\svalue=")([^"]*)([^>]*)'
 )
@@ -33,6 +37,7 @@ _TRANSLATED_FIELDS = "example_translated"
 _LABEL = re.compile(r'(\s(?:aria-label|alt|title)=")([^"]*)')
 _INNER_QUOTES = str.maketrans("“”", "‘’")  # as a phrase reads inside quotation marks
 _HAN = "\u3400-\u9fff"
+# A masked name such as 王*芳, which becomes W** in English.
 _MASK = re.compile(rf"([{_HAN}])\*+[{_HAN}]?")
 _NO_LONGER_CHINESE = re.compile(rf' lang="zh-CN"(?=\s*>[A-Za-z][^<{_HAN}]*</)')
 _SOURCE_LETTER = {"en": re.compile(f"[{_HAN}]"), "zh": re.compile("[A-Za-z]")}
@@ -60,6 +65,7 @@ class Translator:
 
     def translate_page(self, html: str) -> str:
         parts = _MARKUP.split(_POST_FORM.sub(self._translate_form, html))
+        # The split leaves text at the even indexes and markup at the odd ones.
         parts[::2] = map(self._translate, parts[::2])
         parts[1::2] = map(self._translate_labels, parts[1::2])
         return _NO_LONGER_CHINESE.sub("", "".join(parts))

@@ -47,6 +47,11 @@ class Form:
 
     ``values`` are the initial values; nested fields are named like ``identity.number``. If a page
     has several forms, each has a ``name``, submitted in the field ``form``.
+
+    ``first`` holds the initial values, and ``sent`` says whether this form was submitted. After
+    ``attempt``, ``result`` is the action's return value, ``errors`` the messages by field,
+    ``trouble`` a message that belongs to no field, and ``seconds`` the wait before a retry.
+    ``confirmation_part`` is the URL of a fragment that says who can confirm the user's identity.
     """
 
     def __init__(self, values: Mapping[str, Any] | None = None, name: str = "") -> None:
@@ -103,6 +108,7 @@ class Form:
     def wrong(self, field: str, message: str) -> None:
         """Add a field error. ``message`` is already translated, or is one of marshmallow's."""
         self.status = 422
+        # Browsers omit unticked checkboxes, so a form lists the names of all in "boxes".
         is_unticked = field in self.submitted.getlist("boxes") and field not in self.submitted
         if is_unticked and _TOO_FEW.fullmatch(message):
             message = "Tick at least one."

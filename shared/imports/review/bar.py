@@ -1,4 +1,9 @@
-"""The view model of the review's bar: what the user declares, what is open, and the button."""
+"""The view model of the bar that holds the import button on an import's review page.
+
+The bar also shows the checkboxes that the uploader ticks, and counts the open questions and the
+rows to correct. With 40 valid rows and 2 invalid ones, the button reads "Import 40 rows for now".
+The keys of ``job`` are listed in shared/imports/jobs.py.
+"""
 
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -34,7 +39,7 @@ def build_bar(
     job: Document, open_cards: int, declarations: Sequence[Declaration], *, lists_people: bool
 ) -> Bar:
     can_import = bool(job["accepted"] and not (job.get("unconfirmed") or job.get("unmapped")))
-    wrong = job["refused"] - job.get("awaiting", 0)
+    wrong = job["refused"] - job.get("awaiting", 0)  # rows that only await an answer are not wrong
     questions = t(f"{open_cards:,} 项待确认", agree(f"{open_cards:,} question[s]", open_cards))
     errors = t(f"{wrong:,} 行需修改", agree(f"{wrong:,} row[s] to correct", wrong))
     refused = job["refused"]
@@ -58,7 +63,7 @@ def word_count(count: int, *, lists_people: bool) -> str:
 
 
 def count_listed_again(job: Document) -> int:
-    """Count the rows that add to a person of an earlier row, as a form that she sent twice does."""
+    """Count the rows that add to a person of an earlier row, as when someone sent a form twice."""
     return int((job.get("summary") or {}).get("listed_again", 0))
 
 

@@ -1,7 +1,15 @@
 """Divide a review's open questions into cards, of which the page shows one at a time.
 
 A card is one decision. Questions of a group share a card, and the ticks of a proposal may need
-several.
+several. The terms come from shared/imports/questions.py:
+
+- A *proposal* is a question whose first option is already applied, and awaits confirmation.
+- A *tick* is a yes-or-no part of a question. ``on`` and ``off`` hold the choices for each answer,
+  and ``is_on`` is the proposed answer. With ``is_open``, none is proposed and the user must decide.
+- A *group* is a label under which the first options of many questions are accepted at once.
+
+For example, a proposal about a status column has a tick that is on for "approved" and one that is
+off for "withdrawn". Its one card asks about "withdrawn", and either answer accepts "approved".
 """
 
 from collections import defaultdict
@@ -94,6 +102,7 @@ def _group_questions(questions: Sequence[OpenQuestion]) -> dict[str, list[int]]:
 
 
 def _divide(index: int, question: OpenQuestion) -> Iterator[Card]:
+    """Yield the cards of one question. A proposal has separate cards for each filtering column."""
     if not (ticks := question.get("ticks")):
         yield Card("options", index, [question])
         return
@@ -102,6 +111,7 @@ def _divide(index: int, question: OpenQuestion) -> Iterator[Card]:
         return
     by_column: dict[str, list[int]] = defaultdict(list)
     for number, tick in enumerate(ticks):
+        # "counted" is keyed by the heading whose values filter rows. Other ticks go under "".
         by_column[next(iter(tick["off"].get("counted", ())), "")].append(number)
     for column, numbers in by_column.items():
         undecided = [number for number in numbers if ticks[number]["is_open"]]

@@ -1,4 +1,9 @@
-"""The view models of the rows and cells of a reviewed sheet."""
+"""The view models of the rows and cells of a reviewed sheet.
+
+They turn a stored ``SheetRow`` (model.py) into what the import's review page draws: each cell's
+text, input and CSS classes, and the row's badge. A *position* is a column's index in the sheet, and
+an *address* names a cell as Excel does: "C7", or "2019年!C7" in a file with several sheets.
+"""
 
 import re
 from collections.abc import Mapping, Set
@@ -47,7 +52,7 @@ class RowView(NamedTuple):
 def list_cells(table: SheetTable, row: SheetRow, asked: Set[str] = frozenset()) -> list[CellView]:
     """List a row's cells. The input of a merged cell edits the cell that holds its value.
 
-    ``asked`` are the subjects of the card that is shown.
+    ``asked`` are the keys of the questions on display (``Card.subjects``). Their cells stand out.
     """
     number = row["number"]
     prefix = f"{table['sheet']}!" * bool(table["sheet"])
@@ -57,6 +62,7 @@ def list_cells(table: SheetTable, row: SheetRow, asked: Set[str] = frozenset()) 
     last_position = table["columns"][-1]["position"]
     is_spanned = row["result"] in ("title", "header", "unread")
     if is_spanned and row["result"] != "header" and not any(row["cells"][1:]):
+        # A title or note in the first cell alone is drawn across the whole table.
         ends[table["columns"][0]["position"]] = last_position
     pinned = find_pinned(table)
     covered_until = -1
@@ -74,7 +80,7 @@ def list_cells(table: SheetTable, row: SheetRow, asked: Set[str] = frozenset()) 
             text = source["text"]
             note = t("同第 %d 行", "as in row %d") % source["row"]
             if source["is_merged"]:
-                origin = source["row"] if text else 0
+                origin = source["row"] if text else 0  # 0 leaves the cell without an input
                 value = text
                 note = t("与第 %d 行合并", "merged with row %d") % source["row"]
         is_edited = position in row.get("edited", ())

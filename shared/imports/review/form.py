@@ -1,6 +1,18 @@
 """Read the review page's form. Only what differs from the page as it was shown becomes a choice.
 
-Fields are numbered, because a heading or a question's key may be any text.
+A *choice* is a correction to an import, such as "2.5" at the path ("cells", "C7"); see
+shared/imports/choices.py. A *card* is one decision on the page, and a *tick* a yes-or-no part of a
+question; see cards.py.
+
+Fields are numbered, because a heading or a question's key may be any text. The answers are:
+
+    answer_3   the index of the option picked for question 3
+    typed_3    a text entered instead
+    tick_3_1   "on" or "off" for tick 1 of that question
+    ticks_3    the key of the checklist that was shown, as unticked checkboxes send nothing
+    rest_3     accepts all its undecided ticks
+    group_0    accepts the first option of each question in group 0
+    confirm    the key of the card that the user confirmed
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -37,7 +49,10 @@ class Changes(NamedTuple):
 
 
 def read_changes(sent: MultiDict[str, str], review: Review, position: Position) -> Changes:
-    """Raise Invalid, naming the form field, or as ``Review.require_overview``."""
+    """Return the choices that the submitted form adds and removes.
+
+    Raises Invalid, naming the form field, and the errors of ``Review.require_overview``.
+    """
     overview = review.require_overview()
     table = overview["tables"][position.table]
     reader = _Reader(sent)
@@ -45,6 +60,7 @@ def read_changes(sent: MultiDict[str, str], review: Review, position: Position) 
     reader.read_columns([table, *overview["tables"]])
     reader.read_filters(table, overview.get("filters", {}))
     reader.read_table(table)
+    # After ``read_columns``: a constant is checked against the columns that were just assigned.
     reader.read_constants(review.importer.columns, overview["constants"], table)
     rows = review.rows(position.table, position.page, position.show)
     changed = [row["number"] for row in (*table["head"], *rows) if reader.read_row(table, row)]
@@ -116,7 +132,7 @@ class _Reader:
         return True
 
     def read_undone(self, choices: Sequence[ListedChoice]) -> None:
-        """Take back a choice, with those that the same answer made and that read the same."""
+        """Remove each undone choice, and all with its wording, which the page lists as one."""
         texts = {item["zh"] for index, item in enumerate(choices) if f"undo_{index}" in self._sent}
         self.removed += [choice["path"] for choice in choices if choice["zh"] in texts]
 

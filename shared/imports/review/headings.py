@@ -1,4 +1,8 @@
-"""The view model of a reviewed sheet's headings, which say what each column is read as."""
+"""The view model of a reviewed sheet's headings, which say what each column is read as.
+
+Each column of the uploaded sheet has a drop-down of the importer's fields, its possible *meanings*,
+with the likely ones first. ``SheetColumn`` is a column of the file; ``Column`` is such a field.
+"""
 
 from collections.abc import Iterable, Mapping, Sequence
 from heapq import nlargest
@@ -89,6 +93,8 @@ def _rank_meanings(
     column: SheetColumn, texts: set[str], fields: Iterable[Column], used: set[str]
 ) -> list[Column]:
     """List the likely fields: the present one, then by options, likeness of headings, and need."""
+    # Likeness counts the pairs of adjacent characters that a field's name shares with the heading:
+    # 联系电话 gives 联系, 系电 and 电话.
     pairs = {*map("".join, pairwise(column["name"][:20].lower()))}
 
     def score(field: Column) -> float:

@@ -1,4 +1,9 @@
-"""List the choices of a mapping in words, for the reviewer and for an approver."""
+"""List the choices of a mapping in words, for the reviewer and for an approver.
+
+A *mapping* holds a user's corrections to an import, each of them a *choice*. Its parts, such as
+"cells", "counted" and "confirmed", are described in shared/imports/choices.py. An answer may be
+stored as a bare id, so its wording, "question → option", is saved as a *label* when it is given.
+"""
 
 import json
 from collections.abc import Iterator, Mapping, Sequence
@@ -65,6 +70,7 @@ def label_answers(questions: Sequence[OpenQuestion], added: Choices) -> Labels:
 
 def secret_cells(table: ExtractedTable, columns: Sequence[Column]) -> set[str]:
     """Return the addresses of the edited cells that stand in a ``secret`` column."""
+    # The addresses of the secret columns without a row number, such as "2019年!C".
     starts = {
         layout.address(0, heading.position).removesuffix("0")
         for layout in table.layouts

@@ -1,4 +1,17 @@
-"""The stored parts of a review. Their texts are masked, except names that choices refer to."""
+"""The stored parts of a review. Their texts are masked, except names that choices refer to.
+
+A *review* shows how an uploaded file was understood, before it is imported. Each part is stored
+under a name, so that a page loads only what it shows:
+
+    overview    an ``Overview``: the tables, their columns, and the user's corrections (*choices*)
+    questions   a list of ``OpenQuestion`` (open_questions.py)
+    statuses    for each table, a letter for each line (statuses.py)
+    concerns    a ``Concern`` for each *subject*: a question, or a yes-or-no part (*tick*) of one
+    rows 0 2    the ``SheetRow`` list of the first table's second page
+
+A *position* is a column's index in the sheet. *Masked* means that asterisks hide ID numbers and
+other secret values.
+"""
 
 from typing import Literal, NotRequired, TypedDict
 
@@ -23,14 +36,14 @@ class RowProblem(Text):
 
 
 class Doubt(TypedDict):
-    """A row's part in an open question. ``subject`` is its key, or a ``tick_subject``."""
+    """The cells of a row that are asked about. ``subject`` is a question's key or a tick's."""
 
     subject: str
     positions: list[int]
 
 
 class Concern(TypedDict):
-    """The rows that one subject is about: their number, their first names, and where they start."""
+    """The rows that one subject is about: their count, a few names, and where they start."""
 
     rows: int
     names: list[str]

@@ -1,4 +1,10 @@
-"""Collect the questions that rows raise, each once with all of its rows."""
+"""Collect the questions that rows raise, each once with all of its rows.
+
+If rows 5, 6 and 9 of an import hold the same unknown text, the user is asked once what it means,
+with ``count`` 3 and ``rows`` "5–6, 9". The key of such a question starts with "value of ", and it
+gains the option of skipping its rows. The ``Open…`` types are the JSON forms of the classes in
+shared/imports/questions.py, which explains their fields.
+"""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field

@@ -1,4 +1,15 @@
-"""The view model of the review's side panel, which words one card as a question with answers."""
+"""The view model of the review's side panel, which words one card as a question with answers.
+
+A *card* is one decision about an uploaded file (cards.py), and has one of four kinds:
+
+    options     pick one option, or enter a text
+    tick        answer yes or no: Import column “电话” as “Phone”?
+    checklist   answer several such *ticks* with checkboxes
+    group       accept the first option of several similar questions
+
+A tick's ``on`` and ``off`` hold the corrections (shared/imports/choices.py) that yes and no would
+make, and the wording is chosen by what they change. form.py reads the form fields named here.
+"""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -139,7 +150,7 @@ class CardWriter:
         """Word a value by name: 杨丽的备注是“已退出”，是否导入？"""
         column = card.column
         zh, en = label_value(value)
-        if value and zh[:1] == value[:1]:  # her own text, and not a description of it
+        if value and zh[:1] == value[:1]:  # the cell's text, and not a description of it
             zh = f"是“{zh}”"
             en = f"“{en}”"
         concern = self._concerns.get(card.subjects[0])
@@ -260,6 +271,7 @@ def _word_implied(card: Card) -> str:
 
 
 def _offer_rest(card: Card) -> list[Answer]:
+    """Offer one button that accepts all of a question's undecided ticks, if there are many."""
     count = sum(tick["is_open"] for tick in card.question["ticks"])
     if count < _MIN_UNDECIDED_AT_ONCE:
         return []

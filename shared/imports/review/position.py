@@ -1,4 +1,8 @@
-"""The part of a review that a page shows, as its URL names it."""
+"""The part of a review that a page shows, as its URL names it.
+
+``?table=0&page=2&show=wrong&ask=1`` shows the second page of the first table's invalid rows, beside
+the second *card*. A card is one decision that the import asks of the user (cards.py).
+"""
 
 from collections.abc import Mapping
 from typing import NamedTuple

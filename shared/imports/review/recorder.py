@@ -1,4 +1,9 @@
-"""Record a review while a file is checked. Pages are held compressed to save memory."""
+"""Record a review while a file is checked. Pages are held compressed to save memory.
+
+The *review* is the uploaded sheet with each row's result, in pages of rows (model.py). Results are
+collected apart from the lines, as notes of the form [row number, result, payload, keys]. ``pages``
+merges the two at the end, when it is known which keys belong to records that are already stored.
+"""
 
 import time
 from bisect import bisect_right
@@ -41,6 +46,7 @@ class ReviewRecorder:
     def __init__(self, table: ExtractedTable, columns: Sequence[Column]) -> None:
         self.tables: list[SheetTable] = []
         self._lines: dict[_Page, bytes] = {}
+        # By table label: each page's first row number, and its (table index, page number).
         self._starts: dict[str, list[tuple[int, _Page]]] = {}
         self._results: dict[_Page, list[bytes]] = {}
         self._pending: dict[_Page, list[list[Any]]] = {}
@@ -89,7 +95,10 @@ class ReviewRecorder:
             names.append(name)
 
     def pages(self, known: Set[str]) -> Iterator[tuple[str, object]]:
-        """Yield each page and then the indexes to them, and count refused rows in ``tables``."""
+        """Yield each page and then the indexes to them, and count refused rows in ``tables``.
+
+        ``known`` are the keys of stored records. Iterate once, and before storing ``tables``.
+        """
         self._compress()
         statuses: list[list[str]] = [[] for _ in self.tables]
         for (index, page), packed in self._lines.items():

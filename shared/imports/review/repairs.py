@@ -1,4 +1,10 @@
-"""Read a preview's review, and repair the preview with further choices or discard it."""
+"""Read a preview's review, and repair the preview with further choices or discard it.
+
+A *preview* is an import job that has checked its file and awaits confirmation until ``kept_until``;
+shared/imports/jobs.py lists its keys. Its *review* is the stored result that the page shows.
+*Choices* are the user's corrections, such as a new text for cell C7. A repair queues a new job with
+the same file and the new choices, and the old job points to it with ``replaced_by``.
+"""
 
 import json
 from collections.abc import Callable, Sequence
@@ -127,6 +133,8 @@ class Review:
         for address in (address for address, text in added.cells.items() if is_masked(text)):
             raise EditMasked(field="choices", cell=address)
         upload = self._upload()
+        # Choices copied from an import of the identical file are dropped as a whole. Otherwise,
+        # only those remembered for files with these headings (the "layout") are dropped.
         starts_afresh = forget and self.job.get("repeats_choices")
         if starts_afresh:
             upload = jobs.Upload(upload.file, None)
@@ -163,9 +171,10 @@ class Review:
         return self._get(self.job["replaced_by"]) if is_retry else None
 
     def pass_on(self, to: Importer, facts: Document, has_content: Callable[[Layout], bool]) -> None:
-        """Keep the file, its edited cells and the values that count as another importer's preview.
+        """Create a preview of the same file for the importer ``to``, keeping edits and row filters.
 
-        A table must have content for it, in a column that this job left unused. The preview is
+        Nothing is created unless a table passes ``has_content`` and ``to`` reads a column of it
+        that this job left unused. ``facts`` are further fields of the new job. The preview is
         checked only when it is opened, so that it sees the records that this job creates.
         """
         job = self.job

@@ -1,4 +1,9 @@
-"""Describe a table's columns, captions and lines as the review shows them."""
+"""Describe a table's columns, captions and lines as the review shows them.
+
+The input is a ``Layout``, a table found in an uploaded file. The output is the stored types of
+model.py, with ID numbers and secret values masked. A *caption* is a sheet's name, a title or a
+section title, and may state a field for its rows, as a title with 2019年 states the year.
+"""
 
 from collections.abc import Mapping, Sequence
 
@@ -26,7 +31,7 @@ def error_text(error: Refusal) -> Text:
 
 
 class SheetDescriber:
-    """Describes one table. ``indexes`` numbers the headings of the whole file."""
+    """Describes one table. ``indexes`` numbers the whole file's headings, and is added to."""
 
     def __init__(self, layout: Layout, columns: Sequence[Column], indexes: dict[str, int]) -> None:
         self._layout = layout
@@ -79,7 +84,7 @@ class SheetDescriber:
                 for name, origin in row.origins.items()
             ]
             for cell in described["inherited"]:
-                if cell["text"] not in row.cells.values():
+                if cell["text"] not in row.cells.values():  # masking has changed it
                     described.setdefault("masked", []).append(cell["position"])
         return described
 

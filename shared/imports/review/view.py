@@ -1,4 +1,10 @@
-"""The view model of the review page."""
+"""The view model of the review page, on which a user checks an uploaded file before importing it.
+
+The page has a tab for each table, *chips* that filter its rows by status, and the rows themselves.
+A side panel shows one *card*, a decision to take (cards.py), and the *bar* has the import button.
+*Choices* are the corrections made so far. A *query* is the query string of a link to another view
+of the same review, such as "table=0&page=1&show=wrong".
+"""
 
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
@@ -87,7 +93,7 @@ class ReviewView:
 
     @property
     def file_key(self) -> str:
-        """A mark that all previews of one upload share."""
+        """An id that all previews of one upload share."""
         return id_from(self._review.job["file_name"], self._review.job["organisation_id"])
 
     @property
@@ -118,6 +124,7 @@ class ReviewView:
         ]
 
     def tabs(self) -> Iterator[tuple[str, str, bool, int]]:
+        """Yield each table's link, label, whether it is shown, and its rows needing attention."""
         for index, table in enumerate(self.overview["tables"]):
             is_undecided = self.overview["problem"] and self.cards and not table["is_skipped"]
             is_left_out = bool(table["problem"]) and not is_undecided

@@ -1,7 +1,8 @@
 """The ``imports_changes`` collection: one document for each record that an import added or changed.
 
 An importer fills a ``ChangeLog`` in the transaction that writes the records. Earlier values are
-stored as their own collection stores them, so an ID number stays encrypted.
+stored as their own collection stores them, so an ID number stays encrypted. Undoing an import
+(shared/imports/undo) reads these documents, and writes its decision on each into ``outcome``.
 """
 
 import hashlib
@@ -23,7 +24,11 @@ UNDO_PERIOD = timedelta(days=30)
 _GRACE = timedelta(days=1)  # for an undo that is confirmed in the last minute
 
 Outcome = Literal["going", "staying", "undone", "gone"]
-"""A preview's "going" becomes "undone". "gone" is a change that somebody has taken back by hand."""
+"""An undo's decision on a change.
+
+"going": a preview found that it can be reverted. "undone": it has been reverted. "staying": it is
+kept, for its ``reason``. "gone": somebody has already reverted it by hand.
+"""
 
 
 class RecordChange(TypedDict):

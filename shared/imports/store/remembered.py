@@ -2,8 +2,12 @@
 
     imports_layouts: {_id: hash of the importer, organisation and headings, choices, saved_at}
 
+*Choices* are the user's corrections (shared/imports/choices.py). Once a user has said that the
+column 队员 holds names, the organisation's next file with the same headings is read that way.
+
 Only choices about the layout are kept: no cell, row, person, constant or answer, and only digests
-of the values that count. Those of a confidential importer are encrypted, and are their uploader's.
+of the values that filter rows. A confidential importer's choices are encrypted, and are recalled
+only for the same uploader.
 """
 
 import re

@@ -2,6 +2,7 @@
 
     imports_reviews: {_id: <review id>:<part>, job_id, until, data}
 
+A *review* shows how a file was understood; shared/imports/review/model.py lists its parts.
 Each check writes under a new review id, which the job names once the check has succeeded.
 """
 
@@ -68,6 +69,7 @@ def read_several(
 
 def delete(database: Db, job_id: str, review_id: str = "") -> None:
     """Delete a job's reviews, or only one of them."""
+    # ";" follows ":" in ASCII, so the range holds the ids that start with "<review id>:".
     only = {"_id": {"$gt": f"{review_id}:", "$lt": f"{review_id};"}} if review_id else {}
     database[COLLECTION].delete_many({"job_id": job_id, **only})
 

@@ -1,4 +1,8 @@
-"""The page that previews, confirms and reports the undo of an import."""
+"""The page that previews, confirms and reports the undo of an import.
+
+The preview divides the import's changes into those that would be reverted ("going") and those that
+must be kept ("staying"), such as a volunteer whom another service already refers to.
+"""
 
 from datetime import datetime
 from typing import TYPE_CHECKING, NamedTuple
@@ -46,7 +50,7 @@ def add_pages(routes: Pages, config: "ImportPageConfig") -> None:
             requests.start_preview(job_id, current(), database=config.database, now=config.clock())
         except Conflict as error:
             return done(config.url_of(job), error.text("zh"), error.text("en"), is_refusal=True)
-        if job["total"] <= _MAX_SHORT_ROWS:
+        if job["total"] <= _MAX_SHORT_ROWS:  # begin in this request, without waiting for a worker
             advance(config.new_importer(), job_id, config.database, config.clock, only_preview=True)
         return make_response(redirect(f"{config.url_of(job)}/undo", 303))
 
@@ -65,7 +69,8 @@ def _confirm(config: "ImportPageConfig", job_id: str, form: Form) -> Document:
     return requests.start_undo(
         job_id,
         current(),
-        preview_id=body["preview_id"] or "none",  # a page never undoes what it has not shown
+        # Without an id, the undo would run unpreviewed. "none" matches no preview, and is refused.
+        preview_id=body["preview_id"] or "none",
         reason=body["reason"],
         database=config.database,
         now=config.clock(),

@@ -1,4 +1,7 @@
-"""Start the preview of an undo, or the undo itself. Repeating either has no further effect."""
+"""Start the preview of an undo, or the undo itself. Repeating either has no further effect.
+
+Both only store a new ``UndoState`` in the import's job; steps.py then does the work.
+"""
 
 from collections.abc import Callable
 from datetime import datetime
@@ -24,7 +27,10 @@ _ROLES = ("coordinator", "administrator")
 
 
 def start_preview(job_id: str, by: Identity, *, database: Db, now: datetime) -> Document:
-    """Return the job. The caller must be authorised for it. Raises as ``find_obstacle`` says."""
+    """Queue a preview and return the job, for which the caller must already be authorised.
+
+    Raises the error that ``find_obstacle`` returns.
+    """
     preview_id = command_id()
 
     def decide(job: Document) -> UndoState | None:
@@ -46,7 +52,7 @@ def start_undo(
     database: Db,
     now: datetime,
 ) -> Document:
-    """Return the job. With ``preview_id``, nothing is undone that this preview did not list.
+    """Queue the undo and return the job. ``preview_id`` limits it to what that preview listed.
 
     Raises UndoPreviewOutdated, and as ``find_obstacle`` says.
     """
@@ -80,7 +86,8 @@ def _replace_state(
         job = rows.find_one({"_id": job_id}, jobs.WITHOUT_FILES, session=session)
         if job is None:
             raise NotFound
-        if state := decide(job):
+        if state := decide(job):  # None leaves the job as it is
+            # A new turn number stops a worker that is still acting on the former state.
             state["turn"] = job.get("undo", {}).get("turn", 0) + 1
             rows.update_one({"_id": job_id}, {"$set": {"undo": state}}, session=session)
             job["undo"] = state

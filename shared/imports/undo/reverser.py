@@ -1,4 +1,10 @@
-"""The interface with which a service undoes one kind of change."""
+"""The interface with which a service undoes one kind of change made by an import.
+
+steps.py calls ``judge`` to learn which changes must stay, and ``revert`` for the rest. Someone may
+begin to *use* (refer to) a record while it is being removed, as by signing up an imported
+volunteer. So ``judge_again`` checks once more, and ``bring_back`` restores such a record.
+``finish`` comes last. Of these methods, a preview calls only ``judge``.
+"""
 
 from abc import ABC, abstractmethod
 from collections.abc import Sequence
@@ -73,7 +79,7 @@ class Reverser(ABC):
         """Name each record, or give None for one that the caller may not see."""
 
     def word_extent(self, job: Document) -> Words | None:
-        """Say what its one change stands for, where a count of 1 would mislead."""
+        """Word the extent of a change that covers many records, such as the hours of 14 people."""
         return None
 
     def judge_again(self, changes: Changes, undoing: Undoing) -> list[str | None]:

@@ -4,6 +4,9 @@ undo        the latest preview or undo: see ``UndoState``
 undo_until  the end of the time in which the import can be undone; earlier releases stored none
 undone_at   when an undo last took something back
 undo_left   the number of changes that it left
+
+A preview goes from the state "checking" to "previewed", and an undo from "undoing" to "done".
+steps.py describes the steps within them.
 """
 
 from datetime import datetime
@@ -30,16 +33,16 @@ class UndoState(TypedDict):
     id: str
     state: State
     by: str
-    paths: dict[str, list[str]]  # the subtrees in which she holds each role
+    paths: dict[str, list[str]]  # the subtrees in which the user ``by`` holds each role
     reason: str
     at: datetime
     finished_at: datetime | None
     follows_preview: bool  # only what the preview listed is undone
     step: Step
-    kind_index: int
+    kind_index: int  # the kind of change being judged, as an index into the importer's reversers
     cursor: str  # the last change of that kind that was judged
     turn: int  # counts the transactions, so that two workers cannot take the same one
-    check_id: str
+    check_id: str  # of the latest round of questions to other services; see uses.py
     asked_at: datetime | None
     awaited: list[str]  # "<service>/<part>" of each missing reply
     done: int

@@ -5,6 +5,10 @@ judge        decide on each change and, unless this is a preview, revert it
 ask_again    ask about the removed records, which the services answer once they know of the removal
 judge_again  bring back those that were used in between
 finish       count the outcomes
+
+A preview skips the two "again" steps. A *change* is a record that the import added or edited;
+shared/imports/store/changes.py defines it and its outcomes. A service *uses* a record if it refers
+to it, as a sign-up refers to an imported volunteer. A *reverser* undoes one kind of change.
 """
 
 from collections.abc import Callable, Sequence
@@ -33,7 +37,7 @@ from shared.time.clock import Clock
 COPY_PERIOD = timedelta(days=7)
 """How long a removed record is kept for news of a use, such as an offline roll call."""
 _ASK_AGAIN_AFTER = timedelta(minutes=10)
-_TIME_SHARE = 0.6
+_TIME_SHARE = 0.6  # of the time that an undo may take while there is live work; see ``Pace``
 _DECIDED_FIELDS = ("outcome", "reason", "undo_id", "revision", "copy", "expires_at")
 
 
@@ -47,7 +51,11 @@ def run_undos(open_importer: Callable[[str], Importer], database: Db, clock: Clo
 def advance(
     importer: Importer, job_id: str, database: Db, clock: Clock, *, only_preview: bool = False
 ) -> None:
-    """Take steps until the undo ends or waits. A batch that fails is halved."""
+    """Take steps until the undo ends or waits. A batch that fails is halved.
+
+    If a single change still fails because of its data, the next turn runs with ``is_refused`` and
+    passes over it, so that one record cannot block the undo.
+    """
     reversers = importer.reversers()
     pace = Pace(_TIME_SHARE)
     largest = max(reverser.batch_size for reverser in reversers)
@@ -158,7 +166,7 @@ class _Turn:
         if step == "finish":
             return self._finish(undoing)
         is_again = step in ("ask_again", "judge_again")
-        if step in ("ask", "ask_again") or self._undo["awaited"]:
+        if step in ("ask", "ask_again") or self._undo["awaited"]:  # or the replies are overdue
             return self._ask(undoing, is_again=is_again)
         for index in range(self._undo["kind_index"], len(self._reversers)):
             reverser = self._reversers[index]

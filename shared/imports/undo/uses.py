@@ -1,5 +1,10 @@
 """Ask other services whether they use some records, and answer their questions.
 
+Undoing an import must not remove a record that something else refers to (*uses*). Before removing
+imported people, for example, the volunteers service publishes their ids in numbered *parts*. The
+activities, hours and registers services each reply to every part with the ids that they use. The
+job's ``undo.awaited`` lists the missing replies, such as "hours/0".
+
 Questions, replies and the events of deleted records are published from ``imports_outbox``.
 """
 
@@ -85,7 +90,7 @@ def use_check_handler(
 
     def work(batch: Batch) -> None:
         for event in batch.events:
-            if "uses" in event["data"]:
+            if "uses" in event["data"]:  # only a reply has this key
                 transaction(database, partial(_store_reply, event, database))
             elif service in ASKED[event["data"]["kind"]].users:
                 reply = _answer(event["data"], database, references)

@@ -1,4 +1,8 @@
-"""Describe a preview or an undo: its counts, and its records by name."""
+"""Describe a preview or an undo: its counts, and its records by name.
+
+An import's change is "going" if the undo would revert it, and "staying" if it must be kept.
+A list's cursor is the id of its last change, without the leading "<job id>/".
+"""
 
 from collections.abc import Sequence
 from datetime import datetime

@@ -27,15 +27,15 @@ _MANUALS = {
     "docs/develop": ("（见开发手册）", " (see the developer's manual)"),
     "docs/api": ("（见开发手册）", " (see the developer's manual)"),
 }
-_PNG_SIZE = struct.Struct(">16xII")
+_PNG_SIZE = struct.Struct(">16xII")  # a PNG's width and height follow its first 16 bytes
 
 
 class Edition(NamedTuple):
     """The guide as one audience reads it."""
 
-    root: str
-    names: Collection[str]
-    names_manuals: bool
+    root: str  # the URL prefix, such as "/guide"
+    names: Collection[str]  # the pages that this audience may open
+    names_manuals: bool  # whether to add "(see the operator's manual)" in place of a link to it
 
 
 @lru_cache(maxsize=8)

@@ -142,7 +142,7 @@ TOPICS = {
     "/office/move-in": Topic("import-a-list"),
     "/office/move-out": Topic("moving", "Move out"),
 }
-"""Topics by address, where ``*`` is any one segment. Each but Today's covers those below it."""
+"""Topics by URL path, where ``*`` is any one segment. Each but "/office" covers those below it."""
 
 
 def help_href(path: str, root: str, language: str) -> str | None:
@@ -152,6 +152,7 @@ def help_href(path: str, root: str, language: str) -> str | None:
         return None
     # The longest address wins, and a named segment wins over a wildcard.
     topic = TOPICS[max(matches, key=lambda href: [part != "*" for part in href.split("/")])]
+    # A topic names the English heading. The translated one is found at the same position.
     twins = zip(sections_of(topic.page, "en"), sections_of(topic.page, language), strict=False)
     anchor = next((own.anchor for english, own in twins if english.heading == topic.heading), "")
     return page_href(topic.page, root, anchor)

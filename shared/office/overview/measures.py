@@ -1,4 +1,9 @@
-"""The shape in which each service gives its measures, and the periods and units that they cover."""
+"""The shape in which each service gives its measures, and the periods and units that they cover.
+
+A *measure* is a statistic on /office/overview, such as the fill rate, and a *reading* is one value
+of it. Each is compared with the year before: in total, by month and by *unit*. The units are the
+chosen organisation and its children, such as a town and its villages.
+"""
 
 from calendar import monthrange
 from collections.abc import Callable, Mapping
@@ -27,7 +32,7 @@ class MeasureValue(TypedDict):
     value: float | None
     count: int | None
     out_of: int | None
-    too_early: bool
+    too_early: bool  # no value yet, as while newcomers still have time to return
 
 
 class Comparison(TypedDict):
@@ -84,7 +89,7 @@ def month_end(year: int, month: int) -> date:
 
 
 def year_before(day: date) -> date:
-    """Return the same day a year earlier. The end of February is the end of February."""
+    """Return the same day a year earlier. Month ends match: 2025-02-28 gives 2024-02-29."""
     is_month_end = day == month_end(day.year, day.month)
     return month_end(day.year - 1, day.month) if is_month_end else day.replace(year=day.year - 1)
 

@@ -1,4 +1,9 @@
-"""Lay out the measures that the services contributed to /office/overview."""
+"""Lay out the measures that the services contributed to /office/overview.
+
+nginx collects the services' data and posts it here (shared/pages/gathering.py). A *measure* is a
+statistic such as hours or the fill rate. Each gets a headline figure, a monthly chart and a column
+in the table of *units*, which are the chosen organisation and its children.
+"""
 
 from collections.abc import Mapping, Sequence
 from datetime import date

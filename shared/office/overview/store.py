@@ -1,4 +1,9 @@
-"""Store a service's series (see series.py), and find places in each year's tree."""
+"""Store a service's series (see series.py), and find places in each year's tree.
+
+A *series* holds an organisation's daily counts for one year, and a *tally* the amounts to add.
+A *place* such as "2026/id/id/" is a year (``place[:4]``) and the organisation's path in that year
+(``place[4:]``), which differs from today's if the organisation has since moved.
+"""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable
@@ -50,8 +55,9 @@ class StoredSeries:
         *,
         names: Collection[str] = (),
     ) -> YearSeries:
-        """Read an organisation and its units, adding ``adjustments``. As a unit, it is alone.
+        """Read the series of ``root`` and of ``unit_ids``, adding ``adjustments`` in memory.
 
+        The total and each unit cover a subtree, but the unit ``root`` has only its own counts.
         With ``names``, only those counts are read.
         """
         ids = {key: series_id(year, key) for key in {root, *unit_ids}}
