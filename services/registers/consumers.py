@@ -75,7 +75,9 @@ def handlers(context: Context, amqp_uri: str = "") -> dict[str, Handler]:
         return Handler(work, gathers=True)
 
     def people(batch: Batch) -> None:
+        """Replicate volunteers, and update the records that depend on their profiles."""
         states = [event["data"] for event in batch.events]
+        # Must come first, while the replica still has the earlier names.
         exclude_before_renaming(states, context)
         replicas["people"].keep(states)
         follow_closed_accounts(states, context)

@@ -1,6 +1,10 @@
 """The rules of award rounds (评选表彰): eligibility, places and their errors.
 
 Rules only admit or exclude a nominee. Nothing here scores or ranks.
+
+``award`` is a round: one selection of winners for a title at a level, such as a county's
+三八红旗手. Its ``places`` are the most winners allowed, and ``official_share`` the percentage of
+places that senior officials may take. A *held* honour is one that the nominee already has.
 """
 
 import re
@@ -29,6 +33,7 @@ NOMINEE_TYPES = {
     "workplace": ("巾帼文明岗", "Women's model workplaces"),
 }
 PUBLIC_FIELDS = ("name", "workplace", "deeds")
+# A mobile number such as 138 0013 8000, or an 18-character ID number.
 _PRIVATE_NUMBER = re.compile(r"(?<!\d)((86)?1[3-9]\d([ -]?\d{4}){2}|\d{17}[\dXx])(?!\d)")
 PENDING = ("nominated", "reviewed", "vetted", "on_notice")
 """The states of a nomination that has not been decided."""
@@ -40,6 +45,7 @@ BACKGROUND = ("ethnicity", "political_status", "education", "career")
 """The personal details that only the nomination form needs. They are never published."""
 FAMILY_SUFFIX = "家庭"
 """A family is named after one of its members, as in 王小梅家庭."""
+# The parts of a title that comparisons ignore: 2024年度, 第五届, or a final 荣誉称号.
 _EDITION = re.compile(r"\d{4}(年度?)?|第\w{1,3}届|(荣誉)?称号$")
 _LEVEL_WORDS = {
     "village": "村|社区",
@@ -270,6 +276,7 @@ def unmet_rules(award: Record, nomination: Record, held: Sequence[HeldHonour]) -
         yield TitleAlreadyHeld()
     if award["prerequisite"] and not any(_is_prerequisite(honour, award) for honour in held):
         yield PrerequisiteMissing(title=award["prerequisite"])
+    # The hours service has not yet sent the linked volunteers' totals.
     if nomination["service_ids"] and not nomination["service_as_of"]:
         yield ServiceSummaryPending()
         return

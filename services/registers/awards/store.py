@@ -113,7 +113,7 @@ class Awards:
         self._database = database
 
     def lock(self, session: ClientSession) -> None:
-        """Serialise award transactions. The rule against repeats spans rounds, so the lock does."""
+        """Serialise all award transactions. The rule against winning twice spans rounds."""
         self._database[COUNTERS].update_one(
             {"_id": f"{ROUNDS}/lock"}, {"$inc": {"last": 1}}, upsert=True, session=session
         )

@@ -1,4 +1,9 @@
-"""Rebuild the cases' fact rows, and update stored paths after an organisation moves in the tree."""
+"""Rebuild the cases' fact rows, and update stored paths after an organisation moves in the tree.
+
+A case is an office record, such as a venue or an expense. Its *fact rows* (``lines``) are the
+countable entries from which statistics are computed. A *path* lists an organisation's ancestors and
+itself, as "/county id/town id/". A *series* holds an organisation's daily totals.
+"""
 
 from functools import partial
 

@@ -1,4 +1,10 @@
-"""Posts, periods of office, and the fact rows of seats and duties."""
+"""Posts, periods of office, and the fact rows of seats and duties.
+
+A *term* (届) is a committee's time between two elections. A *member* record is one woman's *seat*
+in one term: a post, a place as delegate, or both. It stores her name as ``title``. A *duty* is an
+entry in her record of work (履职记录). *Fact rows* are what the statistics count; None in place of
+a row deletes it. Dates are ISO strings, so "9999" stands for no end.
+"""
 
 import re
 from collections.abc import Mapping
@@ -160,6 +166,7 @@ def parse_seat(text: str, field: str = "post") -> Seat:
     """Read posts such as 兼职副主席、代表. Of several, the highest counts. Raises PostUnknown."""
     plain = text.translate(str.maketrans("（）", "()")).casefold()
     plain = re.sub(r"(?<![a-z])\s|\s(?![a-z])", "", plain)
+    # 兼 joins two posts in 副主席兼代表, but means part-time in 兼职 and (兼).
     parts = re.split(r"[、,，;；/]|兼(?![职)])", plain)
     keys = {_BY_LABEL.get(part.removeprefix("妇联")) for part in parts if part}
     if None in keys or not keys:

@@ -37,6 +37,7 @@ ERASED: Document = {**PERSONAL_DETAILS, "title": ERASED_NAME, "entry_reason": ""
 
 def lock_committee(database: Db, organisation_id: str, session: ClientSession) -> None:
     """Make concurrent writes to one organisation's committee conflict, so that one is retried."""
+    # Two open transactions cannot write the same id. Deleting it again leaves nothing behind.
     lock = {"_id": f"lock-{organisation_id}"}
     database[TERMS].insert_one(lock, session=session)
     database[TERMS].delete_one(lock, session=session)

@@ -1,4 +1,19 @@
-"""Nominations (推荐): review by level, vetting, public notice, award and revocation."""
+"""Nominations (推荐): review by level, vetting, public notice, award and revocation.
+
+A nomination belongs to a *round* (``award`` in the code), which its *host* organisation runs. In a
+county's round, a villager's nomination is reviewed by her village and then her town. The county
+vets it, publishes a notice with her consent, and makes the award once the notice has ended.
+
+Stored keys that are not form fields:
+
+- ``pending_levels``: the organisations that have yet to review it, lowest first.
+- ``service_ids``: the linked volunteer or the group's members, whose hours count.
+- ``nominee_ids``: those, plus volunteers with the name of a nominee who was entered without an
+  account. They are used to find duplicates and conflicts of interest.
+- ``name_key``: the name reduced to letters and digits, for comparison.
+- ``summary_request``: the number of the latest request to the hours service for the nominee's
+  totals (the *summary*). Replies to earlier requests are ignored.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
@@ -355,14 +370,14 @@ def _rule_conditions(
     held = held_honours(nomination, context, session)
     yield from map(Unmet, awards_domain.unmet_rules(award, nomination, held))
     winners = {"award_id": award["_id"], "status": "awarded"}
-    for other in _of_same_nominee(nomination, winners, context, session):  # merged since
+    for other in _of_same_nominee(nomination, winners, context, session):  # after a profile merge
         yield Unmet(awards_domain.AlreadyNominated(number=other["number"]))
 
 
 def _review_conditions(
     nomination: Record, context: Context, session: ClientSession | None
 ) -> Iterator[Unmet]:
-    """Leave time until the notice to meet the round's rules."""
+    """Yield the obstacles to a review or vetting. Unmet rules of the round only warn as yet."""
     yield from nominee_conditions(nomination, context, session)
     yield from as_warnings(_rule_conditions(nomination, context, session))
 
@@ -375,7 +390,7 @@ def _award_conditions(
 
 
 def _publish(change: CaseChange) -> None:
-    if not change.context.store.data_keys.available:  # nobody could object
+    if not change.context.store.data_keys.available:  # objections can only be stored encrypted
         raise EncryptionNotConfigured
     change.context.store.awards.lock(change.session)
     _start_notice(change)
@@ -419,7 +434,10 @@ def _record_result(change: CaseChange) -> None:
 
 
 def _erase(change: CaseChange) -> None:
-    """Erase a nominee who has no account. Erasing and nominating again must evade no objection."""
+    """Erase a nominee who has no account.
+
+    An open objection blocks this, or it could be evaded by erasing and nominating again.
+    """
     _require_confirmation(change)
     if change.record["open_objections"]:
         raise awards_domain.ErasureAwaitsObjection

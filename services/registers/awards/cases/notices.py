@@ -1,6 +1,10 @@
 """A nomination's public notice and result, confidential objections, and the work that waits.
 
 The public sees nothing else of a nomination.
+
+A notice (公示) shows the nominee's name, workplace and deeds for some working days, in which anyone
+may object. The objection goes to the *host*, the organisation that runs the award round. The
+nomination counts its ``open_objections`` and cannot be awarded while any remain.
 """
 
 from datetime import date
@@ -100,7 +104,7 @@ def list_winners(award_id: str, context: Context) -> list[str]:
 
 
 def submit_objection(nomination_id: str, values: Record, context: Context) -> CaseView:
-    """File an objection and return its number. A signed-in objector's account is not stored."""
+    """File an objection and return the new case. A signed-in objector's account is not stored."""
     values = {**values, "nomination_id": nomination_id}
     return CaseRepository(OBJECTIONS, context).create(values, by=ANONYMOUS)
 
@@ -210,6 +214,7 @@ def awaiting_coordinator(by: Identity, context: Context) -> Record:
         "status": {"$in": PENDING},
         "by": {"$ne": by.volunteer_id},
         "_id": {"$nin": [notice["nomination_id"] for notice in list_notices(context)]},
+        # The first pending level is the organisation whose turn it is to review.
         "$or": [{"pending_levels.0": scope}, {"host_id": scope}],
     }
 

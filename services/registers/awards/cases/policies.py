@@ -1,4 +1,13 @@
-"""Access to award rounds, nominations and objections."""
+"""Access to award rounds, nominations and objections.
+
+``content`` filters give full access to a case. ``metadata`` filters show only its state and the
+fields marked as such. A ``check_…`` method raises to refuse, so an empty one allows.
+
+In a nomination, ``by`` is the nominator, ``host_id`` the organisation that runs the round, and
+``pending_levels`` the organisations that have yet to review it, lowest first. ``service_ids`` are
+the volunteers who are linked to it as nominee or members. ``nominee_ids`` also include the
+namesakes of a nominee without an account. A namesake is barred like a nominee, but gains no access.
+"""
 
 from collections.abc import Iterable
 
@@ -57,6 +66,7 @@ class NominationPolicy(Policy):
         """Let every reader export."""
 
     def check_interest(self, caller: Caller, record: Record, name: str) -> Waiver | None:
+        """Refuse a decision by the nominee or nominator, unless nobody else could decide."""
         store = caller.context.store
         identity = caller.identity
         if not identity or name not in _DECISIONS:

@@ -1,7 +1,10 @@
-"""The volunteers with whom a member keeps in touch. A link gives nobody access to anything.
+"""The volunteers with whom a committee member keeps in touch. A link grants no access.
 
 A link stays with the profile that it names and is resolved when read, so undoing a merge, a move or
 a death restores the list.
+
+Links are stored under the member's ``holder_id``, which is the same in all her terms. When two
+duplicate profiles are merged, the *kept* profile is the one that remains.
 """
 
 from collections.abc import Iterable, Sequence

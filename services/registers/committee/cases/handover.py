@@ -1,4 +1,9 @@
-"""Change of term (换届): end one term and begin the next, in one transaction."""
+"""Change of term (换届): end one term and begin the next, in one transaction.
+
+A committee member has one record for each term. Its *seat* is her post, her place as a delegate, or
+both, and ``title`` is her name. A continuing member gets a new record with the same ``holder_id``,
+which ties her terms together. A newcomer's ``holder_id`` is her first record's id.
+"""
 
 from collections.abc import Sequence
 
@@ -44,6 +49,7 @@ def hand_over(term_id: str, values: Record, *, by: Identity, context: Context) -
         try:
             terms.apply(term_id, "end", {"day": values["starts"]}, by=by)
         except Invalid as error:
+            # The old term's end date was entered as the new term's start.
             error.field = "starts"
             raise
         new = {field.name: values[field.name] for field in TERM_FIELDS}
@@ -52,6 +58,7 @@ def hand_over(term_id: str, values: Record, *, by: Identity, context: Context) -
         entries = [_continue(seats, choice) for choice in values["continuing"]]
         elected = _elect(term, [*entries, *values["newcomers"]])
         add_members(context.store.database, elected, session)
+        # The bulk insert runs no hooks, so the statistics' fact rows are written here.
         context.store.lines.put({}, domain.seat_rows(*elected), session)
         return term
 

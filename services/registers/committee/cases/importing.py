@@ -75,6 +75,7 @@ _POST_HEADINGS = ("妇联职务", "执委会职务", "妇联任职", "担任职�
 _ABOVE_TICKS = re.compile(
     r"(?:妇联|执委会)?(?:现任|担任|当选)?(?:职务|任职|身份)?(?:情况)?(?:\(.*[√✓勾].*\))?"
 )
+# The text around a post in a title: 妇联副主席名单(共2人) leaves 副主席.
 _HEAD_COUNT = re.compile(r"^妇联|(?:名单)?:?\(?(?:共?[\d一二两三四五六七八九十]+[人名])?\)?:?$")
 _OTHER_SEATS = "主席|常委|列席|候[选补]|特邀|顾问|[离卸]任"
 # A federation post within a job title: 东村妇联兼职副主席, but not 工会主席.
@@ -87,6 +88,7 @@ _PLACE = re.compile(
 )
 # A note that a member joined after the election: 增补 or 2025年3月接任, but not 2025年3月离任.
 _JOINED = re.compile("[增替递]补|补选|20\\d\\d[年./-].{0,8}(?:接[替任]|[新起]任|[任到][职任]|当选)")
+# Words in the heading of a date of taking office, as in 任职时间 or 当选日期.
 _SINCE = "任|当选|就职|[起开]始|[进加]入|(?i:since|elected|start)"
 _DATED = re.compile(r"20\d\d[年./-][\d月日./-]*")
 _WITH_TERM = "从本届开始之日起任职", "in office from the start of the term"
@@ -508,6 +510,10 @@ def _find_notes(layout: Layout) -> dict[int, str]:
 
 
 def _find_dates(layout: Layout) -> dict[int, str]:
+    """Return by row an unused date that may be when she took office: "任职时间 2025.3".
+
+    Dates of birth, of joining the Party or League, of starting work and of graduating are skipped.
+    """
     return {
         line.number: f"{heading.label} {text}"
         for heading in reversed(layout.headings_of(""))  # a start stands before an end

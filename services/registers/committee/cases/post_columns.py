@@ -4,6 +4,10 @@
     韩梅    13800138000   陶兰      沈菊、顾竹
 
 Each name becomes a row with its post. The details after a column of names belong to that column.
+
+A *holder* is a person named under a post. ``layout`` is the import's proposed reading of the table,
+which this module changes in place. One column of names, ``first``, is mapped to the field "name",
+and every generated row carries its name there.
 """
 
 import re
@@ -37,6 +41,7 @@ _DETAIL = replace(
 )
 HOLDER_COLUMNS = (_HOLDER, _DETAIL)
 _PERSONAL = (*domain.PERSONAL_DETAILS, "job", "village_ids")
+# The text around a post in a heading: 村妇联副主席姓名 and 副主席(2人) both leave 副主席.
 _AROUND_POST = re.compile(r"^(?:[村镇乡]|社区|街道)?妇联|(?:姓名|名单)?(?:\(共?\w+[人名]\)|\d+)?$")
 _VACANT = re.compile("[暂空]?[无缺]|空|待[定补]")
 
@@ -136,7 +141,8 @@ def _split_row(posts: Sequence[_Post], first: Heading, row: Row) -> Iterator[Row
 def _list_holders(post: _Post, first: Heading, row: Row) -> Iterator[Row]:
     """Yield rows whose name stands under ``first``, but is reported at its own cell."""
     text = row.cells[post.names.name]
-    if not has_text(text) or post.names.name in row.origins:  # a merged chair is one chair
+    # A name in a cell that is merged over several rows counts only once.
+    if not has_text(text) or post.names.name in row.origins:
         return
     names = split_names(text)
     sources = {field: [{"in": heading.name}] for field, heading in post.details.items()}

@@ -1,4 +1,15 @@
-"""Terms, members and duties. Each write first locks its organisation's committee."""
+"""The case types of a women's federation committee: terms, members and duties.
+
+A *term* (届) runs from one election to the next. A *member* record is one woman's seat in one term.
+It stores her name as ``title``, and her records in consecutive terms share a ``holder_id``. A
+*duty* (履职记录) is something that she did, such as attending a meeting.
+
+A term's ``ends`` is only its planned end; ``ended_on`` gives the real one. A member's ``since`` and
+``until`` are derived: her first day in office and her first day out of it. Dates are ISO strings,
+so "9999" stands for no end.
+
+Each write first locks its organisation's committee, and updates the fact rows for statistics.
+"""
 
 from collections.abc import Iterable
 
@@ -223,7 +234,11 @@ def _create_member(change: CaseChange) -> None:
 
 
 def _keep_merged_link(change: CaseChange) -> None:
-    """Keep the link to a merged profile, for which a form sends the kept one, for an undo."""
+    """Keep a member's link to a duplicate profile that was merged into another.
+
+    The form posts the remaining profile's id. Storing that would leave the member linked to the
+    wrong person if the merge were undone.
+    """
     linked = profile_of(change.before["volunteer_id"], change.context, change.session)
     if linked and linked["_id"] == change.record["volunteer_id"]:
         change.record["volunteer_id"] = change.before["volunteer_id"]

@@ -1,4 +1,10 @@
-"""Read a term's roster, the villages' contacts and a member's year."""
+"""Read a term's roster, the villages' contacts and a member's year.
+
+A term (届) is a committee's time between two elections. A village's *contacts* are the committee
+members assigned to keep in touch with it. A *duty* is an entry in a member's record of work
+(履职记录). Her records in consecutive terms share a ``holder_id``. ``until`` is her first day out
+of office, or None while she serves.
+"""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable
@@ -105,7 +111,8 @@ def yearly_record(member_id: str, year: int, by: Identity, context: Context) -> 
 def list_coverage(organisation: Record, by: Identity, context: Context) -> list[Coverage]:
     """List the villages with the members of any level who keep in touch with them today.
 
-    The caller must coordinate the organisation. A village by itself is covered by anybody.
+    The caller must coordinate the organisation. A village is covered if one of that organisation's
+    own members is its contact. If the organisation is itself the village, any contact counts.
     """
     copies = context.store.copies
     villages = places_to_cover(organisation, context)

@@ -112,7 +112,7 @@ class TermPages(CasePages):
         return super().show_form(form, title, fields, key, **variables)
 
     def prompted_transitions(self, case: CaseView) -> Collection[str]:
-        """Restoring voids the next term for good, so ``detail_actions`` has it ask first."""
+        """Leave "reopen" to ``detail_actions``, which asks first: it voids the next term."""
         return ("reopen",)
 
     def after_write(self, case: CaseView) -> Response:
@@ -215,7 +215,7 @@ class MemberPages(CasePages):
         return super().show_form(form, title, fields, key, **variables)
 
     def _village_options(self, term: Record, member: Record) -> Options:
-        """Offer the villages below, and hers that have since merged, closed or moved."""
+        """Offer the villages below, plus the member's own even if merged, closed or moved."""
         copies = self.context.store.copies
         office = copies.known_organisation(term["organisation_id"])
         villages = {row["_id"]: row for row in places_to_cover(office, self.context)}

@@ -1,4 +1,9 @@
-"""The roster, the villages' contacts, the change of term and the papers."""
+"""Pages for a committee's roster, its contact villages, a change of term and printed tables.
+
+A *term* (届) runs from one election to the next, and a *handover* (换届) begins the next one. A
+member's *seat* is her post, her place as a delegate, or both. Her records in consecutive terms
+share a ``holder_id``. A *duty* is an entry in her record of work (履职记录).
+"""
 
 import re
 from collections import Counter, defaultdict
@@ -268,7 +273,10 @@ def _read_handover(form: Form) -> Record:
 
 
 def _read_newcomer(cells: Sequence[str]) -> JsonDict:
-    """Read a row from Excel, or a line whose name, post and workplace end at commas or spaces."""
+    """Read a row from Excel, or a line whose name, post and workplace end at commas or spaces.
+
+    An example is "王芳，副主席、代表，东村小学". The workplace is optional.
+    """
     line = strip_list_marker("\t".join(cells).strip())
     separator = next(filter(lambda mark: re.search(mark, line), ("\t", "[,，]")), r"\s+")
     parts = [part.strip() for part in re.split(separator, line, maxsplit=2)]
