@@ -5,6 +5,10 @@ plan_drafts  a ``Draft`` for each review, deleted after a week
 
 Besides its case fields, a plan item may have ``position``, ``line`` (its place in the plan's text),
 ``end_year`` (in a plan of several years), ``part_of`` (its item there) and ``indicator_targets``.
+
+``position`` is the order of entry. An item that was assigned from a higher office has ``above``:
+the ids of the items that it descends from, nearest first. In plans and drafts, ``commands`` holds
+the latest command ids, by which a retry is recognised.
 """
 
 from collections import Counter
@@ -71,6 +75,7 @@ def position_of(item: Mapping[str, Any]) -> str:
     Ids cannot do that, because they are hashes. Items of earlier releases go by their time.
     """
     position = str(item.get("position", item["_id"]))
+    # Only a value from ``new_position`` or from this function has a hyphen; an id has none.
     return position if "-" in position else f"{item['at']:%Y%m%d%H%M%S-%f}{position}"
 
 
@@ -211,6 +216,7 @@ class Plans:
         """Store a draft's next revision with the current command, unless another came first."""
         if command := command_key.get():
             draft["commands"] = [*draft["commands"], command][-_REMEMBERED_COMMANDS:]
+        # The caller has already raised the revision. None matches a draft stored without one.
         previous = {"$in": [draft["revision"] - 1, None]}
         query = {"_id": draft["_id"], "revision": previous, "is_saved": False}
         return bool(self._drafts.replace_one(query, draft).matched_count)

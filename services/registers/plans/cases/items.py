@@ -1,4 +1,9 @@
-"""The case type of plan items (工作事项)."""
+"""The case type of plan items (工作事项).
+
+The code and the database call them *tasks*. An item with an ``end_year`` belongs to a long-term
+plan, and an annual item names such an item in ``part_of``. ``position`` is the order in which items
+were entered, and ``line`` an item's order in the plan's text.
+"""
 
 from services.registers.case_forms.cases.options import (
     OFFICE_RECORD,

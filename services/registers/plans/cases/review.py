@@ -1,4 +1,8 @@
-"""Read a plan into a draft, and repair that draft."""
+"""Read a plan into a draft, and repair that draft.
+
+A *draft* is an imported text with the items and targets proposed from it, before it is saved. A
+*repair* is one correction by the user, such as splitting an item (see domain/repairs.py).
+"""
 
 from collections.abc import Callable
 
@@ -73,6 +77,9 @@ def repair_draft(
     """Apply a repair once, however often its command is retried.
 
     Raises NoSuchDraft, OutOfScope, DraftSaved, DraftChanged, and the errors of apply_repair.
+
+    ``before_storing`` may change the repaired draft. If another request stores the draft first,
+    both it and the repair run again.
     """
     for _ in range(_ATTEMPTS):
         draft, home = load_draft(key, by=by, context=context)

@@ -1,4 +1,12 @@
-"""Save a reviewed draft as a plan with its items: prepare everything, then store it at once."""
+"""Save a reviewed draft as a plan with its items: prepare everything, then store it at once.
+
+A *draft* holds an imported text as *blocks*, with proposed items and targets. The *decisions* say
+which of these the user confirmed. A target's *measure* is what it counts: a key of TARGETS, such as
+"sessions", or an indicator.
+
+The writes are prepared outside the transaction. If what they rely on has changed by the commit,
+BatchOutdatedError makes ``retry_outdated`` start again.
+"""
 
 from collections import defaultdict
 from collections.abc import Mapping
@@ -91,6 +99,7 @@ class _Saving:
         if is_replacing and not self.decisions["replace"]:
             raise PlanHasText(field="replace", years=self.span.label)
         self._check_decisions()
+        # Must come first: it also fills ``_new_indicators`` and ``_used``.
         writes = self._link_items()
         definitions = {
             row.key: partial(self._define, row, field)

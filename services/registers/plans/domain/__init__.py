@@ -147,6 +147,7 @@ def indicator_shortfall(item: Mapping[str, Any], target: Progress, today: date) 
         return target.remaining
     if not (target.has_value and target.indicator and target.indicator.kind == "amount"):
         return 0
+    # pro_rata_goal rounds down to a whole number, so scale up to keep at most two decimals.
     scale: int = 10 ** min(target.indicator.decimal_places, 2)
     due = pro_rata_goal(item, round(target.wanted * scale), today)
     return max(round((due / scale if scale > 1 else due) - target.reached, 4), 0)

@@ -1,4 +1,12 @@
-"""The text of a plan: its blocks in order, the items beside them, and the rules for editing it."""
+"""The text of a plan: its blocks in order, the items beside them, and the rules for editing it.
+
+A *block* is a heading, paragraph or table, and its *marker* is its numbering. A *run-in* block
+continues the paragraph of the block before it: （一）加强培训。全年举办10期。 is a heading with the
+marker （一）, followed by run-in prose. Level 1 is the outermost, and 0 is unnumbered text.
+
+Plan *items* are separate records with targets; ``item_ids`` names those shown beside a block. An
+item's *chapter* is the heading of its outermost section.
+"""
 
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -283,6 +291,7 @@ def with_items(stored: Sequence[TextBlock], items: Sequence[Mapping[str, Any]]) 
 def _unused(key: str, keys: set[str]) -> str:
     """Take the first id from ``key`` onwards that no block has, the same in every request."""
     while key in keys:
+        # Step by a fixed amount, wrapping around so that the id keeps its 24 hexadecimal digits.
         key = f"{(int(key, 16) + 2**64) % 2**96:024x}"
     keys.add(key)
     return key
@@ -330,7 +339,11 @@ def end_of_paragraph(blocks: Sequence[TextBlock], start: int) -> int:
 def _neighbours(
     blocks: Sequence[TextBlock], index: int, is_up: bool
 ) -> tuple[int, int, int] | None:
-    """Return the bounds of the two adjacent runs of blocks that a move exchanges."""
+    """Return the bounds of the two adjacent runs of blocks that a move exchanges.
+
+    They are (start, middle, end), for blocks[start:middle] and blocks[middle:end]. None means that
+    the block cannot move.
+    """
     head = blocks[index]
     end_of = _end_of_section if _is_section(head) else end_of_paragraph
 

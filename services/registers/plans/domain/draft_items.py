@@ -1,4 +1,8 @@
-"""Find or add the item to which a place in a draft belongs."""
+"""Find or add the item to which a place in a draft belongs.
+
+A *draft* is an imported plan under review, and its *proposals* are the items and numeric targets
+read from it. A *position* is an offset in its text, not counting white space (see draft_text.py).
+"""
 
 import re
 from collections.abc import Sequence
@@ -33,6 +37,7 @@ class DraftItems:
         return Span.of(self._draft) if self._draft["is_year_stated"] else None
 
     def _item_before(self, position: int) -> str:
+        """Return the key of the chosen range's last item at or before a position, or ""."""
         start = self._text.starts[self._draft["first"]]
         keys = [key for key, item in self._items.items() if start <= item["position"] <= position]
         return max(keys, key=lambda key: self._items[key]["position"], default="")
@@ -43,6 +48,7 @@ class DraftItems:
             first, last = map(
                 self._text.index_at, (self._items[key]["position"], target["position"])
             )
+            # An unnumbered item (level 0) is ended by a heading or number of any level.
             level = self._blocks[first]["level"] or float("inf")
             if not any(0 < block["level"] <= level for block in self._blocks[first + 1 : last + 1]):
                 return key
@@ -59,7 +65,7 @@ class DraftItems:
         return re.split(r"[，。；：、,;:\t\n]|\. ", words)[-1].strip()
 
     def _new_key(self) -> str:
-        """Take a key for good, so that values typed for an undone proposal reach no other."""
+        """Return a key that is never reused, so input for an undone proposal reaches no other."""
         self._draft["next_key"] += 1
         return str(self._draft["next_key"] - 1)
 

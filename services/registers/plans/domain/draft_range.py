@@ -1,4 +1,10 @@
-"""Read the chosen range of a draft's blocks into proposals."""
+"""Read the chosen range of a draft's blocks into proposals.
+
+A *draft* is an imported text under review, and *proposals* are the items and targets read from it.
+The text may have several *parts*, such as last year's review and this year's plan. The *range* is
+the blocks ``first`` to ``last`` that count as the plan. When the user widens it, only blocks that
+were not read before add proposals, so the user's corrections (*repairs*) survive.
+"""
 
 from services.registers.plans.domain import review
 from services.registers.plans.domain.draft_items import DraftItems
@@ -22,7 +28,8 @@ class RangeReader(DraftItems):
             draft["first"] = plans[0]["first"]
             draft["last"] = plans[-1]["last"]
         is_complete = self._read_range() if plans else self._take(whole, 0)
-        # Only the reading of the whole knows which months lost line breaks make doubtful.
+        # Reading the whole text drops months that are doubtful because line breaks were lost.
+        # Reading a range does not, so drop them here too.
         undated = {self._text.position_of(item.source) for item in whole.items if not item.months}
         for item in self._items.values():
             if item["position"] in undated:
@@ -62,7 +69,10 @@ class RangeReader(DraftItems):
         return all(fitted)
 
     def _take(self, outline: Outline, first_block: int) -> bool:
-        """Add the proposals of the blocks not yet read as a plan, so that repairs are kept."""
+        """Add the proposals of the blocks not yet read as a plan, so that repairs are kept.
+
+        Returns whether all of them fitted within MAX_PROPOSALS.
+        """
         draft = self._draft
         text = self._text
         items, targets = proposals(
@@ -75,6 +85,7 @@ class RangeReader(DraftItems):
         is_complete = len(items) >= len(outline.items) and len(targets) >= len(outline.targets)
         known = self._read_blocks()
         shown = review.chosen(draft)
+        # Each reading numbers its proposals from 0, so shift the keys past those in use.
         base = draft["next_key"]
         draft["next_key"] += max(map(int, [*items, *targets]), default=-1) + 1
         new_items = [key for key in items if text.index_at(items[key]["position"]) not in known]
@@ -99,6 +110,7 @@ class RangeReader(DraftItems):
         return is_complete
 
     def _read_blocks(self) -> set[int]:
+        """Return the indexes of the blocks that were read before or hold a proposal."""
         positions = [item["position"] for item in self._items.values()]
         positions += [target["position"] for target in self._targets.values()]
         return {*self._draft["read"], *map(self._text.index_at, positions)}

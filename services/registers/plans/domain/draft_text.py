@@ -2,6 +2,9 @@
 
 A *position* counts the characters before it, from the start of the text and without white space,
 which browsers and clipboards change.
+
+In "1. Hold talks", "Hold" is at position 2 and "talks" at 6. A *draft* is an imported plan under
+review, and a *repair* is the user's correction of what was read from it.
 """
 
 import re
@@ -128,6 +131,7 @@ def cut_at_added_items(draft: Draft, keys: Iterable[str], new_ids: Iterator[str]
     """Give an item that was added at the start of a sentence a run-in block, as its own text."""
     text = DraftText([*draft["blocks"]])
     items = [draft["items"][key] for key in keys]
+    # Go backwards, so that inserting a block does not shift the indexes still to be used.
     for item in sorted(items, key=lambda item: -item["position"]):
         index = text.index_at(item["position"])
         block = draft["blocks"][index]

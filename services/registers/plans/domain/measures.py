@@ -1,4 +1,9 @@
-"""Match a target in a plan's words with an indicator or a counted figure."""
+"""Match a target in a plan's words with an indicator or a counted figure.
+
+A *measure* is what a target is tracked in. 完成两癌筛查8000人 matches the built-in (*preset*)
+indicator "screened". 举办讲座30场 matches "sessions", which is counted from activities. If nothing
+matches, ``new_name`` and ``new_kind`` propose a new indicator.
+"""
 
 import re
 from collections.abc import Iterable
@@ -11,19 +16,25 @@ _TRAINING = re.compile("培训|轮训|学员|course|train", re.IGNORECASE)
 _VOLUNTEERS = re.compile("志愿者|volunteer", re.IGNORECASE)
 _CHANGE = re.compile("招募|发展|新增|注册|recruit", re.IGNORECASE)
 _ABOUT = re.compile("宣传|宣讲|讲座|培训|志愿者")  # 两癌筛查宣传 screens nobody
+# Words for a level to reach (a stock) rather than an amount to add: 达到, 提高到.
 _LEVEL = re.compile("达到|保持|稳定在|(?:提[高升]|发展|增加|扩大)[到至]")
 _NOISE = re.compile(r"[“”\"'‘’\s]")
+# The ending of an indicator's name that is ignored in matching: 人数 in 筛查人数.
 _NAME_ENDING = re.compile("[(（].*|(?<=..)(?:[人户场次个总]?数量?|金额|总额)$")
+# When and who, before the thing counted: 年底前 or 我们将.
 _BEFORE_NAME = re.compile(
     "^(?:.*(?:期间|前夕|之际|[月底日节]前(?!后)|前后|半年|季度|[0-9今明全]年(?!级)[度内底末]?前?|[0-9]月[份底初]?前?"
     "|打算|准备|预计|力求|努力|我[们会镇乡村县区市]|妇联(?=[将要拟还]|计划|联合|帮扶|[资救]助|慰问))"
     "(?:[将要拟还]|计划(?!生育)|再(?![就创]))*|其中)"
 )
+# Everything up to a verb of founding or holding: 在社区建成 in 在社区建成妇女之家.
 _FOUNDING = re.compile(
     "^.*(?:建成|建立|建好|建设(?!施|示范|项目|试点)|[新创]建(?![立成好]|设(?!施))|成立|设立|打造|[举开]办|开[展设])"
     "(?!率|工作|活动$)(?=..)"
 )
+# Everything before the last verb such as 培训. It is dropped only from a name that is too long.
 _LAST_ACTION = re.compile(".*(?=(?:发放|培[训育养]|评选|表彰|选树|慰问|帮扶|[资救]助|招募|提供)..)")
+# Leftovers that are no name: 以上, 县妇联 or a bare verb such as 覆盖.
 _FRAGMENT = re.compile(
     "^(?:[的了等]|以[上下内]|左右)|[的了在把将]$|^[省市县区镇乡]妇联$"
     "|^(?:覆盖|参[加与]|服务|改造|集体|个人|受益|惠及|带动|帮助|发[展放]|评选|表彰|培[育养]|人数|增加)$"
@@ -141,6 +152,7 @@ def _score(indicator: Measure, wording: Wording) -> int:
 
 
 def _counted_measure(target: TargetProposal) -> Measure | None:
+    """Match a figure that is counted from activities: 培训班10期 is "courses"."""
     words = f"{target.subject} {target.source.words}"
     unit = target.unit
     is_training = _TRAINING.search(words)

@@ -1,4 +1,9 @@
-"""Divide a plan's paragraphs into headings, prose, schedule lines and tables."""
+"""Divide a plan's paragraphs into headings, prose, schedule lines and tables.
+
+A *marker* is a line's numbering, such as 一、 or （一）; the style "point" is 一是, 二是. A
+*schedule line* only names a time, such as 3月：. A ``Piece`` is a block whose kind and level are
+still open. ``mask_quotes`` hides quoted names and gives the patterns ASCII commas and colons.
+"""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -151,6 +156,7 @@ def _is_whole_heading(piece: Piece, following: Piece, *, is_short_sentence: bool
 def _heading_length(text: str) -> int:
     """Return the length of a short first sentence that can serve as a heading, or 0."""
     masked = mask_quotes(text[:200])
+    # A common heading may run into its text without punctuation: 指导思想坚持以……。
     stock = STOCK_HEADING.match(masked)
     if (
         stock

@@ -75,6 +75,7 @@ def read_file(data: bytes, field: str = "file") -> Outline:
     """Read a .docx or .txt file, told apart by content. Raises PlanUnreadable, naming ``field``."""
     if len(data) > MAX_FILE_BYTES:
         raise _refusal("large", field)
+    # A .docx file is a ZIP archive. With a password, it is in the same container as a .doc file.
     if data.startswith(b"PK\x03\x04"):
         return _read_word(data, field)
     if data.startswith(b"\xd0\xcf") and "EncryptedPackage".encode("utf-16-le") in data:
@@ -105,6 +106,7 @@ def _read_word(data: bytes, field: str) -> Outline:
     try:
         package = Package(data, "word")
         if not any(path.startswith("word/") for path in package.paths):
+            # content.xml marks an OpenDocument file.
             raise _refusal("old" if "content.xml" in package.paths else "other", field)
         document = WordDocument(package, field)
         paragraphs = document.read_paragraphs()
@@ -117,6 +119,7 @@ def _read_word(data: bytes, field: str) -> Outline:
         raise _refusal("damaged", field) from error
     length = sum(len(paragraph.text.strip()) for paragraph in paragraphs)
     if length < _MIN_TEXT_BESIDE_PICTURES and not any(paragraph.rows for paragraph in paragraphs):
+        # In Word's XML, altChunk is an embedded file, and blip and imagedata are pictures.
         if "altChunk" in document.tags:
             raise _refusal("embedded", field)
         if document.tags & {"blip", "imagedata"}:

@@ -86,6 +86,7 @@ def find_months(sources: Sequence[Source]) -> Months | None:
     """Return the labelled period (完成时限：6月), or the only period that the words name."""
     stated = [(period, source) for source in sources for period in find_periods(source.words)]
     stated = [pair for pair in stated if pair[0].is_labelled] or stated
+    # Compare first, last, year and ends_next_year, but not the positions in the text.
     if len({period[2:6] for period, _ in stated}) != 1:
         return None
     period, source = stated[0]

@@ -1,4 +1,11 @@
-"""Restore a plan's paragraphs: join wrapped lines, and find the tables in pasted text."""
+"""Restore a plan's paragraphs: join wrapped lines, and find the tables in pasted text.
+
+Text copied from a PDF has a break after every printed line. If several lines stop mid-sentence at
+about the same width, a line of at least 80% of that width counts as *full*, and is joined with the
+next unless it ends a sentence. In widths, a Chinese character counts twice.
+
+Two or more consecutive lines of tab-separated cells become a table.
+"""
 
 import re
 from collections import Counter

@@ -1,4 +1,10 @@
-"""Find the numbering of a plan: 一、 （一） 1. （1） ① 一是 第一章, at or inside a line."""
+"""Find the numbering of a plan: 一、 （一） 1. （1） ① 一是 第一章, at or inside a line.
+
+Such a number is a *marker*, and its *style* is the way of numbering, named after the pattern's
+group: "han" for 一、 and "point" for 一是. A candidate inside a line, or a loose one such as "3 ",
+is *doubtful*, and counts only within a sequence. So 一是 in the middle of a line is a marker only
+if a 二是 follows.
+"""
 
 import re
 import unicodedata
@@ -97,6 +103,8 @@ def leading_marker(text: str, line: int = 0) -> Marker | None:
 def find_markers(lines: Sequence[str]) -> list[list[Marker]]:
     """Return the markers of each line, in order."""
     candidates = [marker for at, text in enumerate(lines) for marker in _candidates(text, at)]
+    # Going backwards, find each candidate's successor: the next one of its style with the next
+    # number. A later candidate with the same number (a rival) may take that successor instead.
     following: list[Marker | None] = []
     nearest: dict[tuple[str, int], Marker] = {}
     for marker in reversed(candidates):
@@ -159,6 +167,7 @@ def _are_months(marker: Marker, previous: Marker | None, lines: Sequence[str]) -
 
 
 def _is_numbering(marker: Marker, previous: Marker | None, successor: Marker | None) -> bool:
+    """Check whether a candidate is certain, or fits a sequence with its style's neighbours."""
     if not marker.is_doubtful:
         return True
     step = marker.number - previous.number if previous else 0

@@ -1,4 +1,10 @@
-"""Resolve Word's paragraph styles and automatic numbering, whose markers are not in the text."""
+"""Resolve Word's paragraph styles and automatic numbering, whose markers are not in the text.
+
+A paragraph's properties (``pPr``) name a list (``numId``) and a depth in it (``ilvl``). The list
+(``num``) refers to a definition (``abstractNum``), which gives each depth a number format
+(``numFmt``) and a template (``lvlText``). For example, "chineseCounting" with "%1、" gives the
+third paragraph the marker 三、.
+"""
 
 import re
 from collections.abc import Iterator
@@ -52,6 +58,7 @@ class Styles:
     def heading_level(self, paragraph: Element) -> int:
         """Return 1 to 9 for a heading, and 0 for body text."""
         if (level := self.setting(paragraph, "outlineLvl")) is not None:
+            # Word numbers the heading levels 0 to 8, and uses 9 for body text.
             return (int(level) + 1) % 10
         matches = filter(None, map(_HEADING_NAME.fullmatch, self._names(paragraph)))
         return next((int(match[1]) for match in matches), 0)
@@ -110,6 +117,7 @@ def _format_marker(levels: dict[int, Element], depth: int, counters: dict[int, i
 
     def format_level(placeholder: re.Match[str]) -> str:
         at = int(placeholder[1]) - 1
+        # Word's "legal" numbering shows all levels in Arabic digits.
         is_legal = levels[depth].find("isLgl") is not None
         style = "decimal" if is_legal else value_of(levels.get(at), ".//numFmt") or "decimal"
         return _format_number(counters.get(at, _start(levels.get(at))), style)

@@ -1,4 +1,9 @@
-"""Read the text of a plan into an outline."""
+"""Read the text of a plan into an outline.
+
+The steps are: restore the paragraphs, divide them into blocks, and propose years, items and
+targets. For example, 1.举办培训班10期。 gives one item with a target of 10 期. outline.py defines
+the result.
+"""
 
 import re
 from bisect import bisect_right
@@ -80,6 +85,7 @@ def _propose(blocks: Sequence[Block], years: Years | None) -> Iterator[Row]:
     reviews = find_reviews(blocks, years.first if years else None)
     past = _find_past_paragraphs(blocks)
     section = None
+    # The last block already read as part of an item, which may span several.
     covered = -1
     for at, block in enumerate(blocks):
         if block.level == 1:
@@ -135,6 +141,7 @@ def _without_doubtful_months(
                     joined.add(at)
     for item in items:
         stated = item.months.source.block if item.months else item.last_block
+        # Does a block after the one that dates the item, up to the item's end, name a month?
         is_ended = bisect_right(inside, stated) < bisect_right(inside, item.last_block)
         is_doubtful = stated in joined or (is_ended and stated < item.source.block)
         yield item._replace(months=None) if is_doubtful else item

@@ -1,4 +1,8 @@
-"""Propose items and targets from a table: a schedule, a list of tasks or a list of indicators."""
+"""Propose items and targets from a table: a schedule, a list of tasks or a list of indicators.
+
+Under the headings 时间 | 工作任务, the row 3月 | 举办培训班2期 gives an item for March with a
+target of 2 期.
+"""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -145,6 +149,7 @@ def _read_goals(
             continue
         bracketed = _BRACKETED.search(heading) or _BRACKETED.search(fold(name[-6:]))
         unit = bracketed[1] if bracketed else next((unit for unit in units if len(unit) <= 3), "")
+        # Move the scale from the unit into the amount: 1.2 under 万人 is 12,000 人.
         amount = number_in(number + "万" * unit.startswith("万"))
         if amount is not None:
             year = re.search("20[0-9]{2}", heading)

@@ -235,6 +235,8 @@ def _read_clause(
             following = source.words[match.end() : end]
             subject = _subject(match, leading, following, is_last=is_last) or subject
         if amounts:
+            # "|" stands for the quantity, so that no qualifier matches across it. It is removed
+            # after 各, which is a qualifier only at the end of the text.
             around = f"{before.rstrip()}|{match.groupdict().get('edge') or ''}"
             if is_english and (each := _ENGLISH_EACH.search(after)):
                 around += each[0]
@@ -381,6 +383,7 @@ def _trim(words: str) -> str:
 
 def _read_english(match: re.Match[str], before: str) -> tuple[Decimal, Decimal | None] | None:
     low = match["low"]
+    # Years are no counts, and neither is 12338, the women's rights hotline.
     if re.fullmatch("(?:19|20)[0-9]{2}|12338", low) or _ENGLISH_NAME.search(before[-12:]):
         return None
     amount = Decimal(_NUMBER_WORDS.index(low) + 1) if low in _NUMBER_WORDS else number_in(low)

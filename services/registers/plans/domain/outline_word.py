@@ -1,4 +1,9 @@
-"""Read the paragraphs and tables of a .docx file, and name whatever else it holds."""
+"""Read the paragraphs and tables of a .docx file, and name whatever else it holds.
+
+In Word's XML, ``p`` is a paragraph, ``t`` its text, and ``tbl``, ``tr`` and ``tc`` a table, row and
+cell. Tags that end in ``Pr`` hold properties. ``ins``, ``del`` and ``moveFrom`` are tracked
+changes. A *part* is one XML file in the .docx archive.
+"""
 
 import re
 from collections.abc import Iterator
@@ -53,6 +58,7 @@ class _Tree(XmlReader):
         """Return the root of a part, or an empty element for a missing part."""
         if not data:
             return Element("missing")
+        # Estimate the elements from the opening tags, to refuse a huge part before parsing it.
         if self._count + data.count(b"<") - data.count(b"</") > _MAX_ELEMENTS:
             raise too_long(self._field)
         self._builder = TreeBuilder()
@@ -130,6 +136,7 @@ class WordDocument:
         wanted = ("t", "txbxContent", "footnoteReference", "endnoteReference", "textpath")
         parts = list(_descendants(paragraph, (*wanted, *_CHARACTERS)))
         text = clean_text("".join(map(self._read_characters, parts)))
+        # A paragraph that a tracked change deleted must not use up a list number.
         if text.strip() or paragraph.find("pPr/rPr/del") is None:
             marker = clean_text(self._numbering.next_marker(paragraph))
             yield Paragraph(
@@ -180,6 +187,7 @@ class WordDocument:
         return tuple((*cells, *self._blanks(width - len(cells))) for cells in grid)
 
     def _blanks(self, count: int) -> list[Cell]:
+        """Return empty cells, counting them towards the document's limit. Raises PlanUnreadable."""
         self._cells += max(count, 0)
         if self._cells > _MAX_CELLS:
             raise too_long(self._field)

@@ -1,4 +1,9 @@
-"""Turn an outline's items and targets into a draft's proposals, and match their measures."""
+"""Turn an outline's items and targets into a draft's proposals, and match their measures.
+
+The *outline* is what the reader found in a plan's text, and the *draft* is what the user reviews. A
+*measure* is what a target is tracked in: 举办讲座30场 becomes 30 in "sessions". An empty measure
+leaves the choice to the user.
+"""
 
 import re
 from collections import Counter
@@ -68,7 +73,7 @@ def proposals(
             proposed = _proposed_target(target, locate(target.source), item_key, span, measure)
             if not is_named:
                 proposed["words"] = _own_words(target)
-            if (item_key, proposed["measure"]) in taken:  # it may be a part of the first
+            if (item_key, proposed["measure"]) in taken:  # an item has one target per measure
                 proposed["measure"] = ""
             taken.add((item_key, proposed["measure"]))
             targets[str(index)] = proposed

@@ -1,4 +1,9 @@
-"""Repair what was read from a plan. A repair changes proposals and styles, but never the text."""
+"""Repair what was read from a plan. A repair changes proposals and styles, but never the text.
+
+A *draft* holds an imported plan's text as blocks, and the items and targets *proposed* from it. A
+*repair* is one correction by the user, such as {"action": "join_items", "item": "4", "to_item":
+"3"}. Positions are offsets in the text without its white space (see draft_text.py).
+"""
 
 import re
 from collections.abc import Callable, Mapping, Sequence
@@ -126,6 +131,7 @@ def _state(draft: Draft) -> dict[str, dict[str, Any]]:
 
 
 def _differences(before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the old value of each changed key. None marks an added key, which undo removes."""
     return {key: before.get(key) for key in (*before, *after) if before.get(key) != after.get(key)}
 
 
@@ -200,6 +206,7 @@ class DraftEditor(DraftItems):
         kept = self._item(repair["to_item"], "to_item")
         if gone is kept:
             raise NoSuchProposal(field="to_item")
+        # 0 stands for an unstated month. If either item lacks one, so does the joined item.
         firsts = kept["first_month"] or 0, gone["first_month"] or 0
         lasts = kept["last_month"] or 0, gone["last_month"] or 0
         kept["first_month"] = min(firsts) or None
@@ -241,6 +248,7 @@ class DraftEditor(DraftItems):
         return Outcome(repair["block_id"], self._targets[keys[0]]["item"], tuple(keys))
 
     def move_target(self, repair: Repair) -> Outcome:
+        """Give a target to another item, after checking that both lie in the chosen range."""
         self._target(repair)
         self._item(repair["to_item"], "to_item")
         return self._give(repair["to_item"], [repair["target"]])
@@ -251,7 +259,7 @@ class DraftEditor(DraftItems):
         return self._give(self._item_for(target), [repair["target"]])
 
     def restyle(self, repair: Repair) -> Outcome:
-        """Change a block's style, and note the blocks that could follow it."""
+        """Change a block's style, and note similar blocks for ``restyle_similar`` to change."""
         block = self._blocks[index_of(self._blocks, repair["block_id"])]
         style = repair["style"]
         is_level = style.startswith("heading") or (style == "prose" and block["kind"] == "heading")
@@ -301,6 +309,7 @@ class DraftEditor(DraftItems):
         RangeReader(self._draft, self._measures).choose(first, last)
 
     def _selection(self, repair: Repair) -> range:
+        """Return the selected words' positions, without leading numbering and punctuation."""
         text = self._text
         place = text.find(repair["block_id"], repair["words"], repair.get("occurrence"))
         first = text.index_at(place.start)
@@ -355,6 +364,7 @@ class DraftEditor(DraftItems):
         ]
 
     def _adopt(self, target: ProposedTarget) -> str:
+        """Add a target to the draft, with a new item if it needs one, and return its key."""
         target["item"] = self._owner_of(target)
         key = self._new_key()
         self._targets[key] = target

@@ -1,4 +1,10 @@
-"""A plan under review: the proposals read from its text, and a coordinator's decisions on them."""
+"""A plan under review: the proposals read from its text, and a coordinator's decisions on them.
+
+Importing a text creates a ``Draft``. From 举办讲座30场 it *proposes* an item with a target of 30
+sessions. The user may correct the reading with *repairs*, such as splitting an item, and then
+confirms proposals in ``Decisions``. A file can have several *parts*, such as last year's review and
+the plan; only the *chosen* range of blocks is reviewed.
+"""
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
@@ -230,6 +236,7 @@ def stated_months(months: Months | None, span: Span | None) -> tuple[int | None,
 
 
 def unrepaired(block_count: int) -> RepairState:
+    """Return the initial state of a review, with the whole text chosen."""
     return RepairState(
         parts=[],
         first=0,

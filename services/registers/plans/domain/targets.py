@@ -1,4 +1,8 @@
-"""Rules for a plan item's targets in indicators, and for its link to a plan of several years."""
+"""Validate the targets of a plan item.
+
+A *counted* target, such as 30 sessions, is a whole number that is measured from activities. An
+*indicator* target, such as a rate of 85.5%, is stored as text in ``indicator_targets``.
+"""
 
 from collections.abc import Mapping
 from decimal import Decimal

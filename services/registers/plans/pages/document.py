@@ -1,4 +1,9 @@
-"""The plan's page: its text with each item's progress, and the editor of one block."""
+"""The plan's page: its text with each item's progress, and the editor of one block.
+
+A *block* is a heading, paragraph or table. The query opens an editor: ?edit=<block id> changes the
+block, ?add=<block id> adds text after it (?add=end below the body), and ?item=<block id> attaches a
+plan item to it.
+"""
 
 from dataclasses import replace
 from typing import NamedTuple, cast
@@ -128,7 +133,7 @@ def _respond(plan: Plan) -> Response:
 
 
 def _run_action(plan: Plan) -> Response:
-    """Undo a removal or a replacement or, as a plain form does, copy last year's plan."""
+    """Undo a removal or a replacement. A POST that names neither copies last year's plan."""
     if key := request.form.get("restore"):
         editor_of(plan).restore(key)
         return done(_url(plan, key), "已恢复该段。", "Paragraph restored.")
@@ -205,6 +210,7 @@ def _save(plan: Plan, editor: Editor) -> Response:
         return done(_url(plan), "已删除该段。", "Paragraph removed.", undo=undo)
     before = plan.blocks
     commands.edit(key, _entered(form, block), action if action in ("up", "down") else None)
+    # replace() makes a copy without the cached properties, so the edited text is loaded.
     saved = _confirmation(replace(plan), before)
     if action in _MODES:
         return done(f"{_url(plan)}&{action}={key}#editor", *saved)

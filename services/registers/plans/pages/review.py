@@ -1,4 +1,12 @@
-"""The pages that take a plan's text or Word file, and review what was understood."""
+"""The pages that take a plan's text or Word file, and review what was understood.
+
+The text is read into a *draft* with *proposed* items and targets. The review is one form, and the
+pressed button decides what a POST does: ``repair`` applies a correction such as splitting an item,
+``open`` shows a panel of such corrections, ``tick_all`` ticks the proposals, and any other saves.
+
+The page's script sends the digests of the passages that it displays in ``shown``, so that the
+response can leave out the unchanged ones.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
@@ -151,6 +159,7 @@ def _review_page(context: Context, key: str) -> Response:
         return done(url, review.DraftSaved.zh, review.DraftSaved.en, is_refusal=True)
     draft = review.chosen(draft)
     proposed = review_form.proposed_values(draft)
+    # Render from these merged values, and not from the request, by treating the form as unsent.
     form.first = proposed | review_form.read_entries(draft, data)
     form.sent = False
     form.first |= {f"proposed.{name}": proposed[name] for name in Span._fields}
@@ -324,7 +333,11 @@ def _subject_of(field: str) -> str:
 def _compared(
     passages: list[ReviewPassage], form: Form, marked: set[str], settings: str
 ) -> Iterator[ReviewPassage]:
-    """Compare passages with those that the script shows. One with a passing mark has no digest."""
+    """Give each passage a digest, and flag those that the browser already displays.
+
+    ``marked`` names the subjects with temporary content, such as an error. Their passages get no
+    digest, so they are sent both now and next time.
+    """
     sent = request.form.to_dict()
     shown = {*sent.get("shown", "").split()}
     changed = {

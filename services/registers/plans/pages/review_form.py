@@ -1,4 +1,12 @@
-"""The fields of a review: their proposed values, what was entered, and the decisions in them."""
+"""The fields of a review: their proposed values, what was entered, and the decisions in them.
+
+A review shows the items and targets *proposed* from an imported plan, in fields such as
+items.3.title. *Entries* are the values that the user changed. They are stored in the draft with
+each *repair* (a correction such as splitting an item), so that they outlast it.
+
+The checkbox ``tick`` confirms a proposal. A target that matched no measure may have ``define``
+instead, which creates an indicator for it.
+"""
 
 from collections import defaultdict
 from collections.abc import Mapping
@@ -55,6 +63,7 @@ def read_entries(draft: Draft, data: Mapping[str, str]) -> dict[str, str]:
     rows = {name.rpartition(".")[0] for name in data}
     for name, proposed in proposed_values(draft).items():
         row, _, field = name.rpartition(".")
+        # Browsers omit unticked boxes, so a box that is missing from a submitted row is unticked.
         if name in data or (row in rows and field in ("tick", "define", *_BOXES)):
             entries[name] = data.get(name, "")[:_MAX_STORED_VALUE]
             if entries[name] == data.get(f"proposed.{name}", proposed):
@@ -188,6 +197,7 @@ def read_decisions(form: Form, draft: Draft, indicators: Mapping[str, Indicator]
             zh = "请为目标“%s”选择指标，或取消勾选。"
             en = "Choose an indicator for the target “%s”, or untick it."
             errors[f"targets.{key}.measure"] = [t(zh, en) % target["words"]]
+        # A target with a proposed measure needs a tick. For any other, choosing one is enough.
         elif "tick" in row if target["measure"] else row.get("measure"):
             try:
                 row["amount"] = _read_amount(row, indicators)

@@ -1,4 +1,8 @@
-"""The repairs that the review offers for a paragraph, an item or a target."""
+"""The repairs that the review offers for a paragraph, an item or a target.
+
+A *repair* corrects what was read from an imported plan (see domain/repairs.py). Each is a button
+whose value is a query string, such as "action=join_items&item=4&to_item=3".
+"""
 
 import re
 from typing import NamedTuple

@@ -210,6 +210,7 @@ def _assessment(lines: list[PlanRow], year: int, name: str) -> Table:
         exported=f"{name}: assessment of {year}",
     )
     if not is_download():  # programs rely on the order of a download's columns
+        # On the page, completion and remainder precede the three scores, and remarks come last.
         reading_order = (0, 1, 2, 3, 4, 7, 8, 5, 9, 10, 6)
         heads = [heads[column] for column in reading_order]
         total, *rows = ([row[column] for column in reading_order] for row in (total, *rows))

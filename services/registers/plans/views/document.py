@@ -173,6 +173,7 @@ def _runs(blocks: Sequence[TextBlock], texts: Mapping[str, str]) -> Iterator[tup
         if block["kind"] in ("heading", "schedule"):
             yield text, _heading_level(block)
         elif block["marker"].endswith("是"):
+            # Emphasise 一是 and 二是 in the font of a third-level heading.
             yield block["marker"], 3
             yield text.removeprefix(block["marker"]), 0
         else:

@@ -1,4 +1,9 @@
-"""Compute the progress of work plan items towards their targets."""
+"""Compute the progress of work plan items towards their targets.
+
+Targets in TARGETS, such as sessions, are counted from the activities linked to an item. Other
+targets are read from an indicator. An open item is *behind* by its shortfall against the elapsed
+time: with 12 sessions planned for the year and 4 held by mid-July, it is 2 behind.
+"""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -35,6 +40,7 @@ def plan_of(
     items = context.store.plan_items.plan(organisation["_id"], year)
     progress = _progress(items, organisation, Span(year), by, context)
     originals = context.store.plan_items.plan(organisation["_id"], year - 1)
+    # Last year's item is the one that this was copied from, or else the only one with its title.
     by_copy = {copy_id(original["_id"]): original["_id"] for original in originals}
     titles = Counter(original["title"] for original in originals)
     by_title = {row["title"]: row["_id"] for row in originals if titles[row["title"]] == 1}
