@@ -40,6 +40,7 @@ def format_approximate(value: float, unit: str, language: str) -> str:
         money = " yuan" if language == "en" else "元"
     if value >= above * _NEARLY:
         return (f"nearly {above:,}" if language == "en" else f"近{_format_round(above)}") + money
+    # Keep two significant digits if the first is 1, or from 1,000 to 99,999. Otherwise keep one.
     finer = value < 2 * size or _WAN > value >= 1_000 or _WAN <= value < 10 * _WAN
     step = size // 10 if finer else size
     below = floor(value / step) * step

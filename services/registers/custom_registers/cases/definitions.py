@@ -1,4 +1,12 @@
-"""The case type of a register's definition, which keeps the register's indicators in step."""
+"""The case type of a register's definition, which keeps the register's indicators in step.
+
+A register (台账) is a table whose columns an office defines. An *indicator* is a statistic that
+plans and reports can use. Each register has one for its number of rows and one for each summed
+column. A register of loans might have "loans" and "loans: amount".
+
+``counting`` is "amount" if a row counts in the year of its date, and "stock" if it counts until it
+ends. ``names_people`` marks a register with personal data, which only coordinators may open.
+"""
 
 from collections.abc import Callable
 from contextlib import suppress
@@ -90,6 +98,7 @@ def _save(change: CaseChange) -> None:
         register["columns"] = before.get("columns", [])
         change_columns(register, change.values["columns"], normalise_heading)
         _check_rows_fit(register, change)
+    # Open now, but not before: the register was created or restored.
     is_new = register["status"] == "open" != before.get("status")
     if is_new or register["title"] != before["title"]:
         _check_among_others(register, change)
@@ -99,6 +108,7 @@ def _save(change: CaseChange) -> None:
 
 
 def _check_rows_fit(register: Register, change: CaseChange) -> None:
+    """Refuse to turn off ``names_people`` once rows exist, or to count undated rows by year."""
     before = change.before
     key = date_key(register)
     if ROW_COUNT in register["used_keys"] and before["names_people"] > register["names_people"]:
@@ -142,7 +152,10 @@ def _recheck_imports(register: Register, change: CaseChange) -> None:
 
 
 def _update_indicators(register: Register, change: CaseChange) -> None:
-    """Define, rename, retire and restore indicators. Targets and returns keep a retired one."""
+    """Define, rename, retire and restore indicators to match the columns.
+
+    An indicator is retired rather than deleted, because targets and returns may refer to it.
+    """
     cases = CaseRepository.joining(change, INDICATOR)
     old, new = (
         measures_of(cast(Register, side)) if side.get("status") == "open" else {}

@@ -1,7 +1,11 @@
 """Define a register from a spreadsheet, and pass the same file on to the register's import.
 
-Until she confirms the definition, the file waits as a preview of the importer ``new-register``. It
-is encrypted like any upload, opens only for her, and is deleted after a day or an account deletion.
+A coordinator uploads a file and gets a suggested definition. Until she confirms that, the file is
+*held*: stored as a preview job of the dummy importer ``new-register``. It is encrypted like any
+upload, opens only for her, and is deleted after a day or an account deletion.
+
+A column's ``source`` is its letter in the sheet, such as "C". Once the file has been used, its
+job's ``replaced_by`` names the real import.
 """
 
 from typing import NamedTuple
@@ -55,7 +59,7 @@ class HeldFile(NamedTuple):
 
 
 class _Holder(RegisterImporter):
-    """Seals the waiting file. Its jobs never run."""
+    """An importer that only encrypts and decrypts the held file. Its jobs never run."""
 
     name = "new-register"
     columns = ()
@@ -132,7 +136,7 @@ def _start_import(
     by: Identity,
     context: Context,
 ) -> str | None:
-    """Queue a preview with the columns that she confirmed. A bare header has none."""
+    """Queue an import preview with the confirmed columns. Return its id, or None without rows."""
     importer = RowImporter(register, context)
     facts: Document = {"organisation_id": register["organisation_id"]}
     facts["organisation_path"] = register["organisation_path"]

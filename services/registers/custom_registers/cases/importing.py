@@ -1,4 +1,15 @@
-"""Import a register's rows. matching.py recognises those that it has already."""
+"""Import a register's rows. matching.py recognises those that it has already.
+
+A register is a table whose columns an office defines. Each *line* of the file is compared with the
+*stored* rows. An equal line counts as already imported. For one with the same id or name but other
+values, the user chooses to update, skip or add. Any other line is added.
+
+- A row's *owner*, or ``home``, is the organisation to which it belongs.
+- A *digest* is a hash of a row's values. ``_digests`` has those of its first and current values.
+- A "stock" register lists things that exist, such as clubs, until they end (``until``).
+- ``staged`` is what ``entry`` passes to ``write``. It includes the definition's revision, so that a
+  line is not written if the columns have changed in between.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache, partial
@@ -123,6 +134,7 @@ class RowImporter(RegisterImporter):
             first_place = self._places_by_id.setdefault(stored["_id"], row.place)
             if first_place != row.place:
                 raise errors.RegisterRowIdTwice(field=ID_COLUMN.name, row=first_place)
+            # Importing an older export must not bring back values that have been erased.
             erased = [key for key in stored.get("_erased", ()) if not stored.get(key)]
             row = row._replace(values={**row.values, **dict.fromkeys(erased)})
         if not (values := self._resolve_all(row, job)):
@@ -132,7 +144,7 @@ class RowImporter(RegisterImporter):
         line = self._read_line(values, home["_id"], row)
         staged = {"row": line.row, "revision": self.register["revision"], "line": row.reference}
         staged["owner"] = home["name"]
-        # An id opens no row of an organisation that the upload is not for.
+        # Ignore the id if its row lies outside the organisation that the upload is for.
         if stored and self._copies.successor_path(stored).startswith(job["organisation_path"]):
             return self._compare_identified(line, stored, staged, row, job)
         return self._compare(line, staged, row, job)
@@ -157,6 +169,7 @@ class RowImporter(RegisterImporter):
         if until := row.values.get(ENDED_COLUMN.name):
             record["until"] = ending_day(register, record, until, today, ENDED_COLUMN.name)
             record["status"] = "ended"
+        # A stored row may still link a duplicate profile that was merged into this volunteer.
         before_merges = [
             {**values, key: earlier}
             for key, value in values.items()
@@ -248,7 +261,10 @@ class RowImporter(RegisterImporter):
         return self._decide(line, similar, staged, row, job)
 
     def _is_left_out_as_copy(self, line: Line, row: ParsedRow) -> bool:
-        """Ask about equal lines in a list of what exists. Raises SameAgain."""
+        """Check whether to skip a line that equals an earlier one, in a "stock" register.
+
+        Raises SameAgain with a question until the user has decided.
+        """
         if self.register["counting"] != "stock":
             return False
         choice = row.answers.get(_EQUAL_LINES.key)
@@ -262,6 +278,7 @@ class RowImporter(RegisterImporter):
         return first_place != row.place
 
     def _repeat(self, stored: Document, staged: Document) -> Entry:
+        """Return an entry that reports the line as already imported."""
         key = f"row {stored['_id']}"
         self._matcher.claim(stored)
         self._already_imported.add(key)
@@ -325,9 +342,10 @@ class RowImporter(RegisterImporter):
             raise error.asking(unknown_value(key, text, [], typed=True)) from None
 
     def _find_owner(self, row: ParsedRow, job: Document) -> Document:
-        """Without an owner's column, a column of the register that is headed like one serves.
+        """Return the organisation to which the row belongs.
 
-        A village in a column of text or options need not be an organisation.
+        If the sheet has no owner column, a register column with a heading like the owner's serves.
+        A village in a text or choice column counts only if it matches one active organisation.
         """
         if OWNER_COLUMN.name not in row.present:
             for column in shown_columns(self.register, "organisation"):

@@ -3,6 +3,10 @@
 A line from an export names its row by id. Any other is recognised by its organisation and values.
 Where rows count by year, equal lines are separate rows, as two gifts of 200元 on one day are: the
 first line is the first such stored row, the second line the second, and a third is new.
+
+A stored row is *claimed* once a line has matched it. A *digest* is a hash of a row's values;
+``_digests`` has those of its first and its current values. An organisation's *successors* are those
+that it was merged into.
 """
 
 from collections import Counter, defaultdict
@@ -15,7 +19,10 @@ from shared.storage.mongo import Document
 
 
 class Line(NamedTuple):
-    """A line's filled cells, the row that it would become, and its digests before any merges."""
+    """A line's filled cells, the row that it would become, and its digests before any merges.
+
+    ``digests`` starts with that of its values. The others use a linked volunteer's merged profiles.
+    """
 
     values: Document
     row: Document
@@ -70,6 +77,7 @@ class RowMatcher:
         return line.values.items() <= stored.items() or stored["_digests"][-1] in line.digests
 
     def is_at_home(self, line: Line, stored: Document) -> bool:
+        """Check that the line is for the stored row's organisation, or a successor of it."""
         return line.row["organisation_id"] in self._with_successors(stored["organisation_id"])
 
     def list_similar(self, line: Line) -> list[Document]:
@@ -92,7 +100,7 @@ class RowMatcher:
         ]
 
     def _list_untitled(self, line: Line) -> list[Document]:
-        """Without a name, a row is similar only if no value of it contradicts the line."""
+        """List the unnamed rows in which no value contradicts the line."""
         key = date_key(self._register) or self._keys[0]
         if self._untitled is None:
             self._untitled = self._group(self._find({"title": ""}), key)
@@ -104,7 +112,10 @@ class RowMatcher:
         ]
 
     def build_keys(self, line: Line) -> list[str]:
-        """Return the keys of a line that no similar row equals; see ``find_known``."""
+        """Return the line's keys for ``find_known``: "<organisation id> <digest> <occurrence>".
+
+        Call it once per line: where equal lines are separate rows, each call counts an occurrence.
+        """
         organisation_id = line.row["organisation_id"]
         occurrence = 1
         if self._counts_equal_lines:
@@ -113,7 +124,10 @@ class RowMatcher:
         return [f"{organisation_id} {digest} {occurrence}" for digest in line.digests]
 
     def find_known(self, keys: Sequence[str]) -> set[str]:
-        """Return the keys of rows that were entered like that, and renamed or redated since."""
+        """Return the keys that match an unclaimed row's first or current values.
+
+        That recognises a row whose name or date was edited after it was imported.
+        """
         digests = [key.split()[1] for key in keys]
         counts = Counter(
             f"{organisation_id} {digest}"

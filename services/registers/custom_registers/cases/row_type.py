@@ -1,4 +1,10 @@
-"""Build the case type of a register's rows from its definition."""
+"""Build the case type of a register's rows from its definition.
+
+A register (台账) is a table whose columns an office defines. Its rows are cases, so that they get
+the usual forms, history and access checks. Each column becomes a field named by its key: c1, c2 and
+so on. The office that defined the register may always enter rows, and those below it only if their
+level, such as "town", is in ``levels``. In a "stock" register, a row counts until it ends.
+"""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
@@ -98,7 +104,10 @@ def linked_people(
 
 
 def kept_profiles(register: Register, rows: Iterable[Record], context: Context) -> dict[str, str]:
-    """Map the rows' merged volunteers to the profiles kept. Rows store the former, for an undo."""
+    """Map the rows' merged duplicate profiles to the profiles that remain.
+
+    Rows go on storing the duplicate's id, so that the merge can be undone.
+    """
     people = linked_people(register, rows, context).items()
     return {key: person["merge_chain"][-1] for key, person in people if person.get("merge_chain")}
 
@@ -123,7 +132,7 @@ class _RowPolicy(RolePolicy):
 
     def check_transition(self, caller: Caller, record: Record, name: str, role: str) -> None:
         super().check_transition(caller, record, name, role)
-        if name == "erase":  # a person's right outlasts the register
+        if name == "erase":  # personal data can be erased even from a retired register
             replace(self, register={**self.register, "status": "open"}).check_edit(caller, record)
         else:
             self.check_edit(caller, record)
@@ -176,7 +185,10 @@ def build_row_type(register: Register) -> CaseType:
 
 
 def choose_listed(register: Register) -> list[RegisterColumn]:
-    """Return the list's columns, the rows' names first. Those that count are the last to go."""
+    """Return up to nine columns for the list, starting with the one that names the rows.
+
+    If there are more, the summed columns and the counting date are preferred.
+    """
     title_key = register["title_key"]
     columns = sorted(shown_columns(register), key=lambda column: column["key"] != title_key)
     ranked = sorted(columns, key=lambda c: c["key"] != title_key and c["kind"] not in COUNTED)
@@ -184,7 +196,7 @@ def choose_listed(register: Register) -> list[RegisterColumn]:
 
 
 def _build_field(register: Register, column: RegisterColumn) -> CaseField:
-    """Numbers and choices are text to the schema; ``clean_value`` checks the changed ones."""
+    """Build a column's field. Numbers and choices are text here; ``clean_value`` checks them."""
     kind = column["kind"]
     return CaseField(
         name=column["key"],
@@ -300,7 +312,7 @@ def _check_values(register: Register, change: CaseChange) -> None:
         elif kind == "organisation":
             get_member(register, value, key, context)
         elif kind == "volunteer" and earlier and kept.get(earlier) == value:
-            row[key] = earlier
+            row[key] = earlier  # the form posts the remaining profile; see kept_profiles
         elif kind == "volunteer" and _is_erased(value, context):
             raise UnknownPerson(field=key)
         else:

@@ -1,4 +1,10 @@
-"""Read a register's rows: select and sum them, follow merges, and log who saw personal data."""
+"""Read a register's rows: select and sum them, follow merges, and log who saw personal data.
+
+A register is a table whose columns an office defines. In a "stock" register, a row counts from its
+``day`` up to ``until``; otherwise it counts only in the period of its ``day``. A row that links a
+merged duplicate profile is shown with the remaining one. If the register has personal data
+(``names_people``), opening a row or its attachment writes to the access log.
+"""
 
 from collections.abc import Sequence
 from decimal import Decimal

@@ -1,4 +1,8 @@
-"""Record and undo what an import does to a register's rows."""
+"""Record and undo what an import does to a register's rows.
+
+Undoing deletes the rows that were added, and restores the earlier values of updated rows from their
+history. ``find_obstacle`` returns the code of a reason to leave a row as it is, or None.
+"""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -20,7 +24,10 @@ from shared.storage.mongo import Document
 
 @contextmanager
 def noting_update(log: ChangeLog, rows: CaseRepository, row_id: str) -> Iterator[None]:
-    """Note what the enclosed block does to a row. Its history does not say when it had ended."""
+    """Log the length of a row's history before and after the block, if the block changes it.
+
+    The earlier end date (``until``) is logged too, because the history does not hold it.
+    """
     row = rows.list_stored([row_id], by=SYSTEM).get(row_id)
     yield
     if row and (length := read_history_length(rows, row_id)) != row[HISTORY_LENGTH]:

@@ -1,4 +1,9 @@
-"""A register's definition, and the changes that its stored values allow."""
+"""A register's definition, and the changes that its stored values allow.
+
+A register (台账) is a table whose columns an office defines, such as a list of loans. ``unit`` is
+the word in which its rows are counted, and ``levels`` says which lower offices may enter rows.
+``names_people`` marks personal data: only coordinators may then open it, and reads are logged.
+"""
 
 import re
 from collections.abc import Callable, Sequence
@@ -61,8 +66,10 @@ ROW_ID = ("记录编号（勿改）", "Row ID (do not edit)")
 ROW_COUNT = "rows"
 """Stands for the number of rows where a column's key is expected."""
 
+# The changes of kind, as (old, new), that are allowed for a column that has values.
 _LOSSLESS = {NUMBERS, NUMBERS[::-1], ("choice", "text"), ("date", "text"), ("text", "choice")}
 _FULL_NAME = re.compile("姓名|full name", re.I)
+# Headings of personal data: 联系人 or 年龄, but not 捐赠人数 or 平均年龄.
 _ABOUT_PEOPLE = re.compile(
     "姓名|(?:负责|联系|带头|创办|经办|推荐|执笔|主讲|捐赠|法|代表)人(?![数次])|作者|户主|电话|手机"
     "|联系方式|住址|出生|生日|名字|(?<!平均)年龄|性别|监护"
@@ -85,7 +92,7 @@ _REGISTER_WORD = re.compile("(?<=..)(?:登记表|统计表|一览表|台账|花?
 
 class RegisterColumn(TypedDict):
     key: str
-    """The field of a row that holds the value: c1, c2 and so on. It is never used again."""
+    """The field of a row that holds the value: c1, c2 and so on. A key is never reused."""
     name: str
     kind: str
     unit: str
@@ -167,6 +174,8 @@ def change_columns(
     """Replace the columns that have a key, and append the others. Any not listed stay as they are.
 
     Two names must differ after ``comparable``, so that an import can tell them apart.
+
+    Edits ``register`` in place. It may also choose ``title_key`` and turn on ``names_people``.
     """
     columns = {column["key"]: column for column in register["columns"]}
     fields = {}

@@ -1,4 +1,10 @@
-"""The pages that define a register, change it and show who has read it."""
+"""The pages that define a register, change it and show who has read it.
+
+In the form, each column has a *slot*: its key if it is stored ("columns.c2.name"), or a number if
+it is new ("columns.5.name"). The schema takes a list without gaps, so saving renames slots to
+positions, and renames the errors back. ``held`` is an uploaded spreadsheet from which the
+definition was suggested.
+"""
 
 from collections.abc import Callable
 from typing import Any
@@ -134,7 +140,7 @@ def _open_upload(upload: Form, context: Context) -> HeldFile | None:
 
 
 def _create(body: JsonDict, context: Context) -> JsonDict:
-    """Create the register without the file's columns that she ticked to leave out."""
+    """Create the register, without the suggested columns that the user chose to leave out."""
     columns = body["columns"]
     kept = [index for index, column in enumerate(columns) if not column["is_hidden"]]
     try:
@@ -181,7 +187,7 @@ def _add_actions(routes: Pages, cases: CaseRepository, context: Context) -> None
 
 
 def _initial_values(register: Record) -> JsonDict:
-    """Text is the blank option of a column's type, so that an unused column is wholly empty."""
+    """Return the form's values. The kind "text" becomes "", so an unused slot is wholly empty."""
     columns = [
         column
         | {"kind": column["kind"].removeprefix("text")}

@@ -131,7 +131,7 @@ class RowPages(CasePages):
         people = linked_people(self._register, [case], self._rows.context).values()
         deceased = (person["name"] for person in people if person.get("closed") == "deceased")
         rows += [DetailRow(name, t("已去世", "Deceased")) for name in deceased]
-        # Browsers store titles.
+        # Browser history stores page titles, so keep a person's name out of the title.
         untitled = {"title": self._register["title"]} if self._register["names_people"] else {}
         return {"extra_rows": rows, **untitled}
 
@@ -148,7 +148,7 @@ class RowPages(CasePages):
         return super().show_form(form, title, controls, key, **variables)
 
     def _as_control(self, field: CaseField, form: Form) -> CaseField:
-        """Choose a column's control. A list also offers the row's value, which it may have lost."""
+        """Choose a column's control. A list includes the stored value, even if since removed."""
         column = next((row for row in self._register["columns"] if row["key"] == field.name), None)
         stored = form.first.get(field.name) or ""
         if field.kind == "organisation":

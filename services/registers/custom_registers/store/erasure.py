@@ -1,4 +1,10 @@
-"""Erase values with their history and files, and tell a volunteer what a row says about her."""
+"""Erase values with their history and files, and tell a volunteer what a row says about her.
+
+The rows belong to custom registers. A *mention* (in ``_people``) records that a column linked a
+volunteer, with her name at the time. A row is *about* her if it is named after her. ``record_ids``
+are the ids of all her profiles. ``_digests`` are hashes of a row's values, by which imports
+recognise it. ``COUNTED`` columns are those that statistics need: sums and the counting date.
+"""
 
 from collections.abc import Collection, Sequence
 from functools import partial
@@ -60,6 +66,7 @@ def erase_deleted_columns(database: Db) -> None:
         writes = [ReplaceOne({"_id": row["_id"]}, row) for row in rows]
         database[ROWS].bulk_write(writes, session=session)
 
+    # "$gt": "" matches a list with at least one key.
     for register in [*database[REGISTERS].find({"deleted_keys": {"$gt": ""}})]:
         own = {"register_id": register["_id"]}
         keys = register["deleted_keys"]
@@ -72,7 +79,7 @@ def erase_deleted_columns(database: Db) -> None:
 
 
 def erase_volunteer(database: Db, record_ids: Sequence[str]) -> None:
-    """Remove her link and name from rows. A row about her keeps only what figures rest on."""
+    """Remove a volunteer's link and name from rows. A row about her keeps only COUNTED columns."""
     store = CustomRegisters(database)
 
     def erase(row_id: str, session: ClientSession) -> None:
@@ -100,7 +107,7 @@ def erase_volunteer(database: Db, record_ids: Sequence[str]) -> None:
 
 
 def renew_digest(database: Db, row_id: str, session: ClientSession | None = None) -> None:
-    """Keep only the digest of the present values. An earlier one would confirm a guess."""
+    """Keep only the current digest. An earlier one could confirm a guess at an erased value."""
     store = CustomRegisters(database)
     [row] = store.find_rows({"_id": row_id}, session=session)
     digests = [digest_of(store.get(row["register_id"], session), row)]
@@ -116,7 +123,10 @@ def renew_outdated_digests(database: Db) -> None:
 
 
 def describe_for_download(database: Db, row: Document, record_ids: Sequence[str]) -> Document:
-    """Give her the columns that link her and, if the row is about her, its values by heading."""
+    """Describe a row for a volunteer's download of her personal data.
+
+    Include the columns that link her and, if the row is about her, its other values.
+    """
     register = CustomRegisters(database).get(row["register_id"])
     mentions = current_mentions(row, record_ids)
     values = {mention["key"]: mention["name"] for mention in mentions}

@@ -131,7 +131,10 @@ class CustomRegisters:
         after: Sequence[Row],
         session: ClientSession,
     ) -> None:
-        """Follow a write to rows. Raises RegisterFull, or Changed if the definition is outdated."""
+        """Update the row count, used columns and sums for rows replaced by ``after``.
+
+        Raises RegisterFull, or Changed if the definition has changed since ``register`` was read.
+        """
         old, new = (sum(row["status"] != "void" for row in rows) for rows in (before, after))
         keys = (column["key"] for column in register["columns"])
         used = [ROW_COUNT, *(key for key in keys if any(row.get(key) for row in after))]
@@ -172,7 +175,12 @@ class CustomRegisters:
         is_stock: bool,
         by_organisation: bool = True,
     ) -> Iterator[Sum]:
-        """Sum columns by the day that ``days`` gives each period. Ended rows reduce a stock."""
+        """Sum columns by the day that ``days`` gives each period. Ended rows reduce a stock.
+
+        ``days`` maps stored periods to the day under which they are reported. For example,
+        ``{"2026-01": "2026-02-28", "2026-02": "2026-02-28"}`` adds up two months. A stock counts
+        the things that exist, rather than the events of a period.
+        """
         query = {
             "register_id": {"$in": [*register_ids]},
             "period": {"$in": [*days]},
@@ -195,5 +203,8 @@ class CustomRegisters:
 
 
 def _as_text(total: str) -> Document:
-    """Leave out the sum of no values, which is an integer: an empty column is no answer."""
+    """Build the expression that turns a sum into text, or omits it if no row had a value.
+
+    MongoDB sums no values to the integer 0, whereas a real sum is a decimal.
+    """
     return {"$cond": [{"$eq": [{"$type": total}, "decimal"]}, {"$toString": total}, "$$REMOVE"]}

@@ -7,6 +7,10 @@ The shared reader takes a unit from the heading, the title or a note. This modul
 - The size contradicts the unit: 850000 is probably yuan, although the register stores 万元.
 
 The *native* unit is that of the register's column. 万元 is 10,000 yuan.
+
+``layout.is_on_page`` means that a user reviews the import on its page, so weaker doubts are worth a
+question. ``assume`` applies a reading without asking, and a ``Tick`` is a checkbox that confirms
+one.
 """
 
 import re

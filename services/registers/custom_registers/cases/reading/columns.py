@@ -1,4 +1,10 @@
-"""The import columns of a register, and the parsers of their cells."""
+"""The import columns of a register, and the parsers of their cells.
+
+A ``RegisterColumn`` is a column that an office defined. A ``Column`` tells the import framework how
+to find and parse it. Every register also gets import columns for the row's organisation (its
+*owner*), its exported id and a year. A "stock" register, whose rows count until they end, gets one
+for the end date.
+"""
 
 import re
 from collections.abc import Callable, Sequence
@@ -95,7 +101,9 @@ class _OwnColumn(Column):
 def _likeness(text: str, option: Option) -> float:
     """Rank 乳腺癌 first for 乳癌, and an empty cell before a choice with little in common."""
     if not any(choice for _, choice in option.choices.items()):
+        # "Leave empty" ranks above a choice that shares at most half of the characters.
         return 0.55
+    # Only one is negated, so they are opposites, like 未结清 and 结清.
     if bool(re.match("[未不非无]", text)) != bool(re.match("[未不非无]", option.zh)):
         return 0
     letters = set(text)
@@ -155,6 +163,7 @@ def _build_part(register: Register, column: RegisterColumn, today: date) -> Colu
 
 
 def _list_labels(choice: str, choices: Sequence[str]) -> tuple[str, ...]:
+    """Return a choice's two labels and its other spellings, such as √ for 是 or ★★ for 二星."""
     others = _SAME_ANSWERS.get(choice, ())
     if stars := re.fullmatch("([1-5一二三四五])星级?", choice):
         count = int(numeral_to_digits(stars[1]))

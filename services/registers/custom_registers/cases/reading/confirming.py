@@ -1,4 +1,10 @@
-"""Word a table's guesses as the lines of one confirmation, each with an example under it."""
+"""Word a table's guesses as the lines of one confirmation, each with an example under it.
+
+When a spreadsheet is imported into a register, the review page shows each guess as a checkbox, such
+as "放款额 → 贷款金额 · such as 5万元". That is a ``Tick``: its Chinese and English text, the
+choices to apply if it is ticked, and those if it is not. ``heading`` is the sheet's column, ``own``
+the register's, and ``column`` the import's definition of the latter.
+"""
 
 from collections.abc import Sequence
 from itertools import islice

@@ -1,6 +1,10 @@
 """Find the lines of a register's sheet that look like rows but are none.
 
 A register need not require any column, so a signature or a bare total would be a valid row.
+
+Examples are "填表人：王芳" below the table, or a line with only 1300 below the amounts 500 and 800.
+The first is skipped, and the user is asked about the second. A line that the user chose to keep is
+left alone.
 """
 
 import re
@@ -16,12 +20,15 @@ from shared.spreadsheets import Line
 
 _SIGNATURE = ("备注或签字行", "note or signature")
 _COLUMN_NUMBERS = ("栏次行", "column numbers")
+# The start of a closing line: 填表人, 分管领导： or 以上合计1300元.
 _SIGNER = re.compile(
     r"(?:[填制][表报]人?|[审复][核批]人?|经[办手]人|(?:单位|部门)负责人|(?:分管|主管|主要)领导)(?:$|[:：])"
     r"|[^:：\d]{0,8}(?:领导|[责放明督收]人|主[席任]|书记|单位|会计|出纳|[签盖公][字名章]\W?|日期)[:：]"
     r"|(?:以上|本[页表]|全年)[合总共]计?\W?[¥￥]?\d"
 )
+# A label for a total: 全镇, 总金额 or 汇总.
 _WHOLE = re.compile("全[镇乡县区市村街]道?|总[金人户]?[额数量]|[汇加]总")
+# A number with at most a short unit: 1300 or 共12户.
 _COUNT = re.compile(r"共?[¥￥]?[\d.,]+\D{0,3}")
 
 
@@ -42,7 +49,10 @@ def skip_form_lines(layout: Layout) -> None:
 
 
 def doubt_bare_totals(layout: Layout, units: Mapping[Heading, str]) -> None:
-    """Have a line asked about that names nothing and adds up others. ``units`` are of the sums."""
+    """Flag unnamed lines whose amount is the sum of all lines, or of the group just above.
+
+    ``units`` gives the unit of each column that the register adds up.
+    """
     merged = {
         number
         for heading in layout.headings

@@ -1,4 +1,13 @@
-"""Interpret the tables of a file for one register, and complete the values of their rows."""
+"""Interpret the tables of a file for one register, and complete the values of their rows.
+
+``interpret`` runs first, and edits each table's ``Layout`` in place. It matches the sheet's
+headings to the register's columns, decides dates and units, and adds questions and *offers*
+(checkboxes on the review page). ``complete`` then runs for each row. For example, it reads 3月5日
+under a title with 2025年 as 2025-03-05, and adds the *parts* 男 and 女 to get 人数.
+
+``title_key`` is the column that names a row. ``_period_key`` is the date column by whose year rows
+count, or "" if they count for as long as they exist. A *verbatim* layout is an export of Kindhours.
+"""
 
 import re
 from collections.abc import Sequence
@@ -56,6 +65,7 @@ from shared.imports.reading.lines import sort_again
 from shared.imports.units import is_money, unit_captions
 from shared.imports.years import YEAR, Yearless, read_with_year
 
+# Dates of birth, expiry or repayment, which must not take their year from the table's title.
 _OF_ANOTHER_YEAR = re.compile("出生|生日|到期|还款|截止")
 
 

@@ -1,4 +1,9 @@
-"""Suggest the type, unit and options of a new register's column from its heading and its cells."""
+"""Suggest the type, unit and options of a new register's column from its heading and its cells.
+
+For example, 贷款金额（万元） over 5 and 8 becomes a "number" in 万元, which is added up. 年龄
+becomes a "plain_number", which is not. A heading's ``parts`` are its header lines from the top, and
+its *measure* is what it counts, such as money or people.
+"""
 
 import re
 from collections import Counter
@@ -161,6 +166,7 @@ def _suggest_choices(subject: str, texts: Sequence[str]) -> list[str]:
         return []
     if _CATEGORY.search(subject):
         return values if len(values) < len(texts) else []
+    # Without a heading like 类别, require few values that occur four times each on average.
     is_open = words.meaning_of_text(subject) or words.VILLAGE.fullmatch(subject)
     is_few = len(values) <= _MAX_UNNAMED_CHOICES and 4 * len(values) <= len(texts)
     return values if is_few and not (is_open or mostly(values, is_full_name)) else []

@@ -315,6 +315,7 @@ def _choose_counting(
 
 def _suggest_title(layout: Layout, file_name: str, places: KnownPlaces) -> str:
     """Return a name that outlasts the year: 小额贷款台账 for 青山镇2025年度小额贷款台账."""
+    # Leave out captions such as 单位：万元 and 填报单位：青山镇, but not 附件2：….
     titles = (
         text
         for text in layout.titles

@@ -1,4 +1,10 @@
-"""The words with which offices head their columns, grouped by what they mean."""
+"""The words with which offices head their columns, grouped by what they mean.
+
+The import uses them to recognise a register's column under another heading. In 累计贷款金额, the
+*measure* is money (金额), the *subject* is a loan (贷款), and the *qualifier* is cumulative (累计).
+A ``subject`` parameter is different: it is a heading as ``subject_of`` returns it. ``native`` is
+the unit of the register's column. The order of patterns matters to ``find_first``.
+"""
 
 import re
 from collections.abc import Mapping
