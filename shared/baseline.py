@@ -8,12 +8,16 @@ from typing import Literal
 from environs import Env, ValidationError, validate
 
 Purpose = Literal["action", "reload", "poll", "screen"]
-"""Why a request was sent. Only an action keeps a session alive, and only a screen outlasts it."""
+"""Why a request was sent, as ``get_purpose`` in shared/web/staff_limits.py classifies it.
+
+Only a user's "action" resets the idle timer. Only a "screen", a page left on display, is still
+served after the idle limit.
+"""
 Networks = tuple[IPv4Network | IPv6Network, ...]
 OFF = dict.fromkeys(
     ("SECURITY_BASELINE", "STAFF_IDLE_MINUTES", "ADMIN_NETWORKS", "LOG_RETENTION_DAYS"), ""
 )
-"""The environment in which scripts fill an example: their staff have no authenticator."""
+"""Variables that turn the baseline off for example scripts, whose staff have no authenticator."""
 _IDLE_MINUTES = 30
 _LOG_DAYS = 366
 
@@ -48,6 +52,7 @@ def read_baseline(env: Env) -> Baseline | None:
         if env.str(name, "") in ("", str(default)):
             return False
         if not is_on:
+            # Always fails, which records the error for ``env.seal()``.
             env.str(name, validate=validate.Equal("", error="Needs SECURITY_BASELINE=yes"))
         return is_on
 

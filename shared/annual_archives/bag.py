@@ -1,4 +1,8 @@
-"""The tag files of a BagIt 1.0 bag (RFC 8493), and its streaming as a ZIP."""
+"""The tag files of a BagIt 1.0 bag (RFC 8493), and its streaming as a ZIP.
+
+A *bag* is a folder with the archived files, its *payload*, under data/. The *tag files* beside that
+folder describe the bag and list every file's checksum.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from hashlib import sha256
@@ -47,7 +51,10 @@ def stream_zip(package: Package, files: Iterable[tuple[str, bytes]]) -> Iterator
 
 
 class _UnsentBytes(BytesIO):
-    """The end of a stream. It is seekable, as some readers need each size in the file's header."""
+    """A buffer of the bytes since the last ``drain``, with positions counted from the ZIP's start.
+
+    ZipFile can thus seek back to put each file's size in its header, which some readers need.
+    """
 
     _sent = 0
 

@@ -1,6 +1,10 @@
 """Build queued archive packages: a year's records as PDF and JSON files, with a catalogue.
 
 Each record (item) is stored as it is finished, so an interrupted build resumes.
+
+An item has a *file number* such as J001-WS·2026-D30-ZYF-0007: fonds, year, retention class, series
+and sequence. A *part* lists the stored files of one item under that number; the part named "" lists
+the catalogue and checksums. A *notice* warns of something that the package lacks.
 """
 
 import gc

@@ -97,6 +97,7 @@ class JobRunner:
         check = self._guard.check()
         self._is_held = check is None
         if check:
+            # The service's clock runs this check for a jump whenever the job reads the time.
             token = jump_check.set(check)
             try:
                 self.job.work()

@@ -1,6 +1,11 @@
 """The entry point of a service's worker, which runs its consumers, outbox relay and jobs.
 
 Import this module first: it applies eventlet's monkey patching.
+
+A service may have several workers. All consume events, but only the *leader* runs the jobs and the
+*relay*, which publishes the events in the outboxes. A *hold* pauses jobs while the server's clock
+is in doubt, until somebody confirms the time (docs/operate/clock.md). A *format* is the schema
+version of the service's database.
 """
 
 from shared.background.patching import patch
@@ -126,7 +131,10 @@ class Heartbeat:
 
 
 def _start_guard(config: Settings, parts: WorkerConfig) -> ClockGuard:
-    """Check the clock before consuming events, so that a waiting confirmation finds its hold."""
+    """Build the clock guard, and check the clock once before any event is consumed.
+
+    A confirmation of the time that is already queued then finds the hold that it is to end.
+    """
     now = partial(clock.read_time, config)
     is_simulated = partial(clock.is_simulated, config)
     guard = ClockGuard(parts.database, now, is_simulated, parts.on_clock_change)
@@ -135,7 +143,10 @@ def _start_guard(config: Settings, parts: WorkerConfig) -> ClockGuard:
 
 
 def _expiry_job(config: Settings, database: Db, required_format: Format) -> Job:
-    """Build the job that deletes expired documents. A simulation mixes two clocks, so keeps all."""
+    """Build the job that deletes expired documents.
+
+    It does nothing under a simulated clock, where stored times mix real and simulated ones.
+    """
     now = clock.create_clock(config)
 
     def work() -> None:
@@ -185,6 +196,7 @@ def service_class(
     loops: dict[str, BackgroundLoop] = {"relay": relay, "beat": heartbeat}
     loops |= {f"job_{loop.job.name}": loop for loop in jobs}
     body: dict[str, Any] = {"name": config.service}
+    # nameko attaches entrypoints to methods, so each loop gets one that does nothing.
     body |= {name: LoopEntrypoint.decorator(loop)(lambda _: None) for name, loop in loops.items()}
     for name, handler in parts.handlers.items():
         method = consumer_method(

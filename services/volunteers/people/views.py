@@ -125,7 +125,11 @@ def serialise_profile(person: Volunteer, settings: VolunteerSettings, at: dateti
 
 
 def has_closed_powers(person: Volunteer, store: Store) -> bool:
-    """Return whether the person holds powers that her password does not open."""
+    """Return whether the person has powers that she cannot use until staff confirm her in person.
+
+    A power is a permission over other people's data. For example, a team leader who resets her
+    password with an SMS code cannot manage her team until then. See people/domain/evidence.py.
+    """
     is_unconfirmed = evidence.has_step(person, *evidence.CLOSING_POWERS)
     return is_unconfirmed and bool(store.powers.filter_holders([person["_id"]]))
 

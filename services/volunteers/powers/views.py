@@ -1,4 +1,9 @@
-"""List a person's powers for a coordinator, and the tasks of granting powers again."""
+"""List a person's powers for a coordinator, and the tasks of granting powers again.
+
+A *power* is any permission to see or change another person's data. Merging duplicate profiles does
+not pass powers on. If the duplicate led a team, for example, the coordinator's Today page gets a
+task to appoint a leader. The *kept* profile is the one that the duplicate was merged into.
+"""
 
 from collections.abc import Iterator
 from typing import TypedDict
@@ -46,9 +51,9 @@ class PowerView(TypedDict):
 def list_power_views(
     person: Volunteer, language: str, actor: Identity, store: Store
 ) -> list[PowerView]:
-    """Return a person's powers. None outside the actor's scope has a page.
+    """Return a person's powers, with a link to manage each one that is in the actor's scope.
 
-    Of a person who belongs elsewhere, only the powers within the scope are listed.
+    If the person's own organisation is outside that scope, only the powers within it are listed.
     """
     held = store.powers.by_holder([person["_id"]]).get(person["_id"], [])
     places = get_by_ids(store, [row["organisation_id"] or "" for row in held])
@@ -131,6 +136,7 @@ def _team_tasks(merged_ids: list[str], by: Identity, context: Context) -> Iterat
 
 
 def _guardian_tasks(merged_ids: list[str], by: Identity, context: Context) -> Iterator[Task]:
+    """Yield a task for each guardian link that a merge of the child or guardian left behind."""
     store = context.store
     if not merged_ids:
         return

@@ -5,7 +5,8 @@ See articles 45 and 47 of the Personal Information Protection Law. A death stops
 One transaction blanks the profile and publishes the erasure request, so a crash leaves the deletion
 either not begun or certain to finish.
 
-A migration cannot do this, because it has no keys.
+Each service answers a download or erasure request with an event. Its part of a download is
+encrypted with the request's public key; the private key stays in the stored ``DataRequest``.
 """
 
 from contextlib import suppress
@@ -106,7 +107,7 @@ def delete_own_account(
     if request := context.store.data_requests.find(actor.volunteer_id, "erasure"):
         return request
     require_owner(actor, context)
-    if not actor.limited:
+    if not actor.limited:  # a limited session was opened without a password
         confirm_password(password, actor=actor, context=context, always=True)
 
     def work(session: ClientSession) -> DataRequest:
@@ -185,6 +186,7 @@ def _delete(
 def _erase_record(
     person: Volunteer, actor: Identity, context: Context, session: ClientSession
 ) -> Volunteer:
+    """Blank one profile. Its name and ID number stay, encrypted, to attribute retained hours."""
     vault = context.store.vault
     at = context.clock()
     leaving = prepare_leaving(person, actor, context, session)
@@ -289,7 +291,12 @@ def _save(
 
 
 def hash_deleted_accounts(*, context: Context) -> None:
-    """Hash the numbers, and link the accounts that have them by now. Safe to interrupt or rerun."""
+    """Add the ID number hashes that some deleted accounts lack. Safe to interrupt or rerun.
+
+    The hashes recognise a person who returns (people/store/former_identities.py). An account that
+    has the same ID number by now is linked to the deleted one. A migration cannot do this, because
+    it has no keys.
+    """
     store = context.store
     for deleted in store.former_identities.list_unhashed():
         candidates = _archived_documents(deleted, context)

@@ -1,4 +1,11 @@
-"""Update or correct a profile (Order 67, articles 12 and 13), and link a child to a guardian."""
+"""Update or correct a profile (Order 67, articles 12 and 13), and link a child to a guardian.
+
+Order 67 is the Ministry of Civil Affairs regulation on volunteer service records.
+
+Staff may not attest their own qualifications or make themselves a guardian. The exception is a
+coordinator with no colleague who could: ``waive`` then returns a *waiver* instead of raising the
+error that it is given, and ``decide_alone`` logs the decision.
+"""
 
 from collections.abc import Mapping, Sequence
 from typing import Any, Final
@@ -87,6 +94,8 @@ def change_details(
             actor.must_reach("coordinator", updates["organisation_path"])
         opt_outs = [name for name in inheritance.PREFERENCES if patch.get(name) is False]
         changes = changed_fields(person, updates)
+        # An opt-out that came from a merged duplicate becomes the profile's own when it is
+        # submitted, so that undoing the merge keeps it.
         changes |= inheritance.adopt(person, [(inheritance.OPT_OUT, name) for name in opt_outs])
         if not changes:
             return person
@@ -148,6 +157,11 @@ def _save(
     actor: Identity,
     context: Context,
 ) -> Volunteer:
+    """Save the changes, and end the access that depended on the old details.
+
+    A new phone or email invalidates reset codes. A new phone also ends access through the old one,
+    and passes to the person's children. Changed guardian links revoke the guardians' tokens.
+    """
     change_type = "qualifications" if set(changes) <= _QUALIFICATION_FIELDS else "details"
     if "reached_by" in changes:
         context.store.reset_codes.invalidate(person["_id"])
@@ -181,9 +195,11 @@ def _replace_childrens_phone(
 ) -> None:
     """Give a guardian's new number to the children who shared her old one.
 
-    Otherwise the old phone would show the shifts to which she takes them. The number counts as the
-    child's own only if she entered it herself and had proved the old one, which opened the child's
-    account anyway. Staff change it only for children in their scope.
+    Otherwise the old phone would show the shifts to which she takes them. Staff change it only for
+    children in their scope.
+
+    The number is trusted as if the child had entered it only if the guardian entered it herself and
+    had verified the old one by code, since that one opened the child's account anyway.
     """
     store = context.store
     at = context.clock()
@@ -324,7 +340,10 @@ def link_guardian(child_id: str, guardian_id: str, *, actor: Identity, context: 
         links = child.get("guardian_links", [])
         at = context.clock()
         links = [
-            row for row in links if row["guardian_id"] != guardian_id or not row.get("is_own_word")
+            # A link that rests only on the guardian's own statement is replaced by a confirmed one.
+            row
+            for row in links
+            if row["guardian_id"] != guardian_id or not row.get("is_own_word")
         ]
         if is_retry(child) or any(link["guardian_id"] == guardian_id for link in links):
             return

@@ -43,7 +43,10 @@ class ImportLookups:
         return {row["imported"]["key"] for row in self._people.find(query, {"imported": 1})}
 
     def holders(self, keys: Sequence[str]) -> dict[str, Volunteer]:
-        """Map document indexes, numbers and other systems' ids to the people who hold them."""
+        """Map blind indexes of ID numbers, volunteer numbers and import keys to their people.
+
+        The result also has the other keys of each person found, so look up rather than iterate.
+        """
         fields = ("identity.indexes", "imported.key", "number")
         query = {"$or": [{field: {"$in": list(keys)}} for field in fields]}
         return {
@@ -71,6 +74,7 @@ class ImportLookups:
 
     def created_by_jobs(self, job_ids: Sequence[str], path: str) -> dict[str, str]:
         """Map the ids of a subtree's people whom these imports created to their row keys."""
+        # A path ends in "/", so [-2] is the id of the subtree's root.
         query = {"ancestors": path.split("/")[-2], "imported.job_id": {"$in": list(job_ids)}}
         rows = self._people.find(query, ["imported"])
         return {row["_id"]: row["imported"].get("row", "") for row in rows}
@@ -128,7 +132,7 @@ class ImportLookups:
         return stored.intersection(keys)
 
     def former_children(self) -> dict[str, list[Organisation]]:
-        """Return the active and merged organisations by the parents that they have left.
+        """Map each parent's id to the active or merged organisations that used to be under it.
 
         A parent that has merged passes its former children on to its successor.
         """

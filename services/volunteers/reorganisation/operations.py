@@ -64,9 +64,11 @@ class Placement:
     def destination(
         self, owner_id: str, handover: MergerTrace | None = None
     ) -> tuple[Organisation, MergerTrace | None]:
-        """Return a record's rightful organisation and its new ``handover``.
+        """Return the organisation that a record now belongs in, and its new ``handover``.
 
-        A record that was moved by hand after a merger no longer follows that merger.
+        ``owner_id`` is the record's present organisation. If village A was merged into B, a
+        volunteer of A gets B and a handover from A to B. Once the merger is revoked, she gets A and
+        None. A record that was moved by hand after a merger no longer follows that merger.
         """
         origin = handover["from_id"] if handover and handover["to_id"] == owner_id else owner_id
         node = final_successor(origin, self.node)
@@ -144,7 +146,11 @@ def _update_roles(old_path: str, placement: Placement, store: Store) -> int:
 
 
 def merge_organisation(data: Mapping[str, Any], *, context: Context) -> Outcome:
-    """Handle ``successor_changed``. A redelivery resumes an interrupted handover."""
+    """Handle ``successor_changed``. A redelivery resumes an interrupted handover.
+
+    An event without ``successor_id`` revokes the merger. ``Poison`` makes the event a dead letter,
+    and ``Hold`` has it tried again.
+    """
     key = data["organisation_id"]
     store = context.store
 
@@ -217,7 +223,7 @@ def _place_sub_organisations(key: str, context: Context, session: ClientSession)
         placement = Placement(context, session)  # each move outdates the paths below it
         child = placement.node(candidate["_id"])
         parent, handover = placement.destination(candidate["parent_id"], child.get("handover"))
-        # One that was closed after a merger took it must still be able to return.
+        # A closed sub-organisation stays, unless a merger moved it: an undo must return that one.
         follows = (
             parent["status"] == "active"
             if child["status"] == "active"

@@ -1,4 +1,8 @@
-"""Rules that keep a grantor from giving a role to a second account of her own."""
+"""Rules that keep a grantor from giving a role to a second account of her own.
+
+The *grantor* assigns the role. Many decisions need a *second person*, another coordinator who
+approves them. With two accounts, a grantor could approve her own.
+"""
 
 from services.volunteers.people.domain.documents import UNVERIFIED
 from services.volunteers.people.domain.roles import OwnRole
@@ -28,7 +32,7 @@ class GrantorControlsAccount(Conflict):
 
 
 class IdentityNumberNeeded(Invalid):
-    """Raised when a new second person could not be told from the grantor."""
+    """Raised when a new coordinator has no ID number to show that she is not the grantor."""
 
     zh = "请填写身份证号。使用其他证件的，请先注册为志愿者，再打开此邀请。"
     en = "Enter your ID number. With another document, register first and then open this link."

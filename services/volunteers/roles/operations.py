@@ -51,9 +51,10 @@ def build_grant(
 def needs_identity_number(
     role: str, organisation: Organisation, grantor: Volunteer, context: Context
 ) -> bool:
-    """Return whether the role makes a second person where two exist already.
+    """Return whether the role is above organiser, and the grantor has a fellow coordinator there.
 
-    One ID number has one account, so the grantor cannot use hers for her own second person.
+    The new holder could approve the grantor's decisions in that colleague's place. An ID number can
+    belong to only one account, so the grantor cannot use hers to open a second one.
     """
     if role == "organiser":
         return False

@@ -1,4 +1,8 @@
-"""Find the first matching people, teams and organisations."""
+"""Find the first few people, teams and organisations for the office's search box.
+
+People match as in the directory (people/store/search.py): by name, phone or number, by those of a
+duplicate that was merged into them, or by an *ability*, which is a skill or qualification.
+"""
 
 from collections.abc import Sequence
 from operator import itemgetter
@@ -28,7 +32,8 @@ from shared.storage.subtrees import in_subtrees
 _FIELDS = (*ROW_FIELDS, "sort_name", "merged_into", "erased_at")
 _ORDER = dict.fromkeys(BY_NAME, 1)
 _UNSCOPED_INDEXES = {"name_pieces": "all_names", "phone_reversed": "all_phones"}
-_FEW = 200  # holders of an ability, who are quicker to sort than to meet in the order of names
+# If fewer people have an ability, sorting them is quicker than scanning everyone in name order.
+_FEW = 200
 
 
 def find_people(database: Db, filters: Search) -> list[Volunteer]:
@@ -60,7 +65,7 @@ def _first_named(
     limit = filters.limit
     query = in_subtrees("organisation_path", paths) | condition
     index = SCOPED_INDEXES[field]
-    if any("/" not in path.strip("/") for path in paths):
+    if any("/" not in path.strip("/") for path in paths):  # "/<id>/" is the top organisation
         query = condition
         index = _UNSCOPED_INDEXES[field]
     keys: list[Document] = [{"$match": query}, {"$project": _ORDER}, {"$sort": _ORDER}]
@@ -75,7 +80,7 @@ def _first_named(
         shown = [row for row in present if row["organisation_path"].startswith(paths)]
         if len(rows) < limit or len(shown) >= filters.limit:
             return shown
-        limit *= 4
+        limit *= 4  # too many were merged, deleted or out of scope to fill the list
 
 
 def _holder_ids(people: Collection[Document], ability: Document, filters: Search) -> list[str]:

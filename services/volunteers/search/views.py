@@ -24,6 +24,7 @@ def find(query: Query, user: Identity, *, context: Context) -> list[Group]:
     paths = user.paths("coordinator")
     if not paths:
         return []
+    # The search text comes first. The rest are names in the example data whose translation matches.
     words = [redact(word) for word in query.spellings()]
     term = parse_search_term(words[0])
     people = list[Volunteer]()

@@ -1,4 +1,8 @@
-"""Give the sealed file to an administrator of the top organisation, who authenticates again."""
+"""Give the sealed file to an administrator of the top organisation, who authenticates again.
+
+The file is an encrypted copy of the installation's secrets, which deploy/backup/sealing.py makes
+and this service cannot decrypt. It is *on offer* until somebody confirms having stored it.
+"""
 
 from services.volunteers.accounts.operations.passwords import confirm_password
 from services.volunteers.accounts.operations.second_factors import check_one_time_code
@@ -34,6 +38,7 @@ class SecretsAlreadyStored(Conflict):
 def require_file(actor: Identity, context: Context, *, is_example: bool) -> str:
     """Return the file if it is on offer to the caller. Raises OutOfScope and the errors above."""
     store = context.store
+    # Check the token's roles and the stored ones, since a token may be out of date.
     for identity in (actor, build_identity(store.people.get(actor.volunteer_id))):
         identity.must_reach("administrator", store.organisations.root()["path"])
     if is_example:

@@ -1,7 +1,8 @@
 """Create an installation's first organisations and accounts, and update the site's settings.
 
-Called directly by the set-up tooling, since no user exists yet. Rerunning it is safe and does not
-overwrite later edits.
+There are two ways to set up, neither with a signed-in user. The set-up tooling calls
+``bootstrap_installation``, which is safe to rerun and does not overwrite later edits. In the
+browser, the holder of a link from ``issue_setup_link`` submits the form for ``set_up_office``.
 """
 
 import base64

@@ -1,5 +1,7 @@
 """The ``site`` collection with the name and branding, and ``setup`` with the set-up links.
 
+The installation's document in ``site``:
+
 _id           "site"
 name …        the published text fields defined in shared.replicas.site
 privacy       str, the organisation's own privacy text; may be empty
@@ -7,7 +9,11 @@ logo          str, PNG in base64, or None; logo_version: str, a hash of the logo
 hidden_areas  the areas left out of the office menu; missing in earlier releases
 revision, outbox
 
-a branch      _id: its organisation's; BRANCH_FIELDS and sms_code_limit, each None unless set
+A *branch*, an organisation directly below the top one, may have a document there under its own id.
+It holds BRANCH_FIELDS and sms_code_limit, each None unless set. Revision 0 means not yet stored.
+
+The documents in ``setup``:
+
 a link        _id: SHA-256 of its token; expires_at
 completion    _id: "completed"; administrator_id; at
 checklist     _id: "checklist"; is_open; skipped: {step: bool}. Without it, Today shows none

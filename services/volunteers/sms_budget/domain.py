@@ -1,4 +1,14 @@
-"""The shares of the daily limit, and the counters that one code uses."""
+"""Divide the site's daily limit of SMS codes, so that one county cannot use it all.
+
+A *branch* is an organisation directly below the top one, and its *share* is its number of codes a
+day. The top administrator can fix a share. The rest is divided equally among the other counties, if
+the site has several, and one COMMON share for everybody else. With 1,000 codes, three counties and
+400 fixed for the first, the other two and COMMON get 200 each.
+
+A *stranger* has a phone number that neither a code nor staff have vouched for; others are
+*members*. Where there are shares, a code adds to three counters: that of the share's strangers or
+members, that of the share, and TOTAL.
+"""
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
@@ -35,16 +45,18 @@ class SmsBudget:
 
     @cached_property
     def _automatic(self) -> list[str]:
+        """The ids of the counties that get an equal share."""
         county_ids = self.county_ids if len(self.county_ids) > 1 else ()
         return [key for key in county_ids if key not in self.fixed]
 
     @property
     def _available(self) -> int:
+        """The maximum sum of fixed shares, leaving one code per automatic share and for COMMON."""
         return self.total - len(self._automatic) - 1
 
     @cached_property
     def shares(self) -> dict[str, int]:
-        """The codes a day by counter. Fixed shares shrink if they have ceased to fit the tree."""
+        """The codes a day by counter. Fixed shares shrink in proportion if they no longer fit."""
         shares = dict(self.fixed)
         promised = sum(self.fixed.values())
         if promised > self._available:
@@ -81,7 +93,7 @@ class SmsBudget:
 
 
 def is_stranger(person: Volunteer) -> bool:
-    """Return whether nothing but its owner's or a guardian's word stands for the number."""
+    """Return whether a person without roles has an unverified number that staff did not enter."""
     typed_by = person.get("reached_by", {}).get("sms", person.get("created_by"))
     is_known = person.get("phone_proved_at") or person["grants"]
     guardian_ids = [link["guardian_id"] for link in person.get("guardian_links", ())]

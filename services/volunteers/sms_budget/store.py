@@ -17,7 +17,7 @@ from shared.replicas.branches import branch_id_of, list_branches
 from shared.storage.rate_limits import WindowLimiter
 
 _LIFETIME = timedelta(days=2)
-_UNSENT = "unsent codes"
+_UNSENT = "unsent codes"  # a dummy counter, incremented only to keep the number of queries equal
 
 
 class Spending(NamedTuple):
@@ -31,7 +31,11 @@ class Spending(NamedTuple):
 
 
 class SmsCounts(WindowLimiter):
-    """The counters. A number that is unknown or has no codes left takes as many queries."""
+    """The counters; domain.py explains their shares and limits.
+
+    ``spend`` makes the same number of queries for an unknown phone, or one with no codes left, as
+    for any other. The response time then does not reveal who is registered.
+    """
 
     collection_name = "throttles"
 
@@ -58,7 +62,11 @@ class SmsCounts(WindowLimiter):
         return any(map(spending.allows, _list_limits(self.load_budget(), people)))
 
     def spend(self, people: Sequence[Volunteer], day: date, at: datetime) -> bool:
-        """Count a code against the first of these people's shares with room. False if none has."""
+        """Count a code against the first of these people's shares with room. False if none has.
+
+        ``people`` are the accounts that have the phone, so none if it is unknown. The counters are
+        incremented in turn. If one exceeds its limit, the increments so far are taken back.
+        """
         budget = self.load_budget()
         spending = self.load_spending(day)
         options = _list_limits(budget, people) or [budget.limits("", is_stranger=True)]

@@ -1,4 +1,9 @@
-"""The stored form of an invitation, its status and its errors."""
+"""The stored form of an invitation, its status and its errors.
+
+An invitation is a single-use link that gives a colleague a role. It is *revoked* by hand, but
+becomes *void* by itself: for example when the inviter loses her role, is suspended or signs out
+everywhere (which raises her account's ``generation``), or when the organisation closes.
+"""
 
 from datetime import datetime, timedelta
 from typing import Literal, NotRequired, TypedDict
@@ -23,7 +28,7 @@ class Invitation(TypedDict):
     revoked_by: str | None
     ended_at: datetime | None  # when it was used or revoked
     generation: NotRequired[int]  # of the inviter's account
-    is_void: NotRequired[bool]  # stored before a change that could remove the cause
+    is_void: NotRequired[bool]  # keeps it void if the cause ends, as when an office reopens
 
 
 class InvitationInvalid(Forbidden):
@@ -68,6 +73,7 @@ def status_of(
         not invitation.get("is_void")
         and organisation["status"] == inviter["status"] == "active"
         and not inviter.get("provisional_by")
+        # No status change since: a suspension voids it even after reinstatement.
         and all(step["at"] <= issued_at for step in inviter["standings"])
         and invitation.get("generation", 0) >= inviter.get("generation", 0)
         and roles.can_grant(grants, invitation["role"], organisation["path"])

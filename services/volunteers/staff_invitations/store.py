@@ -61,7 +61,11 @@ class Invitations:
         self._rows.update_one({"_id": invitation_id}, change, session=session)
 
     def mark_void(self, session: ClientSession | None, inviter_id: str | None = None) -> None:
-        """Store which unused invitations are void now, so that no later change revives them."""
+        """Store which unused invitations are void now, so that no later change revives them.
+
+        Call it before changing an inviter or the tree, as the status is otherwise computed from
+        their present state.
+        """
         query = {"ended_at": None, "is_void": None, **({"by": inviter_id} if inviter_id else {})}
         for invitation in self._rows.find(query, session=session).to_list():
             if self._is_void(invitation, session):
@@ -72,8 +76,9 @@ class Invitations:
         try:
             inviter = self._people.get(invitation["by"], session)
             organisation = self._organisations.get(invitation["organisation_id"], session)
-        except NotFound:  # removed with the example
+        except NotFound:  # deleted together with the example data
             return True
+        # Passing the time of issue as the present keeps "expired" from hiding "void".
         return status_of(invitation, inviter, organisation, invitation["at"]) == "void"
 
     def organisation_ids(self) -> list[str]:

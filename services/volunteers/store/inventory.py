@@ -1,4 +1,16 @@
-"""The collections of the volunteers service, by the people and organisations they name."""
+"""The collections of the volunteers service, by the people and organisations they name.
+
+Data downloads, erasure, profile merges and organisation moves work from this *inventory*.
+shared/storage/inventory.py describes every option. In short:
+
+- ``personal``: documents about a person. The entry for "sessions", for example, gives its title in
+  a download, deletes the documents on erasure, hides their secrets from the download, and leaves
+  them with the duplicate in a merge. Downloads leave out the ``derived`` collections.
+- ``office`` records only mention people, and erasure never reads the ``exempt`` ones.
+- ``powers``: fields that let the person whom they name see or change other people's data.
+- ``located``: how documents follow their organisation when it moves in the tree.
+- ``moved_out``, ``left_behind``: whether the export to another installation includes them.
+"""
 
 from shared.storage.inventory import Inventory, Personal, Report, derived, located
 from shared.storage.powers import Power
@@ -8,7 +20,7 @@ _SECRETS = (
     *("former_identities", "former_account_ids", "set_aside", "unconfirmed", "check_number"),
     "invitation",
 )
-# A relative who holds her phone could download a note that says 家暴.
+# Hidden, or a relative with the volunteer's phone could download a note about domestic violence.
 _NOTES = ("office_notes", "imported_remarks")
 _SEARCH_FIELDS = ("sort_name", "name_pieces", "phone_reversed", "ancestors")
 

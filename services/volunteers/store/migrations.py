@@ -1,4 +1,12 @@
-"""The migrations that publish or recover what earlier releases did not record."""
+"""The migrations that publish or recover what earlier releases did not record.
+
+Other services know a volunteer only from events. A ``publish_…`` migration puts her current state
+into her outbox again, so that their replicas get a field that older events lack.
+
+An *inherited* entry is one that a profile got from a duplicate that was merged into it, such as a
+qualification or an opt-out from invitations. Its *sources* are those duplicates, so that undoing a
+merge can remove it. See people/domain/inheritance.py.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -34,7 +42,10 @@ def publish_roles(database: Db, progress: Progress) -> None:
 
 
 def publish_past_ties(database: Db, progress: Progress) -> None:
-    """Recover moves from the event history, and publish the state of everyone who has a past."""
+    """Recover ``former_homes`` from the event history, and publish people's former ties.
+
+    Deleted accounts without hashes are also marked UNHASHED, for ``hash_deleted_accounts``.
+    """
     people = database[COLLECTION]
     people.update_many(
         {"closed": "erased", "former_identities": None}, {"$set": {"former_identities": [UNHASHED]}}

@@ -1,6 +1,9 @@
 """Create, edit, dissolve and restore teams, and add and remove their members.
 
 Whatever adds a member saves ``build_added_events`` in the same write or transaction.
+
+After two profiles are merged, the *holder* is the one that was kept. It *inherits* the duplicate's
+teams, and loses them again if the merge is undone.
 """
 
 from collections.abc import Iterable, Sequence
@@ -160,6 +163,7 @@ def join_team(team_id: str, volunteer_id: str, *, actor: Identity, context: Cont
         _check_actor(team, actor)
         person = context.store.people.get(volunteer_id)
         team_ids = _check_joining(team, person, actor)
+        # An inherited membership becomes the person's own, so that it outlasts an undo.
         if adopted := adopt(person, [("team_ids", team_id)]):
             return context.store.people.change_silently(person, adopted)
         at = context.clock()
@@ -280,9 +284,11 @@ def hand_back_leadership(
     context: Context,
     session: ClientSession,
 ) -> None:
-    """Undo a hand-over of release 0.4 where the account still leads.
+    """Return to a duplicate the teams whose leadership a merge of release 0.4 passed on.
 
-    ``record_id`` is None if the record stays left.
+    ``account_id`` is the kept profile. ``led`` says, by team id, whether it was a leader before the
+    merge too, and so stays one. ``record_id`` is the duplicate, or None if its status stays "left".
+    Teams that the account no longer leads are not changed.
     """
     teams = context.store.teams
     for team in teams.led_by(account_id, session):

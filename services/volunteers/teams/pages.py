@@ -184,7 +184,7 @@ def _add_join_route(routes: Pages, actions: TeamActions) -> None:
                 context = actions.context
                 volunteer_id = find_volunteer_id(text, "who", candidates, context)
                 named_id = context.store.people.named_id(volunteer_id, text, context.today)
-                if named_id != volunteer_id:
+                if named_id != volunteer_id:  # the text names a duplicate merged into this person
                     return join_team_as_duplicate(team_id, named_id, **actions.operation_kwargs())
             return join_team(team_id, volunteer_id, **actions.operation_kwargs())
 

@@ -1,4 +1,10 @@
-"""The tasks of the volunteers service. They give names only, so listing them is not logged."""
+"""The volunteers service's tasks on Today, the office's start page.
+
+They give names only, so listing them is not written to the access log. A *claim* asks to join an
+account with a record that staff entered earlier. An *entry* is a person whom an organiser entered
+on site. A *reset* is an account whose owner staff must confirm in person, for example after its
+password was set with a code.
+"""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -194,6 +200,7 @@ def _entry_tasks(by: Identity, context: Context) -> list[Task]:
 def _shorten(
     kind: TaskKind, tasks: list[Task], more: Search | None, context: Context
 ) -> list[Task]:
+    """Limit the tasks shown. ``more`` is the search that counts them, if not all were loaded."""
     total = context.store.people.count(more, _MAX_COUNT) if more else len(tasks)
     return kind.shorten(tasks, total=total, is_capped=total == _MAX_COUNT)
 
@@ -203,7 +210,7 @@ def _filter_manageable(people: list[Volunteer], by: Identity, context: Context) 
         return []
     ids = [by.volunteer_id, *(person["_id"] for person in people)]
     roles = {row["_id"]: row for row in context.store.people.find_many(ids, "grants")}
-    actor = roles.get(by.volunteer_id)  # an API key is nobody
+    actor = roles.get(by.volunteer_id)  # None for a caller without a profile
     return [row for row in people if not actor or can_manage(actor, roles[row["_id"]])]
 
 

@@ -36,9 +36,10 @@ class AccessLog(AuditLog):
         super().__init__(database, COLLECTION)
 
     def contact_editors(self, person: Volunteer) -> dict[str, str | None]:
-        """Return who entered the volunteer's phone ("sms") and email, or None for the owner.
+        """Return the ids of those who entered the volunteer's phone ("sms") and "email".
 
-        Older records lack this field, so their last editor is assumed.
+        None means the volunteer herself. A record without ``reached_by`` does not store this, so
+        its last logged editor, or else its creator, is assumed.
         """
         if "reached_by" in person:
             return dict(person["reached_by"])
@@ -79,7 +80,10 @@ class AccessLog(AuditLog):
         at: datetime,
         api_key: str | None = None,
     ) -> None:
-        """Store an entry that another service reported, unless ``key`` is stored already."""
+        """Store an entry that another service reported, unless ``key`` is stored already.
+
+        ``by`` is left out of ``about``, unless a program acted with that person's ``api_key``.
+        """
         if others := [volunteer_id for volunteer_id in about if api_key or volunteer_id != by]:
             named_key = {"api_key": api_key} if api_key else {}
             self.append_once(key, by, at, {"about": others, "what": what, **named_key})

@@ -2,6 +2,12 @@
 
 No stored total answers these. MongoDB would load every volunteer's record to add up their days, so
 the days are read from an index instead and added up here, once for both the page and the count.
+
+The days are in ``service_days``, a text of dates and minutes: "2026-05-20 90,2026-06-02 60" gives
+90 minutes for the range from 15 to 31 May.
+
+With a minimum of minutes, the results are the ``_matches``. Without one, people who did not serve
+match too, so the results are all who pass the other filters except ``_too_many``.
 """
 
 from collections.abc import Iterator
@@ -120,7 +126,11 @@ class DateRangeSearch:
                 yield person, key
 
     def _by_minutes(self, direction: int) -> Iterator[tuple[str, object]]:
-        """Return the ids and minutes of at least a page of matches after the cursor."""
+        """Return the ids and minutes of at least a page of matches after the cursor.
+
+        People who served are ranked in memory. Those with no minutes in the range are read from the
+        database in id order, and come first in an ascending sort and last otherwise.
+        """
         ascending = direction == 1
         query = self._other_query
         pairs: Iterator[tuple[int, str]] = zip(self._matches.values(), self._matches, strict=True)
@@ -129,9 +139,9 @@ class DateRangeSearch:
         if position := order.position(self._filters.cursor):
             last = (position["key"], position["_id"])
             pairs = (pair for pair in pairs if (pair > last if ascending else pair < last))
-            if not position["key"]:
+            if not position["key"]:  # the cursor is among the people with no minutes
                 query = paging.Keyset(direction, {"_id": str}).after(position, query)
-            elif ascending:
+            elif ascending:  # the cursor has passed them all
                 with_zeros = False
         ranked = (nsmallest if ascending else nlargest)(self._filters.limit + 1, pairs)
         served = [(person, minutes) for minutes, person in ranked]

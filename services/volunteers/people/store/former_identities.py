@@ -51,7 +51,11 @@ class FormerIdentities:
         return self._add_hashes(person, [self._document_key(person)])
 
     def with_former_accounts(self, people: Sequence[Volunteer]) -> list[Volunteer]:
-        """Return the records with the accounts that once had their identity, in two queries."""
+        """Return the records with ``former_account_ids`` extended, without saving them.
+
+        An account is added if its stored hashes include the record's present ID document, or its
+        name with its phone. Two queries serve all the records.
+        """
         key = self._data_keys.get_many([_KEY]).get(_KEY)
         if key is None:
             return [*people]
@@ -67,14 +71,15 @@ class FormerIdentities:
         ]
 
     def with_documents(self, person: Volunteer, documents: Iterable[IdentityDocument]) -> list[str]:
-        """Return the account's hashes with those of further documents that have meant her."""
+        """Return the account's hashes plus those of other documents that identified its owner."""
         return self._add_hashes(person, [document.key() for document in documents])
 
     def load_finder(self) -> Callable[[str], Volunteer | None]:
-        """Return a function that finds who once had a document key or ``contact_identifier``.
+        """Load all hashes, and return a function that finds an identifier's former account.
 
-        It returns only ``_id`` and ``closed``, and a deleted account rather than another. Those
-        whom the undo of an import removed are left out, since a file may add them again.
+        The identifier is a document's ``key()`` or a ``contact_identifier``. The account has only
+        ``_id``, ``closed`` and its hashes; if several match, a deleted one wins. People whom the
+        undo of an import removed are left out, since a file may add them again.
         """
         key = self._data_keys.get_many([_KEY]).get(_KEY)
         query = {"former_identities": {"$exists": True}, "undone": {"$ne": True}}

@@ -1,4 +1,12 @@
-"""The ``people`` collection: one document per volunteer, each with an embedded outbox."""
+"""The ``people`` collection: one document per volunteer, each with an embedded outbox.
+
+records/domain/types.py describes the fields. Some methods deal with merged duplicates:
+
+- The *holder* is the profile that a merge kept. The duplicate's ``merged_into`` names it.
+- The two may swap volunteer numbers while they are merged (``number_exchange``). If an imported
+  record numbered L is merged into an account numbered A, the account then *bears* L, although its
+  *own* number is A. See people/domain/numbers.py.
+"""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date, datetime
@@ -117,6 +125,8 @@ class People:
     """The volunteer repository, which also maintains the derived search fields.
 
     ``before_staff_change`` receives the session and the id before a role holder is changed.
+
+    The store uses it to mark that person's void staff invitations, which the change could revive.
     """
 
     def __init__(
@@ -212,15 +222,18 @@ class People:
         return cast(Volunteer | None, match.person), cast(list[Volunteer], list(match.candidates))
 
     def named_id(self, holder_id: str, text: str, today: date) -> str:
-        """Return the id of the profile, merged or kept, by which ``match_text`` found a holder."""
+        """Return the id of the record that ``text`` names: the holder or a duplicate of it.
+
+        ``holder_id`` is the volunteer whom ``match_text`` returned for the same text.
+        """
         directory = Directory(cast(Collection[Document], self.collection), (), today)
         profile = directory.profile_in_text(dict(self.get(holder_id)), text)
         return self.get_named(cast(Volunteer, profile), text)["_id"]
 
     def get_named(self, profile: Volunteer, text: str) -> Volunteer:
-        """Return the profile or, if the text has a number that it only bears, that number's owner.
+        """Return the profile or, if ``text`` has its swapped number, the number's original record.
 
-        Whatever is entered under a number then stays with that number in an undo.
+        Whatever is entered under a number then stays with that number if the merge is undone.
         """
         exchange = profile.get("number_exchange")
         if exchange and profile["number"] in number_variants(text)[-1]:
@@ -238,7 +251,10 @@ class People:
         return paging.ASCENDING_IDS.find(self.collection, in_scope, cursor, limit, fields)
 
     def list_ids_with_steps(self, names: Sequence[str], paths: Sequence[str]) -> list[str]:
-        """Return the active volunteers in these subtrees who have such an unconfirmed step."""
+        """Return the ids of the active volunteers in ``paths`` with one of these steps.
+
+        ``names`` are kinds of ``unconfirmed`` step, such as "reset"; see people/domain/evidence.py.
+        """
         query: Document = {"unconfirmed.step": {"$in": list(names)}, "status": "active"}
         query |= in_subtrees("organisation_path", paths)
         return self.collection.distinct("_id", query) if paths else []
@@ -295,7 +311,7 @@ class People:
     def find_by_number(self, number: str) -> list[Volunteer]:
         """Return the volunteer with this number in a list, which is empty if they have left.
 
-        An account that bears a listed record's number is also found by its own.
+        An account that swapped numbers in a merge is found by either number.
         """
         person = self.collection.find_one({"number": number}, WITHOUT_OUTBOX)
         if person and person.get("merged_into") and (exchange := person.get("number_exchange")):
@@ -391,6 +407,10 @@ class People:
 
         ``told`` is the change type that the event reports, such as "details". Raises Changed on a
         concurrent edit.
+
+        The write also updates the search fields, adds an organisation that the person leaves to
+        ``former_homes``, and removes edited entries from ``inherited``. Raises AccountDeleted or
+        RecordedAsDeceased if a closed record must not change this way.
         """
         check_change_allowed(person, changes)
         updates: VolunteerChanges = {**changes, **_derive_search_fields(changes)}
@@ -408,9 +428,10 @@ class People:
         at: datetime,
         session: ClientSession,
     ) -> None:
-        """Replace each stored record, read in this transaction, with the second of its pair.
+        """Replace whole records, given as pairs of the stored record and its new content.
 
-        Only the undo of an import uses this, for people without roles.
+        The stored records must have been read in this transaction, as no revision is checked. Only
+        the undo of an import uses this, for people without roles.
         """
         writes = []
         for stored, content in records:
@@ -431,7 +452,10 @@ class People:
         session: ClientSession,
         **latest: datetime | int,
     ) -> None:
-        """Append an event to the outbox. The values in ``latest`` only ever move forward."""
+        """Append an event to the outbox, without raising the record's revision.
+
+        ``latest`` gives fields to set, each only if its value is greater than the stored one.
+        """
         self.collection.update_one(
             {"_id": volunteer_id},
             {

@@ -1,4 +1,17 @@
-"""Directory filters and sort orders, and their translation into queries on ``people``."""
+"""Directory filters and sort orders, and their translation into queries on ``people``.
+
+Terms used here:
+
+- An *ability* is a skill or a qualification. A qualification is *attested* by a coordinator
+  (``qualifications``) or *earned* in a course (``earned``).
+- A *survivor* is a profile into which a duplicate was merged. A search for the duplicate's name,
+  phone or number finds the survivor.
+- ``by_path`` limits a query to a subtree by ``organisation_path`` instead of ``ancestors``. The
+  result is the same, but other indexes can serve it.
+
+Birth and service dates are ISO texts, which may be only a month or year. So "last served before
+2026-05-20" must exclude "2026" and "2026-05", although both sort before that day.
+"""
 
 import re
 from collections.abc import Callable, Iterator, Sequence
@@ -116,7 +129,7 @@ class Search:
 
     paths: Sequence[str]
     organisation_path: str | None = None
-    q: str | None = None
+    q: str | None = None  # part of a name, its pinyin or its initials
     phone_tail: str | None = None
     number: str | None = None
     status: str | None = None
@@ -135,7 +148,7 @@ class Search:
     abilities_on: date | None = None
     """With a day, ``skills`` also match the qualifications valid then, and ``q`` matches both."""
     ability_names: Sequence[str] = ()
-    """Further abilities that ``q`` stands for: the example's, which pages show translated."""
+    """Stored names in the example data whose English translation matches ``q``."""
     qualification: QualificationFilter | None = None
     available: str | None = None  # a weekly slot, or a weekday for any of its slots
     born_after: date | None = None
@@ -253,6 +266,7 @@ def build_query(
 
 
 def _skill_condition(people: Collection[Document], term: str, filters: Search) -> Document:
+    """Match the abilities whose names contain ``term``, or nobody if there are none."""
     matches = _ability_conditions(people, lambda name: term.casefold() in name.casefold(), filters)
     return {"$or": matches} if matches[1:] else next(iter(matches), {"skills": {"$in": []}})
 
@@ -311,7 +325,10 @@ def _identity_conditions(people: Collection[Document], filters: Search) -> Itera
 
 
 def abilities_named(people: Collection[Document], q: str, filters: Search) -> list[Document]:
-    """Match only from the start of a word, so that the surname "lin" does not find "cycling"."""
+    """Return the conditions for the abilities that ``q`` names; none without ``abilities_on``.
+
+    A match starts at the start of a word, so that the surname "lin" does not find "cycling".
+    """
     keywords = Keywords(q)
     day = filters.abilities_on
     names = filters.ability_names
@@ -390,7 +407,7 @@ def _profile_conditions(filters: Search) -> Iterator[Document]:
 
 def _qualification_condition(query: QualificationFilter) -> Document:
     """Match by the longest validity, so that a renewed qualification is not listed as expired."""
-    name = query.name or {"$gt": ""}
+    name = query.name or {"$gt": ""}  # any name
     names = _names_valid_on(query.today)
     candidates: list[Document] = [{"qualifications": name}, {"earned.name": name}]
     if query.validity != "valid":
@@ -413,6 +430,7 @@ def _names_valid_on(day: date) -> Document:
     """Build an expression for the names of the qualifications that have not expired by ``day``."""
 
     def names(field: str, operator: str) -> Document:
+        # "9" sorts after every real date, so an entry without ``until`` never expires.
         condition = {operator: [{"$ifNull": ["$$this.until", "9"]}, day.isoformat()]}
         entries = {"$filter": {"input": {"$ifNull": [field, []]}, "cond": condition}}
         return {"$map": {"input": entries, "in": "$$this.name"}}
@@ -431,6 +449,7 @@ def _service_conditions(filters: Search) -> Iterator[Document]:
     if filters.last_service_before:
         yield _last_served_before(filters.last_service_before)
     if since := filters.inactive_since:
+        # Every text is >= "", so the negation matches a missing or null date.
         never_served = {"service.last": {"$not": {"$gte": ""}}, "created_at": {"$lt": since}}
         yield {"$or": [_last_served_before(since.date().isoformat()), never_served]}
 

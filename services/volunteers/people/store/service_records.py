@@ -78,6 +78,7 @@ class ServiceRecords:
     def save_decision(self, state: JsonDict, session: ClientSession, *, revoked: bool) -> None:
         """Store the latest revocation or restoration of a pass, which may arrive before it."""
         update = {
+            # MongoDB compares documents field by field, so the highest ``number`` wins.
             "$max": {"decision": {"number": state["decision"], "revoked": revoked}},
             "$setOnInsert": {"volunteer_id": state["volunteer_id"]},
         }
@@ -94,6 +95,7 @@ class ServiceRecords:
                 "decision.revoked": {"$ne": True},
             }
             passes = self._passes.find(query, session=session)
+            # The last pass of each name wins below. "9" sorts one without expiry after all dates.
             by_expiry = sorted(passes, key=lambda row: row["until"] or "9")
             longest = {row["qualification"]: row["until"] for row in by_expiry}
             earned = [{"name": name, "until": longest[name]} for name in sorted(longest)]

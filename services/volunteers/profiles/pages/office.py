@@ -83,6 +83,7 @@ def person_pages(context: Context) -> Pages:
     def show_volunteer(volunteer_id: str) -> Response:
         """Show a tab of the record. Shifts, hours and honours come from other services."""
         tab = request.args.get("tab", "")
+        # Both log the access, but changing tabs during one visit does not log it again.
         view = view_volunteer_again if tab else view_volunteer
         return render(view(volunteer_id, actor=current(), context=context), tab, Form())
 
@@ -277,7 +278,7 @@ def guardians_pages(context: Context) -> Pages:
         candidates: list[VolunteerSummary] = []
 
         def search() -> None:
-            """Even a single match needs confirming, as it may be a namesake."""
+            """List the matches. Even a single one needs confirming, as it may be a namesake."""
             text = form.load(GuardianSearch())["guardian"]
             key = find_volunteer_id(text, "guardian", candidates, context)
             candidates.append(serialise_summary(context.store.people.get(key)))

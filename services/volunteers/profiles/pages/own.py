@@ -57,12 +57,12 @@ class OrganisationPage(Input):
 class AccountNotices(NamedTuple):
     """The steps that the caller's account still needs."""
 
-    has_closed_powers: bool
+    has_closed_powers: bool  # roles and similar permissions await a confirmation in person
     confirmation: Confirmation
-    needs_second_person: bool
-    is_newly_confirmed: bool
+    needs_second_person: bool  # staff who changed the account cannot confirm it themselves
+    is_newly_confirmed: bool  # the session's next token will carry those permissions
     offers_wechat: bool
-    is_password_set_aside: bool
+    is_password_set_aside: bool  # it needs the phone too; see accounts/operations/phone_proofs.py
     should_prove_phone: bool
 
 
@@ -81,7 +81,7 @@ def _build_notices(context: Context) -> AccountNotices:
 
 
 def confirmation_part(context: Context) -> Pages:
-    """Build the fragment with which every service's refusal says how to get confirmed."""
+    """Build the fragment that explains, on any service's error page, how to get confirmed."""
     routes = Pages("confirmation_part", __name__)
 
     @routes.get("/volunteers/parts/confirmation")
@@ -160,6 +160,7 @@ def _add_contact_route(
         values = to_form_values(load_profile(), context.settings.phone_region)
         form = EditForm(values, record=context.store.people.get(current().volunteer_id))
         phone_before = context.store.people.get(current().volunteer_id)["phone"]
+        # ``form.first`` holds the initial values: a profile without a phone need not add one.
         schema = ContactPage(partial=() if "phone" in form.first else ("phone",))
         if form.sent and form.attempt(lambda: _save_profile(form, schema, context)):
             is_new_phone = form.result["phone"] != phone_before
@@ -255,7 +256,8 @@ def availability_pages(context: Context) -> Pages:
         form = EditForm(serialise_profile(person, context.settings, context.clock()), record=person)
 
         def submit() -> None:
-            # An untouched box is no choice: it may show the opt-out of a merged duplicate.
+            # Send only what changed. An unticked box may show a merged duplicate's opt-out, which
+            # would become this profile's own if it were sent.
             values = form.load(_SCHEMA).items()
             edits = {name: value for name, value in values if value != person.get(name)}
             change_details(volunteer_id, edits, actor=current(), context=context)

@@ -76,16 +76,16 @@ class Offers(NamedTuple):
     edit: bool
     manage: bool  # hours, honours, merging, death and deletion
     invite: bool
-    certify: bool
-    attest: bool
+    certify: bool  # issue a certificate
+    attest: bool  # edit qualifications
     link_guardians: bool
     assign_role: bool
-    audit: bool
+    audit: bool  # see whose data this person has accessed
     issue_code: bool
     invite_to_account: bool  # or withdraw such an invitation
     reset_second_factor: bool
-    vouch: bool
-    refer_vouching: bool
+    vouch: bool  # confirm in person that the account is in its owner's hands
+    refer_vouching: bool  # that is needed, but the reader may not manage the person's role
     suspend: bool
     reinstate: bool
     leave: bool
@@ -107,10 +107,10 @@ class Record:
     status_reason: str | None
     document: str
     missing: str  # the details that an incomplete profile lacks
-    awaits_confirmation: bool  # an organiser entered her on site
+    awaits_confirmation: bool  # an organiser entered the volunteer on site
     is_age_unknown: bool
     is_stated_adult: bool
-    password: str
+    password: str  # a label that says whether one is set
     needs_second_person: bool
     unconfirmed: list[Detail]  # the steps to confirm in person
     qualifications: list[Badge]
@@ -118,7 +118,7 @@ class Record:
     personal: list[Detail]
     roles: list[Detail]
     history: list[HistoryEntry]
-    claims: list[ClaimSummary]
+    claims: list[ClaimSummary]  # requests to join an account with a record that staff entered
     notes: Notes | None  # None for a coordinator's own record outside her scope
 
 

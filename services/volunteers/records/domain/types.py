@@ -1,4 +1,13 @@
-"""Types of the stored volunteer, organisation and team records, and of updates to them."""
+"""Types of the stored volunteer, organisation and team records, and of updates to them.
+
+Similar words have different meanings here:
+
+- A *merge* joins two profiles of one person: the *duplicate* is merged into the *survivor*. A
+  *merger* joins two organisations: the *successor* takes over the other's people and teams.
+- A *listed* person's record was imported or entered by staff. If she later registers an account,
+  she can *claim* that record, which is then merged into the account.
+- An account's *generation* is a number that rises to revoke its earlier links and codes.
+"""
 
 from datetime import datetime
 from typing import NotRequired, TypedDict
@@ -31,6 +40,8 @@ class FormerHome(TypedDict):
 
 
 class Merger(TypedDict):
+    """An organisation's successor, and the state that undoing the merger restores."""
+
     successor_id: str
     parent_id: str | None  # before the merger
     status: str  # before the merger
@@ -99,7 +110,7 @@ class AccountInvitation(TypedDict):
     expires_at: datetime
     generation: int  # of the invited record
     inviter_generation: int
-    merge_steps: int  # the length of the record's merge_history
+    merge_steps: int  # the length of the record's merge_history; a change voids the invitation
     used_at: datetime | None
     withdrawn_at: datetime | None
 
@@ -115,7 +126,11 @@ class UnconfirmedStep(TypedDict):
 
 
 class SetAside(TypedDict):
-    """The details from before the phone was proved. Meanwhile the password needs the phone too."""
+    """The email settings that were suspended when the first SMS code was used without a password.
+
+    Somebody else may have registered with that phone. They are restored, and the password works
+    alone again, once one person shows both. See accounts/operations/phone_proofs.py.
+    """
 
     email: str | None
     wants_email: bool
@@ -184,18 +199,21 @@ class MergeStep(TypedDict):
 
 
 class BeforeMerge(TypedDict):
+    """The duplicate's state before it was merged."""
+
     status: str
     team_ids: list[str]
-    led_team_ids: NotRequired[list[str]]  # it leads them again after an undo
-    led: NotRequired[dict[str, bool]]  # 0.4 passed them on: by team, whether the survivor led too
+    led_team_ids: NotRequired[list[str]]  # the duplicate leads them again after an undo
+    # Only in merges stored by release 0.4, where the survivor took over the duplicate's teams.
+    led: NotRequired[dict[str, bool]]  # by team id, whether the survivor was a leader already
     offers_number: NotRequired[bool]  # the survivor may bear this record's number
 
 
 class NumberExchange(TypedDict):
-    """The mark on both records that bear each other's number; see people/domain/numbers.py."""
+    """A swap of volunteer numbers, stored on both merged records; see people/domain/numbers.py."""
 
     with_id: str
-    own_number: str
+    own_number: str  # the number that this record was created with
 
 
 class InheritedFrom(TypedDict):
@@ -213,7 +231,12 @@ class Inherited(TypedDict):
 
 
 class MergeFields(TypedDict, total=False):
-    """Fields of a record that took part in a merge. VolunteerState describes the first four."""
+    """Fields of a record that took part in a merge.
+
+    If A was merged into B, and then B into C, A has ``merged_into`` C and ``merge_chain`` [B, C],
+    and C has both in ``merged_ids``. ``merge_targets`` lists all records that this one was ever
+    merged into, even if the merge was undone.
+    """
 
     merged_into: str | None
     merge_chain: list[str]
@@ -248,7 +271,7 @@ class Statement(TypedDict):
 class OfficeNote(TypedDict):
     """A part of the office's note on a person; see office_notes/."""
 
-    organisation_id: str  # hers when it was written
+    organisation_id: str  # the volunteer's organisation when the text was written
     text: str
 
 
@@ -292,8 +315,8 @@ class AccountState(MergeFields, SearchFields):
     former_identities: NotRequired[list[str]]  # keyed hashes; see people/store/former_identities.py
     former_account_ids: NotRequired[list[str]]  # the accounts whose hashes this one has matched
     by_name_only: NotRequired[bool]  # entered on site or from a list, and still incomplete
-    claim_asked_at: NotRequired[datetime]  # when she last asked, whether or not a record matched
-    claimant_ids: NotRequired[list[str]]  # of a record: the accounts in its unchecked pairs
+    claim_asked_at: NotRequired[datetime]  # the last request to claim, matched or not
+    claimant_ids: NotRequired[list[str]]  # accounts that claim this record and await a check
     from_list: NotRequired[bool]  # imported by name only, so the birth date is no estimate
     entry_confirmed: NotRequired[Statement]  # entered on site, and since put on the office's list
     stated_age: NotRequired[StatedAge]  # of a child whom a guardian brought
@@ -305,7 +328,7 @@ class AccountState(MergeFields, SearchFields):
     second_factor_offered: NotRequired[SecondFactor]
     closed: NotRequired[str | None]  # "erased" or "deceased"; None after a death was undone
     erased_at: NotRequired[datetime]
-    undone: NotRequired[bool]  # erased by the undo of her import; False once she is brought back
+    undone: NotRequired[bool]  # erased by the undo of its import; False once restored
     died_on: NotRequired[str | None]  # ISO 8601; None if unknown
     before_death: NotRequired[StatusBeforeDeath]
     not_before: NotRequired[datetime]  # access tokens issued earlier are revoked
@@ -403,7 +426,14 @@ class Move(TypedDict):
 
 
 class Organisation(TypedDict):
-    """A document of the ``organisations`` collection, without its outbox."""
+    """A document of the ``organisations`` collection, without its outbox.
+
+    Three fields record moves. If a village moves from town A to B and on to C, all in 2026:
+
+    - ``moved_from`` holds both old paths, but only until the records that copy them are updated.
+    - ``former_parents`` says that A was the parent up to 2025, for the figures of past years.
+    - ``past_parent_ids`` holds A and B, so that an import still finds the village under either.
+    """
 
     _id: str
     name: str

@@ -2,6 +2,10 @@
 
 Order 67 is the Ministry of Civil Affairs regulation on volunteer service records. ``also`` lists
 alternative headings that are accepted for a column.
+
+A column's positional arguments are its field, its Chinese and English headings, and its Chinese and
+English help. ``listed=False`` leaves it out of the template. ``Column`` in
+shared/imports/columns.py describes the other options.
 """
 
 import re
@@ -37,6 +41,7 @@ _DOCUMENT_LABELS = (
     ("港澳台居民居住证", "Residence permit, Hong Kong, Macau and Taiwan"),
     ("外国人永久居留身份证", "Foreign permanent resident's card"),
 )
+# Cells that name a relative, such as 妈妈, 外祖父, 母女 or "grandmother".
 _KIN = re.compile(
     "(?:外?祖?[父母爸妈爷奶姥婆公兄哥姐叔伯姑姨舅婶]{1,2}|祖)[亲子女孙妹弟]?|监护人"
     "|(?:grand)?(?:father|mother|parent)|sibling|sister|brother|aunt|uncle",
@@ -84,6 +89,7 @@ FOUNDED_ON = Column(
     also=("成立时间", "成立年份", "成立年月", "组建时间", "组建日期", "建队时间", "Date founded"),
 )
 """The column of the team and organisation imports."""
+# The help for the columns that another Kindhours installation's export fills in.
 _MOVED = ("由“数据迁出”填写。", "Filled in by Move out.")
 COLUMNS = (
     Column("name", "姓名", "Name", "证件上的真实姓名。", "As on the ID document.", required=True,

@@ -1,8 +1,12 @@
 """Recognise the people of an office's list, who have neither an ID number nor an external ID.
 
-Such a person's *list key* is made of all that her row says: name, organisation, phone, birth date
-and sex. It is her placeholder document, so the same row finds her again whatever has been edited
-since, and after an erasure. Any other row is compared with her namesakes, in the people import.
+Such a person's *list key* joins all that her row says, for example "list|<organisation
+id>|王芳|+8613800138000|1970-05|female|1". It is stored in place of an ID number, as a *placeholder
+document*. When a real ID number replaces it or the account is deleted, a hash of it stays
+(people/store/former_identities.py). So the same row finds her again whatever has been edited since.
+The people import compares any other row with her namesakes.
+
+``error.asking(question)`` attaches a question for the review page; ``row.answers`` has the replies.
 """
 
 from collections.abc import Callable, Collection, Iterator, Sequence
@@ -90,12 +94,17 @@ class FormerRows:
         return self._store.former_identities.load_finder()
 
     def holder_id(self, key: str) -> str | None:
-        """Return who had this key before she was completed, or was completed by its row."""
+        """Return the id of the profile that keeps this list key's hash, unless it was deleted."""
         holder = self._find(placeholder_document(key).key())
         return holder["_id"] if holder and holder.get("closed") != "erased" else None
 
     def check_not_erased(self, listed: ListedPerson, row: ParsedRow, occurrence: int = 1) -> None:
-        """Raise DeletedOnRequest or, if an earlier list said less than this row, MayBeDeleted."""
+        """Raise DeletedOnRequest if the row's key, or name and phone, match a deleted account.
+
+        Raise MayBeDeleted if the key matches only with details left out: the deleted 王芳 was
+        listed as born in 1970, and this row says 1970-05-03. The uploader can answer that they
+        differ.
+        """
         contacts = [contact_identifier(listed.name, phone) for phone in listed.phones]
         if any(map(self.is_erased, (*contacts, *self._identifiers(listed, occurrence)))):
             raise DeletedOnRequest(field="name")

@@ -1,4 +1,9 @@
-"""Add incomplete profiles for the unknown people whom a file of teams or hours names."""
+"""Add incomplete profiles for the unknown people whom a file of teams or hours names.
+
+``Newcomers.plan`` validates and builds a profile in memory, once however many rows name the person.
+``add_newcomer`` stores it. People are told apart by their *list key*, which joins the name,
+organisation and other details of the row (listed.py).
+"""
 
 import secrets
 from collections import Counter
@@ -91,6 +96,7 @@ class Newcomers:
             at=self._context.clock(),
             by=job["by"],
         )
+        # "" means that the date is unknown, so the person counts as new in no year.
         person["registered_on"] = ""
         person["imported"] = {"key": import_key(listed.key()), "source": "", "job_id": job["_id"]}
         return person

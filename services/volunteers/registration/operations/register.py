@@ -1,11 +1,12 @@
-"""Validate and store registrations (Order 67, articles 5 and 6).
+"""Validate and store registrations.
 
-Birth date and sex default to those in the ID number, and the area of residence to the
-organisation's area.
+Order 67, the regulation on volunteer service records, sets the required details and consent
+(articles 5 and 6). Birth date and sex default to those in the ID number, and the area of residence
+to the organisation's area.
 
-Staff add the ID document and other required details later (Order 67, article 5). Until then the
-volunteer is not ``identified``. Someone whom an organiser enters on site earns hours only once a
-coordinator confirms the entry.
+A person who is entered on site or imported from a list may have only a name (``by_name_only``) and
+a placeholder for the ID document. Staff add the rest later. Someone whom an organiser enters on
+site earns hours only once a coordinator confirms the entry.
 """
 
 import secrets
@@ -95,7 +96,7 @@ def register_volunteer(
     holders = set(
         context.store.people.find_by_blind_indexes(person["identity"]["indexes"]).values()
     )
-    if holders == {person_id}:
+    if holders == {person_id}:  # a retry: this command has stored the ID number already
         person = context.store.people.get(person_id)
     else:
         # Check the phone first, so that a phone at its limit cannot be used to probe ID numbers.
@@ -106,6 +107,7 @@ def register_volunteer(
             person["password_hash"] = context.store.passwords.hash(registration.password)
         person = insert_volunteer(person, at, context.store)
     if registration.password is not None:
+        # File a claim to each record that staff may have entered for the same person.
         context.store.claims.recognise(person, at)
     return person
 
@@ -345,7 +347,10 @@ def enter_volunteer(registration: Registration, *, actor: Identity, context: Con
 
 
 def register_entered(data: Mapping[str, Any], *, context: Context) -> None:
-    """Create the volunteer from a person_entered event payload. Duplicates are ignored."""
+    """Create the volunteer from a person_entered or child_added event. Redeliveries are ignored.
+
+    A payload with ``stated_age`` is a child, and ``entered_by`` is then the guardian.
+    """
     person_id = data["volunteer_id"]
     at = context.clock()
     data = {"sex": "", "birth_date": "", "phone": None, **data}  # child_added has none of them
