@@ -109,7 +109,7 @@ def _group_by_decision(rows: Iterable[SignUp]) -> Iterable[list[SignUp]]:
 
 
 def _application_tasks(rows: Sequence[SignUp], by_activity: bool) -> list[Task]:
-    """Build the first ``MAX_PER_KIND`` tasks and count the rest. ``rows`` are sorted by deadline."""
+    """Build the first ``MAX_PER_KIND`` tasks and count the rest. ``rows`` come soonest first."""
     namesakes = Namesakes(rows)
     lines: dict[str, list[list[SignUp]]] = {}
     for group in _group_by_decision(rows):

@@ -84,7 +84,7 @@ def tour_progress(visit: Visit, *, context: Context) -> Progress:
 
 
 def are_all_credited(progress: Progress, *, context: Context) -> bool:
-    """Return whether the hours service has reported the minutes of every attendance at the shift."""
+    """Return whether the hours service has reported the minutes of everyone at the shift."""
     rows = context.store.endings.list_expected([progress.shift["shift_id"]], _MAX_SIGN_UPS, None)
     return all(None not in _list_credits(row) for row in rows)
 
