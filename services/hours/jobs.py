@@ -1,4 +1,9 @@
-"""Scheduled jobs of the hours service."""
+"""Scheduled jobs of the hours service.
+
+``Job(name, seconds, work)`` runs every ``seconds`` while the service is writing records, and
+otherwise every ``rest`` seconds. Jobs pause while the server's clock is in doubt, unless they have
+``on_any_clock``. See shared/background/jobs.py.
+"""
 
 from services.hours.anomalies.operations import detect
 from services.hours.certificates.operations.issuers import renew_signing_keys

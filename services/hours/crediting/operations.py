@@ -173,7 +173,8 @@ def credit_or_hold(events: Sequence[Event], credit: Credit, *, context: Context)
     doubtful = [event for event in events if _may_be_held(event)]
     if not doubtful:
         outcomes = credit(events)
-        # Undoing what staff recorded can leave a plain scan. Such a revision has a reason.
+        # An earlier revision may still be held: undoing what staff recorded can leave only the
+        # volunteer's own QR scans. Such a revision has a reason.
         _drop_superseded([event for event in events if event["data"].get("reason")], [], context)
         return outcomes
     waiting_ids = _find_unidentified(doubtful, context)
@@ -191,6 +192,7 @@ def credit_or_hold(events: Sequence[Event], credit: Credit, *, context: Context)
 
     # Another worker may have stored a merge or a confirmation since the first reads.
     own_witnessed = _find_own_witnessed(doubtful, context)
+    # Reverse any credits of these profiles that now count as recorded by the volunteer herself.
     place_credits({origin_of(event["data"]) for event in own_witnessed}, context=context)
     to_review = [*to_hold, *filter(is_unidentified, doubtful)]
     if to_review:
@@ -229,7 +231,7 @@ def _find_own_witnessed(events: Sequence[Event], context: Context) -> list[Event
 
 
 def _drop_superseded(credited: Sequence[Event], held: Sequence[Event], context: Context) -> None:
-    """Stop holding what a later revision has settled, whichever of the two arrived first."""
+    """Delete held attendances of which the ledger has a later revision, in either arrival order."""
     revisions: dict[str, int] = {}
     if held:
         chains = context.store.journals.chains({event["data"]["attendance_id"] for event in held})
@@ -253,7 +255,8 @@ def credit_held(volunteer_ids: Iterable[str], credit: Credit, *, context: Contex
     store.unidentified.note_reasons(rows, reasons)
     if ready := [row for row, reason in zip(rows, reasons, strict=True) if not reason]:
         credit([row["event"] for row in ready])
-        # A credit that a merge had withheld is no new revision, and returns only this way.
+        # If a merge reversed the credit, the ledger already has this revision, and ``credit`` has
+        # ignored it. ``place_credits`` credits it again.
         withheld = {row["volunteer_id"] for row in ready if "is_own_witness" in row}
         place_credits(withheld, context=context)
         store.unidentified.drop(ready)

@@ -99,6 +99,7 @@ def _split(events: Sequence[Event], pace: Pace) -> Iterator[Sequence[Event]]:
     """Group events into batches small enough for one transaction."""
     start = rows = limit = 0
     for end, event in enumerate(events, 1):
+        # Choose the size afresh at each batch's first event.
         if end == start + 1:
             limit = _ROWS_PER_TRANSACTION * (1 if pace.is_giving_way() else _IDLE_FACTOR)
         rows += len(event["data"]["rows"])
@@ -128,6 +129,7 @@ def _apply_decisions(events: Sequence[Event], context: Context, session: ClientS
                 if row["key"] in supplementary_keys:
                     last[entry_id]["supplementary"] = True
                 credited.append(last[entry_id])
+            # Only the event of a reversed import has a reason.
             if decision["reason"] is not None and last[entry_id]["kind"] == IMPORT:
                 last[entry_id] = build_import_reversal(last[entry_id], decision["reason"], at)
                 reversals.append(last[entry_id])
@@ -182,6 +184,9 @@ def _post_time_credits(
 
     Hours that only move between merged profiles do not earn them a second time.
     """
+    # ``earning_id`` names the credit for which time credits are paid. Take the last journal for
+    # each: a reversal reclaims them, that credit itself earns them, and a moved credit does
+    # neither.
     earning = sorted((row for row in journals if "earning_id" in row), key=itemgetter("_id"))
     last = list({row["earning_id"]: row for row in earning}.items())
     for start in range(0, len(last), _ROWS_PER_TRANSACTION):

@@ -29,6 +29,8 @@ class ImportedJournals:
         self, entry_ids: Iterable[str], session: ClientSession
     ) -> dict[str, ImportedJournal]:
         """Return the last journal of each row that has been posted, by entry id."""
+        # A row's journals are "<entry id>-000", "-001" and so on. Fetch one number per query, for
+        # the rows that had the previous number.
         last: dict[str, ImportedJournal] = {}
         remaining = list(entry_ids)
         number = 0
@@ -63,6 +65,7 @@ class ImportedJournals:
         query = {
             "volume": IMPORTED_VOLUME,
             "organisation_id": {"$in": list(organisation_ids)},
+            # "." follows "-" in ASCII, so "2019." sorts after "2019", "2019-12" and "2019-12-31".
             "date": {"$gte": f"{first:04}", "$lt": f"{last:04}."},
         }
         rows = self._rows.find(query, hint="volumes").sort("volunteer_id")

@@ -1,4 +1,12 @@
-"""Approve or reject a volunteer's extra hours (minutes over the daily limit)."""
+"""Approve or reject a volunteer's extra hours (minutes over the daily limit).
+
+Such a day is a *long day*. Its ``minutes`` are credited, and its ``held`` minutes await approval.
+Approval has two *stages*, each with a ``ceiling``. With the default rules, a day of 13 hours has 8
+credited: the parent organisation can raise the day's ``limit`` to 12 (stage 1), and then the level
+above it to 13 (stage 2).
+
+A *waiver* lets a coordinator who has no colleague decide where a second person is required.
+"""
 
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
@@ -83,6 +91,7 @@ def decide_long_day(
         context.store.approvals.decide(key, decision_record, {"limit": limit}, session)
         entry = _recount_day(volunteer_id, day, decision.reason, context, session)
         post_journals([entry], context=context, session=session, at=at)
+        # The day goes on to the next stage only if this one approved its maximum and more is held.
         claimed_minutes = row["minutes"] + row["held"]
         return context.store.approvals.set_pending(
             key, row["ceiling"] <= limit < claimed_minutes, session

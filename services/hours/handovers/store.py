@@ -1,4 +1,9 @@
-"""The collections of templates, hand-overs and their lines. None holds an ID number."""
+"""The collections of templates, hand-overs and their lines. None holds an ID number.
+
+A *template* is the spreadsheet in which another platform wants hours reported. A *hand-over* is one
+such report, with a *line* for each attendance in it. If the ledger later differs from a line, a
+coordinator *settles* that correction, which appends the new values to the line's ``settled``.
+"""
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
@@ -31,7 +36,7 @@ _BATCH_SIZE = 10_000
 
 
 class TemplateFile(TypedDict):
-    """The blank of an upload, with the columns proposed for it."""
+    """An uploaded file without its example rows, and the contents proposed for its columns."""
 
     extension: str
     content: bytes
@@ -108,7 +113,10 @@ class Templates:
         self._rows.update_one({"_id": template_id}, change)
 
     def lock(self, template: Template, session: ClientSession) -> bool:
-        """Return whether it is unchanged. The write makes its other transactions take turns."""
+        """Return whether the template still has this revision.
+
+        ``locks`` is incremented only so that concurrent transactions on the template conflict.
+        """
         query = {"_id": template["_id"], "revision": template["revision"]}
         result = self._rows.update_one(query, {"$inc": {"locks": 1}}, session=session)
         return result.matched_count == 1

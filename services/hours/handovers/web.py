@@ -1,4 +1,8 @@
-"""Convert between the schemas and the operations, for both the API and the pages."""
+"""Convert between the schemas and the operations, for both the API and the pages.
+
+A *hand-over* reports hours to another platform in that platform's spreadsheet, the *template*. An
+identity *ticket* is a signed token from the volunteers service with the ID numbers to print.
+"""
 
 from typing import TypedDict, cast
 

@@ -1,4 +1,10 @@
-"""Decide whose hours are held: by who recorded them, and by the rule ``identity_required``."""
+"""Decide whose hours are held: by who recorded them, and by the rule ``identity_required``.
+
+*Held* hours wait outside the ledger. That happens if the volunteer recorded her own attendance as
+staff (she is her *own witness*). It also happens if she has no ID number, and either is not on the
+office's list yet or served where the rule requires one. A *host* is the organisation that held the
+activity.
+"""
 
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
@@ -40,7 +46,10 @@ def list_hold_reasons(records: Sequence[Document], context: Context) -> list[Hol
 
 
 def find_own_witnesses(records: Sequence[Document], context: Context) -> list[bool]:
-    """Return for each attendance whether its own volunteer recorded it. Scans cost no query."""
+    """Return for each attendance whether its own volunteer recorded it as staff.
+
+    Attendances that no staff recorded, such as QR check-ins, cost no query.
+    """
     people = context.store.copies.people({key for row in records for key in involved_ids(row)})
     return [is_own_witness(row, people) for row in records]
 
@@ -61,7 +70,7 @@ def held_attendance(row: Document) -> Document:
 
 
 def list_profile_ids(volunteer_id: str, context: Context) -> list[str]:
-    """Return her id and those of her duplicates, under which their attendances are held."""
+    """Return the volunteer's id and those of her merged duplicates, which may have held hours."""
     person = context.store.copies.person(volunteer_id) or {}
     return [volunteer_id, *person.get("merged_ids", ())]
 

@@ -5,6 +5,10 @@ volunteer_id
 minutes        time attended
 event          the event with the attendance's latest revision
 is_own_witness True while it waits because its volunteer recorded it herself
+
+Despite its name, it holds hours for any reason: a missing ID number, a profile that is not on the
+office's list, or ``is_own_witness``. ``volunteer_id`` is the profile that the attendance was first
+recorded for, even after a merge.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -43,6 +47,7 @@ class Unidentified:
         for event in events:
             row: Document = {"volunteer_id": origin_of(event["data"]), "event": dict(event)}
             row["minutes"] = 0 if event["data"]["void"] else _minutes(event)
+            # Overwrite the stored row only if its revision is lower, in one atomic update.
             older = {"$lt": [{"$ifNull": ["$event.data.revision", 0]}, event["data"]["revision"]]}
             new = {"$mergeObjects": ["$$ROOT", {"$literal": row}]}
             change = [{"$replaceWith": {"$cond": [older, new, "$$ROOT"]}}]
@@ -62,7 +67,7 @@ class Unidentified:
             )
 
     def note_reasons(self, rows: Sequence[Document], reasons: Sequence[HoldReason | None]) -> None:
-        """Keep ``is_own_witness`` of these rows true to the reasons for which they now wait."""
+        """Update ``is_own_witness`` on the rows that are still held, given one reason per row."""
         for row, reason in zip(rows, reasons, strict=True):
             is_own_witness = reason == "own_witness"
             if reason and is_own_witness != row.get("is_own_witness", False):
@@ -108,7 +113,7 @@ class Unidentified:
 
 
 class PublishedIdentityRule(IdentityRule):
-    """The rule's published state, in the service that owns the rule."""
+    """The state of the rule ``identity_required``, as last published to other services."""
 
     def publish(self, state: RuleState, at: datetime) -> None:
         """Publish the state if it differs from the last published one."""

@@ -1,4 +1,13 @@
-"""Import honours and training records. A row equal to a stored record, even revoked, is skipped."""
+"""Import honours and training records. A row equal to a stored record, even revoked, is skipped.
+
+The import framework (shared/imports) calls ``entry`` to validate each row, ``known`` to find those
+already stored, and ``write`` to store the rest.
+
+A row's ``occurrence`` numbers a person's identical records (1, 2, …), so that they are not taken
+for duplicates. The *named* id is the profile that the row refers to, which may be a merged
+duplicate. An uploader may import a row about herself only if she has no colleague to do it, and
+gives a reason (``ALONE_REASON``).
+"""
 
 import json
 from collections import defaultdict
@@ -95,6 +104,7 @@ class _RecordImporter(BaseImporter):
             require(lifetime_conditions(profile, record["date"], "date"))
             record |= {key: person[key] for key in ("organisation_id", "organisation_path")}
             record |= {"content": values["content"] or "", "minutes": _read_minutes(rows[0])}
+        # ``describe`` reads this, so it must be called before the next row's ``entry``.
         self._subject = f"{person['name']} {person['number']}"
         if not values["occurrence"] and self._is_left_out(record, rows[0]):
             return None
@@ -159,6 +169,7 @@ class _RecordImporter(BaseImporter):
     def _read_date(self, row: ParsedRow) -> str:
         """Return the day, month or year. A year alone dates a table without a column for dates."""
         cell = read_with_year(row, "date", parse_last_period, self._context.today.year)
+        # A year from the table's caption does not fill in for an empty cell in a column of dates.
         is_stated = "date" not in row.present or "year" not in row.captioned
         if period := cell or (is_stated and get_year(row)):
             return str(period)
@@ -201,7 +212,10 @@ class _RecordImporter(BaseImporter):
         return stored
 
     def _named_id(self, person: Document, number: str | None) -> str:
-        """Prefer the profile that this number was issued to, which gets the record in an undo."""
+        """Return the profile that this volunteer number was issued to, or else the person's id.
+
+        That profile gets the record if its merge is undone.
+        """
         duplicates = self._context.store.copies.people(person.get("merged_ids", ())).values()
         forms = number_variants(number or "")
         for profile in (person, *duplicates):

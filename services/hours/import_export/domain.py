@@ -1,4 +1,9 @@
-"""Decide whether an imported honour or training record is one that is stored already."""
+"""Decide whether an imported honour or training record is one that is stored already.
+
+Records are on the *same subject* if their title and ``unit`` (the awarding body or provider) are
+equal and their dates overlap. A row that only omits details of such a record, such as its level, is
+already stored. One that says "city" where the record says "county" is a conflict.
+"""
 
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
@@ -53,7 +58,11 @@ def is_stored(new: Content, stored: Iterable[Record], occurrence: int | None = N
 
 
 def check_no_conflict(new: Content, stored: Iterable[Record]) -> None:
-    """Raise RecordDiffers if a valid record may be the same. Other content is another session."""
+    """Raise RecordDiffers if an unrevoked record is on the same subject.
+
+    Two trainings that both state their content, and differ in it, are separate sessions. Call this
+    only if ``is_stored`` is false, because the error must name a difference.
+    """
     for old in _on_same_subject(new, (row for row in stored if not row.get("revoked"))):
         if not (new.content and old.content and new.content != old.content):
             zh, en = zip(*(_DETAILS[name] for name in _differences(new, old)), strict=True)

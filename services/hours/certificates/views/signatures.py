@@ -1,4 +1,9 @@
-"""Sign certificate PDFs, look up issuers' public keys, and verify certificates offline."""
+"""Sign certificate PDFs, look up issuers' public keys, and verify certificates offline.
+
+A PDF has two signatures. Its Keywords field holds the certificate's signed text, and its last line,
+"%Kindhours <key id> <signature>", signs the whole file. ``encode_signature`` and
+``decode_signature`` are plain URL-safe base64, so they also serve for the text in Keywords.
+"""
 
 import re
 from typing import Any

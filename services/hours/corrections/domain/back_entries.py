@@ -5,6 +5,8 @@ and its grace periods and be no longer than the shift.
 
 Each journal records the submitter, the approver and the proof's hash, so it can be audited on its
 own. People are identified by number, because journals are permanent and names are not.
+
+A *claim* is an attendance's time, submitted for crediting; a *journal* is a ledger entry.
 """
 
 from collections.abc import Collection, Mapping
@@ -76,12 +78,14 @@ def must_be_past_service(activity: Mapping[str, Any], shift_id: str, now: dateti
     Raises LearningEarnsNone (learners earn no hours), NotTakenPlace, NotEndedYet, TooLongAgo.
     """
     shift = next(candidate for candidate in activity["shifts"] if candidate["shift_id"] == shift_id)
+    # ``gives`` lists what the shift's roles earn. If it is absent, only a course earns no hours.
     if "service" not in shift.get("gives", () if activity.get("course") else ("service",)):
         raise refusals.LearningEarnsNone
     if activity["status"] not in _ELIGIBLE_STATUSES:
         raise refusals.NotTakenPlace
     if shift["end"] > now:
         raise refusals.NotEndedYet
+    # The age limit runs from the end of the activity's last shift.
     must_be_recent({"shift_end": activity["end"]}, now)
 
 

@@ -12,6 +12,7 @@ from typing import Any, NotRequired, TypedDict
 from services.hours.corrections.domain.submissions import Submission
 from shared.ids import id_from
 
+# A correction request's statuses in the terms of a back-entry. "filed" means awaiting a decision.
 _LINE_STATUSES = {"checked": "filed", "accepted": "approved"}
 
 
@@ -72,6 +73,7 @@ class Batch(TypedDict, total=False):
 
 def is_request(line: Submission) -> bool:
     """Return whether the line is the submitter's own, and therefore a correction request."""
+    # Only correction requests have this key, even before they are checked.
     return "check" in line
 
 
@@ -95,7 +97,7 @@ def minutes_of(line: Submission) -> int:
 
 
 def derive_status(lines: Sequence[Submission]) -> str:
-    """Return the batch's status: 22 approved lines, one struck and one open make it "approved"."""
+    """Return the batch's status: 22 approved lines, one rejected and one open give "approved"."""
     statuses = {status_of(line) for line in lines}
     for status in ("reversed", "approved", "filed", "declined"):
         if status in statuses:
@@ -119,6 +121,6 @@ def find_waiting(lines: Sequence[Submission]) -> Waiting | None:
 
 
 def proof_digest(batch: Batch) -> str:
-    """Return a hash of the photos and the stated reason, which an approver quotes."""
+    """Hash the photos and the reason. An approval sends the hash back, to detect a change."""
     parts = [*(photo["sha256"] for photo in batch["photos"]), batch["reason"]]
     return hashlib.sha256("\n".join(parts).encode()).hexdigest()

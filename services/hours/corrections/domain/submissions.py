@@ -1,4 +1,8 @@
-"""Checks on any submission: separation of duties, status, and the size and type of its proof."""
+"""Check a submission's submitter and status, and the size and type of its proof.
+
+A *submission* is a back-entry or a correction request. Its *proof* is a PDF, a photo or a written
+statement.
+"""
 
 import hashlib
 from collections.abc import Mapping

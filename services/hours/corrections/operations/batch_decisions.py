@@ -97,6 +97,7 @@ def approve_in_transaction(
     alone = decide_alone(waiver, SOLE_DECISION, batch["_id"], session)
     _decline_lines(struck, step | {"reason": approval.reason}, by, transaction)
     _approve_lines(approved, step, by, transaction)
+    # The submitter's own lines are correction requests, which need a check before a decision.
     if batch["status"] == "filed":
         still_waiting = [row for row in kept if row not in approved]
         _check_own_lines(still_waiting, by, transaction)
@@ -281,7 +282,7 @@ def reverse_batch(key: str, reason: str, *, by: Identity, context: Context) -> B
         last = last_journals(store.journals.chains(attendance_ids, session))
         active = [journal for journal in last.values() if journal["kind"] == "credit"]
         reverse_credits(session, active, reason, context=context, at=now)
-        # Without ``voided``, restoring a voided activity would credit its lines again.
+        # Clear ``voided``, or restoring a voided activity would credit these lines again.
         changes = {"is_reversed": True, "voided": False}
         store.back_entries.update_many(attendance_ids, changes, session, allow_resubmission=True)
         request_ids = [line["_id"] for line in approved if batches.is_request(line)]

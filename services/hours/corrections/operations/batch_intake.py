@@ -1,6 +1,11 @@
 """Store the batches that organisers submit on the roster, and credit those of an office of one.
 
 The batch, its lines and a sole decision are one transaction, so a redelivery finds all or nothing.
+
+A *batch* is a set of back-entries (its *lines*) with one proof, such as a month's paper sheet. An
+*office of one* is a coordinator without a colleague who could approve it; she may approve it
+herself, in a *sole decision*. Any other submitter's own hours become correction requests.
+``standing`` is a line's uniqueness key, which prevents duplicates.
 """
 
 from collections.abc import Mapping, Sequence
@@ -33,7 +38,7 @@ _TIME_FIELDS = ("shift_start", "shift_end", "check_in_at", "check_out_at")
 
 
 def receive_batches(events: Sequence[Event], *, context: Context) -> None:
-    """Store each batch once. Raises Hold while its people or activities are on their way."""
+    """Store each batch once. Raises Hold (retry later) if a person or activity is still unknown."""
     for event in events:
         if context.store.batches.find(event["data"]["batch_id"]) is None:
             _await_replicas(event, context)

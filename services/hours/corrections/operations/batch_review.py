@@ -1,4 +1,9 @@
-"""Work out which lines of a batch a coordinator can decide, and what stands against each."""
+"""Work out which back-entries (*lines*) of a batch a coordinator can decide, and what blocks each.
+
+A line can have *unmet* conditions, such as a missing proof, which either block its approval or only
+warn. It can also need somebody else to decide it, for example because these are the coordinator's
+own hours.
+"""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -82,7 +87,8 @@ class BatchReview:
     ) -> Iterator[Unmet]:
         context = self._context
         person = self._get_profile(line["volunteer_id"])
-        if "number" not in person:  # she has just been added, and her profile is on its way
+        # The volunteer's profile has not been replicated to this service yet.
+        if "number" not in person:
             yield Unmet(NoSuchVolunteer())
             return
         if line["proof"] is None:
@@ -98,7 +104,11 @@ class BatchReview:
             yield from attendance_conditions(line, activity, person, submitter, context.zone)
 
     def _find_authority(self, line: Document) -> tuple[Refusal | None, Waiver | None]:
-        """Apply the rule of the second person. It differs only for the lines of staff."""
+        """Return why the caller may not decide the line, and any waiver that lets her decide alone.
+
+        The result depends on the line's volunteer only if that is the caller or a present or former
+        member of staff, so all other volunteers share a cached result.
+        """
         earlier_actor_id = line["filed_by"]
         if batches.is_request(line):
             # The approver of the batch checks the request, unless a colleague has done so.

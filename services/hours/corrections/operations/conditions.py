@@ -1,4 +1,9 @@
-"""The conditions of approving a back-entry or a correction request (see shared/conditions.py)."""
+"""The conditions of approving a back-entry or a correction request (see shared/conditions.py).
+
+Each ``…_conditions`` function yields the conditions that are *unmet*. Most block an approval, such
+as a voided activity; with ``blocks=False`` they only warn. ``kept_profile`` follows merges of
+duplicate profiles to the one that remains.
+"""
 
 from collections.abc import Iterator
 from datetime import tzinfo
@@ -65,9 +70,14 @@ def must_be_uninvolved(
     *,
     follows_merges: bool = True,
 ) -> Waiver | None:
-    """Require a second person, if there is one. Raises OwnHours, NeedsSecondPerson.
+    """Require that the caller is neither the volunteer nor ``earlier_actor_id``.
 
-    Merged profiles count as one person, except for steps that grant nothing.
+    That is whoever submitted or checked the record. Return None if the caller is uninvolved, or a
+    waiver if she is involved but no colleague could decide. Otherwise raise OwnHours or
+    NeedsSecondPerson.
+
+    Merged profiles count as one person. Steps that grant no hours may pass
+    ``follows_merges=False``.
     """
     copies = context.store.copies
     volunteer_id = record["volunteer_id"]
@@ -104,6 +114,7 @@ def correction_conditions(
     checker_id = (request["check"] or {}).get("by")
     journals = context.store.journals
     yield from _look_up_conditions(request, checker_id, context, session)
+    # Without an attendance id, the request is for hours that are missing altogether.
     if not request["attendance_id"]:
         if unreversed_claims(journals.at_shift(request, session)):
             yield Unmet(ShiftAlreadyCredited())
@@ -112,6 +123,7 @@ def correction_conditions(
     if last["at"] >= request["filed_at"] and last["_id"] != request["journal_id"]:
         is_reversed = last["kind"] != "credit" or last["void"]
         yield Unmet(EntryReversedSince() if is_reversed else EntryCorrectedSince(), blocks=False)
+    # Only a back-entry has ``evidence``. Other attendances are corrected on the activity's roster.
     is_on_roster = last["kind"] == "credit" and "evidence" not in last
     if is_on_roster and _overlaps_another(request, last, context.store, session):
         yield Unmet(CorrectionOverlaps())
@@ -137,6 +149,7 @@ def _overlaps_another(
 
 def with_conditions(record: Document, by: Identity, context: Context) -> Document:
     """Add a pending submission's unmet conditions. They name staff, so its volunteer gets none."""
+    # Only correction requests have the key "check".
     conditions = correction_conditions if "check" in record else back_entry_conditions
     is_shown = (
         record["status"] in ("filed", "checked") and record["volunteer_id"] != by.volunteer_id

@@ -5,6 +5,10 @@ credit. A missing attendance becomes a back-entry, and an existing back-entry is
 
 In such a back-entry the checker is the submitter and the decider the approver. Its proof is the
 request's file, or else the checker's written statement.
+
+``standing`` is a uniqueness key, which allows one pending request for each entry or missing shift.
+A *waiver* lets a coordinator who has no colleague take a step that needs a second person; ``alone``
+holds the fields that record this.
 """
 
 from datetime import datetime
@@ -114,6 +118,7 @@ def file_correction(correction: CorrectionInput, *, by: Identity, context: Conte
     saved = context.store.corrections.add(
         {**request, FIELD: _submission_events(request, context.store, now)}
     )
+    # ``add`` returns the pending request if there is one. With other times, this is no duplicate.
     if any(saved[name] != record[name] for name in ("check_in_at", "check_out_at")):
         raise CorrectionWaits
     return saved
@@ -326,6 +331,7 @@ def _apply_correction(request: Document, transaction: DecisionTransaction) -> Do
     require(correction_conditions(request, context, session))
     if last and is_credited:
         must_differ(request, last)
+        # Only a back-entry has ``evidence``, so this attendance was checked in.
         if "evidence" not in last:
             return None
         reason = request["decision"]["reason"]

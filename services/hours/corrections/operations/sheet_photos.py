@@ -46,6 +46,7 @@ def upload_photos(uploads: Sequence[Upload], *, by: Identity, context: Context) 
             "at": now,
             "uploaded_by": by.volunteer_id,
         }
+        # ``clear_proofs`` deletes an unlinked file ``GRACE_PERIOD`` after this time.
         pending_since = now + _KEPT_UNUSED - GRACE_PERIOD
         ids.append(str(context.store.proofs.save(upload.data, metadata, pending_since)))
     return ids
@@ -62,7 +63,7 @@ def get_own_photo(photo_id: str, *, by: Identity, context: Context) -> SheetPhot
 def take_photos(
     photo_ids: Sequence[str], uploader_id: str, context: Context, session: ClientSession
 ) -> list[SheetPhoto]:
-    """Keep those of the photos that this person uploaded, and return them."""
+    """Return those of the photos that this person uploaded, and protect them from deletion."""
     proofs = context.store.proofs
     photos = [_as_photo(file) for file in proofs.list_uploaded_by(uploader_id, photo_ids, session)]
     for photo in photos:
@@ -109,6 +110,7 @@ def add_photos(
             raise TooManyPhotos(field="file", maximum=MAX_SHEET_PHOTOS)
         return batch
 
+    # Refuse before storing any file. The transaction checks again.
     get_open_batch(None)
     photo_ids = upload_photos(uploads, by=by, context=context)
 

@@ -2,6 +2,8 @@
 
 Background jobs delete files orphaned by an interrupted upload or a replacement, and encrypt those
 that the first release stored unencrypted.
+
+A *submission* is a back-entry or a correction request; ``repository`` says which.
 """
 
 import hashlib
@@ -112,7 +114,7 @@ def _get_own_record(
 
 
 def clear_proofs(*, context: Context) -> int:
-    """Process one batch and return the number of files examined."""
+    """Delete a batch of files unlinked for ``GRACE_PERIOD``, and return the number examined."""
     pending = context.store.proofs.pending_since(context.clock() - GRACE_PERIOD, _CLEAR_BATCH_SIZE)
     for file_id in pending:
         context.store.proofs.discard(file_id)

@@ -64,7 +64,11 @@ def photo_pages(context: Context) -> Pages:
     @routes.post("")
     @allow("organiser")
     def upload_photos() -> Response:
-        """Store the photos. A form without JavaScript then posts itself again, to ``then``."""
+        """Store the photos, and return their ids as JSON.
+
+        A form without JavaScript passes ``?then=URL`` instead. Status 307 then makes the browser
+        post the form again to that URL, with the ids in the query string.
+        """
         result = {"uploaded": "", "upload_error": ""}
         detail = ""
         try:
@@ -129,6 +133,7 @@ def _add_photos(batch_id: str, _: Form, context: Context) -> Bilingual:
     try:
         sheet_photos.add_photos(batch_id, _read_uploads(), by=current(), context=context)
     except Refusal as refusal:
+        # The operation calls the upload "file", but this form's input is "sheet".
         refusal.field = refusal.field and "sheet"
         raise
     return Bilingual("照片已添加。", "Photos added.")

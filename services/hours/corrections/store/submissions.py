@@ -127,7 +127,10 @@ class Submissions:
     def find_other_places(
         self, lines: Sequence[Document], session: ClientSession | None
     ) -> set[tuple[str, str]]:
-        """Return the lines' shifts and volunteers that have a waiting submission of their own."""
+        """Return (shift id, volunteer id) of pending submissions outside any batch.
+
+        Only the shifts and volunteers that occur in ``lines`` are searched.
+        """
         query = {
             "volunteer_id": {"$in": [*{line["volunteer_id"] for line in lines}]},
             "shift_id": {"$in": [*{line["shift_id"] for line in lines}]},

@@ -104,6 +104,7 @@ def read_batch(key: str, *, by: Identity, context: Context) -> BatchView:
                 check_in_at=line["check_in_at"],
                 check_out_at=line["check_out_at"],
                 minutes=batches.minutes_of(line),
+                # A single credit can be reversed in the ledger without its line being updated.
                 status="reversed" if journal and not credit else status,
                 is_own=batches.is_request(line),
                 reason=line["decision"]["reason"] if status == "declined" else None,

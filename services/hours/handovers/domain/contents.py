@@ -1,4 +1,9 @@
-"""The things that a template's column can hold, and the proposal that its heading leads to."""
+"""Define what a template's columns can hold, and guess that from their headings.
+
+A *template* is another platform's spreadsheet, which Kindhours fills with hours. A *content* is one
+kind of value, named by a key of ``CONTENTS``. For example, the headings 姓名, 服务日期 and 备注 are
+proposed as "name", "date" and "empty". A coordinator then confirms or changes the proposal.
+"""
 
 import re
 import unicodedata
@@ -38,6 +43,8 @@ class ColumnChoice(TypedDict):
     text: str  # empty unless it holds FIXED
 
 
+# Parts of the patterns, which match headings in lower case without spaces: optional prefixes such
+# as "volunteer" and "service", and the words for a duration.
 _WHOSE = "(?:志愿者|人员|volunteer)?"
 _WHAT = "(?:志愿)?(?:服务|活动|项目|service)?"
 _LENGTH = (
@@ -90,8 +97,11 @@ _PERSONAL = {"name", IDENTITY_NUMBER, "phone"}
 _WHO = {"name", "number", IDENTITY_NUMBER}
 _HOW_LONG = {"hours", "minutes", "end", "end_time"}
 _OF_ONE_SERVICE = {"date", "start", "end", "start_time", "end_time"}
+# Text that is dropped before matching: anything in brackets, "required", "optional" and a unit.
 _REMARK = re.compile(r"[(\[【][^()\[\]【】]*[)\]】]|[必选]填项?|/(?:小时|分钟|h)$")
+# Usual headings for which no content is proposed, such as 备注 (remarks).
 _OTHER_HEADING = re.compile("备注|(?:志愿者|项目|活动)(?:编号|号|id)|(?:服务|活动)时间|remarks?")
+# Headings about another person, such as a guardian, or about cumulative, yearly or honorary hours.
 _SOMEBODY_ELSE = re.compile("负责人|联系人|监护人|服务对象|证明人|累计|年度|本年|荣誉")
 
 
@@ -115,7 +125,7 @@ def recognise(heading: str) -> str | None:
 
 
 def is_known(heading: str) -> bool:
-    """Check for a usual heading. A label such as "活动名称：" above the table is none."""
+    """Return whether this is a usual column heading, and not a label such as "活动名称："."""
     if heading.rstrip().endswith((":", "：")):
         return False
     return bool(recognise(heading) or _OTHER_HEADING.fullmatch(_normalise(heading)))

@@ -1,4 +1,10 @@
-"""Services as they are handed over, their grouping into rows, and their later corrections."""
+"""Services as they are handed over, their grouping into rows, and their later corrections.
+
+A *hand-over* reports hours to another platform in a spreadsheet. It stores a *line* for each
+service that it included. If a line says 120 minutes and the ledger later says 90, the difference is
+a *correction*. A coordinator enters it on the other platform and then *settles* it, which appends
+the 90 minutes to the line's ``settled``.
+"""
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime, tzinfo
@@ -61,7 +67,7 @@ class Correction(NamedTuple):
 
     @property
     def key(self) -> str:
-        """An id that changes with the correction, so that nobody settles one she has not seen."""
+        """An id that changes with the values, so that only a correction as seen can be settled."""
         facts = (
             f"{credit['volunteer_id']} {credit['date']} {credit['minutes']}"
             for credit in (self.before, self.after)
@@ -143,12 +149,13 @@ def sum_minutes(services: Iterable[Service]) -> int:
 
 
 def fingerprint(services: Sequence[Service], revision: int) -> str:
-    """Digest a preview, by which a hand-over notices that it would differ."""
+    """Hash the services and the template's ``revision``, to detect a change since the preview."""
     facts = (f"{row['attendance_id']} {row['volunteer_id']} {row['minutes']}" for row in services)
     return id_from(str(revision), *sorted(facts))
 
 
 def _turnout(service: Service) -> tuple[str, ...]:
+    """Return the key of one time served: the person, shift and day."""
     return service["volunteer_id"], service["shift_id"], service["date"]
 
 

@@ -1,4 +1,8 @@
-"""Work out what each column of a hand-over's row holds."""
+"""Work out what each column of a hand-over's row holds.
+
+A *hand-over* reports hours to another platform in that platform's spreadsheet, the *template*. A
+row covers one person's services: either one shift or all of them.
+"""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
@@ -67,7 +71,10 @@ class CellSource:
         return cells
 
     def _describe_times(self, services: Sequence[Service]) -> dict[str, Value]:
-        """Give a person's row a period. As on certificates, a visit to a family has no times."""
+        """Return the row's date or range of dates, and its start and end.
+
+        As on certificates, a visit to a family has no times of day.
+        """
         first = self._date(min(row["date"] for row in services))
         last = self._date(max(row["date"] for row in services))
         until = "至" if self.language == "zh" else " to "

@@ -1,4 +1,9 @@
-"""List the corrections to what was handed over, and mark them as dealt with."""
+"""List the corrections to what was handed over, and mark them as dealt with.
+
+A *hand-over* reports hours to another platform. A *correction* is a later difference in the ledger,
+such as 90 minutes where 120 were reported. A coordinator *settles* it once she has dealt with it on
+that platform.
+"""
 
 from collections.abc import Sequence
 from typing import TypedDict

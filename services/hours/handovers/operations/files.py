@@ -1,4 +1,8 @@
-"""Build a hand-over's download: the filled template, or a zip of one for each activity."""
+"""Build a hand-over's download: the filled template, or a zip of one for each activity.
+
+A *hand-over* reports hours to another platform, and the *template* is that platform's spreadsheet.
+``numbers`` are the ID numbers to print, by volunteer id.
+"""
 
 import io
 import re
@@ -71,6 +75,7 @@ def _load_source(
     context: Context,
 ) -> CellSource:
     store = context.store
+    # Of people outside the caller's organisations, only the name and volunteer number are given.
     people = {
         key: person
         if by.reaches("coordinator", person["organisation_path"])
@@ -79,6 +84,7 @@ def _load_source(
     }
     organisation_ids = {row["organisation_id"] for row in services}
     organisation_ids |= {person.get("organisation_id", "") for person in people.values()}
+    # Write Chinese values if any heading has a Chinese character.
     is_chinese = re.search("[\u4e00-\u9fff]", "".join(list_headings(template["layout"])))
     return CellSource(
         people=people,

@@ -1,4 +1,12 @@
-"""Record a hand-over, download it, and undo it."""
+"""Record a hand-over, download it, and undo it.
+
+A *hand-over* reports hours to another platform in that platform's spreadsheet, the *template*. It
+stores a *line* for each attendance (a *service*), and the next hand-over takes only the *new*
+services, which have no line. The file is not stored, but built again for each download.
+
+ID numbers are not stored in this service. They arrive with the request, in a short-lived signed
+*ticket* (shared/security/identity_tickets.py).
+"""
 
 from collections.abc import Mapping, Sequence
 from datetime import date
@@ -144,6 +152,7 @@ def get_contents(handover_id: str, *, by: Identity, context: Context) -> Content
     copies = context.store.copies
     lines = context.store.handovers.lines_of(handover_id)
     everyone = copies.people(list_people(lines))
+    # For a merged duplicate, the profile that it was merged into decides whether it is left off.
     holders = copies.people({person.get("merged_into") or "" for person in everyone.values()})
     left_off_ids = context.store.left_off_names.ids()
     people = {

@@ -1,4 +1,11 @@
-"""Compare the ledger with what was handed over: what is new, who must wait, what was corrected."""
+"""Compare the ledger with what was handed over: what is new, who must wait, what was corrected.
+
+A *hand-over* reports hours to another platform in that platform's spreadsheet, the *template*. A
+*service* is a credited attendance, and a *line* records that it was handed over. A service without
+a line is *new*. One that differs from its line, say 90 minutes against 120, is a *correction*,
+which is *settled* once a coordinator has dealt with it. A *ticket* carries ID numbers from the
+volunteers service for one download.
+"""
 
 from collections.abc import Iterable, Mapping, Set
 from dataclasses import dataclass
@@ -81,7 +88,8 @@ def compare(template: Template, context: Context) -> Comparison:
         lines = _load_lines(template, current, context)
         known = {line["attendance_id"] for line in lines}
         new = [service for key, service in current.items() if key not in known]
-        # These were reversed, or have left the period or the organisation, which corrects nothing.
+        # A line may lack its service because that was reversed, or because it has left the period
+        # or the organisation. Leaving is no correction, so look these up without either filter.
         absent = sorted(known - current.keys())
         for start in range(0, len(absent), _CHAINS_PER_QUERY):
             chains = store.journals.chains(absent[start : start + _CHAINS_PER_QUERY])

@@ -1,4 +1,9 @@
-"""Upload, confirm, replace and delete a template."""
+"""Upload, confirm, replace and delete a template.
+
+A *template* is the spreadsheet in which another platform wants hours reported. Kindhours stores its
+*blank*, the file without its example rows, and proposes what each column holds. A coordinator must
+confirm that before the first hand-over.
+"""
 
 from datetime import date, timedelta
 from typing import NamedTuple
@@ -107,8 +112,8 @@ def confirm_template(
 def delete_template(template_id: str, *, by: Identity, context: Context) -> None:
     """Delete a template with its history. The log of exports stays.
 
-    Years of lines do not fit into a transaction. The template goes first, so that an interruption
-    cannot make hours new again.
+    Years of history do not fit into a transaction. The template is deleted first: if an
+    interruption left it without its history, hours that were handed over would be offered again.
     """
     get_template(template_id, by=by, context=context)
     context.store.handover_templates.delete(template_id)

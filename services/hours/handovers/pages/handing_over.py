@@ -1,4 +1,13 @@
-"""A template's page, with its next hand-over, corrections and history, and a hand-over's page."""
+"""A template's page, with its next hand-over, corrections and history, and a hand-over's page.
+
+A *hand-over* reports hours to another platform in that platform's spreadsheet, the *template*. If
+the file needs ID numbers, the form is first posted to the volunteers service (the *release*). It
+comes back with a signed *ticket* that holds the numbers, and with its own values in ``carry``. See
+shared/security/identity_tickets.py.
+
+The routes that send a file accept GET only for WeChat's download links, which
+shared/pages/downloads.py answers before the view runs.
+"""
 
 from collections.abc import Iterable
 from typing import NamedTuple
@@ -29,7 +38,8 @@ from shared.security.identity_tickets import RELEASE_URL, TICKET_FIELD
 from shared.web import allow, current
 
 _HISTORY_ROWS = 24
-_MAX_UNDONE_BY_NOTICE = 50  # the notice is a cookie
+# The ids for the confirmation's Undo button travel in a cookie, which limits their number.
+_MAX_UNDONE_BY_NOTICE = 50
 
 
 class Button(NamedTuple):
@@ -219,6 +229,7 @@ def _through_release(button: Button, volunteer_ids: Iterable[str], back: str) ->
 
 
 def _has_formulas(template: Template) -> bool:
+    """Return whether a column that Kindhours leaves empty has a formula in the template."""
     columns = web.list_columns(template)
     return any(column["has_formula"] and column["holds"] == "empty" for column in columns)
 

@@ -1,4 +1,7 @@
-"""The pages that list templates, take an upload and confirm its columns."""
+"""The pages that list templates, take an upload and confirm its columns.
+
+A *template* is the spreadsheet in which another platform wants hours reported.
+"""
 
 from datetime import date
 

@@ -96,6 +96,7 @@ def routes(store: Store) -> list[Pages]:
 
     @lru_cache(maxsize=1)
     def load_for_period(_period: float) -> Report:
+        """Load the report. ``_period`` is only the cache key, so a new value expires the cache."""
         return load_report(store.database, system_clock())
 
     @routes.get("/office/health")
@@ -121,7 +122,11 @@ def routes(store: Store) -> list[Pages]:
     @routes.get("/hours/parts/health-banner")
     @allow("coordinator")
     def show_banner() -> Response:
-        """Warn of a fault that affects the work. Without ``watch``, ``home`` asks each service."""
+        """Render the banner that warns of a fault which affects the office's work.
+
+        Faults come from the reports of ``kindhours watch``. If that monitor is not working and the
+        URL has ``?home``, the fragment embeds each service's own banner instead.
+        """
         report = load_for_period(time.monotonic() // _BANNER_CACHE_SECONDS)
         return fragment(
             "health/banner.html",

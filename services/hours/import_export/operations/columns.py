@@ -1,4 +1,9 @@
-"""Column definitions and cell parsers for the imports of honours and training records."""
+"""Column definitions and cell parsers for the imports of honours and training records.
+
+A ``Column`` (shared/imports/columns.py) takes its field name, then its heading and its help in
+Chinese and English. ``also`` lists other headings to recognise, ``unless`` the columns that can
+replace a required one, and ``listed=False`` leaves it out of the downloadable template.
+"""
 
 from collections.abc import Sequence
 

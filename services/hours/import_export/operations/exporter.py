@@ -76,7 +76,10 @@ def _batches(scope: ExportScope, context: Context) -> Iterator[dict[str, Cells]]
 
 
 def _hours(people: dict[str, Cells], scope: ExportScope, context: Context) -> list[Cells]:
-    """List a row for each attendance and imported entry, so that they add up to each total."""
+    """List a row for each attendance and imported entry, so that they add up to each total.
+
+    The read is written to these people's access logs.
+    """
     store = context.store
     store.reads.add(scope.by, list(people), context.clock())
     rows: list[Cells] = [
@@ -130,6 +133,8 @@ def _records(records: Records, scope: ExportScope, context: Context) -> Iterator
     """
     for people in _batches(scope, context):
         valid = (row for row in records.of_volunteers(people) if not row.get("revoked"))
+        # Number identical records within the profile that they came from. Two from one profile get
+        # 1 and 2 and both stay; one from each of two merged profiles get 1 and collapse.
         counts: Counter[object] = Counter()
         unique = {}
         for record in valid:
