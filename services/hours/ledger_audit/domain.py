@@ -1,5 +1,10 @@
 """Seals of the hash chains, and verification of a ledger's journals against its chains.
 
+A *journal* is a ledger entry. A *block* hashes a batch of journals and the previous block, which
+forms a *chain*. A *seal* is a signed daily record of the chain's last block, whose number it stores
+as ``page``. In a block, ``names`` holds the journals' ids, and ``marks`` the first four bytes of
+each journal's digest, which show which one was altered.
+
 Rewriting a chain would also require forging its seals. Each seal includes the previous seal's
 digest, so none can be removed from the middle.
 
@@ -92,7 +97,9 @@ class LedgerVerifier:
     ) -> None:
         self._expected = expected
         self._seen: set[tuple[str, int]] = set()
+        # The digests of journals that no block has claimed yet, by id.
         self._loose: dict[str, bytes] = {}
+        # Blocks of which some journals had not been read when they arrived.
         self._waiting: list[Block] = []
         self._chains = {name: _Chain(head) for name, head in (start or {}).items()}
         self.journals = 0
@@ -166,6 +173,7 @@ class LedgerVerifier:
             yield f"block {block['_id']} was changed"
 
     def _link(self, name: str, number: int, previous: bytes, digest: bytes) -> None:
+        """Add a block to its chain, and advance the head over every block that now follows it."""
         chain = self._chains.setdefault(name, _Chain())
         chain.unlinked[number] = (previous, Head(number, digest))
         while (after := chain.unlinked.get(chain.head.number + 1)) and after[

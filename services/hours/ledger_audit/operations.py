@@ -1,4 +1,9 @@
-"""Seal each hash chain daily, and rebuild balances and chain heads from journals and blocks."""
+"""Seal each hash chain daily, and rebuild balances and chain heads from journals and blocks.
+
+A *book* is a ledger: that of hours (``RECORD``) or of time credits. Its entries (*journals*) are
+hashed in linked *blocks*, and the *head* names a chain's last block. A *seal* is a signed copy of
+the head, with the block's number in ``page``.
+"""
 
 from collections.abc import Callable, Iterator
 from itertools import islice

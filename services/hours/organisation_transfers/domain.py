@@ -2,6 +2,9 @@
 
 Custody starts with the organisation that recorded the hours. It moves when the volunteer transfers,
 or when that organisation merges into a successor.
+
+The *custodian* is the organisation that issues certificates for the hours. If A recorded them, the
+volunteer transferred from A to B, and B merged into C, it is C.
 """
 
 from collections.abc import Iterable, Mapping

@@ -92,7 +92,8 @@ def _render_page(form: Form, context: Context) -> Response:
         row["_id"]: row["minutes"] for row in store.volunteer_totals.organisations(volunteer_id)
     }
     custodians = {key: store.custody.custodian(volunteer_id, key) for key in recorded}
-    # Records of a merged organisation cannot return to it, and a pending request comes first.
+    # ``elsewhere`` below lists the records that could return to the organisation that recorded
+    # them. Leave out organisations that have merged, and those with a pending request.
     blocked = {
         *store.custody.successors(),
         *(row["from_id"] for row in rows if row["status"] == "asked"),

@@ -1,4 +1,10 @@
-"""Read the volunteers' running counts, their homes, and the hours on notice or still waiting."""
+"""Query the data for the table of hours by person.
+
+Hours come from the *running counts* (statistics/domain/counts.py), in which a *subject* is one
+document, such as "2026|volunteer|<id>". Its amounts are grouped by *place*: the year and the path
+of the *host*, the organisation that held the activity. A volunteer's *home* is the organisation to
+which she belongs.
+"""
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime, tzinfo
@@ -61,6 +67,7 @@ class LeftOut(NamedTuple):
 
 
 def _read_undated(selection: Selection) -> Document:
+    """Build the ``$unionWith`` argument that reads the imported minutes without a date."""
     if selection.is_of_hosts:
         accounts = {"month": "undated", **selection.query()}
         issued = {"undated": {"$multiply": ["$minutes", -1]}}
@@ -158,6 +165,8 @@ class PersonTotals:
 
     def _homes(self, people: Document, year: int, homes: Document) -> dict[str, str]:
         """Read the membership history. Before her first year, a volunteer has her first home."""
+        # ``years`` maps a year to her membership. The {k, v} pairs compare by year first, so
+        # ``$max`` picks the latest one up to ``year``.
         states = {"$objectToArray": "$years"}
         so_far = {"$filter": {"input": states, "cond": {"$lte": ["$$this.k", str(year)]}}}
         pipeline: list[Document] = [

@@ -3,6 +3,10 @@
 Undoing the merge moves them back. The *origin* is the duplicate. The *holder* is the profile that
 should have its data now: the kept one, or after an undo the duplicate again. Each step reads the
 stored state and is safe to rerun.
+
+If A is merged into B and B into C, A's *chain* is [B, C] and its holder is C. After an undo the
+chain is empty. A *witness* is a member of staff who recorded an attendance. If a merge shows that
+she is its volunteer, the credit is *withheld*: reversed, and given to no profile.
 """
 
 from collections import defaultdict

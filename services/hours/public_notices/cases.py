@@ -2,6 +2,9 @@
 
 The entry is held until an uninvolved coordinator decides. It is then either reversed or released to
 become final.
+
+``notices.hold(journal_id, 1)`` adds to the entry's count of open objections, and -1 subtracts from
+it. An entry is *held* while that count is above zero.
 """
 
 from typing import Any
@@ -96,6 +99,7 @@ def _reverse_credit(change: CaseChange) -> None:
     key = change.record["journal_id"]
     journal: Journal | None = store.journals.find(key, change.session)
     chain = store.journals.chains([journal["attendance_id"]], change.session) if journal else []
+    # A profile merge may have replaced the disputed credit with a new one.
     if journal := active_successor(key, chain):
         reason = change.record["decision"]["reason"]
         reverse_in_transaction(

@@ -6,6 +6,10 @@ and moves credits posted for a volunteer who has been merged into another.
 
 An entry with an open objection is held until that is decided. Earnings above a wallet's cap go to
 the pool of the owner's organisation in the same batch.
+
+A *block* is a group of ledger entries (journals) written together, and a *batch* is the notice for
+one organisation's credits in it. A profile merge moves a credit by a reversal marked ``continued``
+and a new credit that ``continues`` the old one. That pair keeps the old notice and time credits.
 """
 
 from collections.abc import Iterator
@@ -83,6 +87,7 @@ def _process_blocks(blocks: list[Block], context: Context) -> None:
             [key] = map(noticed_id, notices.journals([journal["reverses"]]))
             notices.remove_line(key)
             context.store.transaction(partial(_reverse_earning, key, journal, context))
+    # Hours may be credited to a duplicate after its merge. Skip the journals that merges wrote.
     late = {origin_of(journal) for journal in journals if "merged_ids" not in journal}
     follow_merges(late, context=context)
     notices.mark_processed(blocks[-1])
@@ -161,7 +166,7 @@ def _unreversed_credits(keys: list[str], store: Store, session: ClientSession) -
 
 
 def _is_final(reversal: Journal, store: Store, session: ClientSession) -> bool:
-    """Check that no active credit continues the reversed one after a merge."""
+    """Return whether the hours are really reversed, and not merely moved by a profile merge."""
     if not reversal.get("continued"):
         return True
     later = store.notices.journals([next_reversal_id(reversal["_id"])], session)

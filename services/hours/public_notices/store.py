@@ -11,6 +11,9 @@ objector), decision.
 
 Each also has a case's fields: _id, organisation_id, organisation_path, volunteer_id, by, at,
 status, outbox and commands. Each transition stores its actor, time and input in its own field.
+
+A *block* is a group of ledger entries (journals) written together, and a *chain* is a numbered
+sequence of blocks. A batch's *line* is one credit, whose ``held`` counts its open objections.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -83,6 +86,7 @@ class Notices:
         """Return a chain's next unprocessed blocks; two round trips."""
         row = self._followed.find_one({"_id": chain})
         after = row["page"] if row else 0
+        # Block numbers have 12 digits in ids, so the upper bound is the end of this chain.
         id_range = {"$gt": block_id(chain, after), "$lt": block_id(chain, 10**12 - 1)}
         rows = self._blocks.find({"_id": id_range, "kind": BLOCK}, {"outbox": 0}, limit=limit)
         return list(rows.sort("_id", ASCENDING))
@@ -178,6 +182,7 @@ class Notices:
         """Add ``by`` (1 or -1) to a line's objection count; return its batch, or None."""
         change: Document = {"$inc": {"lines.$.held": by}}
         if by < 0:
+            # Let ``due`` find the batch again, so that the released line can become final.
             change["$unset"] = {"waiting": ""}
         query = {"lines.journal_id": journal_id, **LISTED}
         return self._rows.find_one_and_update(query, change, session=session)

@@ -1,4 +1,8 @@
-"""List the credits on public notice, and determine whether one is on notice, held or final."""
+"""List the credits on public notice, and determine whether one is on notice, held or final.
+
+Members may object to credited hours during their public notice (公示). A credit is *held* while an
+objection is open. Notices are stored in *batches*, with a *line* for each credit.
+"""
 
 from collections.abc import Mapping, Sequence
 from datetime import date, datetime, tzinfo
@@ -163,6 +167,7 @@ def get_notice_states(journals: Sequence[Journal], *, context: Context) -> dict[
     Visits and journals that earn no time credits are omitted, because they are final at once.
     """
     book = context.store.rules.book()
+    # A credit that a profile merge posted again is on notice under its earlier id.
     credit_ids = [
         noticed_id(journal)
         for journal in journals
@@ -177,6 +182,8 @@ def get_notice_states(journals: Sequence[Journal], *, context: Context) -> dict[
         for line in batch["lines"]:
             state = HELD if line["held"] else NOTICE
             states[line["journal_id"]] = NoticeState(state, batch["due"])
+    # A credit in no batch has either finished its notice or not begun it. Only a finished one has
+    # earned time credits.
     unlisted = [key for key in credit_ids if key not in states]
     earned = (
         context.store.time_credit_journals.existing_ids([f"earn:{key}" for key in unlisted])

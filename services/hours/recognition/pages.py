@@ -196,7 +196,11 @@ def _shared_pages(context: OfficeContext) -> Pages:
 
 
 def _submit_training(form: Form, preview: Preview, context: OfficeContext) -> list[Document] | None:
-    """Record the training. A list of anything but volunteer numbers is previewed first."""
+    """Record the training. A list of anything but volunteer numbers is previewed first.
+
+    Return None if nothing was recorded. In that case ``form`` has errors, or ``preview`` has been
+    filled in for the user to confirm.
+    """
     body = form.load(TrainingForm())
     directory = context.directory(current())
     pasted = split_people(form.value("numbers"), limit=_MAX_PARTICIPANTS, field_name="numbers")

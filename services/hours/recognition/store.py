@@ -137,6 +137,7 @@ def publish_revocations(database: Db, progress: Progress) -> None:
         event = outbox_entry(TrainingRevoked, row["_id"], data, at=row["revoked"]["at"])
         return {"$set": {"decision": 1}, "$push": {"outbox": event}}
 
+    # A course's record has ``by`` "". A non-empty ``revoked.by`` means that staff revoked it.
     unpublished = {"by": "", "revoked.by": {"$gt": ""}, "decision": None}
     rewrite(database[TRAININGS], unpublished, with_event, progress)
 
@@ -150,6 +151,8 @@ def valid_query(organisation_ids: Sequence[str], first: str, last: str) -> Docum
     entered_by = datetime.combine(date.fromisoformat(last), time.max, UTC)
     return {
         "organisation_id": {"$in": list(organisation_ids)},
+        # ``$nin`` lists the month and year that go on after ``last``. Take it out of ``days``, and
+        # exclude those only if the record was entered later.
         "$nor": [{"date": {"$in": days.pop("$nin", [])}, "at": {"$gt": entered_by}}],
         "date": days,
         "revoked": None,

@@ -42,6 +42,7 @@ def _to_replica(data: Mapping[str, Any]) -> dict[str, Any]:
         "place": data.get("place"),
         "course": data.get("course"),
         "duty_id": data.get("duty_id"),
+        # None means not voided; "" means voided without a stated reason.
         "void_reason": data.get("reason", "") if data.get("voided") else None,
         "shifts": shifts,
         "start": min((shift["start"] for shift in shifts), default=None),
@@ -55,6 +56,10 @@ def replicate_training(events: Sequence[Event], *, store: Store) -> None:
 
 
 def _to_training_record(event: Event) -> Mapping[str, Any]:
+    """Convert a course pass. An empty ``by`` marks what a course did, rather than staff.
+
+    ``lapsed`` is set if the pass is void because too few lessons were attended.
+    """
     data = event["data"]
     at = datetime.fromisoformat(event["time"])
     lessons = f"到课{data['attended']}/{data['lessons']}节"
@@ -65,5 +70,6 @@ def _to_training_record(event: Event) -> Mapping[str, Any]:
         "content": lessons + qualification,
         "by": "",
         "at": at,
+        # x
         "lapsed": {"by": "", "at": at, "reason": _LAPSED_REASON} if data["void"] else None,
     }

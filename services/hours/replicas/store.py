@@ -130,9 +130,12 @@ class Replicas(volunteers.Replicas):
             raise NotActive
 
     def require_spender(self, by: Identity, session: ClientSession) -> None:
-        """Raise NotActive, or ConfirmationNeeded if one coordinator handed the account over.
+        """Check that the caller may spend time credits.
 
-        A claim shows first in the token. A merge arrives in the same event as its time credits.
+        Raises NotActive, or ConfirmationNeeded if she got the account on one coordinator's word. If
+        she claimed an existing profile that way, her token shows it (``proof``) before the replica
+        does. If it was a merge, ``handed_over`` arrives in the event that also moves the time
+        credits.
         """
         fields = ["status", "handed_over"]
         person = self._people.find_one({"_id": by.volunteer_id}, fields, session=session) or {}
@@ -154,7 +157,11 @@ class Replicas(volunteers.Replicas):
         return self._activities.find_one({"_id": activity_id})
 
     def lock_void_reason(self, activity_id: str, session: ClientSession) -> str | None:
-        """Return why an activity is voided, or None. The write keeps that true until commit."""
+        """Return why an activity is voided, or None.
+
+        Incrementing ``locks`` keeps a concurrent voiding from changing the answer before the
+        commit.
+        """
         row = self._activities.find_one_and_update(
             {"_id": activity_id}, {"$inc": {"locks": 1}}, session=session
         )

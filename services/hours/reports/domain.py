@@ -1,9 +1,9 @@
-"""Table layouts of the records export, and its merging of credits into attendances (人次).
+"""Define the tables of the records export, and merge credits into attendances (人次).
 
 As in the accounts, there is one attendance per volunteer, shift and day.
 
-It has no ID numbers; a hand-over (services/hours/handovers) can. Back-entered minutes have their
-own column. Programs rely on the released columns' order, so a new one goes last.
+The export has no ID numbers; a hand-over (services/hours/handovers) can. Back-entered minutes have
+their own column. Programs rely on the released columns' order, so a new one goes last.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -154,12 +154,18 @@ class AttendanceJoiner:
         self._waiting: dict[Key, list[Journal]] = {}
 
     def add_month(self, volume: int, month_credits: Iterable[Journal]) -> Iterator[dict[str, Any]]:
-        """Yield the attendances completed by one month's active credits."""
+        """Yield the attendances completed by one month's active credits.
+
+        ``volume`` is the UTC month of their check-ins, such as 202605. Add months in order, then
+        call ``flush``.
+        """
         groups: dict[Key, list[Journal]] = {}
         for credit in month_credits:
             key = (credit["volunteer_id"], credit["shift_id"], credit["day"])
             groups.setdefault(key, self._waiting.pop(key, [])).append(credit)
         for key, credits_ in groups.items():
+            # ``key[2]`` is the shift's start in minutes since 1970. If its day reaches into the
+            # next month, more check-ins may follow there.
             if volume_of(key[2] + DAY) > volume:
                 self._waiting[key] = credits_
             else:

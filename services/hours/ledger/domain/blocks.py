@@ -14,6 +14,7 @@ from datetime import datetime
 from typing import Any, NamedTuple
 
 Block = dict[str, Any]
+# The stored ``kind`` of a block. Blocks share a collection with the journals (ledger entries).
 BLOCK = "page"
 FINGERPRINT_BYTES = 4
 _MAX_UNCOMPRESSED_BYTES = 2**24
@@ -52,6 +53,7 @@ def build_next_block(
         "number": head.number + 1,
         "previous": head.digest,
         "count": len(ids),
+        # MongoDB stores whole milliseconds, and the digest must match what is read back.
         "at": at.replace(microsecond=at.microsecond // 1000 * 1000),
         "names": zlib.compress(names.encode(), 1),
         "marks": b"".join(digest[:FINGERPRINT_BYTES] for digest in digests),

@@ -177,6 +177,7 @@ def _note_keys(credit: Journal, minutes: int, inside: int) -> list[str]:
         notes.append("short")
     else:
         notes += _adjustment_note_keys(credit, minutes, inside)
+    # On a first revision, an automatic check-out's reason says why the shift ended early.
     ended = credit["checked_out_by"] == "system" and credit["reason"] and not _is_corrected(credit)
     if ended:
         notes.append("ended")
@@ -200,6 +201,7 @@ def _adjustment_note_keys(credit: Journal, minutes: int, inside: int) -> list[st
     travel = credit.get("travel", 0)
     held = credit.get("held", 0)
     notes = ["rest"] if rest else []
+    # Journals do not store the rounding. It is whatever the other adjustments leave unexplained.
     if minutes + held - travel != inside - credit["overlap"] - rest:
         notes.append("nearest" if credit["rules"].get("nearest") else "step")
     if travel:

@@ -119,10 +119,15 @@ def plan_import_moves(
 ) -> Iterator[ImportedJournal]:
     """Yield the reversals and new credits that move hours between merged volunteer profiles.
 
-    ``chains`` maps each profile that rows were imported for to those it is merged into. A row
-    counts 0 minutes while the kept profile has the same row, or belongs to its second person.
+    A row's *origin* is the profile that it was imported for. ``chains`` maps each origin to the
+    profiles that it is merged into, of which the last is the *holder*: {"a": ["b", "c"]} moves a's
+    hours to c, and {"a": []} moves them back.
+
+    A row counts 0 minutes if the holder already has the same row, or if the merge shows that its
+    approver approved her own hours without being entitled to decide alone.
     """
     held: set[tuple[str, str]] = set()
+    # Shortest chain first, so that of two equal rows the holder's own keeps its minutes.
     for credit in sorted(active, key=lambda row: (len(chains[origin_of(row)]), row["_id"])):
         origin = origin_of(credit)
         ids = [origin, *chains[origin]]
@@ -150,6 +155,7 @@ def plan_import_moves(
             ],
             "at": at,
         }
+        # Time credits carry over with unchanged minutes. Otherwise they are earned afresh.
         if "earning_id" in credit and minutes != imported_minutes(credit):
             moved["earning_id"] = moved["_id"]
         yield moved

@@ -1,4 +1,9 @@
-"""Reverse an incorrect credit and recount any credits that overlapped it."""
+"""Reverse an incorrect credit and recount any credits that overlapped it.
+
+A minute that two attendances share counts for only one. Reversing that credit gives the minute to
+the other, so one reversal can write several *journals* (ledger entries). A *waiver* lets a
+coordinator who has no colleague reverse her own hours.
+"""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -77,6 +82,7 @@ def reverse_credits(
     claims = [claim_from_journal(journal) for journal in journals]
     # If an attendance was moved by days, the query may find only its first, reversed credit.
     credited = group_claims([*unreversed_claims(store.journals.near(claims, session)), *claims])
+    # Mapping an attendance to None removes its credit.
     removals: Changes = {
         person: dict.fromkeys(own_claims) for person, own_claims in group_claims(claims).items()
     }

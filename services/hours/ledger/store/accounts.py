@@ -109,6 +109,8 @@ class Accounts:
         ``by`` is the field to group on, returned as ``_id``: "month" or "organisation_id". Hours
         imported with only a year count, as the month "2019", if the range covers that whole year.
         """
+        # "2019" sorts just before "2019-01". So a range from January starts at the bare year, and
+        # one that stops before December must exclude its last year.
         partial_years = [] if last.endswith("-12") else [last[:4]]
         months = {"$gte": first.removesuffix("-01"), "$lte": last, "$nin": partial_years}
         return aggregate_in_memory(
@@ -123,6 +125,7 @@ class Accounts:
                 {
                     "$group": {
                         "_id": f"${by}",
+                        # An organisation's account issues the minutes, so its balance is negative.
                         "minutes": {"$sum": {"$multiply": ["$minutes", -1]}},
                         "back_minutes": {"$sum": {"$multiply": ["$back_minutes", -1]}},
                         "imported_minutes": {"$sum": {"$multiply": ["$imported_minutes", -1]}},

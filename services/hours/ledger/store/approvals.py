@@ -10,6 +10,9 @@ limit             the approved daily total in minutes; 0 if none
 decisions         [{decision, stage, minutes, by, at, reason}]; minutes: the limit approved
 waiting           whether a decision is pending; false after a rejection or partial approval,
                   until the day changes
+
+Stage 1 is decided by the parent of the organisation that recorded the hours, and stage 2 by the
+level above it. ``ceiling`` is the highest daily total that the stage may approve.
 """
 
 from collections.abc import Iterable, Sequence
@@ -70,7 +73,9 @@ def misassigned_approvals(database: Db) -> list[tuple[Document, str]]:
 def reassign_approvals(database: Db) -> int:
     """Put pending days on the list of their current approver, and return the number changed."""
     writes = [
-        UpdateOne(day, {"$set": {"path": path}}) for day, path in misassigned_approvals(database)
+        # The whole document as read is the filter, so a day that has changed since is skipped.
+        UpdateOne(day, {"$set": {"path": path}})
+        for day, path in misassigned_approvals(database)
     ]
     return database[COLLECTION].bulk_write(writes, ordered=False).modified_count if writes else 0
 

@@ -2,6 +2,11 @@
 
 The collection also holds the hash-chain blocks, of kind "page" (ledger/domain/blocks.py).
 The ``outbox`` of a block carries the events of its journals until they are published.
+
+A journal is one credit or reversal (ledger/domain/journal_types.py). Its ``volume`` is the UTC
+month of the check-in, such as 202605, or 0 for imported hours. The index starts with it, so queries
+name it too, and ``volume > 0`` means all attendances. A *claim* is an attendance's time, submitted
+for crediting.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -56,6 +61,7 @@ _SUMMARY_PROJECTION = dict.fromkeys(
     1,
 )
 _BATCH_SIZE = 100_000
+# The shortest month, so that stepping by it skips none.
 _MONTH = timedelta(days=28)
 _CHECK_IN = paging.checked(datetime, lambda moment: 1990 <= moment.year < 2200)
 _STATEMENT_ORDER = paging.Keyset(
@@ -99,6 +105,7 @@ class Journals:
         self, attendance_ids: Iterable[str], session: ClientSession | None = None
     ) -> list[Journal]:
         """Return all journals of these attendances."""
+        # Ids are "<attendance id>-000" and so on. "." follows "-", so this matches the prefix.
         ranges = [{"_id": {"$gte": f"{key}-", "$lt": f"{key}."}} for key in attendance_ids]
         return self._find({"$or": ranges, **_OF_ATTENDANCES}, None, session)
 
@@ -176,7 +183,10 @@ class Journals:
     def statement(
         self, volunteer_id: str, origins: Sequence[str], cursor: str | None, limit: int
     ) -> paging.Page[Journal]:
-        """Return a page of the volunteer's journals that ``origins`` earned, latest first."""
+        """Return a page of the volunteer's journals that ``origins`` earned, latest first.
+
+        ``origins`` are the ids of her profile and of the duplicates that are merged into it now.
+        """
         query: Document = {"volume": {"$gt": 0}, "volunteer_id": volunteer_id}
         query |= originating_from(origins)
         if last := _STATEMENT_ORDER.position(cursor):

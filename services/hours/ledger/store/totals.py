@@ -1,4 +1,9 @@
-"""Sum one volunteer's journals by month, activity or recording organisation."""
+"""Sum one volunteer's journals by month, activity or recording organisation.
+
+A *journal* is a ledger entry. Its first line has the volunteer's minutes, negative for a reversal,
+so a plain sum gives the net hours. ``volume`` leads the index: it is the UTC month of the check-in
+(202605), or 0 for imported hours.
+"""
 
 from collections.abc import Iterator
 from datetime import datetime, timedelta

@@ -28,6 +28,7 @@ Numbers = dict[str, int]
 
 _MAX_REPORTED = 100
 _BATCH_SIZE = 5_000
+# ";" follows ":" in ASCII, so this matches the ids that start with "volunteer:".
 _VOLUNTEER_ID_RANGE = {"$gte": "volunteer:", "$lt": "volunteer;"}
 _PROJECTION = dict.fromkeys(
     (
@@ -54,7 +55,10 @@ def compare(
     counted: Iterable[tuple[str, Numbers]],
     fields: Sequence[str],
 ) -> Iterator[Difference]:
-    """Yield a Difference for each key whose ``fields`` differ. Missing values count as 0."""
+    """Yield a Difference for each key whose ``fields`` differ. Missing values count as 0.
+
+    Both inputs must be sorted by key, because they are merged as streams.
+    """
     left = ((key, 0, row) for key, row in stored)
     right = ((key, 1, numbers) for key, numbers in counted)
     zeros: Numbers = dict.fromkeys(fields, 0)
@@ -128,6 +132,7 @@ class Reconciler:
             self._volunteer_totals(),
             ACCOUNT_FIELDS,
         )
+        # The pass above has filled ``_elsewhere`` with the totals of the organisations' accounts.
         counted = sorted((key, asdict(sums)) for key, sums in self._elsewhere.items())
         yield from compare(
             self._stored_accounts({"_id": {"$not": _VOLUNTEER_ID_RANGE}}), counted, ACCOUNT_FIELDS
@@ -193,7 +198,11 @@ def recount(database: Db) -> Recount:
 
 
 def _attended_sessions(own_journals: Iterable[Journal]) -> set[tuple[tuple[str, ...], str, int]]:
-    """Return a volunteer's distinct sessions whose journal chain ends in a non-void credit."""
+    """Return (account ids, shift id, day) for each time that a volunteer served.
+
+    An attendance counts if its last journal is a credit that is not void. The journals must be
+    sorted by id.
+    """
     last = {
         journal["attendance_id"]: journal
         for journal in own_journals
@@ -239,5 +248,6 @@ def _recompute_balances(
         sums = WalletDelta()
         for wallet_line in lines:
             sums.add(wallet_line["kind"], wallet_line["minutes"])
+        # Half the number of lines, rounded up.
         on_progress(-(-sums.journals // 2))
         yield name, asdict(sums)

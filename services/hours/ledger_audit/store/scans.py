@@ -1,4 +1,9 @@
-"""Scan a whole ledger and read its chain heads, for verification and repair."""
+"""Scan a whole ledger and read its chain heads, for verification and repair.
+
+A ledger's collection holds its entries (*journals*) and the *blocks* that hash them, with ids such
+as "page:record:0:000000000007". A *head* is the number and digest of a chain's last block. ";"
+follows ":" in ASCII, so the range from "page:" to "page;" matches every block.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 
@@ -24,6 +29,7 @@ def scan_ledger(
     ids: Sequence[str] | None = None,
 ) -> Iterator[tuple[Document, bytes | None]]:
     """Yield (journal, digest) and (block, None) in the order they were written, or by ``ids``."""
+    # Read raw BSON, because the digests cover the exact stored bytes.
     rows = database[book.journals].with_options(codec_options=_RAW)
     query, order = ({}, "$natural") if ids is None else ({"_id": {"$in": list(ids)}}, "_id")
     cursor = rows.find(query, session=session, batch_size=_BATCH_SIZE, hint=[(order, 1)])
@@ -35,6 +41,7 @@ def scan_ledger(
 
 def blocks_after(database: Db, book: Ledger, start: Mapping[str, Head]) -> Iterator[Block]:
     """Yield the ledger's blocks that follow these heads, and all blocks of other chains."""
+    # List the id ranges to skip, one per chain, and query the gaps around them.
     earlier = sorted(
         (block_id(name, 0), block_id(name, head.number)) for name, head in start.items()
     )

@@ -1,4 +1,16 @@
-"""Sum a period from a volunteer's entries in the running counts (statistics/domain/counts.py)."""
+"""Sum a period from a volunteer's entries in the running counts (statistics/domain/counts.py).
+
+The running counts hold, for each volunteer, year and host organisation, amounts under keys of the
+form "name|slot|thing". Three kinds of these *entries* matter here:
+
+- Name "attendances": the thing is "<shift id>:<start>", and the amount is credits minus reversals.
+- Name ``DATED``, slot "minutes" or "back_minutes": the thing is the shift's start.
+- Name ``DATED``, a slot that starts with "imported": the thing is the imported date, such as
+  "2026-05-03", "2026-05" or "2026". A month or year is followed by ":<time of the import>".
+
+Times are minutes since 1970. The *year so far* runs from 1 January to the period's last day. A
+month or year is *whole* if it lies inside the period, and *cut* if it lies only partly inside.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
@@ -56,14 +68,17 @@ class EntrySums:
         return tuple(self._list_served_fields(slot, int(thing)))
 
     def _list_served_fields(self, slot: str, began: int) -> Iterator[str]:
-        """``slot`` is "minutes", or "back_minutes" for the part of them that was back-entered."""
+        """Yield the fields for a shift's minutes. ``slot`` is "minutes" or "back_minutes"."""
         if self._start <= began < self._end:
             yield slot
         if slot == "minutes" and began < self._end:
             yield "year_minutes"
 
     def _list_imported_fields(self, slot: str, thing: str) -> Iterator[str]:
-        """Hours dated "2026" and imported in May are not in June, but in June's year so far."""
+        """Yield the fields for imported hours.
+
+        Hours dated "2026" and imported in May do not count for June, but do for its year so far.
+        """
         dated, _, imported_at = thing.partition(":")
         if is_day(dated):
             is_inside = self._first <= dated <= self._last

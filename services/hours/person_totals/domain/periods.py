@@ -1,4 +1,4 @@
-"""The table's period, and its key in an address.
+"""Parse and divide the period of the table of hours by person, which URLs name by a *key*.
 
 A key is "2026-12", "2026-Q4", "2026-H2", "2026" or "2026-11-26_2026-12-25".
 """
@@ -99,7 +99,9 @@ def year_so_far(days: DateRange) -> DateRange:
 
 
 def split_imprecise_dates(days: DateRange) -> tuple[list[str], list[str]]:
-    """Return the months and the year that lie wholly in a part of one year, and those it cuts.
+    """Return the months and year that lie wholly within ``days``, and those that lie partly within.
+
+    Imported hours may be dated only by a month or a year. ``days`` must be within one year.
 
     For 15 May to 30 June 2026 they are ["2026-06"], and ["2026", "2026-05"].
     """

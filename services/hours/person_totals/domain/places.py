@@ -1,4 +1,10 @@
-"""An organisation's tree at the end of a year, and the village and unit of each place in it."""
+"""Find each organisation's village and unit, for the table of hours by person.
+
+The *root* is the organisation whose table it is. Its *units* are its direct children and itself. In
+a county's table, a grid at "/county/town/village/grid/" has the unit "town" and the village
+"village". ``year_path`` is an organisation's path at the end of the table's year, which differs
+from today's if it has moved since.
+"""
 
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
@@ -69,6 +75,7 @@ class Tree:
         chain = [self.organisations[key] for key in self._chains[organisation_id]]
         depth = next((at for at, row in enumerate(chain) if is_local(row)), len(chain) - 1)
         home = chain[depth]
+        # The village and its parent, leaving out the root unless that is all there is.
         named = chain[1 : depth + 1][-2:] or [home]
         names = tuple(row["name"] for row in named)
         return Village(home["_id"] == self.root_id, home["year_path"], home["_id"], names)

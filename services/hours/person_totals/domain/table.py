@@ -1,4 +1,9 @@
-"""The rows, groups and total of a table, in whole minutes."""
+"""Build the rows, groups and total of the table of hours by person, in whole minutes.
+
+The *scope* "hosted" counts service at the organisation's activities, and "members" counts its
+volunteers' service anywhere. A *guest* served there but belongs to an organisation outside the
+table. ``year_minutes`` run from 1 January to the period's last day.
+"""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
@@ -88,7 +93,7 @@ class Person(NamedTuple):
 class Row(NamedTuple):
     person: Person
     village: Village | None
-    """None for a guest, whose home is no business of the host's."""
+    """None for a guest, whose own organisation is not disclosed to the host."""
     teams: tuple[Team, ...]
     sums: Sums
 
@@ -129,7 +134,11 @@ def _build_row(person: Person, sums: Sums, tree: Tree) -> Row:
 
 
 def _row_order(row: Row) -> tuple[object, ...]:
-    """Put the unnamed last in their village, as a place among numbers would identify them."""
+    """Sort by village, with guests last, and then by volunteer number.
+
+    People who may not be named come last in their village, because their position among the numbers
+    would identify them.
+    """
     person = row.person
     number = person.number if person.is_named else ""
     place = (row.village is None, row.village or ())

@@ -1,4 +1,9 @@
-"""Read the table's filters from the address, and build the addresses that keep them."""
+"""Read the filters of the table of hours by person from the URL, and build URLs that keep them.
+
+An example is ``?period=2026-Q4&scope=members&group_by=team``. ``by_unit`` asks for a table for each
+organisation directly below. ``return_id`` names the return (报送) to which the user wants to attach
+the table.
+"""
 
 from dataclasses import dataclass
 from datetime import date
@@ -79,9 +84,11 @@ class Filters:
 def load_filters(
     context: OfficeContext, role: str = "coordinator", *, is_strict: bool = False
 ) -> Filters:
-    """Read the tables that the address asks for. Unless strict, a refusal stays on the page.
+    """Read the filters, and load the tables that they select.
 
-    The organisations to choose from are those where the user has ``role``.
+    An invalid period becomes a form error, and a table that is too long a message in ``obstacle``.
+    With ``is_strict``, both are raised instead. The organisations to choose from are those where
+    the user has ``role``.
     """
     by = current()
     args = load_query(_Args())

@@ -1,4 +1,8 @@
-"""The table as the first section of Hours › Totals. Coordinators see all their own by name."""
+"""Build the table of hours by person as the first section of Hours › Totals.
+
+It shows one page of the *paper*, the table as worded for printing (person_totals/views/papers.py).
+On screen, coordinators see all their own volunteers by name.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass

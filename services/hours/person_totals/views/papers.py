@@ -1,4 +1,10 @@
-"""Word the tables as papers, which the page, the printout and the workbook all show."""
+"""Turn the tables of hours by person into *papers* for the page, the printout and the workbook.
+
+A paper is a table in the caller's language, with its title, notes and signature lines. Each line
+ends in three figures: times served, hours in the period, and hours in the *year so far* (from 1
+January to the period's end). A *unit* is an organisation directly below the chosen one, or that
+one's own share.
+"""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -206,6 +212,7 @@ class PaperWriter:
                 "Includes {} imported hours, which add to times served only if their day is known.",
             ).format(format_hours(total.imported_minutes))
         if total.notice_due:
+            # A notice ends at midnight, so its last day is that of the minute before.
             last_day = (
                 total.notice_due.astimezone(self._context.zone) - timedelta(minutes=1)
             ).date()

@@ -1,6 +1,8 @@
 """Write papers as an Excel workbook that prints on A4 as it is.
 
 Hours are exact numbers shown with one decimal, so a sum in Excel equals the total.
+
+A *paper* is a table of hours by person with its title, notes and signature lines (papers.py).
 """
 
 from __future__ import annotations
@@ -60,6 +62,7 @@ def find_page_breaks(heights: Sequence[int], closing_start: int) -> Iterator[int
     for row, height in enumerate([*heights[:closing_start], sum(heights[closing_start:])]):
         if used + height > _PAGE_HEIGHT:
             yield row
+            # The headings are repeated at the top of every page.
             used = heights[_HEADING_ROW]
         used += height
 
@@ -67,6 +70,7 @@ def find_page_breaks(heights: Sequence[int], closing_start: int) -> Iterator[int
 @lru_cache(maxsize=1024)
 def _count_lines(text: str, width: float) -> int:
     """Estimate the lines of wrapped text. Chinese characters are a little wider than two digits."""
+    # A shortcut: it fits even if every character is Chinese (2 wide, times the 1.1 below).
     if len(text) * 2.2 <= width - 1 and "\n" not in text:  # nearly every name
         return 1
     return sum(max(1, ceil(display_width(line) * 1.1 / (width - 1))) for line in text.split("\n"))

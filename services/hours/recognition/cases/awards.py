@@ -31,6 +31,7 @@ def _record_honour(event: Event, context: Context) -> None:
     honours = CaseRepository(HONOURS, context)
     _get_person(data["volunteer_id"], context)
     values = {field.name: data[field.name] for field in HONOURS.fields}
+    # A revocation's event repeats the honour, so it can be handled before the award's.
     honours.create(values, by=SYSTEM, case_id=data["honour_id"])
     follow_merges([data["volunteer_id"]], context=context)
     if reason := data["revocation_reason"]:
@@ -42,6 +43,7 @@ def _summarise(event: Event, context: Context) -> None:
     """Publish the total hours and training of a nominee, or of a nominated group's members."""
     request = event["data"]
     store = context.store
+    # ``holder`` is the profile that a duplicate was merged into, or else the person's own.
     ids = {Merge.from_person(_get_person(key, context)).holder for key in request["volunteer_ids"]}
     balances = [get_balance(key, context.today, store=store) for key in ids]
     trainings = [row for row in store.trainings.of_volunteers(ids) if not row.get("revoked")]

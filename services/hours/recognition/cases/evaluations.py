@@ -54,6 +54,7 @@ def _prepare_evaluation(change: CaseChange) -> None:
         raise NoSuchActivity(field="activity_id")
     change.by.must_reach("organiser", store.copies.path_of(activity))
     volunteer_id = get_subject(change)["_id"]
+    # A beneficiary's evaluation (``SERVED``) must name its author, and an organiser's must not.
     if (values["kind"] == SERVED) is (values["said_by"] is None):
         raise SpeakerMissing(field="said_by")
     if activity["end"] > change.at:

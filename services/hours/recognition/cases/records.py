@@ -1,6 +1,11 @@
 """A volunteer's honours and training records (Order 67, articles 8 and 9).
 
 A record made in error is revoked, not deleted.
+
+A training record is either entered by staff or created by passing a course, in which case its
+``by`` is "". A course's record has *lapsed* if the attendance no longer suffices to pass. That
+counts as revoked, with an empty ``revoked.by``, and the office cannot reinstate it. The stored
+status "stands" means valid.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -108,8 +113,9 @@ def revocation_transitions(
 def get_subject(change: CaseChange, kind: str = "") -> Document:
     """Return the volunteer the record is about.
 
-    ``kind`` names the sole decision, if one may record this about oneself. Raises AboutOneself
-    (the caller is the subject), NoSuchVolunteer.
+    Nobody may record something about herself, unless ``kind`` is given and she has no colleague who
+    could. That decision is then logged under ``kind`` and marked on ``change.record``. Raises
+    AboutOneself, NoSuchVolunteer.
     """
     volunteer_id = change.values["volunteer_id"]
     person: Document | None = change.context.store.copies.person(volunteer_id)

@@ -95,6 +95,7 @@ def _prepare_application(change: CaseChange) -> Record | None:
     if not rules.stars_on_application:
         raise NotOnApplication
     applications = CaseRepository.joining(change, STARS)
+    # ``standing`` is a uniqueness key: the volunteer's id, while her application is open.
     if pending := applications.find_one({"standing": volunteer_id}, by=SYSTEM):
         return pending
     account = _get_account(volunteer_id, change.context, change.session)
@@ -135,6 +136,7 @@ def _star_conditions(
     account = _get_account(person["_id"], context, session)
     granted = store.star_applications.granted_star(person["_id"], session)
     if star_for_minutes(account["minutes"], rules.stars) < star:
+        # Round down to a tenth of an hour: 5,999 minutes show as 99.9.
         hours = account["minutes"] // 6 / 10
         yield Unmet(StarHoursTooLow(hours=hours, star=star, star_zh=star_name(star, "zh")))
     elif not rules.stars_on_application:
