@@ -136,7 +136,7 @@ async def install(packages: Path, release: Path, only: list[str]) -> None:
                 records, prefix, cache_dir=Path(scratch, "cache"), show_progress=False
             )
             programs.remove_broker_plugins(prefix)
-            (prefix / "whole").touch()
+            (prefix / "whole").touch()  # marks a complete installation for local/programs.py
 
 
 if __name__ == "__main__":

@@ -44,7 +44,10 @@ from shared.storage.clock_guard import save_confirmations
 
 
 def _on_attendance(context: Context, batch: Batch) -> None:
-    """Take one query for a batch of ordinary check-outs."""
+    """Apply attendance to voided activities, duty days and course results.
+
+    A batch of ordinary check-outs concerns none of them, and costs one query.
+    """
     named_ids = {event["data"]["activity_id"] for event in batch.events}
     if activity_ids := context.store.activities.ids_following_attendance(named_ids):
         apply_voiding(batch.events, context=context)  # attendance that raced with a voiding

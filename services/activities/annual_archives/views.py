@@ -36,6 +36,7 @@ def list_entries(scope: Scope, *, context: Context) -> Iterator[Entry | Notice]:
         if activity["status"] == "ended":
             unclosed += end.year == scope.year
             continue
+        # An activity without exact days has ``held_in``: its first and last month or year.
         held_in = activity.get("held_in", [f"{end:%Y%m%d}"])[-1]
         yield Entry(
             key=activity["_id"],

@@ -1,4 +1,8 @@
-"""The ``attendance_batches`` and ``attendance_marks`` collections; see domain/records.py."""
+"""The ``attendance_batches`` and ``attendance_marks`` collections; see domain/records.py.
+
+A batch is attendance that an organiser entered afterwards, for approval in the hours service. Each
+of its marks says that one person was present, absent or replaced at one shift.
+"""
 
 from collections.abc import Collection, Iterable, Sequence
 from datetime import datetime
@@ -101,6 +105,7 @@ class BackEntries:
     def lock_people(self, volunteer_ids: Iterable[str], session: ClientSession) -> None:
         """Make two submissions that name one person run one after the other."""
         query = {"_id": {"$in": [*volunteer_ids]}}
+        # The write is the lock: another transaction that writes the same person will conflict.
         self._people.update_many(query, {"$inc": {"turn": 1}}, session=session)
 
     def list_activities(self, shift_ids: Collection[str]) -> list[Activity]:

@@ -138,7 +138,7 @@ def list_upcoming_cards(
 
 
 def _list_starting(viewer: Viewer, now: datetime, until: datetime, store: Store) -> list[Activity]:
-    """Return the period's first activities; of too many, those of the viewer's county, if any."""
+    """Return the period's first activities. If there are too many, prefer the viewer's county."""
     find = partial(store.programme.list_starting_between, now, until, _MAX_SCANNED)
     rows = find(include_ended=False)
     if len(rows) < _MAX_SCANNED or viewer.person is None:

@@ -1,4 +1,10 @@
-"""Start, edit, number and delete a bulletin, and publish its text as a news item."""
+"""Start, edit, number and delete a bulletin, and publish its text as a news item.
+
+A bulletin (简报) is an office's report on activities. Its text is generated, and ``choices`` holds
+what the office typed instead. "Issuing" a draft gives it a number within a year, so only an issued
+bulletin has the key ``year``. It also takes over the "house style" of the latest one: the masthead,
+issuer and recipients. ``Paper`` is the finished content.
+"""
 
 from collections.abc import Mapping, Sequence
 from typing import Any

@@ -1,4 +1,7 @@
-"""The ``bulletins`` collection, and the activities and attendance that bulletins report."""
+"""The ``bulletins`` collection, and the activities and attendance that bulletins report.
+
+Only an issued bulletin has the key ``year``, so the queries tell drafts apart by its absence.
+"""
 
 from collections.abc import Iterable
 from datetime import date, datetime, time, timedelta, tzinfo
@@ -85,7 +88,7 @@ class Bulletins:
         self._rows.delete_one({"_id": bulletin_id})
 
     def get_latest(self, organisation_id: str, year: int | None = None) -> Bulletin | None:
-        """Return the issued bulletin with the highest number, of this year or of the last."""
+        """Return the issued bulletin with the highest number in ``year``, or in the latest year."""
         query = {"organisation_id": organisation_id, "year": year or {"$exists": True}}
         order = [("year", DESCENDING), ("choices.number", DESCENDING)]
         return cast(Bulletin | None, self._rows.find_one(query, sort=order))

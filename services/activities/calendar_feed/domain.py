@@ -2,6 +2,9 @@
 
 A key signs the volunteer's id, a renewal count and the account's generation, so nothing is stored
 for those who never use the feed. A renewal or a new generation invalidates all earlier keys.
+
+The renewal count rises when the volunteer resets this link. The generation is a number that revokes
+all of an account's links at once, as when its owner signs out everywhere.
 """
 
 import base64

@@ -1,4 +1,9 @@
-"""Hand out, check and reset the link to a volunteer's calendar feed."""
+"""Hand out, check and reset the link to a volunteer's calendar feed.
+
+The link signs two numbers, and stops working when either rises. ``calendar_turn`` counts the
+volunteer's resets of this link. The account's "generation" revokes all its links at once, as after
+signing out everywhere. While this service's copy of the generations is stale, feeds are paused.
+"""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta

@@ -58,7 +58,8 @@ def back_entry_changes(row: SignUp, credit: Credit) -> SignUpChanges | None:
             changes["status_before_back_entry"] = row.get("status_before_back_entry", row["status"])
         changes["status"] = "accepted"
     elif row["status"] == "accepted" and not first_check_in_time(row, intervals.values()):
-        # A reversal says that the record was wrong, and not that she failed to come.
+        # A reversal says that the record was wrong, and not that the volunteer was absent.
+        # "waiting" asks the office to confirm the attendance, instead of marking a no-show.
         changes["status"] = row.get("status_before_back_entry", "accepted")
         changes["unrecorded"] = "waiting"
     return changes

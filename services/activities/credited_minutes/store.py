@@ -31,7 +31,10 @@ class Credits:
         self._people = database[people.COLLECTION]
 
     def list_unidentified(self, volunteer_ids: Iterable[str]) -> list[VolunteerReplica]:
-        """Return those of the volunteers who have no ID number, with whether they are listed."""
+        """Return those of the volunteers who have no ID number, with ``listed``.
+
+        That flag means that a coordinator has put the person on the office's list all the same.
+        """
         query = {"_id": {"$in": list(volunteer_ids)}, "identified": False}
         return cast(
             list[VolunteerReplica], list(self._people.find(query, ["identified", "listed"]))

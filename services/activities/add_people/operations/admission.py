@@ -57,7 +57,7 @@ class PersonLine:
     ``doubt`` makes the organiser decide. With "name", the text may not be a name, which is asked
     unless a volunteer matches. With "coming", the person may not be coming, which is always asked.
 
-    ``joined_name`` is copied from the entry of a WeChat group note (接龙). A line sent by a program
+    ``joined_name`` is the other half of a pasted name such as 燕子-黄小燕. A line sent by a program
     ``is_literal``: it is compared neither with similar names nor with the office's earlier answers.
     """
 

@@ -1,4 +1,9 @@
-"""Edit and accept an activity's service agreement, and report who has accepted it."""
+"""Edit and accept an activity's service agreement, and report who has accepted it.
+
+Each edit adds a version, which the people signed up must accept again. A "paper" is an acceptance
+that was signed on paper and recorded by an organiser. A "date" or "week" is one activity of a
+repeating series: accepting for 4 May also covers a sign-up for 11 May, if its text is the same.
+"""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from itertools import islice

@@ -1,4 +1,9 @@
-"""Ask whoever owes an acceptance for it, once per series and text.
+"""Ask volunteers and guardians to accept a service agreement, once per series and text.
+
+A person "owes" an acceptance while signed up for a coming activity without a valid acceptance of
+its current agreement. A "request" is the message that asks for it, and its "topic" is the series
+and the text. Signing up for ten Saturdays with one text therefore causes one message. For a minor,
+the guardians get one too. An acceptance has "lapsed" if ``Consents.is_valid`` no longer counts it.
 
 What is owed is derived from the current sign-ups, profiles and acceptances, so it does not matter
 how it came about, and events may repeat or arrive in any order. A recipient's replica holds the
@@ -65,7 +70,10 @@ def follow_profiles(volunteer_ids: Collection[str], *, context: Context) -> None
 
 
 def follow_undone_claims(events: Sequence[Event], *, context: Context) -> None:
-    """Void what the wrong person accepted while holding an account, and ask its owner."""
+    """Void the acceptances of somebody who had wrongly claimed a volunteer's profile.
+
+    The claimant held the account from ``disowned_since``. Its owner is asked to accept again.
+    """
     for event in events:
         if since := (data := event["data"]).get("disowned_since"):
             period = map(datetime.fromisoformat, (since, data["not_before"] or event["time"]))
@@ -188,7 +196,8 @@ def _plan(volunteer_ids: Collection[str], context: Context, session: ClientSessi
     for key in people:
         new = [request for name, request in owed[key].items() if name not in sent[key]]
         keys[key] |= {request.key for request in new}
-        new.sort(key=lambda request: request.role != "guardian")  # one's own covers a child's
+        # The last request of a topic wins, so the recipient's own replaces one about a child.
+        new.sort(key=lambda request: request.role != "guardian")
         by_topic = {request.topic: request for request in new}
         messages += (_event_data(key, request) for request in by_topic.values())
     return _Plan(keys, messages, keys != before)

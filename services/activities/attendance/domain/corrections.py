@@ -3,6 +3,10 @@
 A correction needs a reason, an author other than the volunteer, and times within the shift's
 check-in window (see Order 67 of 2021, articles 12 and 13). Earlier revisions stay in the interval's
 ``history``.
+
+``row`` is a sign-up, and an interval is one of its check-ins with the check-out. The "recorders" or
+witnesses are the staff who vouch for its arrival and departure. If one of them turns out to be the
+volunteer, as after a merge of duplicate profiles, somebody else must confirm the interval.
 """
 
 from collections.abc import Collection
@@ -137,7 +141,7 @@ def apply_correction(
         _check_within_window(row, interval, begin, end, zone)
         _check_order_and_overlap(row, attendance_id, begin, end, now=now, zone=zone)
     revised = revise_interval(interval, new, by, correction.reason, now)
-    if interval["void"] and not correction.void:  # she states that the volunteer came after all
+    if interval["void"] and not correction.void:  # the caller vouches that the volunteer came
         arrival = [*arrival_recorders(revised), by]
         return with_recorders(revised, arrival, departure_recorders(revised))
     return revised
@@ -231,7 +235,7 @@ def revise_interval(
         "corrected_at": now,
         "history": [*interval.get("history", []), before],
     }
-    revised.pop("api_key", None)  # no key can revise an attendance
+    revised.pop("api_key", None)  # no API key can revise an attendance
     arrival = [by] if in_changed else arrival_recorders(interval)
     departure = [by] if out_changed else departure_recorders(interval)
     return with_recorders(revised, arrival, departure)

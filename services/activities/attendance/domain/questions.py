@@ -1,4 +1,8 @@
-"""Word the question about a scan. Others can read a kiosk, so it names no activity and no time."""
+"""Word the question that a volunteer is asked when a check-in scan has several meanings.
+
+For example, a scan at 11:55 between two shifts asks "Are you staying on?". scans.py works out the
+meanings ("readings"). Bystanders can read a kiosk, so the question names no activity and no time.
+"""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -55,7 +59,9 @@ def word_answers(choices: Sequence[ScanChoice], language: str) -> dict[ScanChoic
 def find_rescan_choice(offered: Sequence[ScanReading], now: datetime) -> ScanChoice | None:
     """Return the answer that scanning again gives at a kiosk without keys.
 
-    It never claims past time for someone who may be arriving, and scanning twice to be sure.
+    It is "continue" if that is offered. "stayed_out" adds past hours, so it is chosen only if every
+    offered shift is over or nearly so: otherwise the volunteer may have just arrived, and scanned
+    twice to be sure. None means that the second scan is no answer.
     """
     for reading in offered:
         if reading.choice == "continue":

@@ -25,7 +25,7 @@ class NoSuchVolunteer(NotFound):
 
 
 class VolunteerOutOfScope(NotFound):
-    """Raised when a key names a volunteer who is unknown or belongs to another organisation."""
+    """Raised when a caller with an API key names an unknown volunteer or one outside its scope."""
 
     problem_type = NoSuchVolunteer.problem_type
     zh = "您管理的组织中没有这位志愿者。"
@@ -91,8 +91,8 @@ def needs_write(
 ) -> bool:
     """Validate a check-in or check-out; return False if it is already recorded.
 
-    ``pairs`` is as in check_in_refusal. Raises NotSignedUp, OwnAttendance and the check-in and
-    check-out errors.
+    ``pairs`` is the volunteer's check-in count today across the activity, or None to count only the
+    sign-up ``row``. Raises NotSignedUp, OwnAttendance and the check-in and check-out errors.
     """
     if row is None:
         raise NotSignedUp()
@@ -120,6 +120,7 @@ def undoable_action(row: SignUp, now: datetime, minutes: int) -> str | None:
     since = now - timedelta(minutes=minutes)
     if opened := row["open"]:
         return "in" if opened["by"] in ORGANISER_METHODS and opened["at"] >= since else None
+    # An interval with "ending" was written by ending the shift, which has its own undo.
     if not row["intervals"] or now > row["closes_at"] or "ending" in row["intervals"][-1]:
         return None
     last = row["intervals"][-1]

@@ -41,7 +41,10 @@ def close_forgotten_check_ins(*, context: Context, batch: int = FORGOTTEN_BATCH_
 
 
 def build_lapse(row: SignUp, others: Iterable[SignUp], now: datetime) -> CheckOutUpdate:
-    """Build the automatic check-out. It is flagged, unless she went on to her next shift."""
+    """Build the automatic check-out. ``others`` are the volunteer's sign-ups around that time.
+
+    The roster flags it as forgotten, unless the volunteer went on to her next shift.
+    """
     interval = close_lapsed(row, others)
     marks = [FORGOTTEN] if interval["checked_out_by"] == "system" else []
     return build_check_out(row, interval, now, *marks)
@@ -75,5 +78,5 @@ def mark_no_shows(*, context: Context, batch: int = NO_SHOW_BATCH_SIZE) -> int:
 
 
 def _was_voided(row: SignUp) -> bool:
-    """Return whether staff struck out her check-in, which records that she was not there."""
+    """Return whether staff voided the volunteer's check-in, which records an absence."""
     return any(interval["checked_in_by"] != BACK_ENTRY for interval in row["intervals"])

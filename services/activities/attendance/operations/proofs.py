@@ -45,7 +45,8 @@ class PresenceClaim:
 class Proof:
     """A verified claim.
 
-    ``method`` is one of CHECK_WAYS, ``shared_day`` is as in domain/codes.py, and ``distance`` is
+    ``shared_day`` means that the activity has another shift that day, which shares the daily
+    check-in limit. ``method`` is "qr", "code" (typed digits) or "location", and ``distance`` is
     in metres, for check-in by location. ``at_kiosk`` means that the code was the volunteer's
     own, so the rules about the shift's code do not apply.
     """

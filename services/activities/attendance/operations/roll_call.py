@@ -131,6 +131,7 @@ class _RollCallProcessor:
         written: set[str],
         session: ClientSession | None,
     ) -> list[Outcome]:
+        """Return each entry's outcome, and add the updates that they need to ``writes``."""
         ids = [resolved_id for resolved_id in resolved_ids if isinstance(resolved_id, str)]
         rows = self.store.attendance.get_many_in_shift(self.shift_id, ids, session)
         check_in_counts = self._count_check_ins(rows, session)
@@ -247,7 +248,7 @@ def resolve_roll_call(
 def _find_by_number(
     numbers: Sequence[str], shift_id: str, by: Identity, store: Store
 ) -> dict[str, str]:
-    """Map numbers to volunteer ids. A key finds only people in its scope or on the roster."""
+    """Map numbers to volunteer ids. An API key finds only people in its scope or on the roster."""
     ids = store.attendance.volunteer_ids_by_number(numbers)
     if not by.key:
         return ids

@@ -1,4 +1,16 @@
-"""Attendance stored on sign-ups: open, close and correct intervals, each in a single write."""
+"""Attendance stored on sign-ups: open, close and correct intervals, each in a single write.
+
+The keys of a sign-up that matter here:
+
+open         the current check-in, or None; with ``is_bridge``, it ends when the shift does
+intervals    the finished attendances, each a check-in with its check-out
+pairs        the number of check-ins by local date, such as {"2026-05-04": 2}
+first_in_at  the first check-in; not set for somebody who has not come
+closes_at    when check-out closes
+marks        the flags that the roster shows, such as "corrected"
+unrecorded   why somebody without attendance is not a no-show; "waiting" means that the office has
+             yet to confirm who came to the shift
+"""
 
 from collections import Counter
 from collections.abc import Iterable, Sequence

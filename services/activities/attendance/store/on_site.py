@@ -37,6 +37,7 @@ _EXPECTED_STATUSES = ("accepted", "no_show")
 
 
 def _or_retried(condition: Document) -> Document:
+    """Widen a filter to the sign-ups that an earlier attempt of this request has changed."""
     key = command_key.get()
     return {"$or": [condition, {"commands": key}]} if key else condition
 

@@ -116,7 +116,11 @@ class CheckOutUpdate:
 
 @dataclass(frozen=True, slots=True)
 class HoldUpdate:
-    """An update that makes the open check-in end with its shift, because she stays on."""
+    """An update that makes the open check-in end with its shift (a "bridge").
+
+    For example, the volunteer scans at 11:55 and says that she is staying for her next shift. Her
+    morning check-in then lasts until 12:00. ``at`` and ``method`` are those of that scan.
+    """
 
     row: SignUp
     at: datetime
@@ -152,6 +156,7 @@ class IntervalUpdate:
         change = self.entry.change()
         # Keep the check-in's other effects, but store the finished interval instead of ``open``.
         del change["$set"]["open"]
+        # Like ``push_command_id``, keep the last eight ids, by which retries are recognised.
         commands = {"$each": [self.entry.command, self.check_out_command], "$slice": -8}
         events = change["$push"]["outbox"]["$each"] if self.entry.reinstatement else []
         events.append(attendance_event(self.row, self.interval, self.at))

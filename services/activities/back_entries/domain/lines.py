@@ -1,4 +1,11 @@
-"""The lines of a submission, and the checks that name each faulty one."""
+"""Validate the attendance that an organiser enters after a shift (back-entries).
+
+A "line" says that one person attended or missed one shift, such as "Lan came on 4 May in place of
+Mei". Lan is then the stand-in, and ``replaces_id`` is Mei's id. A "seat" is a shift and a person.
+
+A "mark" is the stored form of a line that was submitted earlier. While it awaits approval it counts
+like recorded attendance, so that the same time cannot be submitted twice.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -200,7 +207,7 @@ class LineChecker:
         return refusals.Overlaps(start=f"{start:%H:%M}", end=f"{end:%H:%M}")
 
     def _find_status_problem(self, line: Line, shift: Shift) -> Problem | None:
-        """Refuse a day after her death. Service before a death or a suspension can be confirmed."""
+        """Refuse service after a death. Service before a death or a suspension can be confirmed."""
         day = line.interval(shift)[0].astimezone(self._zone).date()
         for unmet in hours_conditions(self._people[line.volunteer_id], day.isoformat()):
             if unmet.blocks or not line.despite_status:
@@ -208,7 +215,7 @@ class LineChecker:
         return None
 
     def _check_stand_ins(self, checked: Checked) -> None:
-        """Refuse a stand-in who is also present in her own right, or whose colleague is."""
+        """Refuse a stand-in's line if either of its people is on another line of that shift."""
         seats = defaultdict(list)
         for line in checked.lines:
             seats[line.shift_id, line.volunteer_id].append(line)

@@ -156,7 +156,7 @@ def _as_rostered(place: Place, row: SignUp, trusts_no_shows: bool) -> Place:
 
 
 def _as_reversed(place: Place) -> Place:
-    """Somebody who was never planned is credited again only if she is ticked again."""
+    """Note that the place's batch was reversed, and untick a person who was never planned."""
     if place.is_planned:
         return replace(place, note="reversed")
     return replace(place, note="reversed", came=False, check_in_at=None, check_out_at=None)

@@ -1,5 +1,10 @@
 """Apply the hours service's decision on a batch to its marks, and the marks to the roster.
 
+A batch is attendance that an organiser entered afterwards and submitted for approval. Each of its
+marks says that one person was present, absent or replaced at one shift. A mark is "struck" if it
+alone was rejected, and "returned" if the batch was withdrawn, rejected or reversed. The sign-up
+then goes back to the status in the mark's ``was``, if it has one.
+
 An absence is recorded only once its batch is approved, so a withdrawn batch accuses nobody.
 """
 
@@ -38,6 +43,8 @@ def _follow(data: Mapping[str, Any], context: Context, session: ClientSession) -
     changed = []
     for before in repository.list_marks_of_batch(data["batch_id"], session):
         mark = before.copy()
+        # Only those present have a line in the event. A replaced person's mark ``follows`` the
+        # stand-in's line, and an absence takes the status of the batch.
         line = lines.get(mark.get("follows", mark["_id"]))
         mark["state"] = _decide_state(line["status"] if line else data["status"], data["status"])
         if line and mark["kind"] == "present":

@@ -1,4 +1,9 @@
-"""Find the people whom a sheet names in writing, and register the new ones with its batch."""
+"""Find the people whom a sheet names in writing, and register the new ones with its batch.
+
+The sheet is the form on which an organiser records attendance afterwards, and the batch is what it
+submits. Besides ticking people, the organiser can type a name such as "Wang Li". Creating a
+``Naming`` looks those names up. Call ``register`` in the batch's transaction, then ``remember``.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -22,7 +27,7 @@ class WrittenLine:
 
 
 class Naming:
-    """The written names of one submission. Nothing is stored before ``register``."""
+    """The written names of one submission. Only the access log is written before ``register``."""
 
     def __init__(
         self,

@@ -1,4 +1,12 @@
-"""Submit the lines of a sheet as one batch. All of it is stored in one transaction, or nothing."""
+"""Submit the lines of a sheet as one batch. All of it is stored in one transaction, or nothing.
+
+The sheet is the form on which an organiser records attendance afterwards. A line is one person at
+one shift; a "written" line has a typed name instead of an id. Lines are stored as "marks", and
+those of the people present go to the hours service for approval.
+
+For example, "Lan came in place of Mei" gives Lan a "present" mark, and Mei a "replaced" mark that
+``follows`` Lan's. Its ``was`` keeps the status of Mei's sign-up, in case the batch is rejected.
+"""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass

@@ -1,8 +1,16 @@
 """Read the marks that an organiser made on a sheet, and keep the problems beside them.
 
-A place's fields end in its key: ``came.K``, ``by.K`` (a stand-in), ``from.K``, ``to.K``,
-``later.K`` and ``sure.K``. ``names.K`` adds people to a shift. Each name that is written in one of
-these gets a key from its text, so that an answer (``who.K``) lapses if the text changes.
+The sheet is the form for recording attendance after a shift. A "place" is one row of it: one person
+at one shift. Its fields end in its key, K:
+
+came.K        ticked if the person attended
+by.K          the name of a stand-in who came instead
+from.K, to.K  the times, if they are not the shift's
+later.K       leaves the place undecided
+sure.K        confirms the service of somebody who has since been suspended, left or died
+
+``names.K`` adds people to a shift. Each typed name gets a key from its text, so that the answer to
+"who is this?" (``who.K``) no longer applies if the text changes.
 """
 
 from collections import Counter
@@ -111,7 +119,7 @@ def send_photos_to_hours() -> Response | None:
 
 
 class SheetForm(Form):
-    """A form that records attendance. Read its parts first, then call ``submit``."""
+    """A form that records attendance. Call its ``read_`` methods, ``prepare``, then ``submit``."""
 
     def __init__(self, context: Context, values: Mapping[str, Any] | None = None) -> None:
         super().__init__(values)
@@ -291,7 +299,7 @@ class SheetForm(Form):
             self._written_lines,
             self.load(ReasonInput())["reason"],
             self.photo_ids,
-            decides_alone=True,
+            decides_alone=True,  # takes effect only in an office of one
         )
         prepared = PreparedBatch(submission, self._context, new_activity)
         self.outcomes = prepared.naming.outcomes

@@ -1,4 +1,12 @@
-"""The view model of a sheet: each place with its label, its fields' values and its problem."""
+"""The view model of a sheet: each place with its label, its fields' values and its problem.
+
+The sheet is the form on which an organiser records attendance afterwards, and a batch is one
+submission of it. A "place" is one person at one shift. It is "open" (editable), "attended",
+"pending" (submitted) or "coming" (not editable yet). Only ``MAX_LINES`` places are shown as open,
+which is the most that a batch can have; the rest are shown as "coming".
+
+Building a ``SheetView`` also adds the lines' problems to the form's errors.
+"""
 
 from collections import Counter
 from dataclasses import dataclass, field
@@ -271,7 +279,7 @@ class SheetView:
             options = [("", t("加入", "Add")), (SKIP, t("跳过", "Skip"))]
         elif not options:
             options = [(name.choice.who, t("加入", "Add")), (SKIP, t("跳过", "Skip"))]
-        if name.source != PASTED:  # she can clear the field instead
+        if name.source != PASTED:  # the organiser can clear the field instead
             options = [option for option in options if option[0] != SKIP]
         chosen = None if row.question else name.choice.who
         problem = "" if row.question else problem or row.reason

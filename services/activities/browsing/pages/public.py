@@ -217,6 +217,7 @@ def _build_list_args(
     district = filters["district"]
     if filters["near"] and caller:
         district = browsing_views.get_home_district(caller.volunteer_id, store=store) or ""
+    # An id has 24 characters. A filter of any other length is ignored.
     query = {
         "q": filters["q"],
         "kind": filters["kind"],

@@ -19,7 +19,10 @@ def has_gaps(occasion: Occasion) -> bool:
 
 
 def _chinese(period: str, known: str) -> str:
-    """Write a day, month or year without the leading parts that ``known`` has given."""
+    """Write a day, month or year without the leading parts that ``known`` has given.
+
+    "2026-12-30" is 12月30日 if "2026" is known, and 30日 if "2026-12-28" is.
+    """
     parts = period.split("-")
     start = 0
     while start < len(parts) - 1 and parts[: start + 1] == known.split("-")[: start + 1]:

@@ -76,7 +76,7 @@ def limit_to_month(activity: Activity, month: str, zone: tzinfo) -> Activity | N
     """Return the activity with only the shifts of a month (YYYY-MM), or None if it has none.
 
     If it also has shifts in other months, its results are left out, because this month's share of
-    them is not known.
+    them is not known. ``results`` is then {}, by which ``Subject.is_limited`` recognises this case.
     """
 
     def is_within(start: datetime) -> bool:

@@ -7,11 +7,13 @@ from services.activities.programme.domain.records import Activity
 from services.activities.sign_ups.domain.records import SignUp
 from shared.time.dates import ADULT_AGE
 
+# Words that suggest children, such as 亲子 (parent and child). 大学生 (university student) is none.
 _CHILDREN = re.compile(
     "童|孩|少年|未成年|亲子|幼|婴|宝宝|宝贝|小朋友|(?<!大)学生|[小中]学|学校|校园|春蕾|爱心妈妈|托管|六一"
     r"|\b(?:child|kid|pupil|school|girl|boy|teen|bab[yi]|toddler)",
     re.IGNORECASE,
 )
+# An 18-character resident ID number, or a mobile number such as 138 0000 0000.
 _PERSONAL_NUMBER = re.compile(r"(?<!\d)(?:\d{17}[\dXx]|[1１]\d\d[ -]?\d{4}[ -]?\d{4})(?!\d)")
 _MIN_NAME = 2
 

@@ -1,4 +1,11 @@
-"""Write a bulletin from its activities' records and the office's choices."""
+"""Write a bulletin from its activities' records and the office's choices.
+
+A bulletin (简报) is an office's report on activities. Every value, such as the headline, is first
+"proposed" from the records; the "choices" are what the office typed instead. A "subject" holds the
+facts for one section. ``Paper`` is the content to print, and notes are hints for the writer only.
+
+A shelter's location is secret, so nothing in the text may point to it.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -27,6 +34,7 @@ from shared.documents.tables import format_full_date
 from shared.parsing.text import clean_text
 from shared.security.auth import Identity
 
+# The photos preselected for a section, in a bulletin with one section and with several.
 _PROPOSED_ALONE = 4
 _PROPOSED_AMONG_SEVERAL = 2
 
@@ -116,6 +124,7 @@ def _without_texts_about_shelters(bulletin: Bulletin, subjects: Sequence[Subject
         return bulletin
     photo_ids = {photo.photo_id for subject in subjects for photo in subject.photos}
     captions = dict.fromkeys(bulletin["choices"].get("captions", {}).keys() - photo_ids)
+    # None, which ``fromkeys`` also gives, removes a choice.
     changes = {"headline": None, "summaries": dict.fromkeys(ids), "captions": captions}
     return {**bulletin, "choices": with_changes(bulletin["choices"], changes)}
 

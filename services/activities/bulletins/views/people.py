@@ -10,7 +10,11 @@ from shared.people.shared_names import may_be_named
 
 
 class People:
-    """These people, and those within ``path`` whose names are left off shared lists."""
+    """The people whose names may occur in a bulletin's text.
+
+    They are ``volunteer_ids``, and everyone under the organisation ``path`` whose name is left off
+    shared lists. The censor replaces the names of those who may not be named, such as minors.
+    """
 
     def __init__(self, volunteer_ids: Set[str], path: str, context: Context) -> None:
         store = context.store
@@ -30,7 +34,8 @@ class People:
         }
 
     def _kept_id(self, volunteer_id: str) -> str:
-        """Follow merges, of which there are fewer than profiles."""
+        """Return the id of the profile that a duplicate was finally merged into, or its own."""
+        # The loop only bounds the steps: a chain of merges cannot outnumber the profiles.
         for _ in self._people:
             if not (target := self._people.get(volunteer_id, {}).get("merged_into")):
                 break

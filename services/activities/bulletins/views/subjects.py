@@ -16,6 +16,7 @@ from shared.contracts.activity_fields import is_withheld
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
+# The most photos to choose from for a section, in a bulletin with one section and with several.
 _OFFERED_ALONE = 60
 _OFFERED_AMONG_SEVERAL = 6
 
@@ -29,7 +30,7 @@ class Subject:
     sign_ups: list[SignUp]
     occasion: facts.Occasion
     turnout: facts.Turnout
-    summary: str  # a shelter's is left out
+    summary: str  # empty at a shelter, whose location is secret
     photos: list[Photo]  # likewise
     is_shelter: bool
     may_involve_children: bool
@@ -37,6 +38,7 @@ class Subject:
     @property
     def is_limited(self) -> bool:
         """Whether shifts of other months, and therefore the results, are left out."""
+        # ``facts.limit_to_month`` sets {} for this. Results that were never entered are absent.
         return any(activity.get("results") == {} for activity in self.activities)
 
     @property

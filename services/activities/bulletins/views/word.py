@@ -29,6 +29,8 @@ class BulletinDocument(OfficialDocument):
         """Put the name, the number and the issuer's line above the headline."""
         from docx.shared import Pt, RGBColor
 
+        # The font size at which the name fills 80% of a line. A Chinese character has a display
+        # width of 2, and is as wide as the font size.
         fitting = self._width / Pt(1) / (display_width(paper.masthead) / 2 * 1.25)
         size = int(min(_MASTHEAD_POINTS, fitting))
         name = self._add(paper.masthead, "Title")
@@ -93,7 +95,7 @@ class BulletinDocument(OfficialDocument):
             line = self._add_line(recipients, contributor)
             _add_borders(line, ["top", "bottom"], "000000", eighths=6)
             position = {
-                "w": str(self._width // Pt(0.05)),
+                "w": str(self._width // Pt(0.05)),  # in twentieths of a point
                 "wrap": "notBeside",
                 "hAnchor": "margin",
                 "vAnchor": "margin",

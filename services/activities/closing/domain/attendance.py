@@ -1,7 +1,16 @@
 """Complete one sign-up's attendance when its shift is ended, and restore it on an undo.
 
-Each interval that an ending writes keeps a trace of its earlier state. An undo publishes a new
-revision, so the ledger reverses its credit and edits nothing.
+An "ending" is an organiser's ending of shifts by hand. ``row`` is a sign-up, and an interval is one
+check-in with its check-out. A "tick" is a check-in that an organiser made by roll call.
+
+Each interval that an ending writes keeps a trace of its earlier state, under the key ``ending``.
+The trace's ``was`` decides what an undo does:
+
+open     the volunteer was still checked in: void the interval and reopen the check-in
+missing  the organiser added somebody who never checked in: void the interval
+closed   the volunteer had already checked out: restore the earlier times
+
+An undo publishes a new revision, so the ledger reverses its credit and edits nothing.
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -143,7 +152,8 @@ def complete_attendance(row: SignUp, times: Times | None, terms: Terms) -> Outco
 def spare_unrecorded(outcomes: Sequence[Outcome]) -> list[Outcome]:
     """Mark nobody absent at a shift without any recorded attendance, nor anyone whom a batch names.
 
-    An organiser may end a shift first and enter its paper sheet afterwards.
+    An organiser may end a shift first and enter its paper sheet afterwards, as a batch of
+    back-entries.
     """
     recorded_ids = list_recorded_shift_ids(outcomes)
     spared = []
@@ -221,7 +231,7 @@ def _start_for(row: SignUp, interval: Interval, terms: Terms) -> datetime | None
 
 
 def tick_delay(row: SignUp, interval: Interval, by: str) -> timedelta:
-    """Return how long after the start an organiser checked her in, if ``by`` may change that."""
+    """Return how long after the start a tick was made, or zero if ``by`` may not backdate it."""
     is_tick = interval["checked_in_by"] in ORGANISER_METHODS and not is_reversed(interval)
     if not is_tick or interval["void"] or row["volunteer_id"] == by:
         return timedelta()
@@ -307,10 +317,12 @@ def has_edits(row: SignUp, ending: Ending) -> bool:
 
 
 def _is_as_ended(interval: Interval, ending: Ending) -> bool:
+    """Return whether this ending wrote the interval, with no correction or reversal since."""
     trace = interval.get("ending")
     if not trace:
         return False
-    # Just after a restore, the voiding's own reversal is still the latest journal.
+    # Voiding the activity reverses its hours too. Just after the activity is restored, that
+    # reversal is still the latest ledger entry, and must not prevent the undo.
     is_struck = is_reversed(interval) and journal_number(interval) != trace.get("voiding_journal")
     if is_struck and not interval["void"]:
         return False
@@ -335,7 +347,8 @@ def _reopen(row: SignUp, interval: Interval, ending: Ending, terms: Terms) -> Op
     """Reopen a check-in under a new id.
 
     Undoing a colleague's ending must not add to the caller's own hours. Her own check-in is
-    therefore capped, and any other names her, in case it turns out to be hers.
+    therefore capped at the ending's check-out. Any other records her as ``reopened_by``, in case a
+    merge of duplicate profiles later shows it to be hers.
     """
     opened = required(interval["ending"]["opened"]).copy()
     opened["attendance_id"] = terms.new_id()

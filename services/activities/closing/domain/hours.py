@@ -1,6 +1,11 @@
 """Count the minutes that the ledger will credit for a person's sign-ups, and say what reduces them.
 
 Home visits and approved increases of a daily limit are known only to the ledger.
+
+A "claim" is one attendance as ``hour_counting`` takes it, with times in minutes since the epoch.
+Its ``start`` and ``end`` are clipped to the shift and its grace periods, and ``needed`` is the
+least attendance that earns anything. For example, 8:40 to 11:00 at a shift from 9:00 to 11:00
+without grace counts 120 minutes, with the adjustment ("outside", 20).
 """
 
 from collections.abc import Callable, Iterable

@@ -131,6 +131,10 @@ def _load(
 
 
 def _needs_share(activity: Activity, scope: rules.Scope, context: Context) -> bool:
+    """Return whether the shifts end early under rules that require attending a share of them.
+
+    Somebody who has already left may reach that share of the shorter shift, so is counted again.
+    """
     book = context.store.counting_rules.book() if scope.at < scope.planned_end else None
     days = {shift["start"].astimezone(context.zone).date() for shift in scope.shifts}
     return book is not None and any(
@@ -301,4 +305,5 @@ def publish_absences(*, context: Context) -> None:
 def _absence_notice(row: SignUp) -> Notice | None:
     if row["status"] != "no_show":  # attendance arrived later
         return None
+    # ``same_place`` tells consumers that an earlier event has already published this status.
     return Notice(NoShowMarked, {"same_place": row.get("is_absence_published", False)})

@@ -180,6 +180,7 @@ def _render(
     if activity["status"] in ("draft", "cancelled") or not activity["shifts"]:
         return _redirect_without_hours(activity, form)
     totals = context.store.organiser_queries.attendance_totals(key, context.clock())
+    # "stand" is the seconds for which the totals are cached, which is 0 below 1,000 people.
     if totals["stand"] and not form.sent and "all" not in request.args:
         return _show("closing/large.html", activity, form, totals=totals)
     try:

@@ -1,4 +1,9 @@
-"""Read the form that ends an activity. Only times that the organiser changed become edits."""
+"""Read the form that ends an activity. Only times that the organiser changed become edits.
+
+The time fields are ``at``, the end of the activity, and ``times.<sign-up id>.check_in_at`` or
+``check_out_at``. Each has two companions: ``<name>.was`` is its initial text, such as "23:50", and
+``<name>.shown`` is the full timestamp. Changing that text to "0:10" means the next day.
+"""
 
 import re
 from collections.abc import Mapping

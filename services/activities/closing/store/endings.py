@@ -31,7 +31,10 @@ class Endings:
     def list_expected(
         self, shift_ids: Iterable[str], limit: int, session: ClientSession | None = None
     ) -> list[SignUp]:
-        """Return the accepted and absent people of these shifts, by start time and name."""
+        """Return the accepted and absent people of these shifts, by start time and name.
+
+        A ``limit`` of 0 returns them all.
+        """
         query = {"shift_id": {"$in": list(shift_ids)}, "status": {"$in": list(EXPECTED)}}
         rows = self._rows.find(
             query, {"outbox": 0}, limit=limit, hint="roster_shift_id_status", session=session

@@ -1,4 +1,11 @@
-"""Each person's times and hours, before an ending or after it."""
+"""Each person's times and hours, before an ending or after it.
+
+An "ending" is an organiser's ending of shifts by hand, and an ``Outcome`` is one sign-up before and
+after it. Minutes that the ledger has credited are shown as stored; the others are calculated here.
+
+Hours are "held" while they cannot be credited: the volunteer's identity is not confirmed, or she is
+her "own witness", meaning that one of her own profiles recorded the attendance.
+"""
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence

@@ -136,7 +136,10 @@ def _enrol_learner(activity_id: str, volunteer_id: str, context: Context) -> Non
 
 
 def _place_learner(row: SignUp, mode: PlacementMode, bookings: Bookings) -> Placement | None:
-    """Allocate a place, and name a young child's guardian in ``row``. Return None without one."""
+    """Allocate a place, and name a young child's guardian in ``row``.
+
+    Return None if the child needs a guardian, and none is accepted or waitlisted for the lesson.
+    """
     guardian = find_guardian(row, "accepted", bookings)
     if guardian is None:
         mode = "waitlist" if mode == "first_come" else mode

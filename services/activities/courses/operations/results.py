@@ -3,6 +3,9 @@
 Results are recorded when the course ends, and again after attendance corrections. The office can
 revoke or reinstate a pass; its decision is copied to this service because a revoked pass no longer
 grants its qualification.
+
+A result is ``void`` if the learner has not passed. Such a result is stored only to replace an
+earlier one. Raising ``Hold`` makes the event consumer try again later.
 """
 
 from collections import defaultdict

@@ -83,7 +83,7 @@ class Person:
     remark: str
     children_along: int
     is_caller: bool
-    needs_check: bool  # whether she is the same woman as on the office's list
+    needs_check: bool  # staff should ask whether a second profile is also this volunteer's
     version: str = ""  # changes whenever the row does
 
     @property

@@ -1,4 +1,9 @@
-"""List a shift's pairs, and let one of its staff check a pair in the volunteers service."""
+"""Let a shift's staff check in person whether two profiles belong to one volunteer.
+
+A "pair" is a record on the office's list and the profile of somebody who claims to be that person.
+If either is on a shift, its staff can ask the volunteer. The volunteers service stores the answer;
+``open_check`` tells it to accept one from this member of staff for the next 15 minutes.
+"""
 
 from datetime import datetime, timedelta
 

@@ -39,7 +39,12 @@ class EntryDecision:
 
 @dataclass(frozen=True, slots=True)
 class AddPastedList:
-    """A request as EnterPeople. ``adults`` states that new people without an age are adults."""
+    """A request to add the people named in ``text``.
+
+    ``word`` records how they agreed, such as "by phone". ``adults`` states that new people without
+    an age are adults. ``here`` also checks everyone in, and ``over_places`` allows exceeding a
+    role's capacity.
+    """
 
     shift_id: str
     text: str

@@ -1,4 +1,4 @@
-"""The day's page and its actions.
+"""The day's page, on which staff take attendance for one shift, and its actions.
 
 With JavaScript, the page polls ``list`` and posts without reloading. The version at ``offline``
 names nobody, so the browser may cache it; its script fills it from the copy on the device.

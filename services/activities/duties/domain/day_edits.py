@@ -1,5 +1,8 @@
 """Carry a change of a duty over to one of its days.
 
+A duty (值班) repeats on set weekdays, and each of its days is stored as an activity. A day is
+"dropped" if the duty cancelled it, as for a holiday, and comes back once that cause has gone.
+
 A day follows only where it has the duty's usual value. Whatever staff set for that day alone is its
 *own*, and stays: a Tuesday that was moved to Wednesday, another address, or a third place.
 """
@@ -188,7 +191,7 @@ class _DayEditor:
         return {**duty, "starts_on": self.date.isoformat(), "ends_on": None}
 
     def close_remaining_shifts(self) -> ActivityChanges:
-        """On a day that has begun, only a closure counts: it cancels the shifts still to come."""
+        """Cancel a started day's coming shifts for a closure, or restore them if it is lifted."""
         is_closed = find_closure(self.change.new, self.date) is not None
         shifts = []
         for shift in self.day["shifts"]:
@@ -260,6 +263,7 @@ class _DayEditor:
         for role in shift["roles"]:
             places = role["places"]
             # Release 0.5 left the places of a full day as they were, which made them no own value.
+            # A day has the key "before", its undo snapshot, only once it has been edited.
             if "before" not in self.day:
                 places = self.before["places"]
             follows = self.follows(

@@ -83,6 +83,7 @@ def weekday_key(day: date) -> str:
 
 
 def is_in_period(duty: Duty, day: date) -> bool:
+    # Days are ISO texts, so "9999" sorts after every one and stands for no end.
     return duty["starts_on"] <= day.isoformat() <= (duty["ends_on"] or "9999")
 
 
@@ -102,6 +103,7 @@ def check_pattern(duty: Duty, today: date, longest_hours: int, zone: tzinfo) -> 
     """
     periods = sorted(period_on(today, shift, zone) for shift in duty["times"])
     for start, end in periods:
+        # 22:00-06:00 is a night shift, but 11:00-09:00 and 17:00-14:00 are taken as mistakes.
         is_reversed = end.date() > start.date() and (start.hour < 12 or end.hour >= 12)
         if is_reversed or end - start > timedelta(hours=longest_hours):
             raise DutyTimeUnlikely(

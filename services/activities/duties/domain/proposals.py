@@ -1,4 +1,9 @@
-"""Propose people for a month's free places: as in the month before, or by the solver."""
+"""Propose people for a month's free places: as in the month before, or by the solver.
+
+A "cell" is one role of one shift of a duty. Its ``slot`` is shared with its repeats in other weeks,
+such as every Monday morning. People with a "standing" assignment to a slot are not copied, because
+that assignment already gives them their weeks.
+"""
 
 from collections import defaultdict
 from datetime import date

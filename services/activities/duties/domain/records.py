@@ -1,4 +1,17 @@
-"""Types of a duty and its entries. Days are ISO dates and times are HH:MM, in local time."""
+"""Types of a duty and its entries. Days are ISO dates and times are HH:MM, in local time.
+
+A duty (值班) has shifts that repeat on set weekdays. Staff plan each month as a draft, and then
+confirm it. A "cell" is one role of one shift, and a "rota" is an office's own duty sheet that was
+imported. An entry says one of these things about a volunteer:
+
+member             she is one of the duty's people
+leave              she is away for some days
+standing           she takes the same shift every week or every other week
+addition, removal  the draft puts her into a cell, or takes her out
+unnamed            her name is left off the duty sheet
+listed             a rota says whether she attended a past shift
+imported           a rota's addition or removal of her was confirmed
+"""
 
 from datetime import datetime
 from typing import Literal, TypedDict

@@ -1,4 +1,12 @@
-"""Turn the days that a rota writes into dates."""
+"""Turn the days that a rota writes into dates.
+
+A "rota" is an office's own duty sheet that was imported. A ``Slot`` is what it says about when
+somebody serves: a day (``first``), a range (to ``last``) or weekdays, with any year, months and
+week from the headings. An unknown year or month is 0. For example, "Monday" under the title "May"
+means every Monday in May.
+
+``ask`` returns the answer that staff gave to a question, and raises NotPlaced until there is one.
+"""
 
 from collections.abc import Sequence
 from contextlib import suppress
@@ -43,6 +51,7 @@ class Calendar:
             return day
         if ask(self._rota, "weekday", "", (BY_DATE, BY_WEEKDAY)) == BY_DATE:
             return day
+        # Take the nearest such weekday, up to three days before or after.
         return day + timedelta(days=(slot.weekdays[0] - day.weekday() + 3) % 7 - 3)
 
     def can_move_here(self, slot: Slot) -> bool:
@@ -77,10 +86,11 @@ class Calendar:
             is_stated = slot.is_weekly or slot.months or slot.year
             answer = ALL if is_stated else ask(self._rota, "week", "", [ALL, *options])
             return days if answer == ALL else _list_week(date.fromisoformat(answer))
-        if not slot.week:  # 单周
+        if not slot.week:  # alternate weeks, such as 单周 (odd weeks): ask which comes first
             answer = ask(self._rota, "week", slot.week_label, options[:2], about=str(month))
             return [day for day in days if (day - date.fromisoformat(answer)).days // 7 % 2 == 0]
         label = self._first_week.week_label
+        # "Week 1" (第1周) needs no question only in a named month that starts on a Monday.
         answer = options[0]
         if not (
             label[0] == "第" and self._first_week.week == 1 and slot.months and month == mondays[0]

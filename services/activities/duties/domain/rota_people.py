@@ -1,4 +1,11 @@
-"""Decide whom a rota's name means. A similar name is never matched, only offered."""
+"""Decide whom a rota's name means. A similar name is never matched, only offered.
+
+A "rota" is an office's own duty sheet that was imported, and a "turn" is one name in it with its
+days and shifts. The turn's ``hint`` tells namesakes apart: a village, or the last digits of a phone
+or volunteer number. For example, the hint 1234 chooses the 王芳 whose phone ends in 1234.
+
+``ask`` returns the answer that staff gave to a question, and raises NotPlaced until there is one.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -54,7 +61,7 @@ class RotaPeople:
         volunteer_id = None if key in self._rota["answers"] else self._find(turn, namesakes)
         if volunteer_id is None:
             answer = ask(self._rota, "person", turn.name, list(namesakes), about=about)
-            if answer not in self._chosen:  # she has left since
+            if answer not in self._chosen:  # the chosen volunteer has left since
                 raise NotPlaced(Issue("person", turn.name, (*namesakes, SKIP), key))
             return self._chosen[answer]
         return volunteer_id

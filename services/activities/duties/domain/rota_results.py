@@ -1,4 +1,12 @@
-"""Find the entries that an imported rota added to its month, and those that can be undone."""
+"""Find the entries that an imported rota added to its month, and those that can be undone.
+
+A "rota" is an office's own duty sheet. A "cell" is one role of one shift, a "seat" is one person in
+it, and an entry is a stored planning record.
+
+For a coming shift, the import drafts an "addition" or a "removal". Once staff confirm it, its kind
+becomes "imported", and ``change`` keeps the earlier kind. For a past shift, the import adds an
+entry of the kind "listed", whose ``listing`` is "listed" too if the rota says that the person came.
+"""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -46,6 +54,7 @@ def sort_entries(rota_id: str, month: Month) -> Result:
         elif not cell.is_open:
             result.kept += [entry] * (entry["change"] != "removal")
         elif bool(seat and seat.state == "confirmed") == (entry["change"] == "addition"):
+            # The change still holds: an added person has the seat, or a removed one does not.
             result.notified.append(entry)
     return result
 

@@ -1,4 +1,12 @@
-"""An imported rota: its turns as they were read, the answers given, and what is still open."""
+"""An imported rota: its turns as they were read, the answers given, and what is still open.
+
+A "rota" is an office's own duty sheet or message. A "turn" is one name in it, and the turn's "slot"
+is its days and shifts, as in "4 May, morning, Wang Li". To "place" a turn is to put that person
+into the matching "cells" of the duty's month, each being one role of one shift.
+
+A turn that cannot be placed has an ``Issue``: a question for staff, or a note that only explains.
+For a date in another month, the answer HERE means this month after all, and THERE the other one.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -72,7 +80,7 @@ class StoredTurn(TypedDict):
     slot: StoredSlot
     is_off: bool
     role: Role
-    done: list[str]  # the cells that have her, by this import or already before it
+    done: list[str]  # ids of the cells that have this person, by this import or before it
 
 
 class Rota(TypedDict):

@@ -2,6 +2,10 @@
 
 Mei has the second Tuesday. She takes leave on it, and Lan covers for her. The usual person of that
 shift is Mei, so copying the month gives it to her and not to Lan.
+
+A "cell" is one role of one shift, and a "seat" is one person in it. The cells of one ``slot`` are
+weekly repeats, such as every Tuesday morning. A "regular" serves in that slot in a week when nobody
+is absent, and is therefore never taken for cover.
 """
 
 from collections import defaultdict
@@ -17,7 +21,7 @@ Absences = dict[str, datetime | None]
 
 
 def list_usual_people(month: Month) -> dict[Cell, list[str]]:
-    """Return each cell's usual people. Standing assignments draft theirs without a copy."""
+    """Return each cell's usual people. Leave out those with a standing (recurring) assignment."""
     by_slot: dict[str, list[Cell]] = defaultdict(list)
     for cell in month.cells:
         by_slot[cell.slot].append(cell)
@@ -65,6 +69,7 @@ def _absent_since(
 ) -> datetime | None:
     if leave := month.find_leave(volunteer_id, cell):
         return leave["at"]
+    # Somebody who was confirmed together with the absent person is a colleague, and not cover.
     return row["signed_up_at"] + _SAME_CONFIRMATION if row else None
 
 

@@ -1,4 +1,4 @@
-"""Find the people to offer for a cell, by name, pinyin or number."""
+"""Find the people to offer for a cell (one role of a duty's shift), by name, pinyin or number."""
 
 from dataclasses import dataclass
 
@@ -28,9 +28,10 @@ class CellCandidate:
 def list_choices(
     month: Month, cell: Cell, text: str, by: Identity, *, context: Context
 ) -> list[CellCandidate]:
-    """Return the duty's people, the most suitable first, and then others of the caller's.
+    """Return the duty's people, the most suitable first, and record that in the access log.
 
-    Whether one of the others is free shows only when she is chosen.
+    A search ``text`` also finds other volunteers of the caller's organisations. Whether one of
+    those is free shows only when she is chosen.
     """
     store = context.store.duties
     seated = [seat.volunteer_id for seat in cell.seats]
