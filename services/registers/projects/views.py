@@ -48,7 +48,10 @@ class BudgetUsage(NamedTuple):
 def budget_usage(
     project: Record, numbers: list[ProjectResult], context: Context
 ) -> list[BudgetUsage]:
-    """Return the usage of each budget line, or [] if the budget has no lines."""
+    """Return the usage of each budget line, or [] if the budget has no lines.
+
+    ``numbers`` comes from ``project_results``, whose last two are the aid given and the expenses.
+    """
     lines = budget_lines(project)
     if not lines:
         return []

@@ -1,6 +1,9 @@
 """Send reminders about unscheduled plan items, approaching deadlines and unused venues.
 
 Each recipient gets one message per type and deadline, covering all their records.
+
+A record's ``reminded`` holds the date that the last reminder was about, not the day it was sent:
+the deadline, or a venue's last use. A postponed deadline therefore gets a new reminder.
 """
 
 from collections import defaultdict
@@ -112,6 +115,7 @@ def _titles(records: list[tuple[Document, str]]) -> list[str]:
 def _remind(
     case_type: CaseType, records: list[tuple[Document, str]], event: OutboxEntry, context: Context
 ) -> None:
+    """Mark all the records as reminded, and publish the one event through the first of them."""
     dates = {record["_id"]: day for record, day in records}
 
     def mark(change: CaseChange) -> None:

@@ -75,6 +75,7 @@ class Replicas(volunteers.Replicas):
             row["_id"]: row
             for row in self.within(office["path"] for office in offices.values())
             for parents in [
+                # Every parent that it has had: in "/county/town/village/", index -3 is the town.
                 {state["path"].split("/")[-3] for state in row.get("states", {}).values()}
             ]
             if len(parents) > 1 and parents & merged.keys()

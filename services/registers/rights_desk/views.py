@@ -79,6 +79,8 @@ def notification_of(case: CaseRecord, submitted_at: datetime, context: Context) 
 
     While alerts work, the answer and its timing are the same with and without danger, because an
     abuser may hold the receipt.
+
+    The receipt is the code with which the sender of an online request looks up its status.
     """
     alerts = alerts_with_delivery(case, context) if case.get("alerted_at") else []
     sms = {alert["sms"] for alert in alerts}

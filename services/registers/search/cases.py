@@ -118,6 +118,7 @@ def _find_by_number(number: CaseNumber, user: Identity, context: Context) -> Ite
         if prefix and number.prefix in ("", prefix) and user.has(case_type.policy.read_role):
             where = {"number": {"$in": number.candidates(prefix)}}
             cases = CaseRepository(case_type, context)
+            # SYSTEM only skips types without a match. The hits are read with the user's access.
             if not cases.exists(where, by=SYSTEM):
                 continue
             page = cases.page(

@@ -1,4 +1,8 @@
-"""The collections of the registers service, by the people and organisations they name."""
+"""The collections of the registers service, by the people and organisations they name.
+
+Data downloads, erasure, profile merges and organisation moves work from this *inventory*.
+shared/storage/inventory.py defines every option.
+"""
 
 from dataclasses import replace
 
@@ -8,6 +12,7 @@ from services.registers.custom_registers.store import erasure as custom_erasure
 from shared.storage.inventory import Inventory, Personal, derived, located
 from shared.storage.powers import Power
 
+# Fields that a volunteer's data download leaves out.
 _ABOUT_THE_FAMILY = (
     *("family_id", "village_id", "organisation_id", "organisation_path", "has_children"),
     *("guardian_consent", "visitors", "regrants", "_encrypted", "_lookups", "_retention"),
@@ -58,6 +63,7 @@ _POWERS = (
 )
 
 INVENTORY = Inventory(
+    # A power is a field whose person (the holder) may open or change other people's data.
     powers=_POWERS,
     not_powers=(
         *("places.keeper_id", "tasks.owner_id"),  # they get reminders, and no access
@@ -66,6 +72,9 @@ INVENTORY = Inventory(
         *("help_requests.excluded_people.person_id", "incidents.excluded_people.person_id"),
         "visit_pauses.excluded_people.person_id",
     ),
+    # Documents about a person. After erasure, "pseudonymous" ones remain for totals and audits.
+    # With on_merge="stay", a profile merge does not move them by itself. Downloads omit ``derived``
+    # ones.
     personal=(
         Personal(
             "lines",
@@ -164,6 +173,7 @@ INVENTORY = Inventory(
         custom_erasure.erase_volunteer,
     ),
     rebuilds={"custom_rows": custom_erasure.renew_digest},
+    # Records that only name staff or hold free text. Erasure removes contact details from it.
     office=(
         "sole_decisions",
         "activities",
@@ -183,6 +193,7 @@ INVENTORY = Inventory(
         "reports",
         *("office_notices", "returns"),
     ),
+    # Erasure never reads these.
     exempt=(
         "award_objections",  # encrypted, and linked to no account
         *("case_accesses", "case_counters", "case_releases"),
@@ -198,6 +209,8 @@ INVENTORY = Inventory(
         "held_sums",
         "throttles",
     ),
+    # When an organisation moves: "rewrite" the stored path, "lookup" the organisation by id,
+    # "replicate" from events, run "custom" code, or "stay" as a record of the past.
     located=(
         *located("custom", "published_powers"),  # published again when it differs
         *located("rewrite", "applications", "calls", "expenses", "places", "projects", "tasks"),
@@ -221,6 +234,7 @@ INVENTORY = Inventory(
         *("case_files.chunks", "case_files.files", "case_files.pending"),
     ),
     move_steps=(awards_store.reassign_reviews,),
+    # The Move out export includes these, and omits those in ``left_behind``.
     moved_out=(
         "custom_rows",
         *("committee_contacts", "monitored_indicators", "venue_types"),

@@ -1,4 +1,7 @@
-"""All tasks of the registers service, and the desk's own as the fragment of earlier releases."""
+"""The registers service's tasks for the Today page.
+
+/registers/parts/desk-work serves only the rights desk's tasks, for pages of earlier releases.
+"""
 
 from collections.abc import Iterator
 from functools import partial

@@ -1,4 +1,9 @@
-"""Calls for projects and grant applications (申报). Signing an approved one starts a project."""
+"""Calls for projects and grant applications (申报). Signing an approved one starts a project.
+
+A *call* offers funding, and the issuing organisation and those below it apply. Pages call an
+application a *proposal*. ``yuan`` is its whole budget and ``own_yuan`` its match funding, so 10,000
+and 2,000 request a grant of 8,000. The stored state "judged" means approved.
+"""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
@@ -156,6 +161,7 @@ def _grant_conditions(
     try:
         granted_with(call, application)
     except MoreThanGiven as refusal:
+        # Too little funding is only a warning at approval, but blocks signing.
         yield Unmet(refusal, blocks=application["status"] == "judged")
 
 

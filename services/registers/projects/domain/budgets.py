@@ -1,6 +1,9 @@
 """Project budgets: their lines (科目), total and own funds, as entered or pasted.
 
 Every number in a pasted budget must be an amount, or clearly part of a name.
+
+For example, "场地 3000；讲师 500x4；合计 5000" gives {"场地": 3000, "讲师": 2000}. The total is
+only checked. "场地约3000" is refused, because the amount is not exact.
 """
 
 import re
@@ -23,6 +26,7 @@ _LEGACY_ITEM = re.compile(
 
 _NUMERALS = "零一二两三四五六七八九十百千万壹贰叁肆伍陆柒捌玖拾佰仟萬"
 _QUANTITY_UNITS = "|".join((*COUNTERS, "天", "个月", "小时", "课时"))
+# Punctuation between items, but not the comma in 3,000 or anything inside brackets.
 _BETWEEN_ITEMS = re.compile(
     r"(?:[；;。]|(?<!\d)[,，]|[,，](?!\d{3})|(?<=[\d元万千百块])、)(?![^(（]*[)）])"
 )
@@ -31,6 +35,7 @@ _HEADER = re.compile(
     r"(预算|(预算)?金额|amount) ?([(（](元|yuan)[)）])?",
     re.I,
 )
+# The name of a total, such as 合计. The group "partial" is a subtotal: 小计, 场地合计.
 _TOTAL = re.compile(
     r"(以上|预算|经费|费用|金额|项目)?(合计|总计|共计|总共|一共|共|总额度?|总金额|总预算|总费用|总经费)"
     r"(金额|费用|经费)?|(grand)?total(cost|budget|amount)?|sum|(?P<partial>.*(小计|合计|subtotal))",
@@ -43,6 +48,7 @@ _NUMBER_IN_NAME = re.compile(
     rf"|(?<![\d.])\d+ ?(?:{_QUANTITY_UNITS})$"  # 宣传册100份
     r"|(?i:phase|day|week|room|part) \d\d?\b"
 )
+# A name that puts its amount in doubt: it has another number, or words such as 约, 每人 or 美元.
 _UNCLEAR_NAME = re.compile(
     rf"\d|[{_NUMERALS}](?:[元块]|[十百千万佰仟](?:\W|$))|[{_NUMERALS}][到至或]$"
     r"|[负减]$|^其中|^of which"
@@ -152,6 +158,7 @@ def read_budget(text: str) -> dict[str, int]:
     for number, item in items:
         name, yuan = _read_item(item, number)
         total = _TOTAL.fullmatch(re.sub(r"[\W\d]", "", _NOTE.sub("", strip_list_marker(name))))
+        # A lone total, or a subtotal with no items before it, counts as an item.
         if not total or len(items) == 1 or (total["partial"] and not subtotal):
             budget[name] = budget.get(name, 0) + yuan
             subtotal += 0 if total else yuan

@@ -1,4 +1,8 @@
-"""Rules for projects and calls: dates, result figures, grant limits and the own funding share."""
+"""Rules for projects and calls: dates, result figures, grant limits and the own funding share.
+
+A *call* invites applications for funding, with the deadlines ``apply_by``, ``judge_by`` (review)
+and ``sign_by``. The errors named "…Turned" mean that dates are out of order.
+"""
 
 from collections.abc import Mapping
 from datetime import date, timedelta

@@ -6,6 +6,11 @@ last round of messages. ``alerted_ids`` are the people whose alert has not ended
 loses nothing.
 
 To escalate is to alert the desk of the next higher organisation.
+
+A *desk* is the coordinators appointed to handle an organisation's confidential cases. A case's
+*chain* is its handling desk and those above it. For example, a request that reports violence alerts
+the town's desk. If nobody acknowledges within ``alert_minutes``, the town is alerted again, and so
+is the county.
 """
 
 from collections.abc import Callable, Collection, Iterable, Sequence
@@ -124,6 +129,8 @@ class Alerts:
         if actor_acknowledges:
             _acknowledge(change)
         answered = alerts.keys() - waiting_desk_ids(record)
+        # ``alerted_at`` starts the timer of ALERT_DEADLINE, and None stops it. The slice is the
+        # highest of the first recipients, and the desks above it.
         if not is_urgent(record) or any(
             desk.id in answered for desk in chain[len(self.recipients(chain)) - 1 :]
         ):
@@ -266,7 +273,7 @@ def reported_cases(
 ) -> CasePage:
     """List the cases that the user entered and is not excluded from. The user may not read them.
 
-    A relative may hold her phone, so it shows only the cases that she may still have to call about.
+    A relative may hold the phone, so without a full password sign-in only recent cases are listed.
     """
     person = context.store.desks.person(user.volunteer_id)
     if user.provisional or user.proof == "staff" or not person.is_active:
@@ -337,6 +344,7 @@ def _escalation_chain(record: Record, tree: DeskTree) -> list[Desk]:
 
 
 def _next_sequence(change: CaseChange) -> int:
+    """Increment the case's event counter, and return the new value."""
     sequence: int = change.record.get("alert_sequence", 0) + 1
     change.record["alert_sequence"] = sequence
     return sequence
@@ -364,6 +372,11 @@ def _alerted_ids(record: Record, tree: DeskTree) -> set[str]:
 
 
 def _is_paused_by_flood(change: CaseChange, desk: Desk) -> bool:
+    """Count an alert about a request in triage, and return whether to hold it back.
+
+    Online requests await triage if too many came from one network. For these, a desk is alerted
+    once per FLOOD_PAUSE.
+    """
     throttles = change.context.store.throttles
     return bool(
         change.record["status"] == "triage"

@@ -2,6 +2,10 @@
 
 The federation must promptly report each one to higher levels, state its position and act
 (三个及时).
+
+An incident is a report of harm to a woman or child. It goes at once to every *desk* (the
+coordinators who handle an organisation's confidential cases) from the nearest up to the county's,
+and each must acknowledge it.
 """
 
 from dataclasses import replace
@@ -130,6 +134,7 @@ def _assess(change: CaseChange) -> None:
 def _on_save(change: CaseChange) -> None:
     record = change.record
     if record["status"] in _UNFINISHED:
+        # Reporting an incident does not acknowledge it, even if a desk member reports it.
         alerted_ids = ALERTS.update(change, actor_acknowledges=bool(change.before))
         announce_work(change, URL, is_finished=False, alerted_ids=alerted_ids)
     else:

@@ -2,6 +2,11 @@
 
 The access rules already ignore a lapsed seat or invitation; ending it here records that and
 notifies the desk.
+
+A *desk* is the coordinators who handle an organisation's confidential cases. A *seat* is one
+appointment to it, which *lapses* when the member stops being an active coordinator. An *invitation*
+gives an outside adviser access to one case. A *waiver* lets a coordinator decide alone where there
+is no second one. ``keep_from`` is a case's free text on who must not know of it.
 """
 
 from collections import defaultdict
@@ -77,6 +82,7 @@ def _seat_conditions(
 def _confirm(change: CaseChange) -> None:
     change.context.store.desks.lock(change.record["organisation_id"], change.session)
     for case_type in desk_types():
+        # The first of these fields is ``keep_from``.
         if EXCLUSION_FIELDS[0] in case_type.fields:
             exclude_where_named(change, case_type)
 
@@ -336,6 +342,7 @@ def exclude_before_renaming(states: Sequence[Record], context: Context) -> None:
     if not (names := _changing_names(states, context)):
         return
     for case_type in desk_types():
+        # Lists disclose an encrypted field only if ``list_fields`` names it.
         cases = CaseRepository(replace(case_type, list_fields=("keep_from",)), context)
         for case in cases.iterate({"has_keep_from": True, "locked_at": None}, by=SYSTEM):
             text = case.get("keep_from") or ""

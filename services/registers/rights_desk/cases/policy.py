@@ -2,6 +2,10 @@
 
 The desk's members and invited advisers read a case. The desk above sees its progress and can open
 it with a reason. An excluded person sees nothing. No role gives access by itself.
+
+A *desk* is the coordinators appointed to handle an organisation's confidential cases. If it has no
+members left, the desk above *inherits* its cases. A caller's ``holder_id`` is their id, or None if
+the session may not open other people's data, as after a sign-in by SMS code.
 """
 
 from collections import defaultdict
@@ -33,6 +37,7 @@ def own_desks(user: Identity, context: Context, tree: DeskTree | None = None) ->
 
 def exclusion_filters(person: Person) -> list[Filter]:
     """Match the cases that exclude a person, as ``Person.is_excluded`` does."""
+    # A former organisation or account counts only for cases recorded before the tie ended.
     former: dict[datetime, list[str]] = defaultdict(list)
     for key, until in sorted(person.former_ties):
         former[until].append(key)
@@ -100,7 +105,8 @@ class DeskPolicy(Policy):
             if caller.identity:
                 raise ActionNotAllowed
         elif name in ("take_over", "decline_hand_over"):
-            receiver = record.get("offered_to") or record["organisation_id"]  # the latter: a retry
+            # When an acceptance is retried, the offer is gone and the receiver has the case.
+            receiver = record.get("offered_to") or record["organisation_id"]
             if all(desk.id != receiver for desk in self.desks(caller)):
                 raise ActionNotAllowed
         elif name not in self.reader_transitions:

@@ -3,7 +3,11 @@
 An exclusion hides a case from a person or organisation for good. An adviser is an outsider, such as
 a lawyer, who is invited to one case until a set date.
 
-The exclusions of these cases, its sources, apply to the pause too, including those added later.
+``keep_from`` is free text on who must not know. Members and advisers named in it are excluded.
+
+A *pause* suspends a volunteer's pairings after an allegation. The requests and incidents that
+concern the volunteer are its *sources*. Their exclusions apply to the pause too, including those
+added later.
 """
 
 from collections.abc import Iterable
@@ -178,6 +182,8 @@ def route_case(change: CaseChange) -> Desk:
     """Apply the exclusions, and move the case up if its desk has no eligible member.
 
     Raises NoDesk, ExclusionPermanent.
+
+    Also removes excluded advisers, and links the case to the pauses of those whom it concerns.
     """
     record = change.record
     store = change.context.store
@@ -229,6 +235,7 @@ def exclude_where_named(appointment: CaseChange, case_type: CaseType) -> None:
 
     A locked case's text cannot be read, so it counts as naming them: they could unlock it.
     """
+    # Lists disclose an encrypted field only if ``list_fields`` names it.
     listing = replace(case_type, list_fields=("keep_from",))
     cases = CaseRepository.joining(appointment, listing)
     member = appointment.context.store.desks.person(appointment.record["volunteer_id"])
@@ -316,6 +323,7 @@ def _offer(change: CaseChange) -> None:
     receiver = change.context.store.desks.tree().by_id.get(change.values["to_id"])
     if receiver is None or receiver.id == sender.id or not receiver.eligible_ids(change.record):
         raise errors.DeskCannotReceive(field="to_id")
+    # Without the person's consent, a case may go only to a desk above.
     if change.values["basis"] != "consent" and not sender.path.startswith(receiver.path):
         raise errors.ConsentNeeded(field="basis")
     change.record["offered_to"] = receiver.id

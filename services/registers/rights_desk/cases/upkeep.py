@@ -1,7 +1,9 @@
 """Background work for desks: alerts, announcements, inherited cases, digests and account changes.
 
-It inherits the cases that no member of the desk below may read. The digest is a message with the
-counts of a member's pending work.
+A *desk* is the coordinators who handle an organisation's confidential cases. It *inherits* the
+cases that no member of the desk below may read. The *digest* is a daily message with the counts of
+a member's pending work. During a *flood* of online requests from one network, messages about them
+are paused (see announcements.py).
 """
 
 from collections import Counter
@@ -141,6 +143,7 @@ def report_account_changes(events: Iterable[Event], *, context: Context) -> None
         person_id = event["data"]["volunteer_id"]
         recipients: set[str] = set()
         for desk in tree.of_member(person_id):
+            # A sole member has no colleague to notify, so notify the desk above.
             witness = desk if len(desk.members) > 1 else tree.above(desk) or desk
             recipients.update(witness.eligible_ids())
         for case_type in desk_types():
@@ -164,6 +167,7 @@ def desk_types() -> list[CaseType]:
 def _move_unattended(cases: CaseRepository, tree: DeskTree) -> None:
     """Pass cases to the desk above if their own desk has no member who may read them."""
     for desk in filter(tree.above, tree.by_id.values()):
+        # Match the cases that exclude every member. For a desk without members, that is all.
         conditions: list[Filter] = [{"$or": exclusion_filters(member)} for member in desk.members]
         where = {"$and": [{"organisation_id": desk.id}, *conditions]}
         # Counting first lets the exclusion indexes answer, which a sorted query might not use.

@@ -6,6 +6,10 @@ above its organisation, that has a member who is not excluded from it.
 
 A tie lasts until a time, or is ``CURRENT``. An exclusion applies to every tie that had not ended
 when the case was recorded, so nobody escapes it by leaving, and joining later is covered too.
+
+A *tie* connects a person with an account of theirs, or with an organisation where they belong or
+hold a role. For example, a coordinator who left a village in June is barred from a case of May that
+excludes the village, but not from one of July.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -19,6 +23,7 @@ from shared.refusal import Conflict
 CaseRecord = Mapping[str, Any]
 
 CURRENT = datetime.max.replace(tzinfo=UTC)
+# The earliest instant: as a start it means "since always", and as a last occurrence "never".
 ALWAYS = NEVER = datetime.min.replace(tzinfo=UTC)
 Ties = dict[str, datetime]
 """The end of each tie, by the id of the account or organisation."""

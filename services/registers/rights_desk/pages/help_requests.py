@@ -236,7 +236,7 @@ class HelpRequestPages(CasePages):
         )
 
     def _with_same_phone(self, case: CaseView) -> list[CaseView]:
-        """List the caller's other requests, as far as the user may read them."""
+        """List the other requests with this phone number, as far as the user may read them."""
         return self.cases.find_related(
             case["_id"], "phone", by=current(), limit=_MAX_EARLIER_REQUESTS
         )

@@ -4,6 +4,11 @@ desk_members  a case per appointment: volunteer_id, organisation_id, status; ``a
               confirmation; ``make_head``: when the member was last made head; ``set_contact``: the
               desk's public phone and hours as this member entered them (the latest count);
               ``notices``: the keys of the latest notices, on a person's first appointment
+
+A *seat* is a confirmed appointment. It has *lapsed* if the member has lost the coordinator's role
+since. A *tie* connects a person with an account or organisation, now or until some time, and
+decides which exclusions apply to them (see domain/desks.py). A notice's key is the day of a digest
+or the id of an event, and prevents sending that message twice.
 """
 
 from collections import defaultdict
@@ -165,6 +170,7 @@ class Desks:
             yield seat, None if has_lapsed else person
 
     def _people(self, ids: Collection[str], accounts: Accounts) -> dict[str, Person]:
+        """Build people with their ties: to accounts, organisations and their ancestors."""
         query = {"volunteer_id": {"$in": [*accounts.rows]}, "active": {"$ne": None}}
         offices = defaultdict(list, {key: memberships(row) for key, row in accounts.rows.items()})
         for seat in self._appointments.find(query, _SEAT_FIELDS):

@@ -65,6 +65,7 @@ def list_care_tasks(by: Identity, *, context: Context) -> Iterator[Task]:
                 overdue_ids.append(family["_id"])
             return _visit_task(family)
 
+        # Must come first: it fills ``overdue_ids``, so that a family is not listed twice.
         yield from list_case_tasks(VISIT, families, due, visit_task, by=by, order="due")
         # A pairing is its helper's task, and the coordinator's only once it is overdue.
         overdue = {**local, "next_due": {"$lte": now}, "family_id": {"$nin": overdue_ids}}

@@ -60,6 +60,7 @@ def _type_tasks(case_type: CaseType, own: list[str], by: Identity, context: Cont
         "next_due": {"$lte": now},
     }
     filters = [overdue, *(where for where, _ in queries)]
+    # SYSTEM only finds the queries worth running. The cases are read with the member's access.
     has_overdue, *has_matches = cases.exist_each(filters, by=SYSTEM)
     pages = [
         cases.page(by=by, where=where, order=order, limit=_MAX_CASES)
@@ -74,6 +75,7 @@ def _type_tasks(case_type: CaseType, own: list[str], by: Identity, context: Cont
     }
     urgent = sum(task.urgency == "urgent" for task in tasks.values())
     is_capped = any(page["next_cursor"] for page in pages)
+    # Raise the usual limit so that all urgent tasks fit.
     listed = kind.shorten(tasks.values(), max(urgent, MAX_PER_KIND), is_capped=is_capped)
     if has_overdue:
         label = Bilingual(f"其他单位逾期的{zh}", f"{en} overdue at other desks")

@@ -1,4 +1,10 @@
-"""Import and export venues. A venue is identified by its organisation, type, name and address."""
+"""Import and export venues. A venue is identified by its organisation, type, name and address.
+
+The *keeper* is the person in charge. A shelter's address is *withheld*: it is never stored.
+``since`` is the day from which a venue counts, and ``since_period`` the date as stated, if that is
+no full day. "2016" gives 2016-12-31 and "2016"; a blank cell gives today and "" (unknown).
+``model_since`` dates the recognition as a model venue in the same way.
+"""
 
 import json
 import re
@@ -255,6 +261,7 @@ class PlaceImporter(RegisterImporter):
         log = ChangeLog(job, self._context.store.database, session)
         for venue in records:
             values = {name: venue[name] for name in _FIELDS}
+            # The dates are not form fields, so a creation hook writes them into the record.
             dates = {name: venue[name] for name in venue.keys() - values.keys()}
             backdated = replace(PLACES, on_create=partial(_backdate, dates))
             created = CaseRepository(backdated, self._context, session).create(

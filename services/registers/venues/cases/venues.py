@@ -1,4 +1,9 @@
-"""Venues (阵地) where activities are held: women's and children's centres, service stations."""
+"""Venues (阵地) where activities are held: women's and children's centres, service stations.
+
+The code calls a venue a *place*. A shelter's address is *withheld*: a placeholder is stored
+instead. ``level`` is the level at which a venue is recognised as a model. ``model_of`` repeats the
+level that ``model_since`` dates, so that a change of level restarts the date.
+"""
 
 from services.registers.case_forms.cases.options import (
     OFFICE_RECORD,
@@ -88,7 +93,8 @@ def _apply_type(change: CaseChange) -> None:
         if has_address:
             raise domain.ShelterUnconfirmed(field="address")
         store.erase_earlier_locations(database, record["_id"], change.session)
-        change.before = {**before, **domain.LOCATION_FIELDS}  # this edit's entry quotes it
+        # This edit's history entry stores the previous values, so remove the location there too.
+        change.before = {**before, **domain.LOCATION_FIELDS}
     record |= domain.LOCATION_FIELDS
 
 

@@ -1,4 +1,10 @@
-"""Assemble a work report's sections and paragraphs. The ``prose`` package has their wording."""
+"""Assemble a work report's sections and paragraphs. The ``prose`` package has their wording.
+
+``Material`` holds the records to write about. A paragraph's text is a list of *pieces*: literal
+text and references to figures. Each *chapter* of the work plan that names a *theme*, such as
+家庭教育 but not 时间安排, becomes a section. ``turn`` is a paragraph's index, which varies its
+phrasing.
+"""
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -73,6 +79,7 @@ class Draft:
 
     def paragraphs(self) -> list[DraftParagraph]:
         """Return the paragraphs in order. One with nothing to report has no pieces."""
+        # Writing records the figures already stated, so each call starts with an empty set.
         writer = replace(self._writer, stated=set())
         body = [*self._body(writer)]
         has_body = self._edits.has_own_text or any(map(self._edits.final_text, body))

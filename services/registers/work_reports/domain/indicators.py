@@ -1,4 +1,9 @@
-"""The work report's sentence for the indicators that no other sentence states."""
+"""The work report's sentence for the indicators that no other sentence states.
+
+For example, an office's own indicator 美丽庭院, in 户, gets the clause 美丽庭院{}户. In such a
+template, {} marks the number and [s] or [person|people] an English plural, so ``NO_MARKUP``
+replaces these brackets in names. A *suppressed* value is hidden because it could identify people.
+"""
 
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
@@ -54,6 +59,7 @@ class Wording(NamedTuple):
 
     @property
     def templates(self) -> Words:
+        # On bytes, isalnum and isalpha accept only ASCII. On str, they accept Chinese too.
         before = " " * self.zh[-1:].encode().isalnum()  # Latin words must not touch the number
         after = " " * self.zh_unit[:1].encode().isalpha()
         return f"{self.zh}{before}{{}}{after}{self.zh_unit}", f"{self.en} {{}}{self.en_unit}"

@@ -6,6 +6,10 @@
 <activity>.sessions, .guests           an activity that the report names
 <category>.sessions, .guests           all activities of a category, also those in the plan
 classes.courses, .learners             the sessions that were classes
+
+A *live* figure is referred to by its name, and gets its current value when the text is rendered.
+For example, "held.guests" is the people reached by all sessions, and "held.guests.before" the same
+for last year.
 """
 
 from collections import Counter
@@ -251,6 +255,7 @@ def target_facts(item: PlanItem, subject: Words) -> dict[str, Fact]:
         target = progress.target
         for name, zh, number in (
             ("goal", "目标", Number(progress.wanted, target.unit)),
+            # Multiplying by a bool includes this entry only for a target in an indicator.
             *[("reached", "", Number(progress.reached, target.unit))] * bool(progress.indicator),
             ("rate", "完成率", Number(progress.percent, "%")),
             ("remaining", "尚差", Number(_remaining(progress), target.unit)),

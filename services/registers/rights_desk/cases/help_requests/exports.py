@@ -171,6 +171,8 @@ def _steps(
     history: Sequence[HistoryEntry], fields: Sequence[CaseField], names: Names, context: Context
 ) -> Iterator[Section]:
     """Yield the steps, their corrections, and the earlier wording of what was edited."""
+    # The headings of the entries printed in full, by sequence number. Only corrections of these are
+    # printed, so that a correction cannot reveal text that the record leaves out.
     quoted: dict[int | None, str] = {}
     for entry in history:
         time = local_time(entry.at, context)

@@ -1,10 +1,12 @@
 """Submit a request for help without signing in, check its progress, and recognise a resent form.
 
-It is stored only as a keyed hash, which is the case's id.
+The sender gets a *receipt*: a 16-digit code with which to read replies and add messages. The
+receipt is stored only as a keyed hash, which is the case's id. Whoever enters it is its *holder*.
 
-Someone else may be using the device by then, so the result must not be shown twice. Yet a sender
-whose response was lost needs it. The result page therefore reports that it has arrived, through
-the URL of its style sheet, which needs neither JavaScript nor a cookie.
+A browser resends a form on Back or Reload. Someone else may be using the device by then, so the
+result must not be shown twice. Yet a sender whose response was lost needs it. The result page
+therefore reports that it has arrived, through the URL of its style sheet, which needs neither
+JavaScript nor a cookie.
 """
 
 import hmac
@@ -88,6 +90,7 @@ class Progress(NamedTuple):
 def destinations(context: Context) -> Destinations:
     """Offer desks from the county upward. A lower desk qualifies only if none is above it."""
     tree = context.store.desks.tree()
+    # Two are enough to tell whether there is exactly one county.
     counties = context.store.copies.county_paths(limit=2)
     if not context.store.data_keys.available:
         return Destinations([], None)
@@ -153,6 +156,7 @@ class Receipts:
             self._throttles.hit(key, self._context.clock(), _HOUR).hits
             > self._context.settings.help_hourly_limit
         ):
+            # The request is still stored, but starts in triage.
             values["flood"] = True
         try:
             self._cases.create(values, by=holder, case_id=holder.credential)
@@ -171,6 +175,7 @@ class Receipts:
         return desk
 
     def _principal_for(self, receipt: str) -> Anonymous:
+        # A record's id has 24 hexadecimal digits.
         return Anonymous(self._cases.keyed_hash("receipt", receipt)[:24])
 
     def _find_by_receipt(self, text: str) -> tuple[Anonymous, CaseView]:
@@ -179,7 +184,9 @@ class Receipts:
             raise ReceiptUnreadable(field="receipt")
         key = self._cases.keyed_hash("lookups", self._network)
         holder = self._principal_for(receipt)
+        # Count every attempt, and refund a correct one below.
         self._enforce_rate_limit(key, _MAX_WRONG_RECEIPTS, _LOCKOUT)
+        # No filter is needed: the access policy shows a holder only the receipt's own case.
         case = self._cases.find_one({}, by=holder)
         if case is None:
             raise ReceiptUnknown(field="receipt")
@@ -215,7 +222,10 @@ class Resends:
         return self._throttles.has_hit(token, self._context.clock(), _MEMORY)
 
     def was_refused_earlier(self) -> bool:
-        """Count a refusal of the current command, for browsers that load no style sheets."""
+        """Record a refusal of the current command; return whether its first was over 20 s ago.
+
+        That tells a resent form from a double tap, also in browsers that load no style sheets.
+        """
         key = self._hash("refused", command_id())
         now = self._context.clock()
         return now - self._throttles.hit(key, now, _MEMORY).since > _DOUBLE_TAP

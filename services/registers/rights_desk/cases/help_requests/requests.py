@@ -1,6 +1,11 @@
 """The case type for requests for help: calls to the 12338 hotline, visits, letters, petitions.
 
-Other staff cannot read a request.
+A request is handled by a *desk*: the coordinators appointed for it in one organisation. No staff
+role gives access by itself (see ../policy.py).
+
+``reportable`` means that the present fields require a police report by law. It sets
+``police_required``, which a member can also set, and which only a transition clears. ``flood``
+marks an online request that was one of too many from the same network.
 """
 
 from dataclasses import replace
@@ -163,7 +168,7 @@ def _statistics_facts(record: Record) -> list[Fact]:
 def assess_danger(change: CaseChange) -> None:
     """Flag danger, a child's involvement and the duty to report to the police.
 
-    The flags stay set if an edit later removes the danger.
+    ``was_dangerous``, ``involves_child`` and ``police_required`` stay set after later edits.
     """
     record = change.record
     record["was_dangerous"] = record.get("was_dangerous") or is_dangerous(record)

@@ -1,6 +1,11 @@
 """The states, transitions and deadlines of a help request.
 
 The periods for petitions are those of 信访工作条例, articles 23 and 34 to 36.
+
+The usual course is open, accepted, answered and, after a follow-up, closed. A *petition* is a
+request that needs a written decision. Once it is accepted, the statutory deadline "decision"
+replaces the internal one, "target". ``answered_on`` is the day of the answer, and ``decided_on``
+that of the answer or of the latest review decision. The input ``body`` names an outside agency.
 """
 
 from dataclasses import replace
@@ -54,7 +59,10 @@ _IN_PROGRESS = ("accepted", "referred")
 
 
 def checked_day(change: CaseChange, name: str, first: str, last: str | None = None) -> str:
-    """Return the date input ``name``, by default today, if it is from ``first`` to today."""
+    """Return the date input ``name``, by default today.
+
+    Raises DateOutOfOrder unless it lies from ``first`` to ``last``, which also defaults to today.
+    """
     today = change.today.isoformat()
     day: str = change.values.get(name) or today
     if not first <= day <= (last or today):
@@ -109,6 +117,7 @@ def _record_referral_reply(change: CaseChange) -> None:
         raise errors.NoSuchReferral(field="body")
     awaited.remove(change.values["body"])
     if awaited:
+        # Override the transition's target while other agencies have yet to reply.
         change.record["status"] = "referred"
 
 

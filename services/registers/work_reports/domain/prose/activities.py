@@ -2,6 +2,9 @@
 
 3月，我会主办的“义诊”活动在礼堂举行，镇卫生院协办，服务群众300人次。
 In March, 村妇联 held “义诊” at 礼堂 together with 镇卫生院, reaching 300 people.
+
+``paragraph`` is the name of a plan item's, project's or category's paragraph. ``turn`` picks among
+equivalent phrasings, so that neighbouring sentences differ. "guests" are the people reached.
 """
 
 from calendar import month_name

@@ -23,6 +23,7 @@ def opening_paragraphs(writer: Writer, *, has_body: bool) -> list[DraftParagraph
         served = prefix(writer.t("", "In all, "), served)
     else:
         served = prefix(_period(writer), served)
+    # ``last`` is one of the two lists, so appending changes that paragraph.
     if has_body and (last := served or held):
         last.append(writer.t("现将有关情况总结如下。", ""))
     elif has_body:

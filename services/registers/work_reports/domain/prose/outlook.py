@@ -36,7 +36,10 @@ _GOALS = {
 
 
 def outlook_paragraphs(writer: Writer, customised: Collection[str]) -> Iterator[DraftParagraph]:
-    """Write the themes first, and then the items of a schedule as an addition."""
+    """Write the themes first, and then the items of a schedule as an addition.
+
+    ``customised`` names the paragraphs that the author has changed. Their items are not regrouped.
+    """
     groups: dict[str, list[PlanItem]] = {}
     titles = {}
     for item in writer.material.next_plan:

@@ -3,6 +3,9 @@
 开展助老行动。累计开展活动2场，受益384人次。活动场次完成年度目标的66.7%。3月，……
 Under “助老行动”, the federation held 2 sessions and reached 384 people. The result was 66.7% of
 the annual target for sessions held. In March, …
+
+``turn`` is the item's index, which picks among equivalent phrasings. A *class* is training that was
+recorded as an ordinary activity. "guests" are the people reached.
 """
 
 import re
@@ -86,6 +89,7 @@ def target_wording(writer: Writer, item: PlanItem, progress: Progress) -> Wordin
 
 
 def _is_completed_without_figures(writer: Writer, item: PlanItem) -> bool:
+    # 1 for January to June, 2 for July to December.
     half_of_deadline = (item.last_month + 5) // 6
     return item.is_done and not item.targets and writer.material.half in (None, half_of_deadline)
 

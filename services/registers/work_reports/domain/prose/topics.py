@@ -1,6 +1,10 @@
 """The paragraphs on the registers: rights and welfare, organisations, other work and honours.
 
 ``themes.py`` decides which topics share a paragraph, and ``statements.py`` has their words.
+
+A *topic* is a group of figures, such as "help". A *statement* words some of them as one sentence,
+and its *link* is the opening that joins it to the sentence before, such as 同时. A *lead* is the
+short Chinese phrase that heads a paragraph.
 """
 
 from collections import Counter
@@ -21,7 +25,10 @@ from shared.parsing.numbers import PERCENT
 def topic_paragraphs(
     writer: Writer, changed: Collection[str], kept_sections: Collection[str] = ()
 ) -> Iterator[DraftParagraph]:
-    """Write the paragraphs. A section's only paragraph needs no lead after its heading."""
+    """Write the paragraphs. A section's only paragraph needs no lead after its heading.
+
+    The ``changed`` paragraphs and ``kept_sections`` are not regrouped, so the author's edits apply.
+    """
     reportable = {topic: _reportable_clauses(writer, topic) for topic in THEME_OF}
     figures = {topic: len(clauses) for topic, clauses in reportable.items()}
     groups = group_topics(figures, changed, kept_sections)

@@ -69,6 +69,7 @@ class Writer:
         *others, last = [part for part in parts if part] or [[]]
         if not (self.is_english and others):
             return join([*others, last], joint)
+        # A part is a list of pieces, so this finds a nested series, but no "and" inside a name.
         is_nested = any(" and " in part for part in (*others, last))
         return [*join(others, ", "), ", and " if is_nested else " and ", *last]
 
@@ -124,6 +125,7 @@ def quote(title: str) -> str:
 
 
 def rotate(phrasings: Sequence[str], turn: int) -> str:
+    """Pick a phrasing by a running index, so that consecutive texts are worded differently."""
     return phrasings[turn % len(phrasings)]
 
 
