@@ -1,11 +1,9 @@
 """Edit a work report's sentences, sections and photos, submit it, and withdraw it.
 
-The report keeps its own copy of each photo. Submitting freezes its content under ``sent``.
-
-The stored report holds edited wording in ``texts``, and the names of added and excluded sentences
-in ``own`` and ``left``.
-
-The snapshot is stored under ``sent``.
+The text is generated from statistics, so a draft stores only the coordinator's changes: edited
+wording in ``texts``, the names of added sentences in ``own``, and those of sentences left out in
+``left``. The report keeps its own copy of each photo. Submitting stores a snapshot of the content
+under ``sent``. store.py lists all the keys.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -45,7 +43,7 @@ MAX_PHOTOS = 12
 _LONGEST_SIDE = 1400
 
 SUBMISSION_LISTENERS: list[Callable[[Document, Context, ClientSession], None]] = []
-"""Higher features' steps in the transaction that submits or withdraws a report."""
+"""Callbacks of other features, run in the transaction that submits or withdraws a report."""
 
 
 class EditableReport(Protocol):
@@ -101,9 +99,11 @@ def write_report(
         if bool(record["sent"]) is not sent:
             raise ReportSent
         change(record, session)
+        # Keep the last eight command ids, as ``push_command_id`` does, for ``is_retry``.
         record["commands"] = [*record["commands"], *command_id_field().get("commands", ())][-8:]
         report.context.store.reports.save(record, session)
         if bool(record["sent"]) is not sent:
+            # The change has just submitted or withdrawn the report.
             for listener in SUBMISSION_LISTENERS:
                 listener(record, report.context, session)
         return record

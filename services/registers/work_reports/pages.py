@@ -142,14 +142,16 @@ def pages(context: Context) -> Pages:
 
 
 def default_period(today: date) -> tuple[int, int | None]:
-    """Return the default (year, half): last year until February, the first half until August, then
-    this year.
+    """Return the (year, half) to open by default. A half of None is the whole year.
+
+    Until February that is last year, until August this year's first half, and then this year.
     """
     year = year_in_review(today)
     return year, 1 if year == today.year and today.month <= 8 else None
 
 
 def _submitted_form(report: Report) -> Form:
+    """Return the posted one of the page's many forms, with the current values that it edits."""
     name = request.form.get("name")
     kind = request.form.get("form", "")
     if kind == "layout":
@@ -349,7 +351,11 @@ def _sentence_view(
     unclear: list[UnclearYear],
     before: dict[str, Number],
 ) -> JsonDict:
-    """Prepare a paragraph for the page, with its figures' sources and its warnings."""
+    """Prepare a paragraph for the page, with its figures' sources and its warnings.
+
+    ``before`` holds last year's values by figure name. In the result, ``unknown`` lists the typed
+    placeholders that match no figure.
+    """
     figures = {
         figure["name"]: _figure_view(
             figure, clauses.get(figure["name"]), before.get(figure["name"]), report

@@ -14,6 +14,11 @@ layout  the typed title, addressee, signature and date, and the chosen annexes
 photos  [{photo_id, caption, file}], with the images in the service's attachment store
 sent   None, or the submitted snapshot: {at, by, sentences, paper, months, organisations}
 commands  recent command ids, for idempotency
+
+``Items`` reads the *fact rows* behind the statistics. In a session's row, ``ids`` holds the
+activity's id first, and then the ids that it is linked to, such as a plan item's. An activity that
+also counts as a course has an extra course row of kind LOGGED. The parameters ``held``, ``match``,
+``sessions`` and ``attendances`` are MongoDB filters for the report's rows.
 """
 
 from collections.abc import Collection, Iterable
@@ -117,7 +122,11 @@ class AwardWon(NamedTuple):
 
 
 class Among(NamedTuple):
-    """The activities not yet ``seen`` that have one of ``links``, or none but one of ``kinds``."""
+    """A restriction of ``largest_rows``, which always skips the activity ids in ``seen``.
+
+    Without ``kinds``, it selects activities linked to one of ``links``. With ``kinds``, it selects
+    activities of those categories that are linked to none of ``links``.
+    """
 
     links: list[str]
     kinds: list[str]
@@ -218,6 +227,7 @@ class Items:
             {"$match": {**attendances, "ids": {"$in": [*activity_ids]}}},
             {"$project": {"activity": {"$first": "$ids"}, "team": "$ids"}},
             {"$unwind": {"path": "$team", "includeArrayIndex": "index"}},
+            # Position 0 is the activity's own id.
             {"$match": {"index": {"$gt": 0}}},
             {"$group": {"_id": {"activity": "$activity", "team": "$team"}, "rows": {"$sum": 1}}},
             {"$sort": {"rows": -1, "_id": 1}},

@@ -3,7 +3,7 @@
 A *topic* is the figures of one sentence template, like ``homes``. A *theme* is the topics that
 belong in one paragraph. A paragraph's name lists the topics that it states, like
 ``homes-places``, so an edit replaces exactly what its author saw. A topic that gets its first
-figure later is written beside her text instead of being lost behind it.
+figure later is written beside the edited text instead of being hidden by it.
 
 Sections that would have a single line share one paragraph under "Other work", whose name says so:
 ``other-places-indicators``.

@@ -2,6 +2,11 @@
 
 Each clause has a name, Chinese and English wording, a unit and the figure (statistic) that fills it
 in. ``prose/statements.py`` has its words in the report's paragraphs.
+
+For example, HELD reads "12 sessions held" when the figure of its first clause, ``held.sessions``,
+is 12. In a wording, {} stands for the number, and "[s]" or "[person|people]" agrees with it. A
+clause's optional sixth argument is the Chinese separator before it. A sentence's optional third
+argument is the Chinese and English text before its first clause.
 """
 
 from collections.abc import Iterable
@@ -18,7 +23,13 @@ from services.registers.work_reports.domain.sentences import Clause, Sentence
 
 
 def _figure(what: str, aggregate: str = "rows", timing: str = "in", **filters: str) -> Figure:
-    """Define a statistic that applies ``aggregate`` to records of type ``what``."""
+    """Define a statistic that applies ``aggregate`` to records of type ``what``.
+
+    ``aggregate`` is "rows" (a count), "sum:<field>" or "different:<field>" (a distinct count).
+    ``timing`` is "in" (dated within the period) or "standing" (valid on its last day). The filter
+    ``ids`` selects the rows linked to one id, such as a plan item's. The type "presence" is
+    volunteers' attendance, and the field "fen" is money in hundredths of a yuan.
+    """
     return Figure(aggregate, {"what": what, **filters}, timing)
 
 

@@ -1,4 +1,8 @@
-"""The tables annexed to a work report on paper, under the headings that offices use."""
+"""The tables annexed to a work report on paper, under the headings that offices use.
+
+Labels are (Chinese, English) pairs, so ``label[english]`` picks one with a bool. Likewise, ``[cell]
+* compared`` adds last year's column only if that year has data.
+"""
 
 from calendar import month_name
 from collections.abc import Iterable, Iterator, Sequence
@@ -152,6 +156,7 @@ def _amounts(
 
 
 def _in_order_of_text(names: Iterable[str], paper: Paper) -> list[str]:
+    """Order figure names by their first mention in the text. Unmentioned ones come last."""
     paragraphs = (row for section in paper["sections"] for row in section["paragraphs"])
     stated = (figure["name"] for row in paragraphs for figure in row["figures"])
     wanted = [*names]
@@ -178,7 +183,7 @@ def _breakdown(
 
 
 def _earlier(report: Report) -> Words:
-    """Head last year's values, which cover the whole period even while this one is running."""
+    """Return the heading for last year's values, which always cover the whole period."""
     if report.has_ended:
         return ("上年同期", "Last year")
     return {

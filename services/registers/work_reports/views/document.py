@@ -94,6 +94,7 @@ def photo_of(report: Report, photo_id: str) -> bytes:
 
 
 def _build(report: Report, language: str, sections: list[Section], day: str) -> Paper:
+    """Add the title, addressee, signature and date. The default addressee is the parent."""
     typed = report.record["layout"]
     home = report.organisation
     parent_id = organisation_id_of(home["path"].removesuffix(f"{home['_id']}/"))
@@ -152,6 +153,7 @@ def by_organisation(report: Report) -> list[JsonDict]:
             key = group["_id"]["organisation_id"]
             _add_sessions(totals[key][when], group)
             if key != root:
+                # The root's sum covers its whole subtree. Subtract each child to leave its own.
                 _add_sessions(totals[root][when], group, -1)
         counts = store.series.of_units(year, root, units, names=_SERVICE_COUNTS)
         for key, series in counts.units.items():

@@ -1,4 +1,17 @@
-"""Find the activities that a report may name, without reading all the others."""
+"""Find the activities that a report may name, without reading all the others.
+
+The paragraph of a plan item, project or category names up to MAX_ACTIVITIES examples: the
+activities that reached the most people.
+
+- A *link* is the id of something that an activity belongs to. A statistics row's ``ids`` holds the
+  activity's own id and then its links.
+- An activity's *owners* are the plan items and projects that it counts towards. Without any, it is
+  an example for its category (``kind``).
+- A *group* (``Sums``) is the total of several rows, with what they share under ``_id``.
+
+For example, if the 300 largest sessions all belong to one plan item, they fill only that item's
+paragraph. ``candidate_ids`` then queries again for the paragraphs that still lack examples.
+"""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
@@ -23,7 +36,10 @@ _ROWS_AT_ONCE = 300
 
 @dataclass(frozen=True)
 class Examples:
-    """``linked_ids`` maps each plan item and project to the ids whose activities count for it."""
+    """The search for one report's example activities.
+
+    ``linked_ids`` maps each plan item and project to the ids whose activities count for it.
+    """
 
     scope: FigureScope
     linked_ids: Mapping[str, set[str]]
@@ -44,6 +60,7 @@ class Examples:
 
     @cached_property
     def held(self) -> list[Sums]:
+        """Return the totals of the sessions and courses that have ended."""
         return _without_classes(
             group for what in SCHEDULED_TYPES for group in self.scope.held(what)
         )
@@ -66,6 +83,7 @@ class Examples:
         for sign, groups in ((1, self.held), (-1, self._linked)):
             for group in groups:
                 counts[group["_id"]["kind"]] += sign * group[field]
+        # Unary plus drops the counts that are zero or negative.
         return +counts
 
     def candidate_ids(self) -> set[str]:
@@ -95,6 +113,7 @@ class Examples:
             ]
 
     def _list_lacking(self, found: Counter[str], seen: list[str]) -> list[Among]:
+        """Build the queries for the owners and main categories that have too few examples."""
         links = {
             link
             for group in self.planned
@@ -111,4 +130,5 @@ class Examples:
 
 
 def _without_classes(groups: Iterable[Sums]) -> list[Sums]:
+    """Drop the extra course rows of activities that also count as courses."""
     return [group for group in groups if group["_id"]["kind"] != LOGGED]

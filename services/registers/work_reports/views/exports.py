@@ -49,11 +49,13 @@ _EXPORTED_COLUMNS = COLUMNS | {"guests": ("服务群众人次", "Guests")}
 """The breakdown headings in downloads, which programs rely on."""
 
 _WRAPPED = {"text_wrap": True, "valign": "vcenter"}
+# Chart geometry in pixels. The tallest bar reaches from y = _AXIS up to y = _TOP.
 _WIDTH = 1500
 _HEIGHT = 700
 _TOP = 110
 _AXIS = 630
 _MARGIN = 20
+# The grey of each series, from 0 (black) to 255 (white).
 _TONES = (70, 190)
 
 _CHARTS = {
@@ -63,7 +65,7 @@ _CHARTS = {
 
 
 def tables_of(report: Report, language: str) -> Iterator[Table]:
-    """Yield the Excel sheets of figure sources, months and organisations, as programs know them.
+    """Yield the Excel sheets of figure sources, months and organisations, in a stable layout.
 
     Each includes the previous year's values if there are any.
     """
@@ -119,7 +121,9 @@ def bar_chart(labels: Sequence[str], series: Mapping[str, Sequence[float]]) -> b
     width = min(slot * 0.9, 110 * len(series)) / len(series)
     values = [value for row in series.values() for value in row]
     widest = max(font.getlength(format_number(value)) for value in values)
+    # Shrink the values' font until the widest one fits above its bar.
     small = font.font_variant(size=min(26, 30 * width / widest))
+    # Pillow's text anchors: "lm" is left and middle, "ms" is centred on the baseline.
     for order, ((name, row), tone) in enumerate(zip(series.items(), _TONES, strict=False)):
         key = _MARGIN + 180 * order
         draw.rectangle((key, 15, key + 30, 45), tone)

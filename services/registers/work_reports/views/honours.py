@@ -25,12 +25,14 @@ def load_honours(scope: FigureScope) -> list[Honour]:
 
 def load_awards(scope: FigureScope) -> dict[str, list[Honour]]:
     """Return the results of award rounds, by the topic that counts them."""
+    # An award row's id begins with the id of its nomination.
     rows = {row["_id"].partition("-")[0]: row for row in _latest_rows(scope, "award")}
     awards: dict[str, list[Honour]] = defaultdict(list)
     for key, won in scope.context.store.items.awards_won(rows).items():
         kind = rows[key]["kind"]
         names = (won.winner,) if won.winner else ()
         award = Honour(key, won.title, "", rows[key]["level"], 1, kind, names)
+        # "posts" is the topic of the model workplace awards (巾帼文明岗).
         awards["posts" if kind == "workplace" else "awards"].append(award)
     return {topic: _by_title(own) for topic, own in awards.items()}
 

@@ -1,4 +1,14 @@
-"""Load the records for a work report's draft, in a fixed number of queries."""
+"""Load the records for a work report's draft, in a fixed number of queries.
+
+- The *material* is what the text describes: plan items, projects, honours and activities.
+- A *fact* is a live figure that the text can contain, named like ``<activity id>.guests``. *Guests*
+  are the people whom an activity reached.
+- A *highlight* is an activity that a paragraph names as an example; see examples.py.
+- A *class* is an activity that also counts as a course. Its course rows have the kind LOGGED.
+- A *former* plan item or project has left the report, but edited text still refers to it. For
+  example, a coordinator rewords an item's paragraph and then cancels the item. The item is still
+  loaded, so that the figures in that paragraph keep their values.
+"""
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping, Sequence
@@ -99,6 +109,7 @@ class MaterialLoader:
             class_sessions=Counter(
                 key
                 for row in self._planned_classes()
+                # Repeating the list counts each owner once per session.
                 for key in self._examples.owners(row["ids"]) * row["sessions"]
             ),
             duty_shifts=self._duty_shifts(),
@@ -230,7 +241,10 @@ class MaterialLoader:
         return min(self.scope.context.today, after)
 
     def _is_due(self, item: Document) -> bool:
-        """Check whether an item's result is final. It may have been completed after June."""
+        """Check whether an item's result is final: its last day has passed, or it is done.
+
+        A first-half report ignores "done", because the item may have been completed after June.
+        """
         return last_day(item) < self._cut_off or (item["status"] == "done" and self.half != 1)
 
     def _progress(self) -> dict[tuple[str, str], Progress]:
@@ -390,4 +404,5 @@ def _plan_order(item: Document) -> tuple[float, str]:
 
 
 def _category_name(kind: str) -> str:
+    """Return the name of the paragraph about one category of activities."""
     return "activities-" + id_from(kind)

@@ -2,6 +2,15 @@
 
 A paragraph expands the sentence of the same name, or joins the sentences that its name lists.
 Edited text replaces both the paragraph and those sentences.
+
+A *sentence* is a template from domain/yearly.py, such as ``held``. Its *figures* are statistics
+with names like ``held.sessions``. Text is a list of *pieces*, each either plain text or a reference
+to a figure, so the numbers stay live after an edit. A *fact* is a figure's value with its labels,
+its source and the URL of the rows behind it (``lines``).
+
+``Report.record`` holds the coordinator's changes: ``texts`` (edited wording), ``own`` (added
+paragraphs), ``left`` (paragraphs left out), ``placed`` (paragraphs moved to another section) and
+``sent`` (the submitted snapshot).
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -102,6 +111,7 @@ class Report:
 
     @cached_property
     def _records(self) -> MaterialLoader:
+        """Build the loader, telling it the ids that the edited text refers to."""
         store = self.context.store
         home = self.organisation["_id"]
         figures = {
@@ -255,6 +265,7 @@ class Report:
 
     @cached_property
     def _sections(self) -> dict[str, list[Section]]:
+        """Return the cache that ``live_sections`` fills, by language."""
         return {}
 
     def _render_sections(self, language: str) -> list[Section]:
@@ -470,7 +481,7 @@ class Report:
 
     def _with_current_value(self, figure: JsonDict) -> JsonDict:
         if figure.get("from_cases") and not self.scope.handles_cases:
-            return {**figure, "now": figure["value"]}  # only the desk knows the current value
+            return {**figure, "now": figure["value"]}  # only the rights desk sees it change
         now = self._values.get(figure["name"])
         return {**figure, "now": now.value if now else None}
 
