@@ -1,4 +1,13 @@
-"""The rules for whom an invitation may be sent to, its status, and its errors."""
+"""The rules for whom an invitation may be sent to, its status, and its errors.
+
+An invitation is a link and a PIN with which a volunteer whom staff entered sets her first password.
+The account is then *provisional* until her identity is confirmed in person, because the inviter
+could have used the link too.
+
+An invitation is "locked" after too many wrong PINs. It is "void" if its conditions no longer hold:
+for example, the inviter lost her role, or another profile was merged into the invited one. An
+account's ``generation`` is a number that rises whenever the account may have changed hands.
+"""
 
 from datetime import date, datetime
 from typing import Literal
@@ -79,7 +88,8 @@ class AccountConfirmed(Conflict):
 def find_obstacle(person: Volunteer, today: date, *, is_protected: bool) -> Refusal | None:
     """Return why the person cannot be invited, if there is a reason.
 
-    ``is_protected`` tells that she holds a power, or that a record merged into hers had a password.
+    ``is_protected`` means that the person has access to other people's data, or that a record
+    merged into this one had a password.
     """
     if person.get("merged_into"):
         return AlreadyMerged(number=person["number"])
@@ -113,7 +123,7 @@ def get_status(
 
 
 def _is_same_record(person: Volunteer, invitation: AccountInvitation) -> bool:
-    """Return whether the record has neither changed hands nor taken in another's shifts."""
+    """Return whether the record's generation and merge history are as when it was invited."""
     return (
         person.get("generation", 0) == invitation["generation"]
         and len(person.get("merge_history", ())) == invitation["merge_steps"]

@@ -142,6 +142,7 @@ class PersonalData:
 
     def occurs_in(self, password: str) -> bool:
         """Return whether the full name, the birth date or eight digits of a number occur."""
+        # Measured in UTF-8 bytes, so two Chinese characters count as six letters.
         names = [name for name in self._full_names() if len(name.encode()) >= _CERTAIN_LETTERS]
         dates = [text for text in self._dates() if len(text) >= _CERTAIN_DIGITS]
         texts = (_compact(password), _compact(_normalise(password).translate(_LOOKALIKES)))
@@ -149,7 +150,11 @@ class PersonalData:
         return any(part in text for part in parts for text in texts)
 
     def remainder(self, password: str) -> str | None:
-        """Return the letters and digits left without personal parts, or None if there are none."""
+        """Return the letters and digits that are left once the personal parts are removed.
+
+        None means that the password has no personal part, and "" that it has nothing else. For
+        someone born in 1985, "tulip1985" leaves "tulip".
+        """
         names = self._name_parts()
         # A short syllable counts only as a word of its own: "li" in "li1985", but not in "lilies".
         rest = re.sub(
@@ -190,6 +195,7 @@ class PersonalData:
         return {"".join(words) for words in self._orders()}
 
     def _name_parts(self) -> set[str]:
+        """Return the forms of the name, such as "li", "xiaomei", "lixm", "lxm" and "lili"."""
         parts = self._full_names()
         for first, *others in self._orders():
             initials = "".join(word[0] for word in others)
@@ -208,6 +214,7 @@ class PersonalData:
         return texts
 
     def _digit_runs(self, size: int) -> Iterator[str]:
+        """Yield every run of ``size`` characters in the numbers, forwards and backwards."""
         for number in map(_compact, self.numbers):
             for text in (number, number[::-1]):
                 yield from (text[start : start + size] for start in range(len(text) - size + 1))

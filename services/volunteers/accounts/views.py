@@ -1,4 +1,9 @@
-"""A user's active sessions and recent sign-in attempts, and how her account gets confirmed."""
+"""A user's active sessions and recent sign-in attempts, and how her account gets confirmed.
+
+After a step such as a password reset, a coordinator *confirms* in person that the account is in its
+owner's hands. That may need the *check number*, six digits that only a session with the present
+password can see. See people/domain/evidence.py.
+"""
 
 from datetime import datetime
 from typing import Any, TypedDict

@@ -62,11 +62,16 @@ def status_of(key: ApiKey, now: datetime) -> Status:
 
 
 def is_due_for_renewal(key: ApiKey, now: datetime) -> bool:
+    # ``expires_at`` is the midnight after the key's last day.
     return key["expires_at"] - timedelta(days=1) - now <= RENEWAL
 
 
 def find_void_cause(key: ApiKey, creator: Volunteer, organisation: Organisation) -> Cause | None:
-    """Return why the key is void, if it is. Regaining a role or an account revives nothing."""
+    """Return why the key must be revoked, or None if it may stay.
+
+    The cause is "organisation" if that is closed. It is "creator" if the creator no longer
+    administers it, or was suspended or left since creating the key, even if reinstated later.
+    """
     if organisation["status"] != "active":
         return "organisation"
     since = key["created_at"]
@@ -74,7 +79,7 @@ def find_void_cause(key: ApiKey, creator: Volunteer, organisation: Organisation)
         step["step"] == "taken" and step["role"] == "administrator" and step["at"] > since
         for step in roles.history(creator)
     )
-    # Ids, because the paths in grants follow a move only later.
+    # Compare ids: after an organisation moves, the paths in grants are updated with a delay.
     is_administrator = any(
         grant["role"] == "administrator"
         and f"/{grant['organisation_id']}/" in organisation["path"]

@@ -1,4 +1,16 @@
-"""Rules for recognising a claimant's record, and for when a code is enough to claim it."""
+"""Rules for recognising a claimant's record, and for when a code is enough to claim it.
+
+A *record* is a profile that staff entered or imported, and whose owner has set no password. A
+*claim* says that it belongs to someone who registers, the *claimant*. If she registered with the
+record's ID document, she has no account yet and takes the record over. Otherwise the record is
+merged into her new *account*.
+
+For example, an office imports 王兰 with a phone number, and 王兰 later registers with the same name
+and number. That files a claim with the evidence "phone". An SMS code or a coordinator settles it.
+
+A *pair* is a claim that a shift's staff can *check*, by asking the volunteer in person. A *walk-in*
+is someone whom an organiser entered on site.
+"""
 
 from collections.abc import Sequence
 from datetime import date, datetime, timedelta
@@ -144,6 +156,7 @@ def find_evidence(record: Volunteer, account: Volunteer) -> Evidence | None:
         return None
     if record["phone"] and record["phone"] == account["phone"]:
         return "phone"
+    # An ancestor's path sorts first, so this tests whether one organisation contains the other.
     upper, lower = sorted((record["organisation_path"], account["organisation_path"]))
     is_plausible = lower.startswith(upper) and not has_conflict(record, account)
     return "organisation" if is_plausible and not has_document(record) else None

@@ -1,6 +1,9 @@
 """The ``claims`` collection; its fields are in claims/domain.py.
 
 A claim holds no organisation path: lists and access use the current ones of its two profiles.
+
+Those are the *record*, which staff entered, and the claimant's own *account*. A claim is
+*unpublished* from each change until a job has updated the record's ``claimant_ids``.
 """
 
 from collections.abc import Mapping, Sequence
@@ -68,6 +71,7 @@ class Claims:
             if normalise_name(row["name"]) == normalise_name(account["name"])
             and (why := find_evidence(row, account))
         ]
+        # Once a record matches by phone, namesakes with a different phone are left out.
         has_phone_match = any(why == "phone" for _, why in matches)
         claims = [
             new_claim(id_from("claim", row["_id"], key), row["_id"], key, why, at)
@@ -76,7 +80,7 @@ class Claims:
         ]
         for claim in sorted(claims, key=lambda row: row["evidence"] != "phone")[:MAX_CANDIDATES]:
             self.add(claim)
-            # The claim that closed it has been undone.
+            # A rival claim may have closed this one. The record is unclaimed again, so reopen it.
             reopen = {"$set": {"status": "pending", "check": None, "is_published": False}}
             self._rows.update_one({"_id": claim["_id"], "status": "closed"}, reopen)
 
@@ -173,6 +177,7 @@ class Claims:
         return sorted({row["record_id"] for row in rows})
 
     def list_paired_record_ids(self) -> list[str]:
+        # Every id sorts after "", so this matches the lists that are not empty.
         return self._people.collection.distinct("_id", {"claimant_ids": {"$gt": ""}})
 
     def mark_published(self, record_id: str, session: ClientSession) -> None:

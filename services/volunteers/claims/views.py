@@ -1,4 +1,8 @@
-"""Describe claims to coordinators: as a list of names, or one with both its sides."""
+"""Describe claims to coordinators: as a list of names, or one with both its sides.
+
+The sides are the *record*, a profile that staff entered or imported, and the *claimant*, who has
+registered and may be the same person.
+"""
 
 from datetime import datetime
 from typing import TypedDict, cast

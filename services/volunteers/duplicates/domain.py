@@ -158,7 +158,11 @@ def check_merge(duplicate: Volunteer, survivor: Volunteer, *, leads_team: bool) 
 
 
 def chain_changes(person: Volunteer, chain: Sequence[str]) -> VolunteerChanges:
-    """Return the fields that mark a profile as merged into those in ``chain``, nearest first."""
+    """Return the fields that mark a profile as merged into those in ``chain``, nearest first.
+
+    If A was merged into B and then B into C, A's ``merge_chain`` is [B, C] and its ``merged_into``
+    is C. ``merge_targets`` keeps every id that was ever in the chain, even after an undo.
+    """
     return {
         "merged_into": chain[-1] if chain else None,
         "merge_chain": list(chain),

@@ -2,6 +2,11 @@
 
 Each is one transaction that writes both records, so concurrent merges conflict and the later one is
 checked again. The other services follow the published states (shared/replicas/merges.py).
+
+The *duplicate* is merged into the *survivor*. If A was merged into B and then B into C, A's
+``merge_chain`` is [B, C], its ``merged_into`` is C, and C's ``merged_ids`` holds A and B. A *claim*
+is a merge of a profile that staff entered into its owner's account. A *power* is any access to
+other people's data. A *waiver* lets a coordinator without colleagues decide about her own profile.
 """
 
 from collections.abc import Sequence
@@ -67,7 +72,7 @@ def merge_volunteers(
 ) -> Volunteer:
     """Merge a duplicate, and any records merged into it, into the survivor; return the duplicate.
 
-    ``phone_checked`` is None for a program written before that question existed.
+    ``phone_checked`` of None skips the check of differing phones, for older API clients.
     Raises OutOfScope, RanksAbove, UnknownVolunteer and the errors of duplicates/domain.py.
     """
     store = context.store
@@ -185,7 +190,10 @@ def _note_merge(
     context: Context,
     session: ClientSession,
 ) -> VolunteerChanges:
-    """Record that the survivor's account now stands for the duplicate too, on one person's word."""
+    """Return the update that restricts the survivor until its owner is confirmed in person.
+
+    people/domain/evidence.py lists what the steps "claim", "merge", "handover" and "phone" block.
+    """
     at = context.clock()
     record_id = duplicate["_id"]
     if by is None:

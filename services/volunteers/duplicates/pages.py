@@ -146,7 +146,10 @@ def _add_actions(routes: Pages, context: Context) -> None:
 def _find_other(
     person: Volunteer, text: str, candidates: list[VolunteerSummary], context: Context
 ) -> str:
-    """Find the other profile. A shared name also matches ``person``, who is left out."""
+    """Find the other profile. A shared name also matches ``person``, who is left out.
+
+    If several match, fills ``candidates`` in place and raises SeveralFound.
+    """
     try:
         other_id = find_volunteer_id(text, "q", candidates, context)
     except SeveralFound:
@@ -159,6 +162,7 @@ def _find_other(
 
 def _render_comparison(duplicate: Volunteer, into: str, form: Form, context: Context) -> Response:
     survivor = view_volunteer(into, actor=current(), context=context)
+    # The form is never shown. It only catches the reason why the merge would be refused.
     check = Form()
     check.attempt(partial(check_merge, duplicate, survivor, current(), context))
     kept, merged = (

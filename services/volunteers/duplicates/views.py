@@ -31,6 +31,7 @@ def list_duplicates(
 ) -> paging.CountedPage[DuplicatePair]:
     """Return a page of likely pairs, those with the most evidence first. Raises CursorInvalid."""
     after = _ORDER.position(cursor)
+    # The key "<number of reasons> <id> <id>" serves as both sort key and cursor.
     pairs = {
         f"{len(reasons)} {first['_id']} {second['_id']}": reasons
         for group in iter_namesakes(store.people, paths)

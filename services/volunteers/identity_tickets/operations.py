@@ -1,4 +1,9 @@
-"""Check who may have ID numbers, log it, and sign the ticket."""
+"""Check who may have ID numbers, log it, and sign the ticket.
+
+A *ticket* is a short-lived signed token that carries ID numbers to another service, for example to
+print them on a certificate. An administrator gets one by giving a reason, as on the full export
+page, *Move out*. A volunteer gets one by typing her own number correctly.
+"""
 
 import hmac
 from collections.abc import Mapping, Sequence
@@ -43,7 +48,7 @@ def release_numbers(
     actor: Identity,
     context: Context,
 ) -> Release:
-    """Release the numbers of those people whom the actor administers, under Move out's rule.
+    """Release the numbers of those people whom the actor administers, and log the reason.
 
     Raises RoleMissing, ExportReasonMissing, and OutOfScope if she administers none of them.
     """
@@ -138,7 +143,7 @@ def _sign(
 
 
 def request_ticket(body: JsonDict, *, actor: Identity, context: Context) -> Release:
-    """Take the volunteer's way if she typed a number for herself, and otherwise the office's."""
+    """Check a number typed for the caller's own certificate, or else release as administrator."""
     purpose = body["purpose"]
     ids = body["volunteer_ids"]
     if body["identity_number"] and is_own_certificate(purpose, ids, actor):

@@ -1,4 +1,9 @@
-"""Issue, accept and withdraw a listed woman's invitation."""
+"""Issue, accept and withdraw the invitation of a volunteer whom staff entered or imported.
+
+A coordinator sends the volunteer a link and tells her a PIN separately. With both, the volunteer
+sets her first password. The account is then *provisional*: it is restricted until her identity is
+confirmed in person, because the coordinator knew the link and the PIN too.
+"""
 
 import hmac
 from datetime import datetime, timedelta
@@ -37,6 +42,7 @@ def invite(volunteer_id: str, *, actor: Identity, context: Context) -> IssuedInv
     Raises UnknownVolunteer, OutOfScope and the errors of ``find_obstacle``.
     """
     store = context.store
+    # Only hashes are stored. Deriving the token and PIN lets a retry return the same ones.
     key = command_id()
     token = store.invitations.derive_token(f"account {key}")
     seed = int(hash_token(store.invitations.derive_token(f"account PIN {key}")), 16)

@@ -145,9 +145,10 @@ def _reserve(people: Sequence[Volunteer], channel: str, context: Context) -> boo
 
 
 def is_sms_limit_reached(context: Context) -> bool:
-    """Return whether the whole site's limit is reached.
+    """Return whether the whole site's daily limit of SMS codes is reached.
 
-    Only this may be shown to a visitor: a used-up share would reveal a number's county.
+    Each branch may also have a share of that limit. Never tell a visitor that a share is used up:
+    that would reveal which county a phone number is registered in.
     """
     limit = context.store.site.get()["sms_code_limit"]
     return not context.store.sms_counts.load_spending(context.today).allows({TOTAL: limit})
@@ -160,6 +161,7 @@ def check_code(
     store = context.store
     stored = store.reset_codes.consume_attempts(volunteer_ids, subject, context.clock())
     if not stored:
+        # Check a dummy hash, so that timing does not reveal that no code exists.
         store.passwords.verify(code, None)
     matches = [row for row in stored if store.passwords.verify(code, row["hash"])]
     if not matches:

@@ -1,6 +1,11 @@
 """Start a limited session from a proof other than the password, choosing a profile if need be.
 
 To add a method, check its proof, list its profiles in ``_FINDERS`` and call ``sign_in_limited``.
+
+A *limited* session begins with an SMS code or WeChat, and carries no staff roles. Relatives may
+share a phone: if a mother and her daughter do, a correct code leads to a choice between their
+profiles. A profile whose phone may be in other hands is *unnamed* in that choice, and opens only
+after an *ID check*: typing the last six characters of its ID number (see phone_owners.py).
 """
 
 from collections.abc import Callable
@@ -34,9 +39,9 @@ class Proof:
     method: str
     subject: str = field(repr=False)
     checked_id: str | None = None
-    """The profile whose ID number she has also given."""
+    """The profile whose ID check the caller has passed."""
     password: str | None = field(default=None, repr=False)
-    """A password given with the first code, which then is not set aside."""
+    """The password, if given too. Without it, a first code may pause it; see phone_proofs.py."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -55,7 +55,7 @@ class Reset(NamedTuple):
 
     by: str | None  # the member of staff who issued the code or could have received it
     channel: str | None = None  # "sms" or "email", if the code was sent
-    is_first_proof: bool = False  # of a number that anybody could have registered
+    is_first_proof: bool = False  # the code is the phone's first proof; see phone_proofs.py
 
 
 def change_password(old: str, new: str, *, actor: Identity, context: Context) -> None:
@@ -189,6 +189,8 @@ def save_password(
     store = context.store
     at = context.clock()
     changes: VolunteerChanges = {"password_hash": hashed, "sign_in_code": None}
+    # When an unconfirmed password is replaced, the owner may know only the earlier one. A
+    # confirmation must then quote a check number, which only the new password reveals.
     is_contested = evidence.has_unconfirmed_password(person)
     changes["check_number"] = f"{secrets.randbelow(10**6):06}" if is_contested else None
     events = [credential_changed_event(person, "password", at)]
@@ -204,7 +206,11 @@ def save_password(
 
 
 def _reset_changes(person: Volunteer, reset: Reset, at: datetime) -> VolunteerChanges:
-    """Return the update that limits the account to the reset's evidence."""
+    """Return the update that records how the password was reset, until that is confirmed.
+
+    If staff could have known the code, the account becomes provisional. A first proof of the phone
+    also removes the email address, which a stranger who registered the number may have entered.
+    """
     changes: VolunteerChanges = {"set_aside": None}
     if reset.by is not None:
         changes["provisional_by"] = reset.by

@@ -1,4 +1,11 @@
-"""Decide what holding an account's phone proves. A number may be reissued, or entered by staff."""
+"""Decide what holding an account's phone proves. A number may be reissued, or entered by staff.
+
+An SMS code alone is not enough if nobody has signed in for DORMANT_DAYS, because the carrier may
+have given the number to a stranger, or if staff typed the number. The caller must then pass an *ID
+check*, by typing the last six characters (the *ending*) of the account's ID number.
+
+A *limited* session began without a password. A *power* is any access to other people's data.
+"""
 
 import hmac
 from collections.abc import Sequence
@@ -75,6 +82,7 @@ def is_dormant(person: Volunteer, context: Context) -> bool:
 
 
 def _is_own_number(person: Volunteer, context: Context) -> bool:
+    """Return whether the phone number counts as entered by the owner rather than by staff."""
     return context.store.accesses.contact_editors(person)["sms"] in (None, person["_id"])
 
 
@@ -97,6 +105,7 @@ def list_on_phone(phone: str, context: Context) -> list[Volunteer]:
 def identify(people: Sequence[Volunteer], phone: str, ending: str, context: Context) -> Volunteer:
     """Return the person whose ID number has this ending. Raises IdEndingWrong, IdGuessesUsed."""
     counts = context.store.daily_counts
+    # ``hash_ip`` is a keyed hash of any text. Here it keeps the phone number out of the counter.
     key = context.store.vault.hash_ip(f"ID guesses {phone}")
     if counts.hit(key, context.clock(), timedelta(days=1)).hits > ID_GUESSES_A_DAY:
         raise IdGuessesUsed(field="id_ending")

@@ -43,6 +43,7 @@ def is_phone_proved(person: Volunteer, context: Context) -> bool:
         return person["phone_proved_at"] is not None
     store = context.store
     key = person["_id"]
+    # Sign-ins without a password are recorded with "" in place of the IP address's hash.
     return store.sign_ins.has_signed_in_from([key], "") and not store.wechat_links.find(key)
 
 
@@ -62,7 +63,11 @@ def is_pre_registered(person: Volunteer, context: Context) -> bool:
 def note_code_sign_in(
     volunteer_id: str, phone: str, password: str | None, context: Context
 ) -> None:
-    """Record that a code for ``phone`` opens the account. Raises TooManyTries."""
+    """Record that a code for ``phone`` opens the account. Raises TooManyTries.
+
+    With the correct ``password``, the phone is simply accepted. Otherwise, the first code for a
+    self-registered number sets the password and email aside and ends all sessions and links.
+    """
     store = context.store
     person = context.store.people.get(volunteer_id)
     has_password = bool(password) and _has_password(person, password or "", context)

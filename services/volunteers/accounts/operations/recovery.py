@@ -1,4 +1,9 @@
-"""Reset a forgotten password with a code sent by SMS or email."""
+"""Reset a forgotten password with a code sent by SMS or email.
+
+A *login* is a phone number or a volunteer number. *Powers* are permissions over other people's
+data. An account is *provisional* while staff could know its password, and a record is *unclaimed*
+if staff entered it and its owner has set no password.
+"""
 
 from services.volunteers.accounts.operations.codes import (
     SmsLimitReached,
@@ -68,6 +73,7 @@ def request_reset_code(raw_login: object, *, address: str, context: Context) -> 
     by_mail = [[account] for account in accounts if "email" in channels and account["email"]]
     if by_phone:  # accounts that share a phone share one code
         by_mail = []
+    # With no recipient, this still runs once, with an empty list, so that the timing is the same.
     for people in by_mail or [by_phone]:
         send_code(people, "sms" if by_phone else "email", context=context)
 
@@ -124,6 +130,11 @@ def check_reset_code(
 def _find_owner(
     accounts: dict[str, Volunteer], code: str, id_ending: str, context: Context
 ) -> tuple[Volunteer, StoredCode]:
+    """Return the one account that the code was sent for, and the stored code.
+
+    Uses up an attempt. A long-unused account's number may have been reissued to a stranger, so its
+    SMS code also needs ``id_ending``, the last six characters of the ID number.
+    """
     matches = check_code(code, list(accounts), context=context)
     owner_ids = [
         volunteer_id

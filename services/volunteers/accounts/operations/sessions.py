@@ -1,4 +1,13 @@
-"""Sign in with a phone or volunteer number, rotate refresh tokens, detect their reuse, sign out."""
+"""Sign in with a phone or volunteer number, rotate refresh tokens, detect their reuse, sign out.
+
+- A *limited* session began with an SMS code or WeChat (its ``method``) instead of the password.
+- *Powers* are permissions over other people's data. A limited session has none, nor has a
+  *provisional* account, whose password staff could have set. See people/domain/evidence.py.
+- A password is *set aside* until its user also shows that she has the phone; see phone_proofs.py.
+- The *baseline* is an optional setting that gives staff a second factor and an idle limit.
+- A refresh's ``purpose`` says why it was requested. Only a user's "action" restarts the idle limit;
+  a "reload", a background "poll" and a check-in "screen" do not.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
@@ -175,6 +184,7 @@ class _SignInAttempt:
 
 
 def _credentials_version(person: Volunteer) -> tuple[datetime | None, datetime | None]:
+    """Return a value that changes when all tokens are revoked or the second factor changes."""
     factor = person.get("second_factor")
     return person.get("not_before"), factor["since"] if factor else None
 
@@ -182,7 +192,11 @@ def _credentials_version(person: Volunteer) -> tuple[datetime | None, datetime |
 def _apply_further_proofs(
     person: Volunteer, attempt: _SignInAttempt, context: Context
 ) -> Volunteer:
-    """Credit the phone or second factor shown with the password. Raises PhoneProofNeeded."""
+    """Credit the phone or second factor shown with the password. Raises PhoneProofNeeded.
+
+    A password that was set aside works again if the caller is already signed in by SMS code. A
+    second factor that is older than an unconfirmed reset confirms that reset. Both are saved.
+    """
     store = context.store
     credentials = attempt.credentials
     current = credentials.session_id and store.sessions.find_own(
@@ -272,6 +286,9 @@ def build_identity(person: Volunteer, method: str | None = None) -> Identity:
     """Build the identity of a session that began with the password, or else by ``method``.
 
     This is the one place that decides what a session has proved.
+
+    Its ``proof`` is "staff" if the account rests on one coordinator's word, "phone" if it rests on
+    a code or another unconfirmed step, and otherwise "password". Only the last carries roles.
     """
     proof: Proof = "password"
     if evidence.has_step(person, "handover"):
@@ -407,7 +424,10 @@ def _check_idle_limit(
 def _is_idle(
     session: Document, person: Volunteer, settings: VolunteerSettings, at: datetime
 ) -> bool:
-    """Return whether a coordinator's or administrator's session has passed the idle timeout."""
+    """Return whether a coordinator's or administrator's session has passed the idle timeout.
+
+    The timeout is ``office_idle_hours`` since the last refresh, with or without the baseline.
+    """
     is_staff = any(grant["role"] in ("coordinator", "administrator") for grant in person["grants"])
     idle = timedelta(hours=settings.office_idle_hours)
     return bool(is_staff and idle and at - session["rotated_at"] > idle)

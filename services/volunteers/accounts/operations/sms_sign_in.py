@@ -1,4 +1,4 @@
-"""Start a limited session with a code sent by SMS."""
+"""Start a limited session, which has no staff roles, with a code sent by SMS."""
 
 from datetime import timedelta
 
@@ -70,6 +70,7 @@ def request_sms_code(raw_phone: object, *, address: str, context: Context) -> No
     codes.count_request(phone, address, context=context)
     people = list_on_phone(phone, context)
     is_repeat = counts.hit(key, at, _WAIT).hits > 1 or any(map(is_retry, people))
+    # With no recipients, ``send_code`` sends nothing but takes the same time.
     codes.send_code([] if is_repeat else people, "sms", _SUBJECT, context=context)
 
 

@@ -1,4 +1,4 @@
-"""The page on which people who share a phone choose a profile, and the end of a limited sign-in."""
+"""The last step of signing in by SMS code or WeChat: choosing among profiles that share a phone."""
 
 from datetime import timedelta
 
@@ -23,6 +23,7 @@ from shared.web.caller import client_network, device
 
 HERE = "/sign-in/choose"
 _JUST_NOW = timedelta(minutes=1)
+# ``wechat=no`` stops the sign-in page from trying WeChat automatically.
 _START = "/sign-in?wechat=no"
 
 
@@ -40,6 +41,7 @@ def go_on(result: SessionTokens | ProfileChoice, next_url: str, context: Context
 
 
 def _enter(tokens: SessionTokens, next_url: str, context: Context) -> Response:
+    """Set the session's cookies and redirect. Say so if this sign-in has paused the password."""
     next_url = with_consent_prompt(next_url, tokens.volunteer_id, context)
     person = context.store.people.get(tokens.volunteer_id)
     proved_at = person.get("phone_proved_at")

@@ -25,7 +25,10 @@ def _url(next_url: str, *, is_sent: bool) -> str:
 def with_phone_proof(
     next_url: str, person: Volunteer, context: Context, *, sends_code: bool = True
 ) -> str:
-    """Return ``next_url``, by way of this page if the number that she typed can be proved."""
+    """Return ``next_url``, by way of this page if the person's phone can still be verified.
+
+    In that case the SMS code is also sent now, unless ``sends_code`` is false.
+    """
     if is_uninterruptible(next_url) or not phone_proofs.should_prove_phone(person, context):
         return next_url
     if not sends_code:

@@ -1,4 +1,9 @@
-"""Pages for signing in and out, refreshing a session and resetting a forgotten password."""
+"""Pages for signing in and out, refreshing a session and resetting a forgotten password.
+
+A *limited* session began with an SMS code or WeChat, and opens no *powers* (access to other
+people's data). Three kinds of code occur here: a *sign-in code* is issued by a coordinator, an *own
+code* is sent by SMS or email, and a *one-time code* comes from an authenticator app.
+"""
 
 import hashlib
 from datetime import timedelta
@@ -95,6 +100,7 @@ def sign_in_pages(context: Context) -> Pages:
                 return sms.show_code_form(form, next_url, context)
         elif form.sent and form.attempt(lambda: _authenticate(form.load(SignInInput()), context)):
             return redirect_after_sign_in(next_url, form.result, context)
+        # The first request for a one-time code is shown as a prompt, not as an error.
         had_code_field = "one_time_code" in request.form
         prompts = [] if had_code_field else form.errors.pop("one_time_code", [])
         return _render_page(
@@ -133,13 +139,16 @@ def sign_in_pages(context: Context) -> Pages:
 
 
 def _wants_code() -> bool:
-    """Return whether the form asks for a code. Enter, which names no button, does if it can."""
+    """Return whether the SMS button was pressed, or Enter with the password left empty."""
     button = request.form.get("by")
     return button == "sms" if button else not request.form.get("password")
 
 
 def _skip_form(next_url: str, context: Context) -> str | None:
-    """Return where to go instead of the form, which a limited session needs to step up."""
+    """Return a URL to open instead of the sign-in form, or None to show the form.
+
+    A caller with a limited session gets the form, so that she can enter her password.
+    """
     if identity := current_or_none():
         return None if identity.limited else _landing_page(next_url, identity)
     if wechat_offers.should_sign_in_silently(context):
@@ -226,6 +235,7 @@ def renewal_pages(context: Context) -> Pages:
         next_url = safe_local_url(request.args.get("next"))
         caller = current_or_none()
         purpose = get_purpose(next_url)
+        # A token that is still valid is also renewed to restart the staff idle limit.
         only_records_action = caller and is_unrecorded_action(
             caller, next_url, context.settings.baseline, context.clock() + _CLOCK_SKEW
         )

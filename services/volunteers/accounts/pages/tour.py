@@ -1,4 +1,9 @@
-"""Switch between the example accounts, and sign the guided tour's screens in and out."""
+"""Switch between the example accounts, and sign the guided tour's screens in and out.
+
+The tour shows two *screens* in frames of one page: an organiser's and a volunteer's. Each has its
+own cookies, so one browser can be signed in as both. The *printed password* is the one that an
+example account was created with.
+"""
 
 from itertools import product
 

@@ -1,4 +1,9 @@
-"""The ``pending_sign_ins`` collection: sign-ins that span requests. Each works once, briefly."""
+"""The ``pending_sign_ins`` collection: sign-ins that span requests. Each works once, briefly.
+
+The step "authorise" waits for the browser to return from WeChat. The step "choose" waits for the
+user to pick one of several profiles. A request with an idempotency key marks the record with
+``used_by`` instead of deleting it, so that its own retry still finds it.
+"""
 
 import secrets
 from datetime import datetime, timedelta
@@ -57,6 +62,7 @@ class PendingSignIns:
 
     def withdraw(self, volunteer_id: str, session: ClientSession) -> None:
         """Delete the choices that could open this profile, except one that this command made."""
+        # Without ``or ""``, a command with no key would spare every record that lacks ``used_by``.
         query = {"volunteer_ids": volunteer_id, "used_by": {"$ne": command_key.get() or ""}}
         self._rows.delete_many(query, session=session)
 

@@ -2,6 +2,8 @@
 
 Fields: _id, volunteer_id, at, went_well (success), place (keyed hash of the IP address), device
 (User-Agent).
+
+A sign-in by SMS code or WeChat has "" as its place.
 """
 
 from collections.abc import Iterable

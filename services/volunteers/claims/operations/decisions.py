@@ -1,5 +1,11 @@
-"""Accept, decline or undo a claim. Each is one transaction that writes the record, so that of two
-claims on it only one succeeds.
+"""Accept, decline or undo a claim to a *record*: a profile that staff entered or imported.
+
+If the claimant has an *account*, accepting merges the record into it. Otherwise her password and
+contact details (the claim's ``entered``) are written onto the record, and the replaced values are
+kept in ``before`` for an undo. A *waiver* lets a coordinator without colleagues decide alone.
+
+Each decision is one transaction. Accepting writes the record, so that of two claims on it only one
+succeeds.
 """
 
 from typing import cast
@@ -113,6 +119,8 @@ def _take_over(
         check_phone(changes["phone"], context)
     editors = store.accesses.contact_editors(record)
     changes |= evidence.remove_steps(record, ["phone"])
+    # Record what the claim rests on, which limits the account until it is confirmed in person; see
+    # people/domain/evidence.py.
     if by is None:
         changes |= evidence.add_step({**record, **changes}, "claim", editors["sms"], at)
     elif _is_like_sign_in_code(record, changes["phone"], by, store, session):
@@ -138,7 +146,11 @@ def _take_over(
 def _is_like_sign_in_code(
     record: Volunteer, new_phone: str | None, by: str, store: Store, session: ClientSession
 ) -> bool:
-    """Return whether the record has powers or was in use, or ``by`` may be the claimant herself."""
+    """Return whether the account must become provisional, as after a coordinator's sign-in code.
+
+    It must if the record has access to other people's data or was in use. It also must if the
+    coordinator ``by`` may be the claimant: she typed the record's ID number, or the phone is hers.
+    """
     return (
         evidence.get_editor(record, "identity") == by
         or new_phone == store.people.get(by, session)["phone"]

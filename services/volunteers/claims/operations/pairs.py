@@ -1,10 +1,16 @@
-"""Publish the pairs for the day's list, and record what a shift's staff find out in person.
+"""Let a shift's staff check in person whether two profiles belong to one volunteer.
 
-A pair is published on its record alone, and by a job, so that nothing a claimant can observe
-depends on it. The activities service decides who is on a shift's staff, and opens a check by event.
+A *pair* is a *record* that staff entered and a self-registered *account* that may be the same
+person's. For example, the imported 王兰 is on today's shift, and a 王兰 has registered in her
+village. The organiser asks her, and types the last four digits of the account's volunteer number.
 
-An organiser could register a spare account in a listed woman's name and check it herself. Her word
-therefore completes a claim only if the account has also proved the record's phone.
+To *publish* a pair is to put the account's id into the record's ``claimant_ids``, which other
+services replicate. A job does that, and only on the record, so that a claimant cannot observe
+whether a record matched. The activities service decides who is on a shift's staff, and opens a
+check by event.
+
+An organiser could register a spare account in a listed woman's name and check it herself. The
+organiser's word therefore completes a claim only if the account has also proved the record's phone.
 """
 
 from collections.abc import Iterable
@@ -117,9 +123,9 @@ def get_open_check(
 
 
 def needs_number(volunteer_id: str, pairs: list[Pair]) -> bool:
-    """Return whether the woman is on the shift as listed, and has to show that the account is hers.
+    """Return whether the profile on the shift is the record, rather than the account.
 
-    Anybody may have registered in her name.
+    The volunteer must then show the account's number, as anybody may have registered in her name.
     """
     return pairs[0].record["_id"] == volunteer_id
 

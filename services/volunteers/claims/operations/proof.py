@@ -1,6 +1,11 @@
 """The claimant's side: file a claim, ask for a code to the phone on file, and enter it.
 
 Each operation responds in the same way whether or not there is a record to claim.
+
+A *record* is a profile that staff entered or imported. The functions named ``by_document`` serve a
+visitor who tried to register with a record's ID document. Those named ``own`` serve a signed-in
+volunteer. The string ``claimant`` ties a code and its rate limit to one of them: it is the claim's
+id in the first case, and the account's id in the second.
 """
 
 import secrets
@@ -95,7 +100,10 @@ def _note_request(account_id: str, context: Context) -> None:
 
 
 def has_asked_lately(account_id: str, context: Context) -> bool:
-    """Decide by her own request alone, since a pending claim would reveal a record."""
+    """Return whether the account's owner has recently asked the office to look for her record.
+
+    Pending claims are not consulted, because that would reveal whether a record exists.
+    """
     asked_at = context.store.people.get(account_id).get("claim_asked_at")
     return asked_at is not None and context.clock() - asked_at < _WAITING_TIME
 

@@ -1,4 +1,8 @@
-"""The pages on which coordinators compare the two sides of a claim and decide it."""
+"""The pages on which coordinators compare the two sides of a claim and decide it.
+
+One side is the *record*, a profile that staff entered or imported. The other is the *claimant*, who
+has registered and may be the same person.
+"""
 
 from collections.abc import Callable
 from functools import partial
@@ -96,6 +100,7 @@ def pages(context: Context) -> Pages:
 
 def _render(claim_id: str, form: Form, context: Context) -> Response:
     claim = views.view_claim(claim_id, actor=current(), context=context)
+    # The form is never shown. It only catches the reason why accepting would be refused.
     check = Form()
     if claim["status"] == "pending":
         check.attempt(
