@@ -1,4 +1,10 @@
-"""The stored form of an import, the errors of its approval, and the hours in a spreadsheet row."""
+"""The stored form of an import, the errors of its approval, and the hours in a spreadsheet row.
+
+An import brings hours that were served before the office used Kindhours. Some files come from a
+*time bank*, where volunteers deposit hours and spend them on rewards. One person's figures there
+are an *account*, and its balance is *carried over* into her *wallet* of time credits. For example,
+10 hours served and 3 spent give 10 hours of service and 7 in the wallet.
+"""
 
 from collections.abc import Iterable
 from datetime import date, datetime
@@ -16,8 +22,10 @@ UNDATED = 0  # ""
 YEAR = 4  # "2019"
 MONTH = 7  # "2019-03"
 DAY = 10  # "2019-03-05"
+# Bit flags in ``Periods``: the period was added itself, or contains one that was.
 _OWN = 1
 _ENCLOSING = 2
+# By the period's precision: more than is possible is refused, more than is plausible warned of.
 _POSSIBLE_HOURS = {DAY: 24, MONTH: 31 * 24, YEAR: 366 * 24, UNDATED: 100_000}
 PLAUSIBLE_HOURS = {DAY: 12, MONTH: 250, YEAR: 1_500, UNDATED: 5_000}
 

@@ -1,6 +1,10 @@
 """Imports of earlier hours (``hour_imports``) and each volunteer's rows (``earlier_hours``).
 
 See earlier_hours/domain.py for the documents. They hold no names, phones or ID numbers.
+
+A *group* is one volunteer's rows in one import. A row's key is "<content hash>.<position among
+identical rows>". A parameter ``records`` maps a volunteer's id to the ids of all profiles merged
+with hers. ``bank`` is the balance from a time bank's file, which becomes time credits.
 """
 
 from collections.abc import Iterator, Mapping, Sequence, Set
@@ -45,7 +49,10 @@ _PERSON_FIELDS = (
 
 
 def _is_reversal(journal_id: str) -> bool:
-    """Tell by its number. Minutes cannot, since a merge credits 0 for a row that both had."""
+    """Check for a reversal, whose id ends in an odd number, as in "<entry id>-001".
+
+    Zero minutes would not prove it, since a merge credits 0 for a row that both profiles had.
+    """
     return int(journal_id.rpartition("-")[2]) % 2 == 1
 
 
@@ -298,6 +305,7 @@ class EarlierHours:
 
     def rows_of(self, import_id: str, after: str = "", limit: int = 0) -> Iterator[VolunteerRows]:
         """Yield an import's rows in the order of volunteer ids, starting ``after`` one."""
+        # Ids are "<import id>:<volunteer id>", and ";" is the character after ":".
         query = {"_id": {"$gt": f"{import_id}:{after}", "$lt": f"{import_id};"}}
         return self._rows.find(query, {FIELD: 0}, limit=limit).sort("_id")
 
@@ -309,6 +317,7 @@ class EarlierHours:
         limit: int,
         session: ClientSession | None = None,
     ) -> list[VolunteerRows]:
+        """Return the groups with this status, except some volunteers'. A limit of 0 means all."""
         query = {"import_id": import_id, "status": status, "volunteer_id": {"$nin": excluding}}
         return list(self._rows.find(query, {FIELD: 0}, limit=limit, session=session))
 
@@ -331,6 +340,7 @@ class EarlierHours:
         credit the same row.
         """
         self._imports.update_many(_RUNNING, {"$inc": {"locks": 1}}, session=session)
+        # In descending order, "reversing" comes before "approving".
         order = [("status", DESCENDING), ("_id", ASCENDING)]
         return self._imports.find_one(_RUNNING, sort=order, session=session)
 

@@ -1,4 +1,8 @@
-"""Rules for what counts as an edit since an import, and for the record that a person leaves."""
+"""Rules for whether an imported record has been edited or used since, which blocks its undo.
+
+An import stores a hash of each new record's ``own_content``, and the undo compares it. For example,
+a corrected name changes the hash, while a new ``revision`` or search field does not.
+"""
 
 from typing import Any, cast
 
@@ -15,6 +19,7 @@ from services.volunteers.records.domain.types import (
     VolunteerChanges,
 )
 
+# The kinds of change that an import records.
 PERSON = "person"
 DETAILS = "details"
 MEMBERSHIP = "membership"
@@ -50,7 +55,7 @@ def own_content(record: Volunteer | Team | Organisation) -> dict[str, Any]:
 
 
 def find_account_obstacle(person: Volunteer) -> str | None:
-    """Return the reason why the profile is more than a line in the office's list."""
+    """Return why an undo must leave the profile alone, such as "account" if it has a password."""
     if person.get("closed") == "deceased":
         return "deceased"
     if person.get("merged_into"):

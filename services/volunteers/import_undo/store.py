@@ -91,7 +91,7 @@ class UndoLookups:
     def list_members(
         self, team_ids: Sequence[str], session: ClientSession
     ) -> list[tuple[str, str]]:
-        """List (person, team) for the members, and for those whom another undo would make one."""
+        """List (person id, team id), including members whom undoing a merge or death restores."""
         pairs = []
         query = {"$or": [{field: {"$in": [*team_ids]}} for field in _TEAM_FIELDS]}
         for row in self._people.find(query, _TEAM_FIELDS, session=session):

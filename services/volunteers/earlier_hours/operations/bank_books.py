@@ -2,6 +2,10 @@
 
 A *book* is the accounts that one time bank gave for one person. Its latest balance counts: after
 February's 12 hours, March's 14 add 2, and January's 10 add nothing.
+
+In a *time bank*, volunteers deposit hours and spend them. An *account* is one file's figures for
+one person, and her *wallet* is her time credits in Kindhours. A *complete* account states the whole
+balance, while an incomplete one only lists lines that may continue earlier ones.
 """
 
 from collections import Counter
@@ -11,6 +15,7 @@ from typing import NamedTuple
 from services.volunteers.earlier_hours.domain import BankAccount, CarriedAccount
 from services.volunteers.earlier_hours.store import EarlierGroup
 
+# How often each (date, minutes) occurs. Negative minutes were spent.
 Lines = Counter[tuple[str, int]]
 
 
@@ -38,6 +43,8 @@ class Book:
         entries = _list_entries(account, groups)
         same = [item for item in entries if item.carried["key"] == account["key"]]
         alike = [item for item in entries if item.source == source]
+        # Continue the book that has this very account, else the latest from the same source, else
+        # the latest of any. With ``is_separate``, only the first of these applies.
         chosen = same or ([] if is_separate else alike or entries)
         self._name = chosen[-1].carried["book"] if chosen else account["key"]
         self._is_separate = is_separate
@@ -111,6 +118,7 @@ class Book:
             spent = -_sum(Counter({k: n for k, n in self._new_lines().items() if k[1] < 0}))
         if not change and (self.entries or not spent):
             return None
+        # Keep both figures at 0 or more, while deposited minus spent equals the change.
         spent = max(spent, -change, 0)
         return {
             "key": account["key"],

@@ -2,6 +2,12 @@
 
 A doubt about a balance never holds up hours served in an import that asks no questions. The balance
 is then left out with a warning, and a later upload adds it.
+
+The file comes from a *time bank*, where volunteers deposit hours and spend them. An *account* is
+one person's rows, and to *carry over* its balance is to turn it into time credits. A *book* is her
+accounts from earlier imports; see bank_books.py. A *strict* import, such as one from the page, asks
+questions. For example, if 10 hours were deposited and 3 spent but the sheet says that 8 are left,
+it asks whether to carry over 7, 8 or nothing.
 """
 
 from collections.abc import Iterable, Sequence
@@ -90,7 +96,7 @@ class Balances:
         return outcome
 
     def accept(self, account: Account, row: ParsedRow, person: MatchedPerson) -> Outcome | None:
-        """Note a valid row. Return the final outcome with the account's last."""
+        """Note a valid row, after ``decide``. Return the outcome only for an account's last row."""
         outcome = self._outcomes[account]
         accepted = self._accepted.setdefault(account, set())
         if outcome.volunteer_id == person.volunteer_id:
@@ -143,6 +149,7 @@ class Balances:
     def _leave(
         self, volunteer_id: str, warning: str, question: Question, row: ParsedRow
     ) -> Outcome:
+        """Leave the balance out with a warning. A strict import first asks ``question``."""
         is_open = self._is_strict and row.answers.get(question.key) != _LEAVE
         return Outcome(volunteer_id, warning=warning, question=question if is_open else None)
 

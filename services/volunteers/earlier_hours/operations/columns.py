@@ -22,7 +22,7 @@ ACTIVITY_HEADINGS = ("活动内容", "服务事项")
 PER_PERSON_HEADINGS = ("每人时长", "人均时长", "每人服务时长", "人均服务时长")
 _PEOPLE_HEADINGS = {column.name: (column.zh, column.en, *column.also) for column in PEOPLE_COLUMNS}
 CONSENT_HEADINGS = _PEOPLE_HEADINGS["consent"]
-"""A list of people has 是 under these, which is no attendance."""
+"""Headings of consent. A 是 (yes) under one must not be read as a tick for attendance."""
 _AS_IN_PROFILE = "与志愿者资料一致。", "As in the volunteer's profile."
 _ONLY_TO_FIND = "仅用于查找本人，不另行保存。", "Only used to find the volunteer."
 
@@ -33,11 +33,15 @@ def _person_column(name: str, zh_help: str, en_help: str, *also: str) -> Column:
 
 
 def _unlisted(name: str, zh: str, en: str, parse: Parse, *also: str) -> Column:
+    """Declare a column that the import reads but the template omits. ``also`` are its synonyms."""
     return Column(name, zh, en, "", "", parse=parse, listed=False, also=also)
 
 
 def _is_no_other_number(text: str) -> bool:
-    """Doubt a column of clock times, money or counts. A mere word only refuses its row."""
+    """Check that a cell is a duration or has no digits.
+
+    Clock times or money suggest that the column holds no hours. A word only makes its row invalid.
+    """
     return cells.is_amount(text) or not any(map(str.isdecimal, text))
 
 

@@ -3,6 +3,11 @@
 Each decision is one transaction. A background job then sends it to the hours service.
 
 Each batch is a transaction, so a restarted worker continues where the last one stopped.
+
+An import goes from "pending" through "approving" to "approved", and perhaps on through "reversing"
+to "reversed". A *group* is one volunteer's rows in one import. The approver's own group stays
+pending for a colleague, unless she has a *waiver*, which lets a coordinator without colleagues
+decide alone. A group's ``bank`` is a time bank's balance, which becomes time credits.
 """
 
 from collections import defaultdict
@@ -90,6 +95,7 @@ def authorise_approval(record: HoursImport, by: Identity, context: Context) -> W
     repository = context.store.earlier_hours
     own = repository.record_ids([by.volunteer_id]).get(by.volunteer_id, [by.volunteer_id])
     path = context.store.organisations.get(record["organisation_id"])["path"]
+    # Two groups are enough to tell none, one and several apart.
     others = repository.with_status(record["_id"], "pending", own, 2)
     waiver = None
     if set(own) & set(record["submitters"]):
@@ -213,8 +219,8 @@ def reverse_import(
 def _measure_reversal(import_id: str, context: Context, session: ClientSession) -> Impact:
     """Return the rows that would stop counting.
 
-    The ledger counts a row once for merged profiles. If both had it, it is one seat here, or none
-    while another import has it too.
+    The ledger counts a row once for merged profiles. If both had it, it is listed once, or not at
+    all while another import has it too.
     """
     repository = context.store.earlier_hours
     groups = repository.with_status(import_id, "approved", [], 0, session)

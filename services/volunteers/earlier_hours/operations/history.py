@@ -4,6 +4,11 @@ An amount is identified by its period, activity, minutes and record ID, and by i
 the identical amounts of the profile that its row names. Two identical rows therefore both count,
 while a second upload adds nothing, however the file was sorted or saved. That is proof only for
 amounts with a day or a record ID. Others are questioned if they come from another file.
+
+An *amount* is a number of minutes with a period and an activity. Its stored key is
+"<content>.<position>", where the *content* is the hash of those details. So two rows of 2 hours on
+2019-03-05 get the keys "<hash>.1" and "<hash>.2". A *size* is a number of minutes, a *balance* is
+hours brought forward, and a *caption* is a hash of a table's title and sheet name.
 """
 
 import re
@@ -89,6 +94,7 @@ class EarlierImports:
         both_have_captions = bool(caption) and "" not in stored.captions
         if is_other_caption and both_have_captions:
             return False
+        # A mark that is not four characters long, as a year is, names a part of a year.
         names_other_part_of_year = any(len(mark) != YEAR for mark in stored_marks ^ own_marks)
         return not (is_other_name and names_other_part_of_year)
 
@@ -202,7 +208,10 @@ class History:
     def select_new(
         self, amounts: Sequence[Amount], row: ParsedRow, profile_id: str, source: str
     ) -> list[NewRow]:
-        """Return the amounts of a row that are not imported yet. Raises Invalid."""
+        """Return the amounts of a row that are not imported yet. Raises Invalid.
+
+        Call it once per row, because it counts the identical amounts that it has seen.
+        """
         self.counts[profile_id] += len(amounts)
         seen = self._occurrences[profile_id]
         reference = row.values["reference"]
@@ -409,6 +418,7 @@ class History:
         """Return the part of a balance brought forward that is to be imported. May ask."""
         workbook = plan_of(row).workbook
         first = workbook.first_period(row) if workbook and self._approved else ""
+        # "9999" sorts after every period, so without a first period all approved hours count.
         earlier = sum(item.minutes for item in self._approved if item.period < (first or "9999"))
         if not earlier or row.answers.get(_BALANCES) == _WHOLE:
             return amount.minutes

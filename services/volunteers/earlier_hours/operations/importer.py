@@ -2,6 +2,9 @@
 
 Nothing counts twice: see history.py. Nor does a row that this installation exported, which is
 recognised by the ledger entry in its "Record ID" column.
+
+An *amount* is a number of minutes with a period and an activity, and one row may hold several. In
+the file of a *time bank*, which also lists hours spent, an *account* is one person's rows.
 """
 
 from collections import Counter
@@ -154,6 +157,7 @@ class HoursImporter(Importer):
         return [] if is_exported else new
 
     def _build_repeated(self, row: ParsedRow) -> Entry:
+        """Build an empty entry for a row with nothing new, whose key ``known`` then reports."""
         self._repeated.add(key := f"row {row.reference} {row.share.position}")
         return Entry([key], {})
 
@@ -178,7 +182,10 @@ class HoursImporter(Importer):
             yield from failures(lambda: self._load_batch(job).require(row))
 
     def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
-        """Name the volunteer and the row's amounts, or their sums by year if there are many."""
+        """Name the volunteer and the row's amounts, or their sums by year if there are many.
+
+        Call it right after ``entry`` for the same row, which leaves the details in ``_last``.
+        """
         person, amounts = self._last
         parts = [(item.period, redact(item.title), item.minutes) for item in amounts]
         if new := entry.record.get("rows"):

@@ -2,6 +2,10 @@
 
 A name alone has to be confirmed, unless the person was created from the same file, or the row gives
 her village and nobody else has the name.
+
+A row is matched by volunteer number, else by ID number, else by phone. A record's ``holder`` is the
+profile that it was merged into, or else itself. A *masked* cell, such as 138****8000, is not
+searched for. Call ``PersonFinder.look_up`` for a batch before ``require`` for each of its rows.
 """
 
 import re
@@ -76,7 +80,7 @@ class MatchedPerson(NamedTuple):
     death: Document | None
     """The ``number`` and ``died_on`` of a volunteer who has died."""
     named_id: str
-    """The one of these that the row names. The hours return to it if a merge is undone."""
+    """The one of ``record_ids`` that the row names. Undoing a merge returns the hours to it."""
     was_ever_merged: bool
     planned: Volunteer | None = None
     """The profile to insert, for somebody whom the import adds."""
@@ -154,7 +158,10 @@ class PersonFinder:
         return people[0]
 
     def _find_created(self, row: ParsedRow) -> MatchedPerson | None:
-        """Return whom this very row created or, if nobody else fits, another row of its file."""
+        """Return whom this very row created or, if nobody else fits, another row of its file.
+
+        That applies when an earlier import of the same file has added people.
+        """
         people = [item for item in self._namesakes.named(row) if item["_id"] in self._row_keys]
         own_keys = {row_key(job_id, row) for job_id in self._job_ids}
         own = [person for person in people if self._row_keys[person["_id"]] in own_keys]

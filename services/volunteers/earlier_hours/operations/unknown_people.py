@@ -1,4 +1,8 @@
-"""Offer to add the people whom a file of hours names, so that it may come before their list."""
+"""Offer to add the unregistered people in a file of hours, so that no list must come first.
+
+A *newcomer* is such a person. To *plan* one is to build her profile, which is stored only when the
+import is written. Rows with the same details share one profile.
+"""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -143,6 +147,7 @@ class UnknownPeople:
 
 
 def _are_distinct(one: ListedPerson, other: ListedPerson) -> bool:
+    """Check whether birth dates, phones or organisations show two namesakes to be two people."""
     if one.born and other.born:
         return one.born != other.born
     if set(one.phones) & set(other.phones):

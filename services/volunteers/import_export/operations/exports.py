@@ -34,7 +34,10 @@ def build_exporter(context: Context) -> Exporter:
 
 
 class _Tables:
-    """One export. The pass over the volunteers collects the rows of the tables after it."""
+    """One export. The pass over the volunteers collects the rows of the tables after it.
+
+    The caller must therefore read each table to its end before asking ``build`` for the next.
+    """
 
     def __init__(self, scope: ExportScope, context: Context) -> None:
         self._scope = scope
@@ -124,6 +127,7 @@ class _Tables:
                 "founded_on": began_on(team, "founded_on", self._zone),
                 "organisation": self._names.label(team["organisation_path"]),
             }
+            # The default gives a team without members one row.
             for person_id, text in self._members.get(team["_id"], [("", "")]):
                 yield cells | {"leaders" if person_id in team["leader_ids"] else "members": text}
 

@@ -1,4 +1,8 @@
-"""Find the teams that a list of people names, and plan those that do not exist yet."""
+"""Find the teams that a list of people names, and plan those that do not exist yet.
+
+To *plan* a team is to build it without storing it yet. If people from two villages name the same
+new team, the user chooses between one team in the nearest organisation above both, and one in each.
+"""
 
 import re
 from collections import defaultdict
@@ -18,6 +22,7 @@ from shared.refusal import Invalid, Refusal
 from shared.storage.mongo import Document
 
 NEW_TEAMS = "new teams"
+# Splits "助老队、巡河队" and "助老队 巡河队", but not at punctuation inside brackets.
 _SEPARATORS = re.compile(r"[、,，;；/／\n]+(?![^（(]*[)）])|(?<=[队团])\s+(?=\w+[队团]\b)")
 _MAX_NAME_LENGTH = 100
 _MAX_NAMES_SHOWN = 30

@@ -1,4 +1,8 @@
-"""Find the people whom a list of teams names, and plan incomplete profiles for the unknown."""
+"""Find the people whom a list of teams names, and plan incomplete profiles for the unknown.
+
+A cell names people as in "李梅、张兰 13800138000". To *plan* a profile is to build it without
+storing it yet. A profile's *holder* is the one that it was merged into, or else itself.
+"""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -72,6 +76,7 @@ class Members:
             raise NotAName(field=field)
         phones = [details.phone] if details.phone else []
         if phones and row.answers.get(UNKNOWN_PEOPLE) == ADD:
+            # Strip the name, sex and date words. Any others may say that the phone is another's.
             name = r"\s*".join(map(re.escape, details.name))
             rest = re.sub(rf"{name}|\b[男女]\b|(?<=\d)[岁年月日]", " ", text)
             phones = phones if own_phone(rest, field, row.answers, is_strict=is_strict(job)) else []

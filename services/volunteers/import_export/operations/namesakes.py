@@ -1,4 +1,9 @@
-"""Decide whether a row is about a known person of the same name, or ask."""
+"""Decide whether a row is about a known person of the same name, or ask.
+
+For example, a row for 王兰 is about the stored 王兰 if their phones match and nothing contradicts
+it, and about someone else if their birth dates differ. If they share only the name and village, the
+user is asked. An *occurrence* numbers the file's identical rows from 1.
+"""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
@@ -53,6 +58,7 @@ def compare(listed: ListedPerson, person: Volunteer) -> Literal["same", "other",
     if is_elsewhere or (person["phone"] and listed.phones):
         return "unclear" if is_full_date(known) else "other"  # she may have moved or a new phone
     shares_team = person.get("from_list") and set(person["team_ids"]) & set(listed.team_ids)
+    # ``known`` is the vaguer birth date. With a "-", the two agree at least on the month.
     return "same" if "-" in known or shares_team else "unclear"
 
 
@@ -130,6 +136,7 @@ class KnownPeople:
     def _namesakes(self, listed: ListedPerson) -> list[Volunteer]:
         name = normalise_name(listed.name)
         born = [listed.born] * is_full_date(listed.born)
+        # With a phone, only namesakes with that phone, no phone or that birth date can match.
         details = (*listed.phones, None, *born) if listed.phones else ("any",)
         groups = (self._by_detail.get((name, detail), {}) for detail in details)
         people = {key: person for group in groups for key, person in group.items()}

@@ -1,4 +1,9 @@
-"""Import organisations from a spreadsheet in any order, with or without their levels."""
+"""Import organisations from a spreadsheet in any order, with or without their levels.
+
+To *plan* a row is to build its organisation without storing it, so that a village can name a town
+from further down the file. An ``Entry`` with an empty record stands for an organisation that exists
+already or was in an earlier row.
+"""
 
 import re
 from collections.abc import Sequence
@@ -127,7 +132,10 @@ class OrganisationImporter(BaseImporter):
         self._results: dict[str, Entry | Refusal] = {}
 
     def interpret(self, layouts: Sequence[Layout]) -> None:
-        """Keep a lone 青禾村妇联 among the rows: in this list it is no title and no signature."""
+        """Keep a row that holds only a name, such as 青禾村妇联.
+
+        The shared reader may take such a line for a title or a signature.
+        """
         for layout in layouts:
             names = layout.headings_of("name")
             if not (names and layout.data):
@@ -203,6 +211,7 @@ class OrganisationImporter(BaseImporter):
         """Plan each row once its parent is known: by its exact name if possible, else by any."""
         names = self._places.names
         while waiting := self._unplanned:
+            # The last finder accepts every row, so that unknown parents cannot stall the loop.
             for find in (names.exact_matches, names.matches, lambda text: [text]):
                 self._unplanned = []
                 for row in waiting:

@@ -1,4 +1,10 @@
-"""Find the organisations that a list names, and let an administrator create missing ones."""
+"""Find the organisations that a list names, and let an administrator create missing ones.
+
+A *place* is an organisation. For an unknown 柯桥街道新民村, the user is offered to create the
+village 新民村 under the town 柯桥街道. It is then *planned*: later rows can find it, and
+``create_places`` stores it when the import is written. ``row.home`` is the id of the organisation
+that the sheet's title names, if any.
+"""
 
 from collections.abc import Iterable, Sequence
 from functools import cached_property

@@ -1,4 +1,9 @@
-"""Import volunteers' qualifications. An import adds or extends them and never shortens one."""
+"""Import volunteers' qualifications. An import adds or extends them and never shortens one.
+
+A row may name a profile that has been merged. ``named`` is then that profile, and ``person`` the
+one that was kept (its *holder*). Both get the qualification, so that it stays with the named one if
+the merge is undone.
+"""
 
 import json
 import re
@@ -37,7 +42,9 @@ from shared.time.periods import first_day, last_day
 
 PERMANENT = ("长期", "长期有效", "永久", "永久有效", "终身", "permanent", "never")
 _NO_END = "9999-12-31"
+# The words around a date in "有效期至2028年6月止" (valid until June 2028).
 _UNTIL = re.compile(r"^(?:有效期)?[至到]\s*|\s*止$")
+# A range without an end, such as "2020.1-长期" (from January 2020, permanent).
 _FROM_THEN_ON = re.compile(rf".+[-–—~～至]\s*(?:{'|'.join(PERMANENT)})")
 
 
@@ -194,6 +201,7 @@ class QualificationImporter(BaseImporter):
         return Entry([json.dumps(row)], row._asdict() | {ALONE_REASON: reason})
 
     def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
+        """Return the description that the preceding call of ``entry`` prepared."""
         return self._description
 
     def known(self, keys: Sequence[str]) -> set[str]:

@@ -68,7 +68,10 @@ class Doubts:
 
 
 def leave_out_ages(layout: Layout) -> None:
-    """Spare a page the question about ages under 出生日期, which has only one answer."""
+    """Ignore ages in the birth date column of an import on the page, without asking.
+
+    The question would have only one answer, so the review lists it as an assumption instead.
+    """
     headings = layout.headings_of("birth_date") if layout.is_on_page else []
     for text in (text for heading in headings for text in layout.texts(heading)):
         with suppress(Invalid):
@@ -101,7 +104,10 @@ def read_phones(row: ParsedRow, region: str, doubts: Doubts) -> list[str]:
 def read_birth_date(
     row: ParsedRow, document: IdentityDocument | None, today: date, doubts: Doubts
 ) -> str:
-    """Return the birth date as precise as it is given, or "". An ID number settles 1979.08."""
+    """Return the birth date as precisely as it is given, or "".
+
+    The full date in an ID number wins over a cell such as 1979.08, but must agree with it.
+    """
     cell: BirthCell = row.values["birth_date"] or BirthCell()
     if from_id := document and document.birth_date():
         if cell.readings and not str(from_id).startswith(cell.readings):

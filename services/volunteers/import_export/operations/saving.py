@@ -1,4 +1,10 @@
-"""Store the people of a list, after the places and teams that their rows need."""
+"""Store the people of a list, after the places and teams that their rows need.
+
+A *place* is an organisation. The check of the file *planned* records with their ids, and one of
+them may exist under another id by now. A row *completes* a known profile by filling in its blanks.
+It is *outdated* if a change since the check prevents writing it, and is then reported and skipped.
+``named`` is the profile that a row names, and ``holder`` the one it was merged into, or itself.
+"""
 
 from collections.abc import Sequence
 from typing import NotRequired, TypedDict
@@ -105,6 +111,7 @@ class ListWriter:
         known: list[tuple[Volunteer, Listing]] = []
         for record in records:
             person = record.copy()  # the transaction may run again
+            # A record with only a remark is handled in the last loop.
             if person.pop("remark", None) and "listing" not in person:
                 continue
             listing = person.pop("listing", None)

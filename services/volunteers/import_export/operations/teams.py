@@ -1,4 +1,8 @@
-"""Import teams with their leaders and members, who may be new. A stored team only gains details."""
+"""Import teams with their leaders and members, who may be new. A stored team only gains details.
+
+A team may take several rows. ``entry`` *plans* each row without storing anything, and ``write``
+stores the result. A profile's *holder* is the one that it was merged into, or else itself.
+"""
 
 import json
 import re
@@ -191,7 +195,10 @@ class TeamImporter(BaseImporter):
         return Entry([json.dumps(row)], row._asdict() | new)
 
     def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
-        """Describe the team with the row's leaders and its number of members."""
+        """Describe the team with the row's leaders and its number of members.
+
+        Call it right after ``entry`` for the same row, which collects the names.
+        """
         record = entry.record
         new = len(entry.record.get("people", ()))
         place = self._places.names.find(record["organisation_id"])["name"] if self._places else ""

@@ -4,6 +4,11 @@ Order 67 is the Ministry of Civil Affairs regulation on volunteer service record
 found by key: a keyed hash of the ID number, an ID from the source system, or a list key (see
 listed.py). A holder is the existing volunteer with that key. A row without a holder may still be
 about a namesake, and then completes that profile.
+
+A *list key* identifies a row without any ID by its organisation, name, phone, birth date and sex,
+and by its *occurrence*, which numbers identical rows from 1. A row with an ID has occurrence 0. So
+uploading "王兰, 东村" a second time adds nobody. A record's ``listing`` holds the further writes
+that its row needs, such as new teams; see saving.py.
 """
 
 from collections import Counter
@@ -247,7 +252,7 @@ class VolunteerImporter(Importer):
         return _is_about_known_person(cast(ListedRecord, entry.record))
 
     def is_final(self, entry: Entry) -> bool:
-        """Keep open what shares teams and places with other rows, or is no new person."""
+        """Return whether no later row can change the record: it only inserts a new person."""
         return entry.record.keys().isdisjoint(("listing", "remark"))
 
     def describe(self, entry: Entry, rows: Sequence[ParsedRow]) -> tuple[str, str]:
@@ -504,7 +509,10 @@ class VolunteerImporter(Importer):
     def _join(
         self, person: Volunteer, row: ParsedRow, memberships: Sequence[Membership]
     ) -> list[TeamPlace]:
-        """Check the limits, counting earlier rows. A role makes a leader only of one new team."""
+        """Add the teams to ``person`` in place, and check the limits, counting earlier rows.
+
+        A role such as 队长 (leader) counts only if the row names one team, and that team is new.
+        """
         role = (row.values["team_role"] or "").casefold()
         places = []
         is_leader = role in _LEADER_ROLES and len(self._teams.split(row.values["team"])) == 1
@@ -565,6 +573,7 @@ class VolunteerImporter(Importer):
         ]
 
     def _area(self, organisation: Organisation) -> str | None:
+        """Return an organisation's area code. A planned one uses its nearest stored ancestor."""
         planned = self._places.planned_in(organisation["path"])
         key = (planned[0]["parent_id"] or "") if planned else organisation["_id"]
         if key not in self._areas:

@@ -1,4 +1,10 @@
-"""Delete the organisations that an import created."""
+"""Delete the organisations that an import created.
+
+``judge`` gives each one a reason to stay, such as "edited", or None to delete it. A record is
+*going* if the same undo removes it, so a village whose people are all going can go too. ``revert``
+keeps a ``copy``, from which ``bring_back`` restores an organisation that turns out to be in use. A
+change's ``use`` is another service's reason for keeping it.
+"""
 
 from collections.abc import Sequence
 from typing import cast
@@ -39,6 +45,7 @@ class AddedOrganisations(Reverser):
         uses = self._find_uses(ids, undoing)
         children = self._lookups.list_children(ids, undoing.session)
         going = set(list_record_ids(undoing.list_going(self.kind))) - set(ids)
+        # Children come before their parents, so ``going`` is complete when a parent is judged.
         verdicts = []
         for change in changes:
             key = change["record_id"]
@@ -79,7 +86,7 @@ class AddedOrganisations(Reverser):
     def bring_back(self, change: RecordChange, undoing: Undoing) -> None:
         organisations = self._context.store.organisations
         node = cast(Organisation, change["copy"])
-        if organisations.find(node["_id"], undoing.session):  # with an organisation below it
+        if organisations.find(node["_id"], undoing.session):  # already restored for a child
             return
         parent = find_home(node["path"].removesuffix(f"{node['_id']}/"), undoing, self._context)
         restored: Organisation = {**node, "revision": change["revision"] + 1}

@@ -1,4 +1,10 @@
-"""Remove the people whom an import added, and bring one back if she turns out to have served."""
+"""Remove the people whom an import added, and bring one back if she turns out to have served.
+
+``judge`` gives each person a reason to stay, such as "edited", or None to remove her. A change's
+``use`` is another service's reason. ``revert`` replaces the profile by a *blank* without personal
+details, and keeps a ``copy`` in the change. If her hours arrive afterwards, ``bring_back`` restores
+the profile from that copy.
+"""
 
 import secrets
 from collections.abc import Sequence
@@ -146,6 +152,7 @@ class AddedPeople(Reverser):
         self._store.people.rewrite(rewrites, told="returned", at=undoing.at, session=session)
 
     def finish(self, job: Document, record_ids: Sequence[str]) -> None:
+        """Remove the deleted people's details from the events published since the import."""
         first_id = job["staged"][:7]  # its first digits are the time before the first write
         self._lookups.redact_past_states(set(record_ids), first_id)
 

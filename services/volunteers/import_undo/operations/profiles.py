@@ -2,6 +2,11 @@
 
 An import only fills blanks and extends qualifications. So no undo restores an earlier phone number
 or ID number, or lengthens a qualification.
+
+In a change of details, ``before`` maps each field to [its old value], or to [] if it was absent,
+and ``after`` to a hash of the imported value. ``_merges`` and ``_minutes`` in ``after`` are the
+profile's number of merge steps and its credited minutes at the time. ``judge`` returns a reason to
+leave a profile alone, such as "edited", or GONE if nothing is left to undo, or None to undo it.
 """
 
 from typing import cast

@@ -1,4 +1,9 @@
-"""Note what an import writes, in the form that the reversers read."""
+"""Record what an import writes, so that it can be undone.
+
+Each change has a ``before``, with what to restore, and an ``after``, by which the undo notices
+later edits. For example, filling in a phone stores {"phone": [None]} and a hash of the new number.
+Call ``Recorder.save`` last in the transaction, because it reads changed new people again.
+"""
 
 from collections.abc import Iterable
 
@@ -31,7 +36,10 @@ def digest_field(person: Volunteer | VolunteerChanges, name: str) -> bytes:
 
 
 class Recorder:
-    """The changes of one transaction. A change to a record of the same import is part of it."""
+    """The changes of one transaction.
+
+    An edit to a record that the same import added is recorded as part of that addition.
+    """
 
     def __init__(self, job: Document, context: Context, session: ClientSession) -> None:
         self._log = ChangeLog(job, context.store.database, session)
@@ -64,7 +72,7 @@ class Recorder:
         self._log.update(domain.DETAILS, person["_id"], before, after)
 
     def note_member(self, person: Volunteer, team: Team, *, leads: bool) -> None:
-        """Note that she is about to join the team, as it was before, or to lead it."""
+        """Note that the person is about to join or lead the team. Pass both as they were before."""
         was_member = team["_id"] in person["team_ids"]
         led = person["_id"] in team["leader_ids"]
         if (was_member and (led or not leads)) or self._is_new(person["_id"]):
@@ -111,7 +119,7 @@ class Recorder:
         self._log.save()
 
     def _is_new(self, volunteer_id: str) -> bool:
-        """Return whether this import added her. Her record is then read again when saving."""
+        """Return whether this import added the person. If so, ``save`` will hash her again."""
         if self._log.find(domain.PERSON, volunteer_id):
             self._changed_new_ids.add(volunteer_id)
         return volunteer_id in self._changed_new_ids

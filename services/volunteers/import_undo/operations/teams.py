@@ -1,4 +1,10 @@
-"""Delete the teams that an import created, and take back its members, leaders and dates."""
+"""Delete the teams that an import created, and take back its members, leaders and dates.
+
+``judge`` gives each change a reason to stay, such as "edited", or GONE if nothing is left to undo,
+or None to undo it. A record is *going* if the same undo removes it, so a team whose members are all
+going can go too. A change's ``use`` is another service's reason for keeping the team, and its
+``copy`` lets ``bring_back`` restore a deleted team that turns out to be in use.
+"""
 
 from typing import cast
 
@@ -207,7 +213,7 @@ def find_teams(team_ids: list[str], undoing: Undoing, context: Context) -> list[
 
 
 def step_down(team_id: str, volunteer_ids: list[str], undoing: Undoing, context: Context) -> None:
-    """End a leadership that the import gave. The team has not thereby lost a leader."""
+    """End a leadership that the import gave, without leaving the ``has_lost_leader`` flag set."""
     teams = context.store.teams
     team = teams.get(team_id, undoing.session)
     others = [key for key in team["leader_ids"] if key not in volunteer_ids]

@@ -25,7 +25,9 @@ from shared.parsing.numbers import HOURS, MINUTES
 
 # Matches "加班" (overtime), "延时" (extension); not "参加" (took part).
 _ADDED = re.compile("(?<!参)加|延[时长]|overtime", re.I)
+# A column with a larger number is offered only if its heading says to add or deduct.
 _MAX_SMALL = 120
+# Without a stated unit, a column with a larger number is taken for minutes.
 _MAX_LIKELY_HOURS = 4
 _MAX_VALUES = 500
 
@@ -92,5 +94,6 @@ def _repeats_hours(layout: Layout, heading: Heading) -> bool:
 def _size(text: str, may_be_range: bool) -> float:
     """Return a cell's plain number without its sign, the hours of its duration, or else 0."""
     if may_be_range and cells.is_time_range(text):
+        # A range such as 12:00-13:00 only needs to count as a small, non-zero size.
         return 1
     return (cells.read_minutes(text.strip("+-−×%")) or 0) / 60 if looks_like_duration(text) else 0

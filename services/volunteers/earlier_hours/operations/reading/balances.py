@@ -2,6 +2,9 @@
 
 For example, running totals of 2, 5 and 9 hours are services of 2, 3 and 4 hours. The rules store a
 row's corrected amounts in ``plan.adjusted``, and those are imported instead of its cells.
+
+A ``Service`` is one valid row, and its ``own`` are the amounts in its cells. A *series* is one
+person's totals, oldest first. A *balance* is hours brought forward from before the table.
 """
 
 from collections import Counter

@@ -1,4 +1,9 @@
-"""Read what one row of a time bank says, apart from the hours in its ordinary columns."""
+"""Read what one row of a time bank says, apart from the hours in its ordinary columns.
+
+A *time bank* lists the hours that volunteers deposit and spend. Its "change" column may hold both,
+and the row's ``EntryType`` decides: a change of 2 hours gives ``served=120`` in a SERVED row, and
+``spent=120`` in a SPENT row.
+"""
 
 from decimal import ROUND_HALF_UP, Decimal
 from typing import NamedTuple
@@ -38,6 +43,7 @@ def read_figures(row: ParsedRow, bank: Bank) -> Figures:
     received = sums.get("received", 0)
     figures = Figures(
         received=max(received, 0),
+        # Negative income counts as spending.
         spent=spent - min(received, 0),
         opening=sums.get("opening"),
         served_total=sums.get("served_total"),
@@ -62,6 +68,7 @@ def _add_change(figures: Figures, change: int | None, entry_type: EntryType) -> 
             return figures._replace(is_unknown=True)
         case EntryType.SERVED if (change or 0) >= 0:
             return figures._replace(served=size)
+    # A correction, or service with a negative amount, cancels earlier service.
     return figures._replace(cancelled=size)
 
 

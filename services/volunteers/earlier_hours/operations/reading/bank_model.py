@@ -1,4 +1,9 @@
-"""The findings about a time bank's tables, and about each person's account in them."""
+"""The findings about a time bank's tables, and about each person's account in them.
+
+In a *time bank*, volunteers deposit the hours that they serve and spend them on rewards. A
+*passbook* is a table with one line for each deposit or withdrawal. What is left is *carried* over
+into the volunteer's *wallet* of time credits: 10 hours served and 3 spent put 7 into it.
+"""
 
 from dataclasses import dataclass, field
 from decimal import Decimal
@@ -43,7 +48,7 @@ class Bank:
     """True if it has columns of hours that are read as in any other table."""
     writes_spending_negative: bool = False
     omits_earlier_spending: bool = False
-    """True for 累计存入 beside 本月支取."""
+    """True if deposits are of all time (累计存入) but spending is of one period (本月支取)."""
     has_inflow: bool = True
     has_outflow: bool = True
     is_passbook: bool = False
@@ -55,7 +60,7 @@ class Bank:
 
 @dataclass(eq=False)
 class Account:
-    """One person's rows. The wallet opens with the last, if all of them were accepted."""
+    """One person's rows. Her balance is carried over with the last row, if all were valid."""
 
     name: str
     rows: set[RowKey]

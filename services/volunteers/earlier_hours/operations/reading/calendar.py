@@ -1,4 +1,8 @@
-"""Date the columns whose headings are clear only beside their neighbours: 1, 2, 3 or 12月, 1月."""
+"""Date the columns whose headings are clear only beside their neighbours: 1, 2, 3 or 12月, 1月.
+
+For example, the headings 1 to 12 are months, and 1 to 31 are days. ``meanings`` holds what each
+heading says, and is updated in place. A *tick* is a mark such as √ in place of a number of hours.
+"""
 
 import re
 from calendar import monthrange

@@ -1,4 +1,9 @@
-"""Sort out the columns that give one row's duration: hours, minutes and running totals."""
+"""Sort out the columns that give one row's duration: hours, minutes and running totals.
+
+For example, if one person's rows have 2, 3, 4 in one column and 2, 5, 9 in another, the first gets
+the field "hours" and is imported. The second gets "running" and is only checked. Assigning the
+field "" leaves a column out. The package's docstring defines the other terms.
+"""
 
 import re
 from collections.abc import Sequence
@@ -36,6 +41,7 @@ _THIS_PERIOD = re.compile("[本今当][年月]|年度|全年")
 
 
 def settle_durations(layout: Layout, plan: TableInterpretation, meanings: Meanings) -> None:
+    """Correct the fields of the duration columns in ``layout``, and note the result in ``plan``."""
     _apply_unit_column(layout)
     _drop_restated_times(layout, meanings)
     pair_times(layout, plan, meanings)
@@ -107,6 +113,7 @@ def _drop_length_of_each(layout: Layout, meanings: Meanings) -> None:
     ]
     for columns in product(layout.headings_of("hours"), counts, layout.headings_of("total")):
         values = zip(*(column_minutes(layout, item) for item in columns), strict=True)
+        # ``column_minutes`` read the count as hours, so dividing by 60 restores it.
         rows = [(each, count // 60, total) for each, count, total in values if each and count]
         if any(n > 1 for _, n, _ in rows) and all(each * n == total for each, n, total in rows):
             layout.assign(columns[0], "")

@@ -1,4 +1,10 @@
-"""Read the marks under a sheet's days by its own key, as a duty's import does."""
+"""Read an attendance sheet that has marks instead of hours under its days.
+
+A *mark* is one or two characters without a digit, such as √ or 假 (leave). The *key* is the legend
+in the sheet's titles or notes, which is read as in the import of a duty's rota. Each mark becomes a
+duration, "0" or a *tick*, whose length is settled in grid.py. For example, a mark that the key
+explains as a shift from 8:00 to 12:00 becomes 240 minutes.
+"""
 
 import re
 from collections.abc import Sequence
@@ -64,7 +70,7 @@ def settle_marks(layout: Layout, served: Sequence[Heading], marked: Sequence[Hea
     for mark in marks[:_MAX_MARKS]:
         is_explained = key.explain(mark) is not None
         is_readable = cells.can_read(cells.parse_grid_cell, mark)
-        # A circle beside ticks is something else, but a script's file keeps its reading.
+        # A circle beside ticks may mean something else. Only an import on the page asks.
         is_doubtful = mark in _CIRCLES and _TICK in texts and layout.is_on_page
         if (is_explained or mark in under_days) and (value := _translate(mark, key)):
             values[mark] = value

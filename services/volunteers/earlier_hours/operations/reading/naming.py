@@ -1,4 +1,9 @@
-"""Decide which column or caption says whose hours a table holds."""
+"""Decide which column or caption says whose hours a table holds.
+
+Usually that is the column 姓名 (name). Without one, it may be a column such as 值班人员 (person on
+duty), or a *caption*: a sheet named 王兰, or the line 姓名：王兰 above the table. An *offer*
+(``Tick``) is a checkbox that applies once the user accepts it. 同上, 同前 and 〃 mean "as above".
+"""
 
 import re
 from collections.abc import Sequence
@@ -85,7 +90,7 @@ def name_by_columns(layouts: Sequence[Layout]) -> None:
 
 
 def name_by_captions(layouts: Sequence[Layout]) -> None:
-    """Find the person of a table without a column for her in form lines, the title or its name."""
+    """Find the person of a table without a name column in its titles or its sheet's name."""
     listed = {
         text
         for layout in layouts
@@ -112,9 +117,10 @@ def name_by_captions(layouts: Sequence[Layout]) -> None:
 
 
 def _lists_people(layout: Layout, sheet_name: str, *, is_alone: bool) -> bool:
-    """Check for a column of names that is likelier to be the rows' own than the sheet's name.
+    """Check whether a column of names, rather than the sheet's name, says whose hours these are.
 
-    The sheets 王兰 and 李梅 are theirs, whoever else they name. 文明实践 is nobody.
+    Among several sheets, one named 王兰 holds her hours, whoever else it lists. A sheet named
+    文明实践 (civic practice) is not named after a person, so its column of names wins.
     """
     if not layout.is_on_page or (is_full_name(sheet_name) and not is_alone):
         return False
@@ -134,7 +140,10 @@ def has_person(layout: Layout) -> bool:
 
 
 def offer_substitutes(layout: Layout) -> None:
-    """Offer to put a substitute in her row's name cell, without the other person's numbers."""
+    """Offer to give a row's hours to the substitute that it names.
+
+    Accepting overwrites the name cell, and clears the replaced person's phone and other numbers.
+    """
     named = layout.headings_of("name")
     if len(named) != 1 or not all(
         has_text(t) and t not in "同上同前〃" for t in layout.texts(named[0])

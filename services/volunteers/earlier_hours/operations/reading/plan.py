@@ -1,4 +1,9 @@
-"""The result of interpreting a table, which tells how to read each of its rows."""
+"""The result of interpreting a table, which tells how to read each of its rows.
+
+That result is the table's *plan*. For the columns 1月 | 2月 | 合计 (January, February, total), it
+has a ``Slot`` for each month. A *field* is a column's meaning, such as "hours", and a *tick* is a
+mark such as √ in place of a number. The package's docstring defines the other terms.
+"""
 
 from collections import Counter
 from dataclasses import dataclass, field
@@ -66,7 +71,7 @@ class TableInterpretation:
     adds_pair: bool = False
     """True if a start and end add to the time ranges beside them, and do not restate them."""
     headings: dict[str, str] = field(default_factory=dict)
-    """A column of each field."""
+    """The heading of one column for each field."""
     adds_minutes: bool = False
     """True if the column of minutes is a part of the duration, and not the same in other units."""
     compares_minutes: bool = False
@@ -84,7 +89,7 @@ class TableInterpretation:
     has_new_dates: bool = False
     """True if the dates are in a column that releases up to 0.3 ignored."""
     has_new_titles: bool = False
-    """The same for the names of activities."""
+    """True if the activities' names are in a column that releases up to 0.3 ignored."""
     is_per_person: bool = False
     """True if the heading says that each of the people in a row served its hours."""
     workbook: FileAmounts | None = None

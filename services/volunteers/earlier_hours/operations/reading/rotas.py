@@ -1,4 +1,9 @@
-"""Notice a rota, whose names stand in several columns, so that no column of them is dropped."""
+"""Notice a rota, whose names stand in several columns, so that no column of them is dropped.
+
+For example, 日期 | 白班 | 夜班 | 时长 (date, day shift, night shift, hours) has names under both
+shifts. If a row's people share its day and hours, the user may join those columns into one.
+Otherwise the table is refused, with a pointer to the import of a duty's rota.
+"""
 
 import re
 from collections.abc import Sequence
@@ -51,6 +56,7 @@ def settle_rota(layout: Layout) -> bool:
 
 
 def _shape(heading: Heading) -> str:
+    """Return the kinds of the heading's words as letters, such as "W" for a weekday."""
     return shape_of(tokenise(" ".join(heading.parts), _NOBODY))
 
 
@@ -62,7 +68,10 @@ def _heads_turns(heading: Heading) -> bool:
 
 
 def _find_columns_of_names(layout: Layout) -> list[Heading]:
-    """Once she has said that 白班 holds the names, 夜班 does too, whatever the surnames in it."""
+    """List the columns of shifts or days whose cells are names.
+
+    Once one of them is known to hold names, the others need not have familiar surnames.
+    """
     is_one_chosen = any(map(_heads_turns, layout.headings_of("name")))
     is_name = _ANY_NAME.fullmatch if is_one_chosen else _is_usual_name
 

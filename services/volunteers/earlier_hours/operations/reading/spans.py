@@ -1,4 +1,8 @@
-"""Add up the time between a row's starts and ends, and ask where that is not clear."""
+"""Add up the time between a row's starts and ends, and ask where that is not clear.
+
+A *span* is a start and an end. 8:30-11:30 and 14:00-16:30 make 330 minutes. For 9:00-2:00, the user
+is asked whether it ends that afternoon or the next day.
+"""
 
 from collections.abc import Sequence
 from datetime import date
@@ -33,6 +37,7 @@ class SpansOverlap(Invalid):
 
 def sum_spans(spans: Sequence[Span], row: ParsedRow, field: str) -> int:
     """Return the minutes of one day's spans. Raises the errors above."""
+    # ``added`` is the plain sum, ``covered`` counts overlaps once, ``reached`` is the latest end.
     added = covered = reached = 0
     for start, end in sorted(_locate(span, row, field) for span in spans):
         added += end - start
@@ -57,6 +62,7 @@ def _locate(span: Span, row: ParsedRow, field: str) -> tuple[int, int]:
     if not (start.when.day and end.when.day):
         delay = _delay_end(start, end, row, field) if end.minute < start.minute else 0
         return start.minute, end.minute + delay
+    # Only the difference matters. 2000 is a leap year, so 29 February is valid in it.
     year = start.when.year or end.when.year or 2000
     try:
         first, last = (

@@ -52,6 +52,8 @@ def leave_out_summaries(workbook: Workbook) -> None:
         return
     named = _named_summaries(layouts)
     captions = Counter(map(_stated_period, layouts))
+    # A table that is not called a summary may still be one if its rows have no date or activity,
+    # and its captions give it no month or year of its own.
     unnamed = [
         layout
         for layout in layouts

@@ -1,4 +1,9 @@
-"""Read and compare whole columns of a table, before its rows are built."""
+"""Read and compare whole columns of a table, before its rows are built.
+
+A *layout* is one table, a *heading* is one of its columns, and a *field* is a column's meaning,
+such as "hours". The field "" means unused. A ``Tick`` is a checkbox that offers the user a meaning.
+In a cell, 同上 and 〃 mean "as above".
+"""
 
 import re
 from collections.abc import Callable, Sequence
@@ -19,6 +24,7 @@ from shared.spreadsheets.number_formats import Money
 DURATION_FIELDS = ("recognised", "hours", "minutes", "total", "credit", "honorary")
 SPAN_FIELDS = ("start", "end", "times")
 SAMPLE_SIZE = 200
+# Matches "每次2小时" (2 hours each); not "每次不超过2小时" (at most 2 hours each).
 _NOTED_LENGTH = re.compile(
     r"[每一][次场班天][^\d，。；不最超]{0,6}?([\d.一两二三四半个]+ ?(?:小时|分钟))"
 )
@@ -106,7 +112,7 @@ def column_minutes(layout: Layout, heading: Heading) -> list[int | None]:
 
 
 def holds(layout: Layout, heading: Heading, is_kind: Callable[[str], object]) -> bool:
-    """Check that a column has texts, and that at least half of the first are of a kind."""
+    """Check that a column has texts, and ``is_kind`` accepts at least half of a sample of them."""
     texts = filter(has_text, map(heading.text_in, layout.data))
     sample = [text for text in islice(texts, SAMPLE_SIZE) if text not in ("同上", "〃")]
     return 2 * sum(map(bool, map(is_kind, sample))) >= len(sample) > 0
@@ -134,7 +140,10 @@ def add_up(
     balances: Sequence[Heading],
     totals: Sequence[Heading],
 ) -> bool:
-    """Check whether a total is the sum of these columns in at least half of the rows."""
+    """Check whether a total is the sum of these columns in at least half of the rows.
+
+    The sum may include ``balances`` (hours brought forward), and be off by a minute per column.
+    """
     if not (columns and totals):
         return False
     own = _row_sums(layout, columns)

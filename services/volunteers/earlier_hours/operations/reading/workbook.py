@@ -1,4 +1,8 @@
-"""The amounts of a whole file by person, for the rules that relate one row to others."""
+"""The amounts of a whole file by person, for the rules that relate one row to others.
+
+An *amount* is a number of minutes with a period and an activity. For example, summaries.py compares
+a person's amounts in a summary sheet with those in the monthly sheets.
+"""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
@@ -52,7 +56,7 @@ def person_key(row: ParsedRow) -> str:
 
 
 class Workbook:
-    """Reading all rows doubles the work, so nothing is read until a rule needs it."""
+    """All tables of one file. Their rows are read only if a rule needs them, as that is slow."""
 
     def __init__(self, layouts: Sequence[Layout]) -> None:
         self.layouts = layouts

@@ -3,6 +3,9 @@
 An opening balance of 10 hours, 4 served and 2 spent make an ``Account`` with a balance of 12. If
 the sheet says 15, the account keeps 12 and records 15 as its ``stated_balance``. The code counts
 in minutes.
+
+A *passbook* has a line for each deposit or withdrawal, and a *summary* has one row per person. A
+row's ``key`` is (table, row number, the person's position among the names in that row).
 """
 
 import re
@@ -222,7 +225,7 @@ def _in_order(rows: Sequence[_Row]) -> list[_Row]:
 
 
 def _apply_corrections(rows: Sequence[_Row]) -> bool:
-    """Subtract each 冲正 from the service that it corrects. Return whether each has enough."""
+    """Subtract each correction (冲正) from earlier service. Return whether all found enough."""
     is_whole = True
     for index, correction in enumerate(rows):
         if not (minutes := correction.cancelled_service):

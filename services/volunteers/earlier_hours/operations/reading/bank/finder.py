@@ -149,6 +149,7 @@ class BankFinder:
         """Add up each row's minutes in some columns, without their signs."""
         sums = [0] * len(self._layout.data)
         for heading in headings:
+            # ``parse_figure`` reads a bare number as hours, so scale a column of minutes back.
             size = 60 if is_in_minutes(heading) else 1
             for index, text in enumerate(self._layout.texts(heading)):
                 sums[index] += abs(cells.parse_figure(text).minutes or 0) // size
@@ -551,7 +552,10 @@ def _holds_figures(layout: Layout, heading: Heading) -> bool:
 
 
 def _repeats(layout: Layout) -> bool:
-    """Check that people have several rows, which a few namesakes would not explain."""
+    """Check that people have several rows, which a few namesakes would not explain.
+
+    There must be at least 1.5 rows per name, and at least two more rows than names.
+    """
     people = people_in_rows(layout)
     return (
         len(people) > 2

@@ -1,4 +1,9 @@
-"""Ask what the points of a time bank are worth. They become hours only by the office's answer."""
+"""Ask what the points of a time bank are worth. They become hours only by the office's answer.
+
+Some offices count points (积分) instead of hours. The *rate* is the points for one hour: at 10, a
+balance of 30 points becomes 3 hours of time credits in the volunteer's *wallet*. RATE and SERVICE
+are the keys of two questions. The second asks whether the points also count as hours served.
+"""
 
 import re
 from decimal import Decimal
@@ -17,6 +22,7 @@ ALSO_SERVED = "also served"
 _LEFT_OUT = "left out"
 _POINTS = r"(\d{1,4}(?:\.\d+)?)[个枚]?(?:积?分(?!钟)|点|\w{0,2}币)"
 _HOUR = r"(?<![\d.])(?:每|[1一]个?)小时"
+# Matches "每小时10分" (10 points an hour) and "10积分折1小时" (10 points make an hour).
 _NOTED_RATE = re.compile(rf"{_HOUR}\D{{0,6}}?{_POINTS}|{_POINTS}[^\d,;。]{{1,4}}?{_HOUR}")
 
 
