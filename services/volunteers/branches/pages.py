@@ -63,7 +63,9 @@ def pages(context: Context) -> Pages:
 
 
 def _read_form(form: Form) -> JsonDict:
+    """Return the changes to save. A logo of None removes it, and an absent one keeps it."""
     values = form.load(BranchPage())
+    # ``hidden_areas`` is [] to show every area of the site, and None if the branch sets nothing.
     if not values.pop("shows_all_areas", False) and values.get("hidden_areas") == []:
         values["hidden_areas"] = None
     if logo := request.files.get("logo"):

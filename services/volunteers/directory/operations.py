@@ -324,6 +324,7 @@ def _attendance_credit(event: Event, zone: tzinfo) -> Credit:
 def _imported_credits(event: Event) -> list[Credit]:
     return [
         {
+            # A journal id is "<entry id>-<number>", so a reversal replaces its credit here.
             "_id": entry["journal_id"].rpartition("-")[0],
             "volunteer_id": event["data"]["volunteer_id"],
             "journal_id": entry["journal_id"],

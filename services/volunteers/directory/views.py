@@ -95,6 +95,7 @@ def build_search(args: Mapping[str, Any], actor: Identity, context: Context) -> 
         abilities_on=today,
         ability_names=stored_phrases(given.get("q", "")),
         period=resolve_period(given.get("period"), *dates, today),
+        # The schema has already converted ``min_hours`` and ``max_hours`` to minutes.
         min_minutes=max(given.get("min_hours", 0), 1 if given.get("served") else 0),
         max_minutes=0 if given.get("served") is False else given.get("max_hours"),
         **filters,

@@ -81,7 +81,9 @@ def _change_all(
 
 
 def add_id_number(volunteer_id: str, number: str, *, actor: Identity, context: Context) -> None:
-    """Complete a profile with a resident ID number. As one that staff typed, it proves nothing.
+    """Complete a profile with a resident ID number.
+
+    Because staff typed it, the number does not count as proof of identity at sign-in.
 
     Raises DocumentOnRecord, DocumentContradictsList and the errors of ``change_details``.
     """

@@ -80,6 +80,7 @@ def pages(context: Context) -> Pages:
 
 def _apply(form: Form, operation: Callable[..., None], context: Context) -> list[str]:
     """Run the operation on the ticked people and return their ids, or none if it was refused."""
+    # Checkboxes send one id each, while the Undo button sends all in one value, with spaces.
     ids = [*dict.fromkeys(" ".join(request.form.getlist("volunteer_id")).split())]
     if not ids:
         form.status = 422
@@ -94,7 +95,10 @@ def _apply(form: Form, operation: Callable[..., None], context: Context) -> list
 
 
 def _save_numbers(form: Form, context: Context) -> int:
-    """Save each row by itself and count them: numbers are never shown again, so none is lost."""
+    """Save each ID number separately, and return how many were saved.
+
+    The page never shows a typed number again, so one bad row must not discard the others.
+    """
     numbers = {
         name: text.strip()
         for name, text in request.form.items()

@@ -1,4 +1,9 @@
-"""Rules for writing a note, adding a list's remark to it, and shortening it for a rota."""
+"""Rules for writing a note, adding a list's remark to it, and shortening it for a rota.
+
+A *note* is the coordinators' free text about a volunteer. It is stored in parts, each with the
+organisation that she belonged to when it was written. A *remark* is such text in an imported list,
+like 周三不行 (not on Wednesdays).
+"""
 
 import re
 from collections.abc import Sequence
@@ -67,7 +72,7 @@ def add_remark(person: Volunteer, remark: str) -> VolunteerChanges:
 
 
 def is_delicate(text: str) -> bool:
-    """Check for words such as 家暴, 离异 or 化疗, which a screenshot of a rota must not carry."""
+    """Check for words about abuse, divorce, illness and the like, which a rota must not show."""
     return bool(_DELICATE.search(text))
 
 

@@ -145,6 +145,7 @@ def _create_from_line(
     code = parse_area_code(level, line.code, is_district)
     key = id_from(parent["_id"], line.name, new_id())
     node = new_node(key, line.name, level, code, parent, context.clock())
+    # "" means that the date is unknown. Without the key, the day of creation would count.
     node["founded_on"] = ""
     context.store.organisations.insert(node, node["created_at"], session)
     return node
@@ -173,6 +174,8 @@ def change_organisation(
     published and the paths of volunteers, teams and roles are updated. Raises OutOfScope,
     MovedUnderItself, LevelMisplaced, ParentClosed, TooManyBelow, OrganisationExists,
     OrganisationMerged.
+
+    With ``all_years`` in the patch, earlier years also count under the present parent.
     """
 
     def work(session: ClientSession) -> Organisation:
@@ -201,6 +204,7 @@ def change_organisation(
         changes = changed_fields(node, updates)
         if not changes:
             return node
+        # Must precede the change, which could otherwise make void staff invitations valid again.
         context.store.invitations.mark_void(session)
         _cascade(node, changes, context.store, session)
         return context.store.organisations.change(node, changes, at=at, session=session)
@@ -228,7 +232,12 @@ def _cascade(
 def move_changes(
     node: Organisation, parent: Organisation | None, context: Context
 ) -> OrganisationChanges:
-    """Return the fields that put a node under ``parent``, leaving earlier years where they were."""
+    """Return the fields that put a node under ``parent``, leaving earlier years where they were.
+
+    Three fields remember the move. ``moved_from`` holds old paths until volunteers, teams and roles
+    are updated. ``former_parents`` says under which parent earlier years count. ``past_parent_ids``
+    lists every earlier parent, so that imports recognise old lists.
+    """
     changes: OrganisationChanges = {
         "parent_id": parent["_id"] if parent else None,
         "path": build_path(node["_id"], parent),

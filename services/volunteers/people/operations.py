@@ -1,11 +1,7 @@
 """Read a volunteer with an entry in the access log, change a status, and maintain stored data.
 
-Reads are logged under article 20 of the Voluntary Service Regulations.
-
-Blind indexes are rebuilt for the active keys. The job is safe to interrupt or rerun. It publishes
-no events, because no public data changes.
-
-Each volunteer's latest state is always kept, so that new services can build their replicas.
+Reads are logged under article 20 of the Voluntary Service Regulations. A *power* is any permission
+to see or change another person's data, such as a staff role.
 """
 
 from collections.abc import Iterable, Sequence
@@ -82,7 +78,7 @@ def view_volunteer(volunteer_id: str, *, actor: Identity, context: Context) -> V
 
 
 def view_volunteer_again(volunteer_id: str, *, actor: Identity, context: Context) -> Volunteer:
-    """Return a volunteer as ``view_volunteer`` does, unless this visit is in the log already."""
+    """Return a volunteer as ``view_volunteer`` does, but log no second read within one visit."""
     since = context.clock() - _VISIT
     if not context.store.accesses.has_viewed(actor.volunteer_id, volunteer_id, since):
         return view_volunteer(volunteer_id, actor=actor, context=context)
@@ -189,6 +185,7 @@ def check_not_last_administrator(person: Volunteer, store: Store, session: Clien
 
     The lock serialises two administrators who try to remove each other.
     """
+    # A root's path, "/id/", has two slashes.
     root_paths = {
         grant["organisation_path"]
         for grant in person["grants"]
@@ -222,6 +219,9 @@ def renew_identity_keys(*, store: Store, limit: int = 2000) -> int:
     """Re-encrypt up to ``limit`` records and return the count. At 0, old keys can be retired.
 
     Raises KeyMissing if a record needs a key that has been removed.
+
+    The blind indexes (keyed hashes for finding an ID number) are rebuilt for the active keys. The
+    job is safe to interrupt or rerun. It publishes no events, because no public data changes.
     """
     renewed = store.second_factors.renew_keys() + store.data_keys.renew()
     vault = store.vault
@@ -235,7 +235,10 @@ def renew_identity_keys(*, store: Store, limit: int = 2000) -> int:
 
 
 def forget_past_states(*, context: Context) -> int:
-    """Compact events older than the retention period; return the number of messages removed."""
+    """Compact events older than the retention period; return the number of messages removed.
+
+    Each volunteer's latest state is always kept, so that new services can build their replicas.
+    """
     states = PastStates(context.store.database)
     cutoff = context.clock() - timedelta(days=context.settings.past_states_days)
     total = 0

@@ -91,7 +91,11 @@ class FilterField(NamedTuple):
 
 
 class FilterBar(NamedTuple):
-    """The row of filters. ``fields`` stand under All filters, and ``applied`` removes each one."""
+    """The row of filters above the results.
+
+    ``chips`` are shown in the row and ``fields`` under "All filters". ``applied`` holds links that
+    each remove one filter in use.
+    """
 
     chips: list[FilterField]
     fields: list[FilterField]
@@ -116,7 +120,7 @@ def api_filters() -> dict[str, str]:
 
 
 def read_search(context: Context, *, field_errors: bool = False) -> Search:
-    """Parse the request's filters. None is ever dropped, as that would widen a message's audience.
+    """Parse the request's filters. Ignoring an invalid one would widen a message's audience.
 
     Raises AddressUnreadable, or with ``field_errors`` ValidationError for a mistyped value.
     """

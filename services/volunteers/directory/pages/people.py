@@ -96,6 +96,7 @@ def directory_pages(context: Context) -> Pages:
         form = Form()
 
         def submit() -> None:
+            # Called only to reject invalid filters before they are saved.
             read_search(context)
             name = form.load(SavedSearchInput())["name"]
             query = api_filters()

@@ -5,6 +5,8 @@
   镇卫生院妇委会，单位
 
 A table pasted from Excel may instead have a column for each level, and columns of codes.
+
+The example is a town with two children: a village with its area code, and a workplace (单位).
 """
 
 import re
@@ -21,6 +23,7 @@ from shared.refusal import Invalid, Refusal
 MAX_LINES = 500
 _UNIT = ("单位", "unit")
 _MAX_NAME_LENGTH = 100
+# The indent that each further column of a table counts as.
 _COLUMN_WIDTH = 4
 _HEADING = re.compile(
     r"序号|编号|名称|类型|备注|(?:行政)?(?:区划)?(?:代码|编码)|no\.?|name|(?:area )?code"
@@ -29,7 +32,9 @@ _HEADING = re.compile(
     r"(?:[/、(（](?:街道|社区|市、区|区)[)）]?)?(?:名称?|代码)?",
     re.I,
 )
+# Splits at commas, before a final 单位, and around a code, which the group keeps as a part.
 _PARTS = re.compile(r"[,，]|\s+(?=单位$)|(?<!\d)[\s:：(（]{0,4}(\d{6,})[)）]?")
+# Matches "东村、西村" (two villages); not "东村 妇联" (one name with a space).
 _SEVERAL_NAMES = re.compile(r"[;；|\n]|[镇乡道村区联会][、/\s]+(?!妇)\w")
 _STRAY_SPACE = re.compile(f"(?<=[{HAN}]) (?=[{HAN}])")  # as in 南 湾社区
 _LEVEL_SUFFIXES = {"town": "镇|乡|街道", "village": "村|社区", "grid": "网格", "county": "县|区"}

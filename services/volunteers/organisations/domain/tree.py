@@ -98,7 +98,11 @@ def build_path(organisation_id: str, parent: Organisation | None) -> str:
 
 
 def record_move(history: Sequence[FormerParent], parent_id: str, year: int) -> list[FormerParent]:
-    """Return the history after leaving ``parent_id`` in ``year``; only its first move matters."""
+    """Return ``former_parents`` after the organisation leaves ``parent_id`` in ``year``.
+
+    A whole year counts under the parent at its end. So a move in 2026 records the old parent up to
+    2025, and a second move in 2026 adds nothing.
+    """
     if history and history[-1]["last_year"] >= year - 1:
         return [*history]
     return [*history, {"last_year": year - 1, "parent_id": parent_id}]

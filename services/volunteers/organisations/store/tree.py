@@ -1,4 +1,8 @@
-"""The ``organisations`` collection, a tree with stored paths, and GB/T 2260 district codes."""
+"""The ``organisations`` collection, a tree with stored paths, and GB/T 2260 district codes.
+
+A path lists the ids from the root down, as "/id/id/". Moving or closing an organisation updates its
+descendants at once and flags them ``untold``, until ``publish_pending`` writes their events.
+"""
 
 import re
 import sys

@@ -1,6 +1,11 @@
 """A volunteer's qualifications, links to guardians, and credited minutes by year, month and day.
 
-Anyone can register with any name and phone number, so only a coordinator links an existing profile.
+A qualification is *attested* by a coordinator, or *earned* by passing a course. For one attested
+until "2027-05", ``qualification_expiry`` holds the last valid day, 2027-05-31, and
+``expiry_periods`` holds the month as it was stated.
+
+Anyone can register with any name and phone number, so only a coordinator links a guardian to a
+child's existing profile.
 """
 
 import re
@@ -228,6 +233,7 @@ def range_total(first: date, last: date) -> Callable[[str], int]:
     """Return a function that sums the encoded days, months and years wholly in the range."""
     start = lower_bound(first.isoformat())
     end = (last + timedelta(days=1)).isoformat()
+    # The year and month of the day after the range sort before it, but are not wholly inside.
     unfinished = (end[:4], end[:7])
 
     def total(days: str) -> int:

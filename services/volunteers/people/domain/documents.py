@@ -7,7 +7,7 @@ and date are validated, because abolished district codes remain on cards.
 Ministry of Civil Affairs Order 67, article 5, requires an ID document. Until it is supplied, the
 document type is "unverified" and the number holds an external ID or the details of a list's row,
 so a repeated import matches the same volunteer.
- Self-registration cannot use a placeholder.
+Self-registration cannot use a placeholder.
 """
 
 import re
@@ -252,6 +252,6 @@ def check_age(
 def must_be_accompanied(birth_date: date | str, today: date, ages: AgeLimits) -> bool:
     """Return whether the birth date is that of a child who may need an accompanying adult.
 
-    Someone without a birth date cannot sign up at all.
+    An unknown birth date, "", gives False.
     """
     return bool(birth_date) and age_range(str(birth_date), today).may_be_under(ages.accompanied)

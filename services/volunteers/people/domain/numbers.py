@@ -8,6 +8,9 @@ the one that it was created with, and gets back in an undo.
     registered in March as A, listed in May as L    the account keeps A, which she had first
     entered on site as L, never confirmed           the account keeps A: L is on no certificate
     a second listed record is merged in later       the account keeps the first one's number
+
+A *listed* record is one that a coordinator imported, entered or confirmed. The *holder* is the
+profile that was kept, and the *lender* is the merged record whose number it bears.
 """
 
 from collections.abc import Sequence

@@ -194,7 +194,7 @@ def without_role(grants: Iterable[RoleGrant], role: str, organisation_id: str) -
 
 
 def is_confirmed_within_county(person: Volunteer, *, has_powers: bool) -> bool:
-    """Return whether her county's staff confirm her account without those of the city.
+    """Return whether the county's staff confirm the person's account without the city's.
 
     A confirmation is made in person. Someone who holds no power and never had a role opens only
     her own data, which is not worth a journey to the city.
@@ -203,7 +203,11 @@ def is_confirmed_within_county(person: Volunteer, *, has_powers: bool) -> bool:
 
 
 def needs_second_person(person: Volunteer) -> bool:
-    """Return whether confirming one's own step could take over a colleague's account."""
+    """Return whether a coordinator who reset this account must not confirm it herself.
+
+    That holds for a present or former coordinator or administrator whose account may have been in
+    use: it was self-registered, had its own password, or has changed status.
+    """
     held = {entry["role"] for entry in history(person)}
     was_in_use = (
         not person.get("created_by") or person.get("had_own_password") or person["standings"]

@@ -4,8 +4,8 @@ A profile holds the fields required by article 5 of the Measures for the Recordi
 Services and the Issuance of Certificates (Ministry of Civil Affairs Order 67): name, sex, birth
 date, ID document, area of residence, contact details, skills and service types.
 
-Access to confidential cases depends on this past. Each state carries all of it, so that a consumer
-needs only the newest event.
+A profile is ``by_name_only`` while it is incomplete. It is also ``from_list`` if it came from a
+list, rather than from an organiser on site. ``standings`` is its history of status changes.
 """
 
 from collections.abc import Mapping, Sequence
@@ -275,7 +275,11 @@ def home_changes(person: Volunteer, changes: VolunteerChanges, at: datetime) -> 
 
 
 def past_payload(person: Volunteer) -> dict[str, Any]:
-    """Build the event fields about the person's past, leaving out the empty ones."""
+    """Build the event fields about the person's past, leaving out the empty ones.
+
+    Access to confidential cases depends on former organisations, roles and merges. Each event
+    carries all of them, so that a consumer needs only the newest.
+    """
     merges = person.get("merge_history", ())
     homes = [(row["organisation_id"], row["until"]) for row in person.get("former_homes", ())]
     offices = [
@@ -302,6 +306,7 @@ def _timestamp(moment: datetime) -> str:
 
 
 def _latest_ends(ends: list[tuple[str, datetime]]) -> list[dict[str, str]]:
+    """Return each id once, with its latest time."""
     return [{"id": key, "until": _timestamp(at)} for key, at in dict(sorted(ends)).items()]
 
 
