@@ -1,4 +1,9 @@
-"""Rules for a family's people (ID numbers, ages, children) and for the times of a visit."""
+"""Rules for a family's people (ID numbers, ages, children) and for the times of a visit.
+
+A family's record is named after its *main person*, whose details are at its top level. The other
+people are in ``members``. A resident ID number holds the date of birth in characters 7 to 14, and
+the gender in character 17 (odd for male).
+"""
 
 import re
 import unicodedata

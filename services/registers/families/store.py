@@ -8,7 +8,9 @@ visit_pauses  ``person_ids``: the volunteer's accounts when the pause was ordere
               ``_sources``: the cases whose exclusions also apply to the pause;
               ``_returns``: the returns of the volunteer that the desk was notified of
 
-Its content is read only through CaseRepository.
+Care records are families in need and their pairings, visits and gifts. A *pause* bars a volunteer
+from visits after an allegation, and a *return* is her new, reinstated or merged account. An
+*exclusion* bars someone from reading a help request or an incident.
 """
 
 from collections.abc import Collection, Sequence

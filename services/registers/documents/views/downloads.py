@@ -41,6 +41,8 @@ def sheet_as_xlsx(*tables: Table) -> bytes:
             if table.footer:
                 sheet.write_string(below + 1, 0, clean_text(table.footer))
             title = clean_text(table.title)[:_MAX_PRINTED_TITLE].replace("&", "&&")
+            # Excel's codes: &L, &C and &R align, &18 is a font size, &B bold and &P the page
+            # number.
             sheet.set_header(f"&C&18&B{title}", {"margin": 0.6, "scale_with_doc": False})
             footer = clean_text(table.footer)[:_MAX_PRINTED_TITLE].replace("&", "&&")
             sheet.set_footer(f"&L{footer}&R— &P —" if footer else "&C— &P —")

@@ -1,4 +1,9 @@
-"""A form drawn as a grid of merged cells, such as the 推荐表, and its Excel file."""
+"""A form drawn as a grid of merged cells, such as the 推荐表, and its Excel file.
+
+Excel limits a row's height, so one grid row with long prose becomes several Excel rows (``parts``)
+without borders between them. A *seal* here is an organisation's official stamp. An ``area`` is
+(first row, first column, last row, last column).
+"""
 
 import io
 from collections.abc import Iterator, Sequence

@@ -1,4 +1,8 @@
-"""Word documents that are not running text: a form's grid and a certificate."""
+"""Word documents that are not running text: a form's grid and a certificate.
+
+Both should fit one page, so the text's height is estimated in order to choose a font size. Sizes
+are in points unless a name says millimetres. A *seal* here is an organisation's official stamp.
+"""
 
 import io
 from collections.abc import Sequence
@@ -86,6 +90,7 @@ class GridDocument(OfficialDocument):
         spare = _spare_height_mm(grid, size)
         _write(self._add("", "Cell"), grid.caption, size, "LEFT")
         table = _add_table(self._document, len(grid.rows), grid.widths, "Table Grid")
+        # Pad each cell by 1 mm, which is 57 twentieths of a point ("dxa").
         margins = OxmlElement("w:tblCellMar")
         for side in ("top", "left", "bottom", "right"):
             margins.append(OxmlElement(f"w:{side}", {qn("w:w"): "57", qn("w:type"): "dxa"}))

@@ -1,5 +1,8 @@
 """Apply the rule on unknown ages to the family records that an earlier release stored.
 
+The rule is that a person counts as a child unless something shows her to be an adult. A family that
+thereby gains a child comes under the rules for visiting children and keeping their records.
+
 A migration cannot do this, because the ages are encrypted and it has no keys.
 """
 
@@ -52,6 +55,8 @@ class AgeReview:
 def _review(change: CaseChange) -> None:
     record = change.record
     families = CaseRepository.joining(change, FAMILIES)
+    # Without a history, these are the values as first entered. Their hash lets a repeated import
+    # recognise the record.
     if not families.history(record["_id"], by=SYSTEM, limit=1)["items"]:
         record[FIRST_VALUES] = first_values_hash(families, record, record["by"])
     record[FROM_EARLIER_RELEASE] = True

@@ -2,6 +2,9 @@
 
 The concern and the notes move to the new case. The visit keeps no trace of it, because everyone
 who reads the family's record can read its visits.
+
+The rights desk (权益岗) handles the new case. ``keep_from`` is the visitor's text about who must
+not learn of it.
 """
 
 from services.registers.families.cases.families import FAMILIES
@@ -53,7 +56,11 @@ def concern_of(visit: Record) -> str | None:
 
 
 def pass_on_concern(change: CaseChange) -> None:
-    """Open the case in the visit's transaction. Raises NoDesk, so that no concern is lost."""
+    """Open the case in the visit's transaction. Raises NoDesk, so that no concern is lost.
+
+    If there is a concern, it is cleared from the visit's record, with the note, the worries and
+    ``keep_from``.
+    """
     record = change.record
     if not (concern := concern_of(record)):
         if record.get("keep_from"):

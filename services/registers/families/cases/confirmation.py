@@ -1,6 +1,7 @@
 """A coordinator's monthly confirmation of visits, which takes the place of public notice.
 
-The hours of a visit are withheld if its visitor and confirmer turn out to be one person.
+The hours of a visit are withheld if its visitor and confirmer turn out to be one person, because
+their two profiles are merged as duplicates.
 
 The visit then awaits someone else's confirmation. Undoing the merge restores its hours. The result
 depends only on the current merges, so events may repeat or come in any order.
@@ -35,7 +36,7 @@ BATCH_SIZE = 50
 
 
 class PendingVisit(TypedDict):
-    """The details needed to confirm hours, which higher levels see too. None is of the family."""
+    """The details needed to confirm hours, which higher levels see too. None names the family."""
 
     visit_id: str
     number: str
@@ -119,6 +120,7 @@ def confirm_visits(reviewed: Sequence[Record], *, by: Identity, context: Context
 
 def review_confirmations(volunteer_ids: Iterable[str], context: Context) -> int:
     """Review the visits that these people's merges concern, and return how many changed."""
+    # Collect the profiles that these merges connect, and those of their further merges.
     holders = {key for row in context.store.merges.involving(volunteer_ids) for key in row.holders}
     if not holders:
         return 0

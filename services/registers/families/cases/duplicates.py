@@ -1,7 +1,8 @@
 """Duplicate family records, which only the organisation's own coordinators may learn of.
 
-Their duplicate is refused. A higher level's is saved like any other record, because a refusal
-would show that the family is listed, and the organisation's coordinators are asked to compare.
+If a village's coordinator enters a family that the village already has, she is refused. If the
+town's coordinator does so, the record is saved, because a refusal would show her that the family is
+listed. It is *flagged* instead, and the village's coordinators are asked to compare the two.
 """
 
 import json
@@ -87,7 +88,10 @@ def check_duplicates(families: CaseRepository, change: CaseChange) -> None:
 
 
 def _flag(families: CaseRepository, change: CaseChange) -> None:
-    """Send one message a day while flagged records are open, as an import may add hundreds."""
+    """Flag the record as a possible duplicate, and notify the organisation's coordinators.
+
+    No message is sent if another open record was flagged today, as an import may add hundreds.
+    """
     record = change.record
     today = str(change.today)
     record[_FLAGGED_ON] = today

@@ -1,4 +1,13 @@
-"""Families in need, those due for a visit, and the pairings that open a family's record."""
+"""Families in need, those due for a visit, and the pairings that open a family's record.
+
+A *pairing* (结对) assigns *helpers*, a volunteer or a team, to visit a family or a village. It lets
+them read that family's confidential record. Otherwise only *local* coordinators can: those of the
+family's own organisation. ``holder_id`` is the caller's id if she entered her password in this
+session, and otherwise None.
+
+Access does not follow a merge of duplicate profiles. If paired profile A is merged into B (the
+*kept* profile), a coordinator must confirm the pairing for B. That stores a *regrant* from A to B.
+"""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
@@ -167,9 +176,14 @@ def _validate_family(change: CaseChange) -> None:
 
 
 def count_children(change: CaseChange) -> None:
-    """Count a family's children. Removing what showed the head to be one changes nothing."""
+    """Store the names and number of a family's children, and ``has_children``.
+
+    ``head_was_child`` remembers that the main person counted as a child, so that deleting her age
+    does not turn her into an adult.
+    """
     record = change.record
     before = change.before
+    # The family's record also holds its main person's details, so it stands for that person.
     if before and before in children_of(before, change.today):
         record["head_was_child"] = True
     record["children"] = [child["name"] for child in children_of(record, change.today)]
@@ -518,7 +532,7 @@ def follow_closed_accounts(people: Iterable[Record], context: Context) -> None:
 
 
 def drop_undone_regrants(people: Iterable[Record], context: Context) -> None:
-    """Remove the confirmations of merges that were undone. They open nothing. Safe to rerun."""
+    """Remove the regrants of undone merges, which no longer give access anyway. Safe to rerun."""
 
     def drop(change: CaseChange) -> None:
         change.record[REGRANTS] = [

@@ -10,6 +10,7 @@ from shared.cases import CaseField, Deadline, FormGroup, Sensitivity, calendar_d
 from shared.cases.indexes import WAITING_SINCE
 from shared.storage.mongo import Document
 
+# Sorts a family that was never visited as the one that has waited longest.
 _NEVER = "1970-01-01"
 INTERVAL = CaseField(
     name="every_days",

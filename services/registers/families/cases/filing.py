@@ -1,6 +1,10 @@
 """Decide where an import files the families of an organisation that has no coordinator.
 
 Nobody can read a record there, so the uploader may file it under her own organisation instead.
+
+``listed`` is the organisation that the sheet names, such as a village. ``own`` is the nearest one
+above it that the uploader coordinates, such as the town. ``FILING`` is the key of the question, and
+``OWN`` and ``LISTED`` are its answers.
 """
 
 from services.registers.context import Context

@@ -5,6 +5,9 @@ Once-only grants are matched across the installation by a keyed hash of the ID n
 Only the organisation that gave the first grant is refused a second. Anyone else's is saved like
 any other gift, because a refusal would let a coordinator test who has had a cancer grant. The
 first giver is asked to stop it. Neither organisation learns which the other is.
+
+Such a second grant is a *repeat*. The first gift lists its undecided repeats under ``_repeats``.
+The visible field ``repeat`` is "pending" on that first gift, and "stopped" on a stopped second one.
 """
 
 import secrets
@@ -123,6 +126,7 @@ def _create_gift(change: CaseChange) -> None:
     record["has_children"] = person in children_of(family, date.fromisoformat(record["day"]))
     same = {**gifts.lookup_filter("name", person["name"]), "family_id": family["_id"]}
     earlier = gifts.find_one({**same, "locked_at": None}, by=SYSTEM)
+    # One random id for all gifts to a person lets statistics count recipients without names.
     record["recipient_id"] = earlier["recipient_id"] if earlier else secrets.token_hex(12)
     if record["kind"] in ONCE_ONLY:
         check_once_only(gifts, change, person)
@@ -415,6 +419,7 @@ def check_once_only(gifts: CaseRepository, change: CaseChange, recipient: Person
         first.record |= {_REPEATS: [*first.record.get(_REPEATS, ()), repeat], "repeat": "pending"}
         _notify(first, GrantRepeated, deciders(first.record, change.context))
 
+    # The list is newest first, so its last gift is the first that was recorded.
     if unlocked := [gift for gift in earlier if not gift.get("locked_at")]:
         gifts.update(unlocked[-1]["_id"], report, by=SYSTEM)
 
@@ -442,7 +447,7 @@ def deciders(first: Record, context: Context) -> list[str]:
 
 
 def take_repeats(change: CaseChange) -> list[str]:
-    """Settle the repeats that await a decision, and return their ids."""
+    """Remove the undecided repeats from the gift's record, and return their gift ids."""
     change.record["repeat"] = None
     return [repeat["gift_id"] for repeat in change.record.pop(_REPEATS, ())]
 

@@ -2,6 +2,11 @@
 
 An import job first validates the whole file, then creates the families in batches. Between the two
 steps its data is stored encrypted. No message may quote a cell, as messages are stored in clear.
+
+Only an organisation's own (*local*) coordinators may learn which families it lists. A repeated
+upload is therefore recognised by ``FIRST_VALUES``: a keyed hash of the uploader and the values that
+she first entered. Releases 0.3 and 0.4 read some sheets differently, so their readings are tried
+too. ``row.findings`` is the text of the table's titles and headings.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -136,7 +141,8 @@ class FamilyImporter(RegisterImporter):
         today = self._context.today
         self._check_size(rows, 1 + len(family["members"]))
         place = family.pop("organisation", None)
-        ranked = sorted(rows, key=lambda row: not row.values["address"])  # it may set ``home``
+        # Prefer a row with an address, which may determine the default organisation (``home``).
+        ranked = sorted(rows, key=lambda row: not row.values["address"])
         placed = next((row for row in ranked if row.values["organisation"] == place), rows[0])
         organisation = self._find_organisation(placed, job)
         family["organisation_id"] = organisation["_id"]
@@ -156,9 +162,11 @@ class FamilyImporter(RegisterImporter):
         if not is_closed:
             self._refuse_duplicate_in_file(family, rows)
         key = id_from(job["_id"], rows[0].sheet, str(rows[0].number))
-        places = {family["organisation_id"], job["organisation_id"]}  # 0.3 read no sheet names
+        # Release 0.3 took no organisation from a sheet's name, and 0.4 none from its title. They
+        # may have filed this family under the upload's organisation.
+        places = {family["organisation_id"], job["organisation_id"]}
         former = family | {"guardian": self._former_reading["guardian"]}
-        untitled = family | {"organisation_id": job["organisation_id"]}  # and 0.4 no titles
+        untitled = family | {"organisation_id": job["organisation_id"]}
         if (
             was_entered
             or (not place and len(places) > 1 and self._was_entered(untitled, job["by"]))

@@ -2,6 +2,10 @@
 
 Care records are the confidential records of families in need and of their visits, gifts and
 pairings.
+
+A *local* coordinator holds her role in the record's own organisation, or in one that has taken it
+over. Unlike elsewhere, a role higher up does not open the content: a town's coordinator sees only
+metadata, such as the number and state, of a village's families.
 """
 
 from collections.abc import Sequence
@@ -95,7 +99,7 @@ def local_coordinators(organisation_id: str, context: Context) -> list[str]:
 
 
 def is_local_coordinator(volunteer_id: str, organisation_id: str, context: Context) -> bool:
-    """Decide by the person's roles, because an import writes under a wider identity."""
+    """Check the person's stored roles. An import's ``Identity`` is wider, so it cannot be used."""
     return volunteer_id in local_coordinators(organisation_id, context)
 
 

@@ -2,6 +2,16 @@
 
 A pause is ordered by a desk: the staff who handle an organisation's confidential cases. It follows
 the person across accounts, and is hidden from everyone whom the allegation's case excludes.
+
+Terms:
+
+- A *screening* is a criminal record check, which visitors of children need every year.
+- A *pause* bars a volunteer from all visits after an allegation. Its *sources* are the help
+  requests and incidents that may hold the allegation.
+- A *return* is a paused person's new, reinstated or merged account. The desk is told once of each.
+- A *pairing* assigns a volunteer or a team to a family or a village.
+- A *regrant* is a coordinator's confirmation that a pairing passes from a merged duplicate profile
+  to the one that remains.
 """
 
 from collections.abc import Sequence
@@ -109,6 +119,7 @@ def screening_expiry(check: Record) -> Cell:
     if check["status"] == "void":
         return Cell()
     day = date.fromisoformat(check["checked_on"])
+    # The day before the anniversary. Counting from the 1st also works for 29 February.
     last = date(day.year + _VALID_YEARS, day.month, 1) + timedelta(days=day.day - 2)
     return Cell(words.full_date(last), order=last.isoformat())
 
@@ -517,7 +528,7 @@ class Visitor:
         ]
 
     def missing_regrants(self, pairing: Record) -> list[Regrant]:
-        """Return what a pairing lacks that names only records which were merged into this one."""
+        """Return the regrants needed if the pairing names only the volunteer's merged profiles."""
         own_id = self.ids[0]
         named = named_visitors(pairing).values()
         needed = [Regrant(from_id=key, to_id=own_id) for key in self.ids if key in named]

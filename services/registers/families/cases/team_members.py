@@ -1,4 +1,4 @@
-"""The members to whom a whole team's pairing opens its family.
+"""Decide which members may see and visit a family that is paired with their whole team.
 
 Leaders and coordinators elsewhere can add anybody to a team, so membership alone opens nothing.
 Saving the pairing approves the members of that moment, and its coordinators decide on later ones.

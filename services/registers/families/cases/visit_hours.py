@@ -1,7 +1,8 @@
 """The transitions by which a timed visit earns hours: running, ended, then confirmed or rejected.
 
 ``credit`` holds the data last sent to the ledger. It stays in force while corrected times await
-a new confirmation. ``is_withheld`` marks one that is reversed because of a merge.
+a new confirmation. ``is_withheld`` marks a credit that is reversed because the visitor's and the
+confirmer's profiles were merged, which means that she confirmed her own hours.
 """
 
 from collections.abc import Iterator
@@ -68,7 +69,10 @@ class VisitTimesChanged(Conflict):
 
 
 def _end(change: CaseChange) -> None:
-    """End the visit now. If that is too late, only a concern is accepted, as it cannot wait."""
+    """End the visit now. Raises VisitNeverEnded if it has run for more than eight hours.
+
+    A concern about the family cannot wait, so it is passed on even then. The visit stays running.
+    """
     record = change.record
     record |= change.values
     if not is_never_ended(change.before, change.at):
@@ -105,6 +109,7 @@ def _check_not_own(visit: Record, by: Identity, context: Context) -> Waiver | No
 
 
 def is_confirmed_alone(visit: Record) -> bool:
+    """Check whether the visitor confirmed her own visit because nobody else could."""
     return bool((visit.get("confirmed") or {}).get("decided_alone"))
 
 
@@ -146,6 +151,7 @@ def _confirm(change: CaseChange) -> None:
     decision = {field.name: format_instant(record[field.name]) for field in TIMES} | {"void": False}
     record["credit"]["confirmed_by"] = change.by.volunteer_id
     record.pop("is_withheld", None)
+    # Publish only if the decision differs from what the ledger already has.
     if record["credit"] | decision != record["credit"]:
         _publish_credit(change, **decision)
 

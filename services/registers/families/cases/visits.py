@@ -1,4 +1,11 @@
-"""Visits (走访) to a family, or to a village under a pairing."""
+"""Visits (走访) to a family, or to a village under a pairing.
+
+A *pairing* assigns a volunteer or a team to visit. A visit that is created with an outcome is only
+recorded. One created without is *timed*: it runs until the volunteer ends it, and can earn hours.
+
+A *meeting* is a visit with the outcome "seen". It updates the last visit of the family and of the
+pairing. A *concern* is the visitor's report that the family needs help or is in danger.
+"""
 
 from dataclasses import replace
 from functools import partial
@@ -113,7 +120,7 @@ def _pairing_ids(caller: Caller) -> list[str]:
 def _create_visit(change: CaseChange) -> None:
     record = change.record
     by = change.by
-    by.require_powers()
+    by.require_powers()  # other people's data needs a full sign-in with the password
     record |= {"volunteer_id": by.volunteer_id, "day": record.get("day") or str(change.today)}
     check_past(record["day"], change.today, "day")
     _check_not_waiting(change)
@@ -174,7 +181,10 @@ def _start_timer(change: CaseChange) -> None:
 
 
 def _check_none_running(change: CaseChange, where: Record) -> None:
-    """Concurrent creations cannot both pass, because they conflict on the next record number."""
+    """Raise VisitInProgress if the caller has a running visit that matches ``where``.
+
+    Concurrent creations cannot both pass, because they conflict on the next record number.
+    """
     running = {
         "volunteer_id": {"$in": Visitor(change.by.volunteer_id, change.context).ids},
         "status": "running",
@@ -208,7 +218,10 @@ def _other_meetings(record: Record, *same: str) -> Record:
 
 
 def _record_once(change: CaseChange) -> None:
-    """Refuse a second record of a meeting, unless it raises a concern: then it is only void."""
+    """Refuse a second record of the same meeting, and pass any concern on to the rights desk.
+
+    A second record with a concern is saved as void instead, so that the concern is not lost.
+    """
     record = change.record
     visits = CaseRepository.joining(change, VISITS)
     where = _other_meetings(record, *_SAME_MEETING)

@@ -1,4 +1,12 @@
-"""The lists, forms and detail pages of care records."""
+"""The lists, forms and detail pages of care records.
+
+Care records are families in need, their pairings with volunteers, their visits and gifts, and the
+volunteers' criminal record checks (screenings). A ``path`` is a type's URL segment, such as
+"gifts".
+
+``case.has_content`` means that the caller may read the record, as a paired volunteer may. On a
+family or a pairing, ``Access.CONTENT`` is stronger: only its own coordinators have it.
+"""
 
 from collections.abc import Collection, Sequence
 from typing import Any
@@ -118,7 +126,7 @@ class CarePages(CasePages):
         return {"timeline_title": t("经过", "History")} if self.sections else {}
 
     def linked_events(self, case: CaseView) -> LinkedEvents:
-        """Return the latest records of each linked type, or those that the address continues."""
+        """Return the latest records of each linked type, or the page named by the URL's cursor."""
         paths = self._readable_sections(case)
         events = []
         links = []

@@ -144,6 +144,7 @@ def _pending_row(
             )
         )
     elif not is_blocked(unmet):
+        # The checkbox carries the times shown, so that times changed meanwhile are refused.
         value = f"{visit['visit_id']},{visit['started_at'].isoformat()},{ended_at.isoformat()}"
     is_selected = value in form.list("visits") if form.sent else not unmet
     outcome = t(*OUTCOME.choices[visit["outcome"]]) if visit["outcome"] else ""

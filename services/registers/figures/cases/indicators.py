@@ -1,4 +1,9 @@
-"""The case type of the indicators that an office defines for itself and those below it."""
+"""The case type of the indicators that an office defines for itself and those below it.
+
+An indicator is something to count, such as women screened. A ratio divides two others, its *parts*.
+``is_used`` is set once a value or a ratio relies on an indicator, and fixes its unit and kind. One
+with a ``register_id`` is computed from a custom register, which alone may change those.
+"""
 
 import unicodedata
 from collections.abc import Mapping
@@ -143,7 +148,7 @@ def check_new_names(
 
 
 def _lock_names(path: str, context: Context, session: ClientSession, own_id: str = "") -> set[str]:
-    """Return the names that other indicators have, which then hold until the transaction ends."""
+    """Return the other indicators' names, and block changes to names until the transaction ends."""
     indicators = context.store.indicators
     indicators.lock("names", session)
     ids = organisations_in_view([path], context)

@@ -2,11 +2,16 @@
 
 value       the exact value as text; ``number`` is the same as a JSON number
 unit        the indicator's unit
-meaning     see domain/entries.py; empty if it was not stated and could not be assumed
+meaning     "amount" (30 trained in May), "running" (80 so far this year) or "stock" (12 centres
+            exist); empty if it was not stated and could not be assumed
 is_assumed  the request stated no meaning
 includes_merged  a successor's running total that is also for the organisations merged into it
 
 Entries of earlier releases have none of these.
+
+``fact`` is the indicator's key. ``is_total`` means that the value includes the organisations below,
+and ``first`` and ``day`` are the ends of its period. A *successor* is an organisation into which
+others were merged.
 """
 
 from dataclasses import dataclass, replace
@@ -96,6 +101,7 @@ def _complete_entry(change: CaseChange) -> None:
     others = [] if meaning == "amount" else _other_entries(change, indicator, entry)
     contradicted = contradicted_total(entry, others) if meaning == "running" else None
     is_assumed = not (stated or is_total)
+    # The indicator's kind does not fit the other entries, so a coordinator must clarify it.
     if is_assumed and (contradicted or any(other.day == entry.day for other in others)):
         meaning = ""
     elif contradicted and not record.get("is_reduced"):

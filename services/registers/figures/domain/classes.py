@@ -2,6 +2,9 @@
 
 A class stays one of the sessions held. Its two further rows make it one course as well, with the
 people reached as its learners. An activity with lessons is a course already and gets neither.
+
+The rows are *fact rows*: the countable records behind statistics, whose type is ``what``. For
+example, 家政培训班（第二期） is a class, but 家政培训班开班仪式 is a ceremony and is not.
 """
 
 import re

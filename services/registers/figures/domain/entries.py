@@ -8,6 +8,9 @@ An entry's *meaning* is an amount (30 women trained in May), a running total (80
 or a *stock*: a level on one day (12 centres exist), of which only the latest counts.
 
 An entry without a meaning comes from an earlier release. It is added in the period of its day.
+
+Amounts are first cut into *pieces* that can simply be added. Running totals of 30 in June and 80 in
+December become 30 for January to June and 50 for July to December.
 """
 
 from collections import defaultdict
@@ -234,7 +237,11 @@ def _lies_within(piece: _Piece, entry: Entry) -> bool:
 
 
 def _cut_out(entry: Entry, pieces: list[_Piece], unexplained: Decimal) -> None:
-    """Move pieces out of the entry's span, less all that the entry may already include."""
+    """Shorten, in place, the pieces that partly overlap the entry's span.
+
+    ``unexplained`` is the entry's value less the pieces wholly inside its span. Up to that much is
+    deducted from the overlapping pieces, because the entry may already include it.
+    """
     for piece in sorted(pieces, key=lambda piece: (piece.last, piece.first, piece.value)):
         shared = min(max(piece.value, _ZERO), unexplained)
         piece.value = piece.value - shared

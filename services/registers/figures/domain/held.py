@@ -1,4 +1,6 @@
-"""Running sums of sessions and courses, which the plan and the report read instead of the rows.
+"""Precomputed sums of the sessions and courses held, which plans and reports read.
+
+They sum *fact rows*: one record for each session or course, whose ``what`` says which it is.
 
 A row counts in its organisation and in each one above it: under ALL, and under the set of its plan
 items and projects, with DUTIES for a duty's day. Each such *sheet* covers a year by month, or a
@@ -6,6 +8,9 @@ month by day. The slot of a whole month is its first day. A row that is dated on
 year has that date as its slot.
 
 An amount is named "what|kind|field", with the kind and the names of goods in hexadecimal.
+
+For example, a session on 2026-03-08 adds to the slot "2026-03-01" of the sheets for "2026", and to
+the slot "2026-03-08" of those for "2026-03".
 """
 
 from collections import Counter, defaultdict
@@ -49,6 +54,7 @@ class Group(NamedTuple):
 
 
 def links_of(row: Line) -> list[Links]:
+    # Keep the plan items and projects: skip the activity's own id and the trailing other links.
     ids = row["ids"][1 : len(row["ids"]) - row.get("other_links", 0)]
     return [(ALL,), tuple(sorted({*ids}))] if ids else [(ALL,)]
 

@@ -5,6 +5,16 @@ and adds the new one, whatever caused it and in whichever order it arrives.
 
 A *day* is a fact row's date, followed by "+" unless the row was imported, so that imported hours of
 the same date come first.
+
+Other terms:
+
+- A *fact row* is one record of attendance or of imported hours.
+- A *series* holds one organisation's precomputed counts for a year, by *slot*: "0305" is 5 March.
+- A *place* is a year and an organisation's path, as "2026/county id/town id/". Its *targets* are
+  the series in which it counts: its own and those above it.
+- A *tally* collects the changes to make, by target, name of the count and slot.
+
+One shift of two hours gives the history ``{"2026/a/b/": {"2026-03-05+": [1, 1, 120]}}``.
 """
 
 from collections.abc import Collection, Iterable
@@ -127,7 +137,10 @@ def _first_slots(days: Iterable[str], months: Collection[str]) -> dict[tuple[str
 
 
 def _as_newcomer(history: History) -> set[Cell]:
-    """Count someone whose first record was not imported. A bare month is no day of return."""
+    """Count a volunteer as new on her first day, unless that record was imported.
+
+    She also counts as "returned" if a later record with a full date follows within 90 days.
+    """
     first, place = min(zip(map(min, history.values()), history, strict=True))
     if not first.endswith(_ATTENDED):
         return set()

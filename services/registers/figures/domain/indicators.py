@@ -51,6 +51,7 @@ RATIO = "ratio"
 """The aggregates of the figures for an office's own indicators."""
 PARCEL = "母亲邮包"
 
+# The presets that are also counted from the system's own records, with the query for each.
 RECORDED = {
     **{
         f"posts_{level}": Figure("rows", {"what": "award", "kind": "workplace", "level": level})

@@ -1,4 +1,11 @@
-"""Let the uploader state that the people in a column are adults. It is never ticked for her."""
+"""Let the uploader of a family list state that the people in a column are adults.
+
+A person of unknown age counts as a child, so the stricter rules for visiting children apply. For a
+list of names without ages, the review page therefore offers a checkbox (``Tick``) for each name
+column. It starts unticked, so that only the uploader can make that statement.
+
+``findings`` is the text of a table's titles and headings, which ties each answer to its table.
+"""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -22,6 +29,7 @@ def is_about_children(layout: Layout) -> bool:
 
 
 def offer_adults(layout: Layout) -> Iterator[Tick]:
+    """Yield the checkboxes, unless the table is about children or says who is an adult."""
     if is_about_children(layout) or layout.headings_of("age_group"):
         return
     ages = layout.headings_of("age", "birth_date", "identity_number")
@@ -50,6 +58,7 @@ def mark_adults(family: Document, rows: Sequence[ParsedRow]) -> None:
     # If the family's type is about a child, the person who names the record may be that child.
     candidates = family["members"] if has_child else (family, *family["members"])
     for person in candidates:
+        # Someone without a stated relation counts as the head, unless the type is about a child.
         relation = person["relation"] or HEAD * (not has_child)
         may_be_adult = is_head_word(relation) or is_likely_adult(relation)
         may_be_adult &= not person["schooling"]

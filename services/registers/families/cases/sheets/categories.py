@@ -1,4 +1,9 @@
-"""The everyday and official names of a family's situations, in cells, headings and titles."""
+"""The everyday and official names of a family's situations, in cells, headings and titles.
+
+A *situation*, or type, is the reason why a family needs care: a key of ``FAMILY_TYPES``. For
+example, the cell 低保户 and the title 农村低保名单 both mean "low_income". A ``Tick`` is a checkbox
+with which the uploader confirms a guess.
+"""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -40,10 +45,13 @@ _TERM_IN_TITLE = re.compile(
         sorted((t for t in _TYPE_BY_TERM if not t.isascii() and t != "其他"), key=len, reverse=True)
     )
 )
+# The Disabled Persons' Federation as the author of a list, which does not imply a disability.
 _ISSUER = re.compile("残疾人(?:联合会|协会)|残联")
+# Signs that a title's situation may not hold for every row: 低保等困难家庭, 低保退出名单.
 _OTHER_SITUATION = re.compile(
     "留守|困境|困难|流动|空巢|独居|[孤残病癌等非]|退出|取消|停发|排查|筛查|申请"
 )
+# Words that negate or weaken a phrase, as in 未享受低保. Its checkbox starts unticked.
 _DOUBT = re.compile("[非不未无没否曾原拟疑愈]|退出|取消|停|查|申请")
 _MAX_PHRASES = 60
 OPTIONS = [(key, zh, en) for key, (zh, en) in FAMILY_TYPES.items()]
@@ -110,6 +118,7 @@ def propose_from_needs(layout: Layout, *, of_children: bool) -> None:
 
 
 def accepted_types(needs: str, answers: Mapping[str, str]) -> Iterator[str]:
+    """Yield the situations that the uploader confirmed for the phrases in a family's needs."""
     for item in split_list(needs):
         yield from (key for key in answers.get(_key(item), "").split() if key in FAMILY_TYPES)
 

@@ -1,4 +1,9 @@
-"""The columns of the family import."""
+"""The columns of the family import.
+
+``FAMILY_COLUMNS`` are those of the template. ``COLUMNS`` adds *unlisted* ones, which offices' own
+tables or our export may have. A ``relative_…`` column holds a detail of another person in the same
+row, such as 父亲电话. A required column may be missing if the table has one named in ``unless``.
+"""
 
 import re
 from collections.abc import Sequence
@@ -27,6 +32,7 @@ from shared.imports.dates import parse_date
 from shared.imports.organisations import ORGANISATION, VILLAGE_HEADINGS
 from shared.parsing.phones import parse_phone
 
+# Texts such as "unknown" or "deceased" in a relative's cell, which are read as empty.
 _NOBODY = re.compile("不详|未知|不清楚?|已故|已?去世|已?死亡|失联|失踪|离异|离家出走")
 _INFANT = re.compile(r"\d{1,2} ?(?:个月|月龄|天)")
 _NAME: dict[str, Any] = {
@@ -39,7 +45,7 @@ _HOME = "同户其他行的组织，或所选组织", "that of the household, or
 _USUAL_INTERVAL = f"{INTERVAL.blank}天", f"{INTERVAL.blank} days"
 _MAX_AGE = 120
 _NOMINAL_EXCESS = 2
-"""The most years by which a 虚岁 exceeds the age."""
+"""The most years by which a traditional nominal age (虚岁) exceeds the real age."""
 
 
 class Birth(NamedTuple):

@@ -110,7 +110,7 @@ class _Meaning(NamedTuple):
 def interpret(layouts: Sequence[Layout], today: date) -> None:
     """Correct the proposed meanings of all tables. See ``Importer``."""
     for layout in layouts:
-        if layout.headings_of("record"):
+        if layout.headings_of("record"):  # our own export, whose columns need no guessing
             continue
         proposed = dict(layout.fields)
         layout.findings = " ".join([*layout.titles, *(item.name for item in layout.headings)])
@@ -186,6 +186,7 @@ def _assign_serial(layout: Layout, heading: Heading) -> None:
     ]
     repeats = any(first == second for (_, first), (_, second) in pairwise(numbered))
     has_marks = layout.headings_of("relation") or layout.headings_of("head")
+    # At least a quarter of the cells are blank or, for ``is_shared``, repeat another cell.
     is_sparse = numbered and 4 * texts.count("") >= len(texts)
     is_shared = repeats and 4 * len(set(texts)) <= 3 * len(texts)
     if layout.merges_in(heading) or is_sparse or (is_shared if has_marks else any(spans)):
@@ -495,7 +496,11 @@ class _People:
         )
 
     def _judge_relation(self, heading: Heading, name: Heading) -> str | None:
-        """Leave out 奶奶 after a column of fathers. A page asks, if nothing else settles it."""
+        """Return whom a relation column describes, or None if it contradicts the name before it.
+
+        For example, 奶奶 (grandmother) cannot describe a column of fathers. The review page then
+        asks, unless the table already has a question.
+        """
         layout = self._layout
         person = self._names[name]
         roles = filter(is_likely_adult, set(layout.texts(heading)))
@@ -558,6 +563,7 @@ class _People:
         ages = set()
         for text in {text for column in columns for text in self._layout.texts(column)[:200]}:
             with suppress(Invalid):
+                # An 18-character ID number contains the date of birth.
                 cell = parse_birth(text[6:14] if len(text) == 18 else text)
                 ages |= {self._today.year - int(day[:4]) for day in cell.plausible(self._today)[:1]}
                 ages |= {cell.age} if cell.age is not None else set()

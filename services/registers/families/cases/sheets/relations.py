@@ -16,11 +16,13 @@ _OLDER_KIN = re.compile(
     "|[儿孙弟]?媳妇?|女?婿|嫂子?|姥[姥爷]|[大二三小]?[姑姨叔伯舅婶]{1,2}[父母妈]?)"
     "|wife|husband|spouse|(?:grand)?(?:mother|father)|aunt|uncle"
 )
+# In order: 王兰（奶奶）, 儿子：李军 and 奶奶王兰.
 _NAME_FORMS = (
     re.compile(rf"(?P<name>.+?)\s*[(（](?P<relation>{_RELATION})[)）]"),
     re.compile(rf"(?P<relation>{_RELATION})\s*[:：]\s*(?P<name>.+)"),
     re.compile(rf"(?P<relation>{ELDER}|{SPOUSE}|{DESCENDANT})\s*(?P<name>\w{{2,}})"),
 )
+# Punctuation outside brackets, or a space between names: 王兰 李军, but not the padded 王 兰.
 _SEPARATOR = re.compile(r"[、，,;；/\n]+(?![^(（]*[)）])|(?<=[一-鿿)）]{2})\s+(?=[一-鿿]{2})")
 _PERSONAL_NAME = re.compile(r"[一-鿿]{2,3}|[一-鿿]+(?:·[一-鿿]+)+")
 
@@ -35,7 +37,7 @@ def is_adult_role(role: str) -> bool:
 
 
 def is_likely_adult(relation: str) -> bool:
-    """Also accept short words, in-laws, aunts and uncles. By itself, this makes nobody an adult."""
+    """Check for a relation that suggests an adult without proving it, such as 妈, 儿媳 or 姑姑."""
     return is_adult_role(relation) or bool(_OLDER_KIN.fullmatch(name_key(relation)))
 
 
@@ -45,7 +47,11 @@ def shows_adult_head(relation: str) -> bool:
 
 
 def split_people(text: str) -> list[tuple[str, str]]:
-    """Return the names and relations in a text such as 王兰（奶奶）、儿子：李军、李梅."""
+    """Return the names and relations in a text such as 王兰（奶奶）、儿子：李军、李梅.
+
+    A relation that stands alone goes to the name before it, if that has none, or else to the next.
+    Without any name, it serves as the name too: 奶奶 gives ("奶奶", "奶奶").
+    """
     people: list[tuple[str, str]] = []
     relation = ""
     for item in filter(None, map(str.strip, _SEPARATOR.split(text))):
