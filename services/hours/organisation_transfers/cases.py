@@ -60,6 +60,7 @@ def _prepare_transfer(change: CaseChange) -> Record | None:
     to_id = change.record["to_id"]
     if (
         from_id == to_id
+        # Equal ids are allowed if another organisation holds the records: that asks for them back.
         and change.context.store.custody.custodian(volunteer_id, from_id) == from_id
     ):
         raise ToItself(field="to_organisation_id")
@@ -228,7 +229,11 @@ def _can_merge_into(successor: Record, predecessor: Record) -> bool:
 
 
 def _publish_successor(change: CaseChange, successor_id: str | None = None) -> None:
-    """Have the other services hand members, activities and figures over or, for None, back."""
+    """Tell the other services to move members, activities and figures to the successor.
+
+    None moves them back. Without ``hands_over``, a merger affects only certificates, and nothing is
+    published.
+    """
     if change.record.get("hands_over"):
         key = change.record["from_id"]
         revision = change.context.store.custody.count_merger_changes(key, change.session) + 1

@@ -70,6 +70,5 @@ def _to_training_record(event: Event) -> Mapping[str, Any]:
         "content": lessons + qualification,
         "by": "",
         "at": at,
-        # x
         "lapsed": {"by": "", "at": at, "reason": _LAPSED_REASON} if data["void"] else None,
     }

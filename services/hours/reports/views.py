@@ -1,4 +1,7 @@
-"""Export an organisation's five record types as Excel or CSV."""
+"""Export an organisation's volunteers, service, training, honours and evaluations.
+
+Each is a sheet of an Excel workbook, or a CSV file in a zip. Imported hours add a sixth.
+"""
 
 import io
 import zipfile
@@ -206,7 +209,11 @@ def as_csv(export: Export) -> bytes:
 
 
 def _batch_by_volunteer(journals: Iterable[Journal]) -> Iterator[list[Journal]]:
-    """Yield batches of journals without splitting one volunteer's across batches."""
+    """Yield batches of journals without splitting one volunteer's across batches.
+
+    A credit and its reversal must be in one batch to cancel out. ``journals`` are sorted by
+    volunteer.
+    """
     batch: list[Journal] = []
     for journal in journals:
         if len(batch) >= _BATCH_SIZE and journal["volunteer_id"] != batch[-1]["volunteer_id"]:

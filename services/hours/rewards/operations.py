@@ -2,6 +2,9 @@
 
 A reservation is paid for at once. A refund restores the stock and the wallet balance, and is
 automatic if the reward is not collected in time.
+
+In code a reward is an *offer*, and its price in time credits is ``minutes``. A *waiver* lets a
+coordinator who has no colleague process her own reservation.
 """
 
 from collections.abc import Iterable, Iterator
@@ -233,6 +236,7 @@ def collection_conditions(
     path = person.get("organisation_path") or row["organisation_path"]
     served = _served_minutes(person["_id"], store, session)
     if served < (required := _required_minutes(path, context.clock(), context)):
+        # Block only if the hours also fall short of the rule on the day of the reservation.
         was_required = served < _required_minutes(path, row["at"], context)
         too_low = ServiceNowTooLow(asked=required / 60, served=_whole_tenths(served))
         yield Unmet(too_low, blocks=was_required)
@@ -324,6 +328,7 @@ def refund_in_transaction(
     """Refund in the open transaction; ``by`` is None for an expiry. Raises NotReserved."""
     if row["status"] not in (RESERVED, HANDED_OVER):
         raise NotReserved
+    # Refund the profile that paid. If it has been merged since, its wallet forwards the amount.
     wallet = volunteer_wallet(origin_of(row))
     shop = shop_wallet(row["organisation_id"])
     lines = {wallet: row["minutes"], shop: -row["minutes"]}

@@ -1,4 +1,9 @@
-"""Validate a simulation, and recalculate the claims of active credits under its rules."""
+"""Validate a simulation, and recalculate the claims of active credits under its rules.
+
+A simulation (*trial* in code) shows how past hours would change under other rules. A *claim* is an
+attendance's time with the rules that apply to it. For example, with ``grace_before`` 0 instead of
+15, a check-in at 08:50 for a shift at 09:00 loses 10 minutes.
+"""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -148,6 +153,7 @@ def rebuild_claim(claim: TimeClaim, source: Source, zone: tzinfo) -> TimeClaim:
         needed=rules_snapshot["needed"],
         terms=rules.terms,
         record={**record, "window": window, "rules": rules_snapshot},
+        # The new claim has not been credited yet.
         entry=-1,
         count=ZERO_COUNT,
     )

@@ -2,6 +2,11 @@
 
 A simulation (trial) only records the differences; applying it posts reversals and new credits. The
 job runs in steps and resumes from the last completed step after a crash.
+
+Each step takes the next volunteers in id order. ``cursor`` is the last one finished, and a step
+that finds nobody ends the run. If one volunteer needs several steps, ``carried`` holds her net
+change so far. A *claim* is an attendance's time, and an *allocation* is the reversals and credits
+that a volunteer's claims need.
 """
 
 import time
@@ -177,6 +182,7 @@ def recount_by_rules(*, context: Context) -> int:
 def _simulate_step(trial: Document, context: Context) -> None:
     """Simulate the next batch of volunteers and store a result for each who is affected."""
     people = context.store.recounts.people(trial["cursor"], JOURNALS_PER_STEP)
+    # The newest rule change wins, so date the simulated one after all others.
     trial_row = replace(to_rule_row(trial), at=_MAX_DATETIME)
     book = context.store.rules.book().with_row(trial_row)
     lines = []
@@ -190,6 +196,7 @@ def _simulate_step(trial: Document, context: Context) -> None:
         )
         if line["attendances"]:
             lines.append(line)
+    # An interrupted attempt at this step may have left results behind.
     if trial["tries"] > 1:
         context.store.trials.delete_lines(trial["_id"], people)
     context.store.trials.save_lines(lines)
@@ -310,6 +317,7 @@ def _step_totals(entries: Sequence[Entry], differences: Sequence[int]) -> Docume
     """Return a step's counter increments; ``differences`` covers the completed volunteers."""
     written = sum(len(entry.allocation.postings) for entry in entries)
     figures = {f"applied.{key}": value for key, value in _gain_and_loss(differences).items()}
+    # Each posting writes two journals: a reversal and a new credit.
     return {"done": len(differences), **figures, "applied.journals": 2 * written}
 
 

@@ -40,6 +40,7 @@ APPLYING = "applying"
 APPLIED = "applied"
 
 _ID_PREFIX = volunteer_account("")
+# ";" follows ":" in ASCII, so "volunteer;" sorts after every "volunteer:<id>".
 _ID_UPPER_BOUND = _ID_PREFIX[:-1] + ";"
 _MAX_PEOPLE = 200
 INDEXES = {
@@ -92,7 +93,10 @@ class Trials:
         return paging.DESCENDING_IDS.find(self._rows, query, cursor, limit)
 
     def next(self, now: datetime) -> Document | None:
-        """Return the next simulation to work on, preferring those with fewer failed attempts."""
+        """Return the next simulation to work on, preferring those with fewer failed attempts.
+
+        The call counts as an attempt: it increments ``tries``, which ``advance`` resets.
+        """
         return self._rows.find_one_and_update(
             {
                 "working": True,

@@ -71,7 +71,9 @@ def confirm_rules(row_id: str, *, by: Identity, context: Context) -> Document:
     organisation = context.store.copies.organisation(row["organisation_id"])
     path = (organisation or row)["path"]
     by.must_reach("coordinator", path)
+    # ``waive`` raises the error unless the author has no colleague who could confirm.
     waiver = waive(SamePersonTwice(), by, path, context) if row["by"] == by.volunteer_id else None
+    # None means pending. A row without the key, as from a simulation, needs no confirmation.
     if row.get("confirmed") or "confirmed" not in row:
         return row
     if row.get("taken_back"):
@@ -102,7 +104,9 @@ def withdraw_rules(row_id: str, *, by: Identity, context: Context) -> Document:
 
 
 def keep_requiring_identity(organisation_id: str, *, by: Identity, context: Context) -> None:
-    """Record that an upgraded office stays with the ID rule. No rule changes, so one person may.
+    """Record that an upgraded office goes on holding the hours of people without an ID number.
+
+    No rule changes, so no second person is needed.
 
     Raises NoSuchOrganisation, OutOfScope (also for a coordinator below the top organisation).
     """

@@ -57,7 +57,7 @@ class RuleRows:
 
     @cacheable
     def book(self) -> RuleBook:
-        """Return the rule book. While the rules stay the same, it keeps what it has resolved."""
+        """Return the rule book, reusing the last one and its cache if the rules are unchanged."""
         documents = {row["_id"]: row for row in self._rows.find(_EFFECTIVE_QUERY)}
         upgrade = documents.pop(_UPGRADE_ID, None)
         defaults = replace(self._defaults, **upgrade["defaults"]) if upgrade else self._defaults
@@ -127,6 +127,7 @@ class RuleRows:
 
     def unconfirmed(self, paths: Sequence[str], today: str, limit: int) -> list[Document]:
         """List unconfirmed changes under ``paths`` that start after ``today``, earliest first."""
+        # A plain None would also match rows without the key, which need no confirmation.
         pending: Document = {"confirmed": {"$type": "null"}, "taken_back": None}
         query = {**pending, "from": {"$gt": today}, **in_subtrees("path", paths)}
         order = [("from", ASCENDING), ("_id", ASCENDING)]

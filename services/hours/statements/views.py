@@ -90,14 +90,16 @@ def imported_page(entries: Sequence[ImportedEntry], number: int, language: str) 
     sources: Counter[str] = Counter()
     for entry in entries:
         sources[entry["source"]] += entry["minutes"]
+    # ``-(-a // b)`` divides and rounds up.
     number = max(1, min(number, -(-len(entries) // _PAGE_SIZE)))
     end = number * _PAGE_SIZE
     shown = [_with_shown_reason(entry, language) for entry in entries[end - _PAGE_SIZE : end]]
+    # Unary plus drops the sources whose hours have all been reversed.
     return ImportedPage(shown, +sources, number, end < len(entries))
 
 
 def _with_shown_reason(entry: ImportedEntry, language: str) -> ImportedEntry:
-    """Translate the reason. Hours that only moved between her profiles need none."""
+    """Translate the reason, or drop it if a profile merge or its undo only moved the hours."""
     reason = entry["reason"]
     if not reason or (reason in (MERGED, UNMERGED) and entry["minutes"] > 0):
         return {**entry, "reason": None}
@@ -127,7 +129,8 @@ def get_attendance_history(
     if not any(row["_id"] == journal_id for row in chain):
         raise NoSuchJournal
     volunteer_id = next(row["volunteer_id"] for row in chain if row["_id"] == journal_id)
-    chain = [row for row in chain if row["volunteer_id"] == volunteer_id]  # a merge spans two
+    # After a profile merge, the attendance has journals of both profiles. Show only this one's.
+    chain = [row for row in chain if row["volunteer_id"] == volunteer_id]
     authorise_read(volunteer_id, by, context=context)
     if origin_of(chain[0]) not in context.store.copies.profile_ids(volunteer_id):
         raise NoSuchJournal

@@ -61,6 +61,8 @@ def totals_by_organisation(
         )
         own = {row["_id"]: row for row in rows}
         by_path |= {row["path"]: row for row in organisations}
+        # ``year_path`` is where an organisation was in that year. Group by that year's tree, but
+        # key the rows by today's path, so that an organisation that has moved keeps one row.
         current = {row["year_path"]: row["path"] for row in organisations}
         year_roots = [by_path[root]["year_path"] if root in by_path else root for root in roots]
         for organisation in organisations:
@@ -72,7 +74,11 @@ def totals_by_organisation(
 
 
 def _row_path(path: str, roots: list[str]) -> str:
-    """Return the path of the row that an organisation counts towards."""
+    """Return the path of the row that an organisation counts towards.
+
+    With the single root "/a/", "/a/b/c/" counts towards "/a/b/". With several roots, each is one
+    row.
+    """
     root = next((candidate for candidate in roots if path.startswith(candidate)), path)
     if len(roots) > 1 or path == root:
         return root

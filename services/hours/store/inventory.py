@@ -1,4 +1,16 @@
-"""The collections of the hours service, by the people and organisations they name."""
+"""Declare how each collection of the hours service refers to people and organisations.
+
+Shared code reads this *inventory* to download or erase a person's data, merge duplicate profiles
+and move organisations. For example, the entry for ``honours`` gives its titles in a download, and
+says that erasure retains a person's honours and a merge moves them to the remaining profile.
+shared/storage/inventory.py describes every option. In short:
+
+- ``personal``: documents about a person; downloads leave out the ``derived`` ones
+- ``office``: other records that name staff or hold free text; ``exempt``: never read by erasure
+- ``not_powers``: fields that name a person without giving her access to other people's data
+- ``located``: how documents follow when their organisation moves; ``unlocated`` ones name none
+- ``moved_out``, ``left_behind``: whether the export for moving to another system includes them
+"""
 
 from collections.abc import Sequence
 
@@ -91,7 +103,8 @@ INVENTORY = Inventory(
             drop=("device", "distance"),
             on_merge="custom",
         ),
-        # A line stays with the profile that the other platform got; a merge is a correction.
+        # Reported hours stay with the profile that the other platform was given. A merge then shows
+        # up as a correction to make on that platform.
         Personal(
             "handover_lines",
             "报送给其他平台的时长",

@@ -73,6 +73,7 @@ def unfreeze_wallet(volunteer_id: str, reason: str, *, by: Identity, context: An
     last = freezes.find_one({"volunteer_id": person["_id"]}, by=SYSTEM)
     if last is None or (last["lifted"] and not is_retry(last)):
         raise NotFrozen
+    # A freeze is addressed by its volunteer's id (``url_field`` below), not by its own.
     return freezes.apply(volunteer_id, "unfreeze", {"reason": reason}, by=by)
 
 

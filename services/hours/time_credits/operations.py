@@ -1,6 +1,9 @@
 """Post time credits: earnings, imported balances, their reversals, expiry and gifts.
 
 All writes to the time-credit ledger go through ``post_time_credits``.
+
+A *journal* is one entry in it, whose lines each name a wallet in ``purse``. To *carry* a balance is
+to import it from an earlier time bank.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -85,6 +88,7 @@ def post_time_credits(
         return []
     names = {line["purse"] for journal in fresh for line in journal["lines"]}
     wallets = store.wallets.get_many(sorted(names), session)
+    # A merged duplicate's wallet passes every change on to the remaining profile's.
     fresh += forwarding_journals(fresh, wallets)
     deltas = validated_deltas(fresh, wallets)
     block = store.time_credit_journals.append(fresh, wallets, events, at, session)
@@ -158,7 +162,10 @@ def post_balances(
 def follow_merged_balances(
     volunteer_ids: Sequence[str], context: Context, session: ClientSession
 ) -> None:
-    """Count once what these profiles, and those merged with them, were given. Safe to rerun."""
+    """Withhold or restore these profiles' imported balances after a merge or its undo.
+
+    A balance that was imported for two merged profiles counts once. Safe to rerun.
+    """
     store = context.store
     profile_ids = set(volunteer_ids)
     for person in store.copies.people(volunteer_ids, session).values():

@@ -120,8 +120,9 @@ class TimeCreditJournals:
     def carried_for(
         self, volunteer_ids: Iterable[str], session: ClientSession
     ) -> list[TimeCreditJournal]:
-        """Return the carries of these profiles, with their reversals."""
+        """Return the journals that import these profiles' earlier balances, and their reversals."""
         prefixes = map(carried_prefix, volunteer_ids)
+        # Each prefix ends in ":", which ";" follows in ASCII, so the range matches the prefix.
         ranges = [{"_id": {"$gt": prefix, "$lt": f"{prefix[:-1]};"}} for prefix in prefixes]
         return list(self._rows.find({"$or": ranges}, session=session))
 
@@ -157,6 +158,7 @@ class TimeCreditJournals:
         self, wallet: str, cursor: str | None, limit: int
     ) -> paging.Page[TimeCreditJournal]:
         """Return a page of a wallet's journals, newest first."""
+        # The test for ``lines`` repeats the filter of the partial index.
         query = {"lines.purse": wallet, "lines": {"$exists": True}}
         return _STATEMENT_ORDER.find(self._rows, query, cursor, limit, hint="purses")
 
@@ -183,6 +185,7 @@ class Wallets:
     def list_funded_ids(self, after: str, limit: int) -> list[str]:
         """Return the next ids of wallets with a positive balance, of the same kind as ``after``."""
         kind = after.partition(":")[0]
+        # ";" follows ":" in ASCII, so "volunteer;" sorts after every "volunteer:<id>".
         query = {"_id": {"$gt": after, "$lt": f"{kind};"}, "minutes": {"$gt": 0}}
         return [row["_id"] for row in self._rows.find(query, {"_id": 1}).sort("_id").limit(limit)]
 

@@ -6,7 +6,7 @@ form "name|slot|thing". Three kinds of these *entries* matter here:
 - Name "attendances": the thing is "<shift id>:<start>", and the amount is credits minus reversals.
 - Name ``DATED``, slot "minutes" or "back_minutes": the thing is the shift's start.
 - Name ``DATED``, a slot that starts with "imported": the thing is the imported date, such as
-  "2026-05-03", "2026-05" or "2026". A month or year is followed by ":<time of the import>".
+  "2026-05-03", "2026-05" or "2026", followed by ":<time of the import>".
 
 Times are minutes since 1970. The *year so far* runs from 1 January to the period's last day. A
 month or year is *whole* if it lies inside the period, and *cut* if it lies only partly inside.

@@ -109,6 +109,7 @@ def _load_totals(key: str, year: int, context: OfficeContext) -> Totals:
         f"{statistics['name']} · {year}",
         _stats(statistics, last_year, f"/office/overview?organisation_id={key}&year={year}"),
         _chart_year(statistics, context.today),
+        # Hours imported with only a year are listed under the "month" "2026".
         sum(row["minutes"] for row in statistics["by_month"] if row["month"] == str(year)),
         _kind_rows(statistics),
         details,

@@ -98,4 +98,5 @@ def _create_offer(form: Form, context: OfficeContext) -> Any:
 
 def _update_offer(form: Form, key: str, context: OfficeContext) -> Any:
     body = form.load(OfferChanges())
+    # ``more`` is the change in stock. ``pop`` removes it from ``body`` before the call.
     return change_offer(key, body, body.pop("more"), by=current(), store=context.store)

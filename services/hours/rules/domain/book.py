@@ -2,6 +2,10 @@
 
 A value applies from its row's start date, and the organisation's latest row wins. Unset values are
 inherited from the nearest ancestor that sets them, and finally from the deployment's defaults.
+
+A *row* is one rule change. If a county sets ``day_limit`` to 600 from 1 May and one of its towns to
+540 from 1 June, the town has 600 in May and 540 from June. A *bounded* row also has an end date; it
+comes from applying a simulation to a past period.
 """
 
 from collections import defaultdict
@@ -69,6 +73,8 @@ class RuleBook:
         self._own: defaultdict[str, list[Row]] = defaultdict(list)
         for row in sorted(self.rows, key=lambda row: row._rank, reverse=True):
             self._own[row.organisation_id].append(row)
+        # The worst case for ``may_pass``: the lowest daily limit anywhere, and the most that
+        # rounding and travel time can add to one attendance.
         self._lowest = min(self._all_values("day_limit"))
         self._most_added = max(self._all_values("step")) + max(self._all_values("travel_minutes"))
         self._known: dict[tuple[str, date], Rules] = {}
@@ -90,7 +96,7 @@ class RuleBook:
         return getattr(self.rules_for(path, day), key)
 
     def may_pass(self, present: int, claims: int) -> bool:
-        """See Source."""
+        """Return whether ``present`` minutes in ``claims`` attendances could exceed a limit."""
         return present + claims * self._most_added > self._lowest
 
     def origin(self, key: str, path: str, day: date) -> Origin:
@@ -136,6 +142,8 @@ class RuleBook:
 
     def _effective_row(self, organisation_id: str, key: str, day: str) -> Row | None:
         """Return the organisation's own row that sets ``key``, or None if it is inherited."""
+        # Rows come in order of precedence, the bounded ones first. None in a bounded row cancels
+        # ("lifts") older bounded rows, so that the open-ended ones apply again.
         lifted = False
         for row in self._own.get(organisation_id, ()):
             if key not in row.values or not row.first <= day <= row.last:

@@ -80,6 +80,7 @@ class Rules:
     """The precomputed journal snapshot for rules without breaks, rounding or travel."""
 
     def __post_init__(self) -> None:
+        # The defaults give "1:15/0/1/0". With 20 minutes of travel time it is "1:15/0/1/0t20".
         version = f"1:{self.grace_before}/{self.grace_after}/{self.step}/{self.minimum_share}"
         nearest = self.rounding == NEAREST and self.step > 1
         breaks = (self.break_after, self.break_minutes) if self.break_minutes else (0, 0)

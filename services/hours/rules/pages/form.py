@@ -21,7 +21,9 @@ from shared.pages import Form, t
 from shared.parsing import numbers
 from shared.parsing.cells import read_pasted
 
+# An activity kind and its percentage: "elderly = 150", "助老：150%" or "elderly 150".
 _PAIR = re.compile(r"([^=:：＝]+?) ?[=:：＝ ] ?(\d{1,6}) ?[%％]?")
+# Detects two pairs on one line: "elderly 150, youth 120" would give the kind "elderly 150, youth".
 _SECOND_WEIGHT = re.compile(r"\d[ %％,，;；、]| \d+$")
 _UNITS = {
     MINUTES: numbers.MINUTES,
@@ -48,7 +50,7 @@ def parse_rule_form(form_data: Mapping[str, str], keys: Iterable[str]) -> dict[s
 
 
 def reword_errors(form: Form) -> None:
-    """Word the errors of rules that are typed in hours or as lines, unlike in the API."""
+    """Replace errors worded for the API (minutes, JSON) with advice on what the form expects."""
     for key, rule in RULES.items():
         field = f"values.{key}"
         if field in form.errors and (advice := _advise(key, rule.unit)):
@@ -89,6 +91,7 @@ def _parse_integer(text: str, unit: str) -> int | str:
     """Return the value as stored (hours as minutes), or the text if it is not a whole number."""
     if unit == HOURS:
         hours = numbers.number_in(text, numbers.HOURS)
+        # Rounding removes floating-point error, so that 4.1 hours are exactly 246 minutes.
         amount = None if hours is None else round(hours * 60, 6)
     else:
         amount = numbers.number_in(text, _UNITS[unit])

@@ -71,7 +71,10 @@ def pages(context: Context) -> Pages:
 
 
 def entry_rows(entries: Sequence[StatementEntry], volunteer_id: str) -> list[EntryRow]:
-    """Link credits to their correction page, unless they are the caller's own."""
+    """Link credits to their correction page, unless they are the caller's own.
+
+    Reversals of 0 minutes are left out.
+    """
     can_correct = volunteer_id != current().volunteer_id
     rows = []
     for entry in entries:
@@ -125,6 +128,7 @@ def _describe_next_star(balance: dict[str, Any]) -> str:
 def compare_years(volunteer_id: str, context: Context) -> YearComparison:
     today = context.today
     rows = monthly_hours(volunteer_id, Month(today.year, _MONTHS), 2 * _MONTHS, context=context)
+    # 24 months: January to December of last year, then of this year.
     totals = [row["minutes"] for row in rows]
     before = sum(totals[: today.month])
     now = sum(totals[_MONTHS:])

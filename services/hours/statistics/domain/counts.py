@@ -1,14 +1,24 @@
-"""What journals add to the series (see shared/office/overview/series.py).
+"""Work out what ledger entries (journals) add to the running totals that statistics read.
 
-A *subject* is one year of a volunteer, an activity or an organisation, as "2026|volunteer|<id>". It
-holds the net amounts of its journals by place and *entry*, which is "count|slot|thing". An entry
-without a thing is summed. A thing, such as an attendance, counts once in each series in which its
-net amount is positive.
+The totals are *series*, one per organisation and year (shared/office/overview/series.py). Minutes
+can simply be added to them, but a volunteer who serves twice is still one volunteer. So journals
+are first summed by *subject*: one year of a volunteer, an activity or an organisation, such as
+"2026|volunteer|<id>".
 
-A slot is a month and an activity kind in hexadecimal, as "03:e78eaf". Imported hours have no kind.
+A subject holds net amounts by *place* (the year and the host's path, "2026/county/town/") and by
+*entry*, a key of the form "name|slot|thing". The *slot* is a month ("00" for none) and, except for
+imported hours, the activity kind in hexadecimal. An entry without a *thing* is summed. One with a
+thing counts once in each series in which its net amount is positive.
+
+For example, a credit of 120 minutes in March adds, among others:
+
+- 120 to the organisation's "minutes|03:e78eaf|";
+- 1 to the volunteer's "volunteers|00|self", which counts her once however high it gets;
+- 1 to her "attendances|03:e78eaf|<shift id>:<day>", which counts the shift once.
 
 A volunteer also has "dated|measure|when" entries, from which her hours in any period are summed.
-They are in no series. ``when`` is a journal's ``day``, or "<date>:<minute of the import>".
+They are in no series. ``when`` is a journal's ``day`` (the shift's start in minutes since 1970), or
+"<date>:<minute of the import>".
 """
 
 from collections import Counter, defaultdict
@@ -65,6 +75,7 @@ def count_journals(journals: Iterable[CountedJournal], locate: Locate) -> Subjec
     """Sum the journals by subject, in the year and month of the account that issued them."""
     subjects: Subjects = {}
     for journal in journals:
+        # The second line's account is "issued:<organisation id>:2026-03".
         year, _, month = journal["lines"][1]["account"].rpartition(":")[2].partition("-")
         if year.isdigit():  # an import may be undated
             place = locate(year + journal["organisation_path"])
@@ -87,6 +98,7 @@ def _list_entries(journal: CountedJournal, month: str) -> Iterator[tuple[str, st
     if is_imported:
         yield issuer, f"imported_minutes|{slot}|", minutes
         yield issuer, f"attendances|{slot}|", imported_attendances(journal)
+        # The sign of the minutes: 1, 0 or -1.
         yield volunteer, served, (minutes > 0) - (minutes < 0)
         when = f"{journal['date']}:{to_epoch_minute(journal['imported_at'])}"
         yield volunteer, f"{DATED}|imported_minutes|{when}", minutes
@@ -128,6 +140,7 @@ def tally_changes(changes: Iterable[tuple[Amounts, Amounts]]) -> Tally:
     for old, new in changes:
         for sign, entry, places in _list_differences(old, new):
             name, slot, thing = entry.split("|", 2)
+            # A volunteer who served in two towns counts in each, but only once in their county.
             if thing and len(places) > 1:
                 for target in _positive_targets(places):
                     tally[target, name, slot] += sign
@@ -162,4 +175,5 @@ def _positive_targets(places: Mapping[str, int]) -> Iterable[Target]:
     for place, amount in places.items():
         for target in targets_of(place):
             net[target] += amount
+    # Unary plus keeps only the positive counts.
     return +net

@@ -4,6 +4,11 @@ counted_subjects   _id (see domain/counts.py), amounts, places (their keys), and
 counted_blocks     _id = a chain; number, its last block that is in the subjects and the series
 
 A reader adds the few blocks that are not counted yet, so the figures are always the ledger's.
+
+A *block* is a group of ledger entries (journals) written together, numbered within its *chain*. A
+*subject* holds one year's sums for a volunteer, an activity or an organisation, by *place*: the
+year and the host's path, such as "2026/county/town/". The *series* are the totals by organisation
+and year that are derived from the subjects.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -97,6 +102,8 @@ class LedgerCounts:
                 paths.update(current_paths(self._database, unknown))
                 yield from batch
 
+        # A journal has the path at the time of writing. Map it to today's path, and that to the
+        # path in the journal's year, which is the place's first four characters.
         place_of = cache(lambda place: locate(place[:4] + paths[place[4:]]))
         return count_journals(with_known_paths(iter(journals)), place_of)
 
@@ -151,6 +158,7 @@ class LedgerCounts:
 
     def recount(self, year: str) -> Subjects:
         """Sum all of a year's journals. Their check-ins are at most a month outside it."""
+        # A volume is the UTC month of the check-in. For 2026, read 202512 to 202701.
         volumes = {"$gte": (int(year) - 1) * 100 + 12, "$lte": (int(year) + 1) * 100 + 1}
         query = {
             "$or": [{"volume": volumes}, {"volume": IMPORTED_VOLUME}],

@@ -7,6 +7,9 @@ left}}, undated (imported without a date of registration, and so new in no year)
 earlier release was upgraded, which stands in for the unrecorded years before.
 
 ``head_counts`` is written with it: _id = organisation; by year, its ``growth`` and who is ``new``.
+
+``growth`` is a year's net change, so a head count is its sum up to that year. A volunteer who
+registers at A in 2024 and moves to B in 2026 gives A +1 in 2024 and -1 in 2026, and B +1 in 2026.
 """
 
 from collections import Counter
@@ -52,6 +55,8 @@ class Memberships:
             person = event["data"]
             change: Document = {"$max": {f"years.{at.astimezone(zone).year}": _state(person)}}
             if event["type"] == VolunteerRegistered.type:
+                # An import may state an earlier date, or "" if the date is unknown. Without the
+                # key, the event's time is the time of registration.
                 if stated := person.get("registered_on"):
                     at = min(at, datetime.combine(last_day(stated), time.min, zone))
                     change["$max"][f"years.{at.astimezone(zone).year}"] = _state(person)
@@ -112,6 +117,7 @@ def count_heads(registrations: Iterable[Document]) -> Heads:
         if history and history[-1][1].get("undone"):
             continue
         home: str | None = None
+        # States from before the year of registration, such as "0000", count as of that year.
         for year, state in {max(int(key), first): state for key, state in history}.items():
             if home:
                 heads[home, f"growth.{year}"] -= 1

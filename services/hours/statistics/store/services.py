@@ -1,4 +1,8 @@
-"""Journal queries for evaluations and exports."""
+"""Journal queries for evaluations and exports.
+
+A *journal* is a ledger entry: a credit or its reversal. Its ``volume`` is the UTC month of the
+check-in, such as 202605, with which the ledger's index starts.
+"""
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
@@ -74,6 +78,7 @@ def volumes(first: datetime, last: datetime) -> list[int]:
     months = []
     month = datetime(first.year, first.month, 1, tzinfo=first.tzinfo)
     while month <= last:
+        # Use the 2nd, because local midnight on the 1st can lie in the previous UTC month.
         months.append(volume_of(to_epoch_minute(month + _A_DAY)))
         month = (month + timedelta(days=32)).replace(day=1)
     return sorted({volume_of(to_epoch_minute(first)), *months, volume_of(to_epoch_minute(last))})

@@ -1,4 +1,9 @@
-"""Compute the effect of journals on wallet balances, and validate debits."""
+"""Compute the effect of journals on wallet balances, and validate debits.
+
+A *journal* moves time credits between wallets; each of its lines names one in ``purse``. A
+*minting* wallet issues an organisation's credits, so its balance is negative. A *carry* imports the
+balance of an earlier time bank.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
@@ -50,6 +55,8 @@ class WalletDelta:
         self.journals += 1
         if kind in (EARN, EARN_REVERSAL):
             self.earned += minutes
+        # Normally a gain is received and a loss is spent. A refund or a reversed carry undoes an
+        # earlier movement, so its gain lowers ``spent`` and its loss lowers ``received``.
         elif (minutes > 0) is (kind not in _RETURNING_KINDS):
             self.received += minutes
         else:

@@ -3,6 +3,10 @@
 One volunteer's balance in one import has a chain of journals, numbered from 0: a carry, then
 perhaps its reversal, and a new carry if a merge had only withheld it. They are posted to the wallet
 of the profile that the import named, from which a merge passes them on.
+
+A *journal* is an entry in the time-credit ledger, and a *carry* is one that adds such a balance. To
+*withhold* a balance is to reverse it while a profile merge lasts. Reversing the import itself is
+marked ``is_final``, and nothing brings that balance back.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -20,6 +24,7 @@ from services.hours.time_credits.domain.journals import (
 )
 from shared.language.stored_texts import MERGED, UNMERGED
 
+# Takes the place of the month in the id of the issuing wallet.
 _NO_MONTH = "carried"
 
 
@@ -49,6 +54,7 @@ def plan_decision(
     if last is None:
         last = _build_carry(decision, at)
         journals.append(last)
+    # Only the event of a reversed import has a reason.
     if decision["reason"] is None or last["carried"].get("is_final"):
         return journals
     if last["kind"] == CARRY_REVERSAL:
@@ -64,8 +70,10 @@ def plan_merge_moves(
 ) -> Iterator[TimeCreditJournal]:
     """Yield the journals that withhold a balance after a merge, or give it back after an undo.
 
-    ``holders`` maps profiles to those that they are merged into. Two merged profiles with the same
-    account of 70 hours keep 70. A balance counts 0 while it belongs to its own second person.
+    ``lasts`` has the last journal of each chain, and ``holders`` maps profiles to those that they
+    are merged into. If the same account of 70 hours was imported for two merged profiles, they keep
+    70, not 140. A balance is also withheld if the merge shows that its owner approved the import,
+    unless she was entitled to decide alone.
     """
 
     def holder_of(volunteer_id: str) -> str:

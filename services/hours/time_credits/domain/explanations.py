@@ -1,4 +1,9 @@
-"""Describe a time-credit journal for the wallet's owner."""
+"""Describe a time-credit journal for the wallet's owner.
+
+A *journal* moves time credits between wallets. The tables below are keyed by its kind and by
+whether this wallet gains: ("transfer", False) is the sender's text, and ("transfer", True) the
+recipient's. A *carry* imports the balance of an earlier time bank.
+"""
 
 from collections.abc import Mapping
 
