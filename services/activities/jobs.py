@@ -1,4 +1,8 @@
-"""Scheduled jobs of the activities service."""
+"""Scheduled jobs of the activities service.
+
+A job's second argument is its interval in seconds, and ``rest`` replaces that while the service
+writes nothing. ``on_any_clock`` lets a job run even while the server's clock is in doubt.
+"""
 
 from services.activities.agreements.operations.requests import recheck_requests
 from services.activities.attendance.operations.after_shift import (

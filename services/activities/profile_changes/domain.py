@@ -3,6 +3,13 @@
 A person has one sign-up (row) per shift. Where both profiles have one, the better place counts, and
 the responses, family and attendance of both are kept. sign_ups/domain/originals.py decides who owns
 what was changed while they were merged.
+
+- The *holder* is the profile that is kept. The combined row belongs to it.
+- A *part* is the sign-up that one profile would have alone, and its *origin* is that profile's id.
+- A *place* is a status with its role; *responses* are the answers and the emergency contact.
+
+For example, profile A is waitlisted and its duplicate B is accepted. ``combine`` gives A one
+accepted row, and ``split`` turns that back into a waitlisted part for A and an accepted one for B.
 """
 
 from collections.abc import Collection, Mapping
@@ -36,6 +43,7 @@ def split(row: SignUp) -> Parts:
     opened = row["open"]
     places = originals.separate(row)
     owners = {key: origins.get(key, holder) for key in _attendance_ids(row)}
+    # The row's own place, without responses. A profile with attendance but no place gets this one.
     shown = _without(originals.record(row, holder), (*questions.FORM_FIELDS, "guardian_id"))
     parts = {}
     for origin in {*places, *owners.values()}:
@@ -60,7 +68,12 @@ def split(row: SignUp) -> Parts:
 
 
 def leave_behind(part: SignUp, profile_ids: Collection[str], now: datetime) -> SignUp:
-    """Undo what a profile did to this part, unless it is one of the person's ``profile_ids``."""
+    """Undo what another person did to this part while their profiles were merged.
+
+    ``profile_ids`` are the profiles that still count as its owner. Responses that any other may
+    have edited (``shared_with``) are dropped. A place that ended with another's sign-up
+    (``ended_for``) is restored, unless the shift has started or was voided.
+    """
     if part.get("shared_with", "") not in ("", *profile_ids):
         part = _without(part, (*questions.FORM_FIELDS, "shared_with"))
     if part.get("ended_for") in (None, *profile_ids):
@@ -72,9 +85,12 @@ def leave_behind(part: SignUp, profile_ids: Collection[str], now: datetime) -> S
 
 
 def follow_shift(part: SignUp, activity: Activity, now: datetime) -> SignUp:
-    """Cancel or reinstate a part to match its upcoming shift, which only the row has followed."""
+    """Cancel or reinstate a part to match its upcoming shift.
+
+    Edits of the activity update the combined row, but not the parts that are stored inside it.
+    """
     role_ids = {role["role_id"] for shift in activity["shifts"] for role in shift["roles"]}
-    if part["role_id"] not in role_ids and _is_wanted(part):  # it was removed while unused
+    if part["role_id"] not in role_ids and _is_wanted(part):  # an edit has deleted its role
         return {**part, "status": "withdrawn", "queue": None, "ended": None}
     is_outdated = part["activity_revision"] < activity["revision"]  # rescheduling will do it
     if is_outdated or part["end"] <= now or part.get("voided"):
@@ -163,6 +179,7 @@ def _add_originals(
 
 
 def _is_wanted(row: SignUp) -> bool:
+    """Return whether the sign-up is active, or would be if its shift were not cancelled."""
     return terminations.status_unless_cancelled(row) in ACTIVE_STATUSES
 
 

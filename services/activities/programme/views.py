@@ -90,7 +90,10 @@ def _build_query(
 def _scope_paths(
     args: Mapping[str, Any], identity: Identity | None, store: Store
 ) -> list[str] | None:
-    """Return the subtrees to list, or None for all. Drafts and keys are limited to their scope."""
+    """Return the subtrees to list, or None for all. Raises OutOfScope.
+
+    A search for drafts, or by an API key, is limited to the caller's organisations.
+    """
     requested_path = None
     if args["organisation_id"]:
         organisation = store.copies.organisation(args["organisation_id"])
@@ -145,6 +148,7 @@ def _serialise(
             "volunteer_id": in_charge,
             "name": contacts[row["_id"]]["name"],
         },
+        # ``contacts`` has "—" for a number that is withheld.
         "contact": (row["contact"] and contacts[row["_id"]]["phone"].replace("—", "")) or None,
         "needs_somebody": bool(row.get("in_charge_gone")),
         "shifts": shifts_with_counts(row, counters),

@@ -1,4 +1,8 @@
-"""Recall, remember and forget an office's answers to "Who is this?"."""
+"""Recall, remember and forget an office's answers to "Who is this?".
+
+Pasted lists often use nicknames. Once staff have answered that 燕子 is the volunteer 黄小燕, their
+organisation's later lists recognise her. Its *predecessors* are the organisations merged into it.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -27,7 +31,10 @@ class WrittenName:
 
     @property
     def text(self) -> str:
-        """The name or the whole nickname. AAA建材 is read as the name AAA with a remark."""
+        """The name or the whole nickname. The parser splits a nickname, which this joins again.
+
+        For example, it reads AAA建材 as the name AAA with the remark 建材.
+        """
         name = self.details.name
         is_complete = not name or is_full_name(name) or is_form_of_address(name)
         return " ".join(filter(None, (name, self.joined_name, "" if is_complete else self.remark)))

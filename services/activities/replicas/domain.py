@@ -84,10 +84,10 @@ class VolunteerReplica(TypedDict, total=False):
     ended_roles: list[dict[str, str]]  # {id: the organisation's, until}
     closed: str | None  # "erased" or "deceased"
     died_on: str | None
-    merged_into: str | None
-    merge_chain: list[str]
+    merged_into: str | None  # on a duplicate: the profile that is kept
+    merge_chain: list[str]  # the profiles that it is merged into, nearest first
     merge_targets: list[str]
-    merged_ids: list[str]
+    merged_ids: list[str]  # on a kept profile: its duplicates
 
     # Owned by this service. All but the first two are optional.
     busy: list[BusyTime]
@@ -117,4 +117,5 @@ def with_year(case: Mapping[str, Any]) -> Mapping[str, Any]:
     """Fill in the ``year`` of a plan item whose event gave it only as a prefix of the title."""
     if case["kind"] != TASK or "year" in case:
         return case
+    # Such a title is like "2026 家庭教育".
     return {**case, "year": int(case["title"][:4]), "title": case["title"][5:]}

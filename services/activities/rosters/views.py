@@ -96,7 +96,11 @@ def list_access_log(
 
 
 def list_views(identity: Identity, store: Store) -> list[SavedView]:
-    """List the caller's saved views. Each follows a merger, if the caller reaches the successor."""
+    """List the caller's saved views. A view's ``words`` are its roster filters.
+
+    A filter for an organisation that was merged into another is changed to that one, if it is in
+    the caller's scope.
+    """
     views = store.roster_views.list_for_owner(identity.volunteer_id)
     for view in views:
         key = view["words"].get("organisation_id")

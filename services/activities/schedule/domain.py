@@ -1,4 +1,8 @@
-"""A shift and its state on the schedule."""
+"""A shift and its state on the schedule.
+
+A coming shift is "staffed" if it has the people that it needs. Otherwise it is "short", or
+"not_open" until sign-up opens. A shift is *held* unless it is a draft or cancelled.
+"""
 
 from collections.abc import Iterable
 from dataclasses import dataclass

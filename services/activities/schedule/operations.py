@@ -137,7 +137,10 @@ def read_duty_names(
 
 
 def _find_scopes(shifts: Sequence[ScheduledShift], roots: Sequence[str]) -> dict[str, str]:
-    """Return the path that logs each shift: its subtree among ``roots``, or else its own."""
+    """Return the organisation path under which each shift's names enter the access log.
+
+    ``roots`` are the paths of the subtrees on display. A shift outside them uses its own path.
+    """
     return {
         shift.shift_id: next(
             filter(shift.organisation_path.startswith, roots), shift.organisation_path

@@ -1,4 +1,10 @@
-"""Find the activities that match a search word, through their search entries."""
+"""Find the activities that match a search word, through their search entries.
+
+An activity's *entry* is indexed by *pieces*, short substrings of its texts; see
+programme/store/search_pieces.py. A word has several *choices* of pieces to look up, and any one
+finds all its matches. For 志愿义诊, a rare 义诊 is quicker to read than a common 志愿. The entries
+found are then compared with the whole word. ``holder_id`` is the caller as a person in charge.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -47,6 +53,8 @@ class _IndexRange:
         choices = piece_choices(word)
         if len(choices) == 1:
             return choices[0]
+        # Sample up to _MAX_PROBES choices, from the word's end. ``reach`` is the start or week at
+        # which the index has yielded _FEW entries: the further along that is, the rarer the piece.
         reach = {}
         for choice in choices[:: -ceil(len(choices) / _MAX_PROBES)]:
             beyond = self.find(choice, {}, {"_id": 0, self.field: 1}).skip(_FEW).limit(1)
@@ -100,7 +108,7 @@ def _latest_ids(
     choice = index.rarest_choice(word)
     where = where | text_filter(word) | in_subtrees("organisation_path", paths)
     matches = list(index.find(choice, where, {"week": 1}).limit(limit))
-    if len(matches) == limit:  # the last week may have later ones
+    if len(matches) == limit:  # a week is not sorted by start, so it may have later matches
         last_week = index.find(choice, where | {"week": matches[-1]["week"]}, {"_id": 1})
         matches += last_week.sort("starts_at", DESCENDING).limit(limit)
     return [entry["_id"] for entry in matches]

@@ -79,7 +79,8 @@ def print_sheet(
 ) -> SignInSheet:
     """Return the shift's details and its volunteers, grouped by role.
 
-    A ``printed`` sheet follows the rule for shared names, and is logged as a printing.
+    A ``printed`` sheet is logged as a printing. It has no name or phone digits of anybody who may
+    be a minor, or whose name is to be left off shared lists.
 
     Raises NoSuchShift, OutOfScope, WrongStatus.
     """
@@ -178,6 +179,7 @@ def record_sign_in_sheet(message: RecordSignInSheet, *, context: Context) -> lis
     if printed_at is None:
         raise NotPrinted()
     now = context.clock()
+    # Treat the sheet as a phone with an exact clock, which downloaded the roster at the printing.
     clocks = ClockReadings(printed_at, printed_at, now, now)
     admission = Admission(activity, message.shift_id, message.by, context, dry_run=message.dry_run)
 

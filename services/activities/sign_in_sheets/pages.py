@@ -1,4 +1,9 @@
-"""Pages to print a sign-in sheet and enter the completed sheet."""
+"""Pages to print a sign-in sheet and enter the completed sheet.
+
+In the entry form, ``signed`` holds the ticked sign-ups and ``more`` the names that were added by
+hand. ``in.<key>`` and ``out.<key>`` are one line's times, by default ``usual.in`` and
+``usual.out``. The outcomes come in the same order: the ticked lines first, then the added names.
+"""
 
 from datetime import datetime, timedelta
 from functools import partial

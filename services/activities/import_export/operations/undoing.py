@@ -1,4 +1,12 @@
-"""Undo an import of activities: delete its drafts, and void its archived activities."""
+"""Undo an import of activities: delete its drafts, and void its archived activities.
+
+An *archived* activity is a past one, imported as a closed record. Both classes are ``Reverser``s:
+
+1. ``judge`` gives each record a reason to keep it, such as "edited", or None to undo it.
+2. ``revert`` deletes or voids it.
+3. ``judge_again`` looks for a use that arose at the same moment, and ``bring_back`` then restores
+   the voided activity.
+"""
 
 from services.activities.context import Context
 from services.activities.programme.domain import payloads
@@ -79,13 +87,13 @@ class ArchivedActivities(_ActivityReverser):
         for change in changes:
             activity = self._activities.require(change["record_id"], undoing.session)
             updates = voiding_domain.void(activity, undoing.reason, undoing.by.volunteer_id, at)
-            updates["is_folded"] = True
+            updates["is_folded"] = True  # hides it from activity lists
             updates["import_undone"] = True
             details = {"voided": True, "reason": undoing.reason}
             details["cancelled_at"] = payloads.format_timestamp(at)
             announcement = Announcement(ActivityCancelled, details)
             voided = self._activities.apply(activity, updates, at, announcement, undoing.session)
-            change["revision"] = voided["revision"]
+            change["revision"] = voided["revision"]  # has its use checked once more
 
     def bring_back(self, change: RecordChange, undoing: Undoing) -> None:
         at = undoing.at

@@ -43,7 +43,7 @@ def default_values(context: Context) -> JsonDict:
 
 
 def values_from_start_now(context: Context) -> JsonDict:
-    """Keep what was typed into Start now. Its end is kept only if it has passed."""
+    """Return the values posted by the "Start now" form, with its end only if that has passed."""
     values = default_values(context)
     values |= {name: request.form.get(name, "") for name in _CARRIED_FIELDS}
     end = request.form.get("end", "")
@@ -101,4 +101,5 @@ def list_twins(message: LogPastActivity, context: Context) -> list[Activity]:
     similar = context.store.voiding.duplicates_of(
         message.fields["organisation_id"], message.fields["title"], message.start, message.end
     )
+    # On a retry, the activity that the first attempt saved is no duplicate.
     return [activity for activity in similar if activity["_id"] != command_id()]

@@ -1,4 +1,12 @@
-"""The one form for what has taken place (补录): a new activity, or the people of a past shift."""
+"""The one form for what has taken place (补录): a new activity, or the people of a past shift.
+
+Staff paste a list of names, and must see whom those match before anything is saved, so a new list
+first shows the form again. With ``do=check`` the form only looks up the names. With ``do=verify`` a
+new activity is validated but not saved.
+
+The *host* is the organisation that held the activity. A *twin* is another of its activities with
+the same title and time. It counts as a duplicate unless it has different results.
+"""
 
 from datetime import timedelta
 from urllib.parse import urlencode
@@ -38,7 +46,10 @@ def pages(context: Context) -> Pages:
     @routes.route(RECORD_URL, methods=["GET", "POST"])
     @allow("organiser")
     def log_activity() -> Response:
-        """``?shift_id=`` chooses a past shift, and ``?number=`` names a volunteer to add to it."""
+        """Serve the form for a new activity or, with ``?shift_id=``, for that past shift.
+
+        An empty ``shift_id`` lists the shifts to choose from. ``?number=`` is a volunteer to add.
+        """
         if upload := send_photos_to_hours():
             return upload
         if "shift_id" not in request.args:
@@ -54,7 +65,7 @@ def _log_new_activity(context: Context) -> Response:
     is_from_start_now = request.args.get("from") == "now" and request.method == "POST"
     if is_from_start_now:
         form = SheetForm(context, activity_form.values_from_start_now(context))
-        form.sent = False
+        form.sent = False  # the "Start now" form's POST only pre-fills this one
     elif request.method == "POST":
         form = SheetForm(context)
         if form.value("do") != "check":
@@ -84,7 +95,11 @@ def _find_host(form: SheetForm, context: Context) -> Activity | None:
 
 
 def _save_activity(form: SheetForm, context: Context) -> Response | Activity | None:
-    """Save and return the response. Return a duplicate, or None if the names need a look."""
+    """Save the activity and return the response.
+
+    Without saving, return the stored activity that it seems to duplicate, or None if staff have yet
+    to review the pasted names.
+    """
     message = activity_form.read_activity(form)
     past = PastActivity(message, context)
     twins = [] if form.ticked("separate") else activity_form.list_twins(message, context)
@@ -189,7 +204,7 @@ def _show_shift(sheet: Sheet, form: SheetForm, number: str, context: Context) ->
     [row] = sheet.shifts
     activity = row.activity
     query = {"shift_id": row.shift["shift_id"], **({"number": number} if number else {})}
-    # Whoever comes to add one person must not confirm the whole roster by the way.
+    # Whoever comes to add one person must not confirm the whole roster by accident.
     view = SheetView(sheet, form, context, shows_open=not number)
     return show(
         "past_activities/shift.html",

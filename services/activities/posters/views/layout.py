@@ -1,4 +1,8 @@
-"""Draw a poster in the proportions of A4: picture, title, facts and QR code."""
+"""Draw a poster in the proportions of A4: picture, title, facts and QR code.
+
+A *fact* is a labelled row, such as "When". Positions and sizes are in canvas units, ``WIDTH`` by
+``_HEIGHT``, which are scaled to the pixels for a phone or for print.
+"""
 
 from io import BytesIO
 

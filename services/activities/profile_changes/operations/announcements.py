@@ -1,4 +1,9 @@
-"""Notify volunteers of their sign-ups' present status, where earlier messages may be outdated."""
+"""Notify volunteers of their sign-ups' present status, where earlier messages may be outdated.
+
+That is needed after profiles are merged or separated, and after a death that was recorded by
+mistake is undone. ``death_revision`` is the profile's latest revision with a recorded death, and
+``reopened_revision`` the one at which her sign-ups were last announced again.
+"""
 
 from collections.abc import Collection
 from typing import Any

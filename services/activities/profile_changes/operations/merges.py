@@ -2,6 +2,10 @@
 
 Undoing the merge moves them back. The *origin* is the duplicate, and the *holder* the profile that
 should have its data now. Each shift is one transaction, and a rerun finishes the rest.
+
+A merge's ``chain`` lists the profiles that the origin is merged into, nearest first. If A is merged
+into B and B into C, A's chain is (B, C) and its holder is C. After an undo the chain is empty, and
+A is its own holder. ``holders`` are all the profiles that may still have some of its data.
 """
 
 from collections import defaultdict
@@ -236,7 +240,8 @@ def _review_status(
 ) -> list[SignUp]:
     """Return the sign-up to announce, unless the messages about ``before`` are still true.
 
-    A place that comes back after it has gone to someone else becomes one on the waitlist.
+    The list has that one sign-up, or is empty. Unless the volunteer ``had_place`` before the move,
+    an accepted sign-up in an overfull role is waitlisted here, which sends its own message.
     """
     store = transaction.store
     session = transaction.session
@@ -254,7 +259,7 @@ def _review_status(
 
 
 def _waitlist_if_overfull(row: SignUp, activity: Activity, transaction: TransactionContext) -> bool:
-    """Waitlist an accepted sign-up with its family if the role is overfull; return whether."""
+    """Waitlist an accepted sign-up with its family if the role is overfull; return True if so."""
     store = transaction.store
     session = transaction.session
     if row["status"] != "accepted" or row["start"] <= transaction.now:

@@ -46,6 +46,8 @@ def replicate_volunteers(states: Sequence[Mapping[str, Any]], *, context: Contex
     """
     context.store.people.keep(states)
     context.store.people.note_deaths(states)
+    # A new volunteer has no sign-ups to update. One who is known only by name may have, since this
+    # service can create such a replica ahead of its first event.
     new_ids = {
         state["volunteer_id"]
         for state in states

@@ -1,6 +1,10 @@
 """Rules for an activity's status changes, and for undoing its last edit or cancellation.
 
 An activity is published, then cancelled or ended, then closed. An undo has a time limit.
+
+An *ending* records that staff ended shifts by hand, as at 10:30 instead of the planned 11:00. It
+can also close the activity, and has its own undo. An edit's undo uses the old values, which the
+activity stores in ``before``. The *archive* is the activity's summary and photos.
 """
 
 from collections.abc import Collection

@@ -30,8 +30,9 @@ PUBLISHED_FIELDS: Final = frozenset(
 
 _MAX_BYTES = 360  # 120 Chinese characters, or about as much in English
 _SENTENCE_END = re.compile(r"(?:[。！？]+|[.!?]+(?=\s))[”’）)]*|$")
+# A short line without sentence punctuation, such as "一、活动概况".
 _HEADING = re.compile(r"[^。！？.!?，,]{0,30}$")
-_PERSONAL_NUMBER = re.compile(r"\d(?:[ -]?\d){6}")
+_PERSONAL_NUMBER = re.compile(r"\d(?:[ -]?\d){6}")  # seven digits, such as "841 2345"
 
 
 def activity_data(activity: Activity, **extra: Any) -> dict[str, Any]:
@@ -101,6 +102,7 @@ def summary_excerpt(summary: str) -> str:
         longer = paragraph[: end.end()]
         if len(longer.encode()) > _MAX_BYTES or _PERSONAL_NUMBER.search(longer):
             break
+        # Do not end inside a quotation or on a colon.
         if longer.count("“") == longer.count("”") and not longer.endswith((":", "：")):
             excerpt = longer
     return excerpt

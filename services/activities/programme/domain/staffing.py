@@ -1,4 +1,8 @@
-"""The numbers of people that a role or shift has, needs and admits, and their one wording."""
+"""Count and describe the people that a role or shift has, needs and admits.
+
+A role *needs* its ``minimum``. Without one it needs all its places or, for training, nobody.
+With 10 places, a minimum of 4 and 6 people accepted, ``needed`` and ``filled`` are both 4.
+"""
 
 from collections.abc import Callable, Iterable
 from typing import NamedTuple
@@ -38,7 +42,7 @@ class Staffing(NamedTuple):
 
     @property
     def goal(self) -> tuple[int, int]:
-        """The part and the whole of a meter: of the need or, for a lesson, of the places."""
+        """A progress bar's value and maximum: of the need or, without one, of the places."""
         return (self.filled, self.needed) if self.needed else (self.accepted, self.places)
 
 

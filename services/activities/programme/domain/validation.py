@@ -107,7 +107,10 @@ def span(shifts: Sequence[Shift]) -> ActivityChanges:
 
 
 def validate_activity(activity: Activity, longest_hours: int, location_people: int) -> None:
-    """Raise an error for the first inconsistent field."""
+    """Raise an error for the first inconsistent field.
+
+    ``location_people`` is the fewest places with which an activity may allow check-in by location.
+    """
     opens = activity["opens_at"]
     closes = activity["closes_at"]
     if opens is not None and closes is not None and closes <= opens:

@@ -1,4 +1,12 @@
-"""The ``activities`` collection: each ``Activity`` with its shifts, roles and outbox."""
+"""The ``activities`` collection: each ``Activity`` with its shifts, roles and outbox.
+
+A *charge* is being an activity's person in charge. An organiser's charge ends when she loses the
+role through which she had it. The activity still names her, and has these keys:
+
+- ``charge_ended``: being named gives her no access any more.
+- ``in_charge_gone``: it needs a new person, for that reason or because she is no longer active.
+- ``in_charge_since``: when she was appointed or kept, if not at the activity's creation.
+"""
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
@@ -34,7 +42,7 @@ INDEXES = [
         name="status_1_ends_at_1_kind_1_organisation_id_1",
     ),
     IndexModel(["shifts.start", "organisation_path"], name=BY_SHIFT_START),
-    IndexModel(  # covers them
+    IndexModel(  # answers who is in charge of what from the index alone
         ["status", "person_in_charge_id", "organisation_id", "charge_ended"], name="powers"
     ),
     IndexModel([("point", GEOSPHERE)]),
@@ -114,7 +122,7 @@ class Activities(ActivityWriter):
         )
 
     def list_started_by(self, volunteer_id: str, *, since: datetime) -> list[Activity]:
-        """Return the activities that this person has started at once since then, oldest first."""
+        """Return this person's "Start now" activities, published after they began, oldest first."""
         query = {
             "created_by": volunteer_id,
             "published_at": {"$gte": since},
@@ -139,7 +147,7 @@ class Activities(ActivityWriter):
     def set_picture_id(
         self, activity_id: str, picture_id: str | None, session: ClientSession
     ) -> None:
-        """Keep the revision, so that the last edit can still be undone and open forms be saved."""
+        """Set the picture. The revision stays, so that an undo and open edit forms still work."""
         update = {"$set": {"picture_id": picture_id}, "$push": push_command_id()}
         self.annotate({"_id": activity_id}, update, session=session)
 

@@ -4,6 +4,10 @@
 
 The counter is also the waitlist's lock. Every transaction that takes, frees, waits for or changes a
 place writes it, so a race cannot leave a place free while someone is waiting.
+
+A ``place_id`` here is a counter's id, "<shift id>:<role id>", and not a venue. A counter becomes
+*watched* when an accepted volunteer drops out or offers her place to a stand-in. The job
+``report_cover`` reviews those, and stores in ``cover`` what the person in charge was notified of.
 """
 
 from collections import Counter
@@ -28,6 +32,7 @@ INDEXES = [
     IndexModel("is_watched", sparse=True),
 ]
 _COUNTS: Final = ("taken", "waiting", "applied", "queued")
+# For an update that lowers ``taken``. Within that stage, "$taken" is still the old value.
 _NOTE_DROP: Document = {"taken_before": {"$max": ["$taken_before", "$taken"]}, "is_watched": True}
 
 
@@ -86,7 +91,7 @@ class Places:
         self.rows.delete_many({"_id": {"$in": list(place_ids)}}, session=session)
 
     def can_claim_all(self, place_ids: Iterable[str], session: ClientSession) -> bool:
-        """Return whether each role has a free place per mention, and nobody waiting."""
+        """Return whether each role has nobody waiting, and a free place each time it is listed."""
         needed = Counter(place_ids)
         counters = self.rows.find({"_id": {"$in": [*needed]}}, session=session)
         return all(_can_claim(row, needed[row["_id"]]) for row in counters)
@@ -155,7 +160,7 @@ class Places:
         self.rows.update_one({"_id": place_id}, [{"$set": fields}], session=session)
 
     def save_cover(self, place_id: str, cover: Record | None, session: ClientSession) -> None:
-        """Finish a review. With None the counter is no longer watched."""
+        """Store what ``report_cover`` has reported. With None the counter is no longer watched."""
         update: Document = {"$unset": {"taken_before": ""}}
         if cover is None:
             update["$unset"] |= {"cover": "", "is_watched": ""}
@@ -199,7 +204,7 @@ class PlaceCounters:
         return self.changed[place_id]
 
     def can_claim_all(self, place_ids: Iterable[str]) -> bool:
-        """Return whether each role has a free place per mention, and nobody waiting."""
+        """Return whether each role has nobody waiting, and a free place each time it is listed."""
         return all(_can_claim(self.get(key), count) for key, count in Counter(place_ids).items())
 
     def claim(self, place_id: str, *, allow_accept: bool = True) -> PlaceCounter:

@@ -13,7 +13,7 @@ from shared.storage.mongo import Document
 from shared.storage.names import contains_condition, normalise_name
 from shared.storage.subtrees import in_subtrees
 
-_MAX_READINGS = 16
+_MAX_READINGS = 16  # pinyin spellings of a title, which multiply with each ambiguous character
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -29,7 +29,7 @@ class ActivityQuery:
     near: Point | None
     radius: float  # metres around ``near``
     paths: list[str] | None  # organisation subtrees
-    shows_duty_once: bool = False
+    shows_duty_once: bool = False  # list one day of each standing duty, instead of every day
     synonyms: tuple[str, ...] = ()  # further texts that count as a match
 
     def filter(self) -> Document:

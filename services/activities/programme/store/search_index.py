@@ -3,6 +3,9 @@
 An entry has the activity's ``_id`` and ``COPIED`` fields, the ``pieces`` of its texts, its ``week``
 and its ``scope``. It is kept apart from the activity, which every sign-up and check-in reads.
 A duty has one entry, for the day that stands for it in lists.
+
+*Pieces* are short substrings, such as 义诊 of 春季义诊; see search_pieces.py. ``week`` numbers the
+week of the start. ``scope`` is the organisation's path with each id hashed to three characters.
 """
 
 from base64 import urlsafe_b64encode

@@ -2,6 +2,11 @@
 
 A text that contains a word has a piece from each of the word's ``piece_choices``. The reverse does
 not hold, so a search still compares the word with the texts that the index yields.
+
+The pieces of 春季义诊 are its four characters, 春季, 季义 and 义诊. A search for 春季义 can use
+either 春季 or 季义. Latin text gives up to two and up to four letters from each position: "yizhen"
+has "yi", "yizh", "iz", "izhe" and so on. No piece of it is "yiz", so a search for that also looks
+up every way to complete it: "yiza", "yizb" and so on.
 """
 
 import re

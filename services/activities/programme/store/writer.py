@@ -1,7 +1,8 @@
 """The writer of the ``activities`` collection: a change, its revision and its event are one write.
 
-Every revision of an activity that is not a draft is published. Its search entry changes in the
-same transaction. No write, not even a copy or an undo, stores the location of a shelter.
+Every revision of an activity that is not a draft has an event: the caller's ``Announcement``, or
+else a minimal ActivityRevised. Its search entry changes in the same transaction. No write, not even
+a copy or an undo, stores the location of a *shelter*, which is a venue with a secret address.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -98,7 +99,10 @@ class ActivityWriter:
         announcement: Announcement | None = None,
         session: ClientSession | None = None,
     ) -> Activity | None:
-        """Return the updated activity, or None on a revision conflict."""
+        """Save the changes and return the updated activity, or None on a revision conflict.
+
+        Naming another person in charge also clears the flags that say the previous one has gone.
+        """
         fields: ActivityChanges = {**changes, "revision": activity["revision"] + 1}
         if changes.get("person_in_charge_id") not in (None, activity["person_in_charge_id"]):
             fields |= {"charge_ended": False, "in_charge_gone": False, "in_charge_since": at}
@@ -127,7 +131,7 @@ class ActivityWriter:
         announcement: Announcement | None = None,
         session: ClientSession | None = None,
     ) -> Activity:
-        """Return the updated activity. Raises Changed."""
+        """Save as ``save`` does, but raise Changed on a revision conflict."""
         if (after := self.save(activity, changes, at, announcement, session)) is None:
             raise Changed()
         return after

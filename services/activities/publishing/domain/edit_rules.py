@@ -119,7 +119,8 @@ def check_change(
 
     Raises NotComplete, NoShifts, Fixed, ShiftInUse, InThePast, PlacesTaken.
     """
-    # An activity that was started on site may lack a description, and can still get a successor.
+    # An activity that was started on site may lack a description, but must still be able to get
+    # another person in charge.
     changed = {name for name, value in new.items() if old.get(name) != value}
     if changed - {"exceptions"} != {"person_in_charge_id"}:
         check_complete(new)
@@ -170,6 +171,7 @@ def check_places(new: Activity, counters: Mapping[str, PlaceCounter]) -> None:
     for place_id, (field, role) in roles.items():
         counter = counters.get(place_id, {"taken": 0, "places": 0})
         taken = counter["taken"]
+        # A role that is already over capacity may keep its present number of places.
         if role["places"] < min(taken, counter["places"]):
             raise PlacesTaken(field=f"{field}.places", role=role["name"], taken=taken)
 

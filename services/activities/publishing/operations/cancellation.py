@@ -1,4 +1,9 @@
-"""Cancel a published activity or one of its shifts. Event handlers notify the volunteers."""
+"""Cancel a published activity or one of its shifts. Event handlers notify the volunteers.
+
+``consent`` is the effect on volunteers that the caller has accepted. It is checked after the
+writes but inside their transaction, so ImpactNotConfirmed rolls them back. ``set_places`` changes
+no capacity here: it writes the counters so that a concurrent sign-up conflicts.
+"""
 
 from dataclasses import dataclass
 
@@ -91,7 +96,7 @@ def cancel_shift(message: CancelShift, *, context: Context) -> Activity:
             return activity
         shifts = lifecycle.with_shift_cancelled(activity, message.shift_id, message.reason, now)
         span = validation.span(shifts)
-        if span["starts_at"] is None:
+        if span["starts_at"] is None:  # no shift is left: cancel the whole activity below
             return None
         changes: ActivityChanges = {"shifts": shifts, **span}
         changes |= lifecycle.undo_snapshot(

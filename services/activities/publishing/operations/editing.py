@@ -54,7 +54,11 @@ def change_activity(message: ChangeActivity, *, context: Context) -> Activity:
 def apply_change(
     message: ChangeActivity, context: Context, session: ClientSession, *, whole_series: bool = False
 ) -> Activity:
-    """Change an activity in an open transaction. Refusals are raised before any write."""
+    """Change an activity in an open transaction. Refusals are raised before any write.
+
+    ``whole_series`` says that the caller also edits the other weeks of a weekly series. Without it,
+    the edited values become this week's ``exceptions``, which later edits of the series skip.
+    """
     now = context.clock()
     settings = context.settings
     old = get_activity_in_scope(message.activity_id, message.by, context.store, session)
@@ -72,7 +76,7 @@ def apply_change(
         return old
     if old["status"] == "published":
         changes |= lifecycle.undo_snapshot(old, changes, now, settings.take_back_minutes)
-    if whole_series:
+    if whole_series:  # a retry of the command needs the old values to edit the later weeks
         edited = changes.keys() & old.keys() & {*FIELDS_BY_NAME, "starts_at"}
         changes["before_series_edit"] = select_fields(old, edited)
     return context.store.activities.apply(old, changes, now, announcement, session)

@@ -34,6 +34,7 @@ def follow_closures(organisation_ids: Iterable[str] | None = None, *, context: C
     organisations |= {key: store.copies.final_successor(key) for key in owner_ids & {*merged_ids}}
     by_series: dict[str, list[str]] = {}
     for activity in activities:
+        # ``by_closure`` marks an activity that was cancelled because its organisation closed.
         if _is_closed(organisations.get(activity["organisation_id"])) != bool(
             activity.get("by_closure")
         ):

@@ -19,8 +19,7 @@ from shared.pictures import resize_photo
 from shared.security.auth import Identity
 from shared.storage.repeats import is_retry
 
-LONGEST_SIDE = 1600  # enough for an A4 poster; pages show small copies
-"""In pixels: twice the width of a card."""
+LONGEST_SIDE = 1600  # pixels: enough for an A4 poster; pages show small copies
 
 
 @dataclass(frozen=True, slots=True)

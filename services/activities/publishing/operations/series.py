@@ -139,6 +139,8 @@ def _build_week(
     active = next(
         (occurrence for occurrence in occurrences if occurrence["status"] != "cancelled"), None
     )
+    # The same week always gets the same id, so it is not created twice. A cancelled activity keeps
+    # its id, so the number of those gives its replacement another.
     key = id_from("weekly", series, day, *([str(len(cancelled))] if cancelled else []))
     return Week(number, starts_at, key, active, cancelled[-1] if cancelled else None)
 
@@ -152,6 +154,7 @@ def _repeat_in_week(
     except Refusal as error:
         return WeekOutcome(week.starts_at, "refused", None, error)
     if not message.publish or activity["status"] != "draft":
+        # A week that an earlier attempt of this same command created still counts as "done".
         already_existed = existing is not None and existing.get("drafted_under") != (
             command_key.get() or None
         )
@@ -180,11 +183,11 @@ def change_series(message: ChangeActivity, *, context: Context) -> list[WeekOutc
 
     def work(session: ClientSession) -> list[WeekOutcome]:
         old = get_activity_in_scope(message.activity_id, message.by, context.store, session)
-        if is_retry(old):
+        if is_retry(old):  # the edit is already saved, so recover the values from before it
             old = {**old, **old.get("before_series_edit", {})}
         new = apply_change(message, context, session, whole_series=True)
         outcomes = [WeekOutcome(new["starts_at"], "done", new)]
-        if new["revision"] == message.revision:
+        if new["revision"] == message.revision:  # the edit changed nothing
             return outcomes
         for later in list_later_weeks(old, context.store):
             week = context.store.activities.get(later["_id"], session) or later
@@ -216,7 +219,9 @@ def cancel_series(message: CancelActivity, *, context: Context) -> list[WeekOutc
     """
     old = get_activity_in_scope(message.activity_id, message.by, context.store)
     later = [week for week in list_later_weeks(old, context.store) if week["status"] != "draft"]
-    is_logged = old["published_at"] is None  # it is voided, which is no part of the transaction
+    # An activity that was only logged afterwards is voided instead, outside the transaction.
+    # The preview raises any refusal of that before the later weeks are cancelled.
+    is_logged = old["published_at"] is None
     if is_logged:
         preview(lambda consent: cancel_activity(replace(message, consent=consent), context=context))
 

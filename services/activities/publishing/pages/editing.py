@@ -99,6 +99,7 @@ def _format_dates(weeks: list[WeekOutcome], zone: tzinfo) -> str:
 
 
 def _save_changes(form: ActivityForm, activity: Activity, context: Context) -> Any:
+    """Save and return each week's outcome, or None if the form has errors or needs confirming."""
     picture = form.read_picture()
     loaded = form.load_activity(ActivityFields(), activity)
     fields = complete_fields(form, loaded, activity, context)
@@ -144,6 +145,7 @@ def _publish(
 def _needs_confirmation(form: ActivityForm, change: ChangeActivity, context: Context) -> bool:
     """Put the change's effects on the form and return True, unless none need confirming."""
     effects = preview_activity_edit(change, context=context, whole_series=form.ticked("following"))
+    # The page sends these counts back as ``seen``. If they have changed since, it asks again.
     fingerprint = f"{effects.people}.{effects.overlapping}"
     if effects.ineligible:
         fingerprint += f".{effects.ineligible}"

@@ -60,7 +60,12 @@ _EDITABLE_FIELDS = {field.name for field in FIELDS if field.kind not in ("person
 
 
 class ActivityForm(Form):
-    """The activity form. It displays its own values, as rows can change after submission."""
+    """The activity form. It displays its own values, as rows can change after submission.
+
+    ``first`` holds the values to display: the initial ones, or after a POST the submitted ones.
+    ``step`` is the pressed button, such as "publish" or "remove_role:0.1". ``boxes`` names the
+    page's checkboxes, since a browser sends nothing for an unticked one.
+    """
 
     def __init__(self, first: Mapping[str, Any], name: str = "") -> None:
         super().__init__(first, name)

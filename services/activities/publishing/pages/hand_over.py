@@ -34,7 +34,7 @@ def pages(context: Context) -> Pages:
         is_keeping = "keep" in request.form
 
         def submit() -> None:
-            if is_keeping:
+            if is_keeping:  # handing them to herself keeps her in charge without her former role
                 hand_over_activities(volunteer_id, volunteer_id, caller, context=context)
                 return
             text = form.load(Successor())["person_in_charge_id"]

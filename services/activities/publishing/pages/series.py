@@ -57,7 +57,7 @@ def pages(context: Context) -> Pages:
         if form.sent and form.attempt(submit) and lessons:
             url = f"/organise/{activity_id}"
             return done(url, "课次已添加。", "Lessons added to the course.")
-        preview = Form()
+        preview = Form()  # only holds the result or the error of ``weeks_ahead``
         times = (
             int(times_input)
             if times_input.isdecimal() and 0 < len(times_input) < 3

@@ -67,6 +67,7 @@ class Rota:
 def read_rota(activity_id: str, by: Identity, form: str = "page", *, context: Context) -> Rota:
     """Return the rota from this week on, for the weeks that the caller manages; log the access.
 
+    ``form`` is the output format that the access log records.
     Raises NoSuchActivity, OutOfScope, RotaTooLarge.
     """
     store = context.store
@@ -118,7 +119,7 @@ def export_rota(
 ) -> bytes:
     """Return the rota as "csv" or "xlsx". Raises the errors of read_rota."""
     rota = read_rota(activity_id, by, form, context=context)
-    index = int(language != "zh")
+    index = int(language != "zh")  # into the (Chinese, English) pairs
 
     def text(cell: RotaCell | None) -> str:
         if cell is None:

@@ -1,4 +1,8 @@
-"""The schedule by day, week and month."""
+"""The schedule by day, week and month.
+
+The *board* is the grid, with one *card* per shift, and *chips* are its filter buttons. A *short*
+shift needs more people. ``?shift=`` opens one shift in a side panel.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -118,7 +122,7 @@ def pages(context: Context) -> Pages:
 def _render(span: Span, caller: Identity, context: Context) -> Response:
     """Render the page. A shift that cannot be opened leaves its refusal above the grid."""
     shift_id = request.args.get("shift", "")
-    lookup = Form()
+    lookup = Form()  # only holds the opened shift, or the error
     is_open = bool(shift_id) and lookup.attempt(lambda: open_shift(shift_id, caller, context))
     day = lookup.result.shift.start.astimezone(context.zone).date() if is_open else context.today
     selection = read_selection(span, day)
@@ -162,6 +166,7 @@ def _build_board(selection: Selection, shift_id: str, caller: Identity, context:
     if selection.span != "month" and selection.filters.get("rows") == "team":
         rows = grid.build_team_rows(cards, selection, teams)
     elif selection.span != "month":
+        # Organisations without shifts get empty rows in a week if they are few, or else a note.
         idle = (
             _find_idle_children(cards, scope) if cards and is_complete and not is_filtered else {}
         )

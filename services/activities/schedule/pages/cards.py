@@ -86,6 +86,7 @@ def _format_hours(shift: ScheduledShift, day: date, zone: tzinfo, t: Translate) 
     end = shift.end.astimezone(zone)
     since = f"{start.hour:02}:{start.minute:02}"
     until = f"{end.hour:02}:{end.minute:02}"
+    # Without the microsecond, a shift that ends at midnight would count as ending the next day.
     later = ((end - timedelta(microseconds=1)).date() - day).days
     if later == 1:
         until = t(f"次日{until}", f"{until} next day")

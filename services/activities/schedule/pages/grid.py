@@ -1,4 +1,8 @@
-"""Arrange a period's shifts by day, and in rows by organisation or team."""
+"""Arrange a period's shifts by day, and in rows by organisation or team.
+
+A *card* is one shift, which is *short* if it needs more people. The *roots* are the organisations
+on display, such as a county, and their *children* are those directly below, such as its towns.
+"""
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
@@ -14,6 +18,7 @@ from shared.pages.words import on_day, weekday_name
 from shared.storage.mongo import Document
 from shared.time.working_days import WorkingDays
 
+# The most cards shown for a day in one row, and for a day overall, by view. None is no limit.
 _PER_CELL = {"day": None, "week": 4, "month": 3}
 _PER_DAY = {"day": None, "week": 12, "month": 3}
 

@@ -153,7 +153,10 @@ def _find_invitees(
     caller: Identity,
     context: Context,
 ) -> Invitees | None:
-    """Suggest two people for each one missing from the chosen role, by default the shortest."""
+    """Suggest two people for each one missing from the chosen role.
+
+    The default is the role that lacks the most people. Return None if no role has a free place.
+    """
     activity, view, shift = opened
     roles = [role for role in view["roles"] if role["free"]]
     if not roles:

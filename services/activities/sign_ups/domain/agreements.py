@@ -3,6 +3,10 @@
 An acceptance covers one person, activity and version, so it holds for all the activity's shifts.
 It stays with the profile that it was given for, and counts for the profile that this is merged
 into. It counts only while its signer could give it: see ``Consents.is_valid``.
+
+For example, a guardian accepts for a girl of 17. If the girl turns 18 before the activity is over,
+that acceptance *lapses*, and she is *pending* until she accepts herself. A *paper* is an acceptance
+that an organiser recorded from a signed sheet.
 """
 
 from collections.abc import Iterable, Mapping
@@ -180,8 +184,9 @@ class Consents:
         )
 
     def carry_over(self, day: ActivityBase, volunteer_id: str) -> Acceptance | None:
-        """Copy a valid acceptance of a pending duty day's text from another day of that duty.
+        """Return an acceptance for this day of a duty, copied from a day with the same text.
 
+        Each day of a standing duty is its own activity, and would otherwise need accepting again.
         A paper covers only the days of the same person in charge, who can also remove it.
         """
         agreement = get_agreement(day)
@@ -222,6 +227,7 @@ class Consents:
         signer = row.get("signed_by", row["method"])
         if row.get("is_disowned"):
             return False
+        # The person is erased, or it is not known who signed the paper: the last verdict stands.
         if person.get("closed") == "erased" or signer == "paper":
             return not row.get("is_lapsed")
         if signer == "self":
@@ -229,7 +235,7 @@ class Consents:
         until = min(self._activities[row["activity_id"]]["ends_at"] or self._now, self._now)
         if not needs_guardian_consent(person, until, self._zone):
             return False
-        if row["guardian_id"] is None:
+        if row["guardian_id"] is None:  # a guardian signed on paper, so there is no link to check
             return True
         is_settled = until < self._now and not row.get("is_lapsed")
         return is_settled or self._is_guardian(row["guardian_id"], person["_id"], row["at"])

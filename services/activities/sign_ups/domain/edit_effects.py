@@ -1,6 +1,7 @@
 """Work out how an edit to an activity affects each of its sign-ups.
 
-``target`` holds the field values that a sign-up should have after the edit.
+``target`` holds the field values that a sign-up should have after the edit. A volunteer's *busy
+times* are copies of the times of her accepted shifts, which are used to find clashes.
 """
 
 from collections.abc import Sequence
@@ -108,8 +109,9 @@ def is_held(activity: Activity, shift: Shift) -> bool:
 
 
 def has_own_restoration_notice(row: SignUp) -> bool:
-    """Return whether a duty's one message could not state this restored sign-up truthfully.
+    """Return whether a restored sign-up for a standing duty needs a message of its own.
 
+    An edit of a duty normally sends each person one message for all her shifts.
     That message says "you are on duty", which is false for the waitlist, and uncertain for a
     family, whose places come back together or not at all.
     """

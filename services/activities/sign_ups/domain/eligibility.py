@@ -223,6 +223,7 @@ class Requirements:
             yield TooYoung(minimum=minimum)
         if maximum is not None and age.youngest > maximum:
             yield TooOld(maximum=maximum)
+        # An incomplete birth date gives a range, such as 17 to 18, which a limit may divide.
         if age.youngest < minimum <= age.oldest or (
             maximum is not None and age.youngest <= maximum < age.oldest
         ):
@@ -244,6 +245,7 @@ def check_active(person: VolunteerReplica) -> None:
 
 def is_team_waived(row: SignUp) -> bool:
     """Return whether an organiser admitted the volunteer from outside the activity's teams."""
+    # Without the key, assume so for a walk-in and for anybody whom an organiser added (``word``).
     return bool(row.get("team_waived", "word" in row or "walk_in" in row.get("marks", ())))
 
 

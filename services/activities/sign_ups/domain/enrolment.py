@@ -15,7 +15,7 @@ from services.activities.sign_ups.domain.terminations import status_unless_cance
 
 def required_lesson_count(terms: Record, lesson_count: int) -> int:
     """Return how many lessons a learner must attend to pass."""
-    return -(-int(terms["share"]) * lesson_count // 100)
+    return -(-int(terms["share"]) * lesson_count // 100)  # rounds up: 80% of 6 lessons is 5
 
 
 def enrolment_status(rows: Iterable[SignUp], now: datetime) -> str:
@@ -91,6 +91,7 @@ def valid_passes(person: VolunteerReplica) -> list[dict[str, Any]]:
 def qualifications_on(person: VolunteerReplica, day: date) -> set[str]:
     """Return the volunteer's attested and earned qualifications that are valid on ``day``."""
     earned = (entry for entry in valid_passes(person) if entry["qualification"])
+    # "9" sorts after any ISO date, and stands for no expiry.
     valid = {
         entry["qualification"] for entry in earned if (entry["until"] or "9") >= day.isoformat()
     }

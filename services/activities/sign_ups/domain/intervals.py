@@ -14,6 +14,10 @@ The hours service approves a back-entry   ``record_back_entry``
 Her times are corrected or restored       ``with_times``
 ========================================  ==========================
 
+A *bridge* is a check-in that lasts until its shift ends, because the volunteer goes on to her next
+shift. ``held_at`` and ``held_by`` are the time and method of the scan that turned an ordinary
+check-in into one. An *ending* is staff ending a shift by hand, which checks people out.
+
 These functions only build records. The caller stores a record together with its event, in one
 conditional write: a ``Change`` (sign_ups/store/changes.py), or one of the faster updates of
 attendance/store/updates.py.

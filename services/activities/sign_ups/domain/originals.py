@@ -9,6 +9,10 @@ it is separated:
 - an end that the holder caused applies to every place, but only while the profiles stay merged;
 - a cancelled shift applies to every place;
 - an organiser's decision or a promotion applies to the best place.
+
+The holder is the profile that was kept, and *responses* are the answers and emergency contact.
+Suppose that B (accepted) is merged into A (waitlisted), and A then withdraws. Both places end, but
+B's gets ``ended_for`` A, so that undoing the merge can restore it.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -147,7 +151,10 @@ def _holders_responses(row: SignUp, originals: Originals) -> SignUpChanges:
 
 
 def _follow(original: SignUp, current: SignUp, best: SignUp, origins: Collection[str]) -> SignUp:
-    """Apply to one original what has happened to the row since it showed ``best``."""
+    """Apply to one original what has happened to the row since it showed ``best``.
+
+    ``current`` is the row as it is now, and ``best`` the original whose place it took at the merge.
+    """
     part = original.copy()
     origin = original["origin"]
     holder = current["origin"]
@@ -163,6 +170,7 @@ def _follow(original: SignUp, current: SignUp, best: SignUp, origins: Collection
     has_ended = current["status"] in ("withdrawn", "cancelled") and current.get("ended")
     if not has_ended or pick(current, ("status", "ended")) == pick(best, ("status", "ended")):
         return part
+    # The row has ended since the merge, which also ends the other places that were active.
     ended = required(current["ended"])
     if original is not best:
         if terminations.ended_by(part) == ACTIVITY:

@@ -85,13 +85,16 @@ def fields_from_volunteer(person: VolunteerReplica) -> SignUpChanges:
 
 
 def origin_field(row: SignUp) -> dict[str, str]:
-    """Return the event field with which a message follows its place when a merge is undone."""
+    """Return the event field that names the merged duplicate profile which had this place, if any.
+
+    If the merge is undone, the message goes back to that profile with the place.
+    """
     origin = row.get("merged_from")
     return {"merged_from": origin} if origin else {}
 
 
 def reference_data(row: SignUp) -> dict[str, Any]:
-    """Return the ids that place a sign-up (SignUpReference)."""
+    """Return the ids that identify a sign-up in an event (SignUpReference)."""
     names = ("volunteer_id", "activity_id", "shift_id", "organisation_id", "organisation_path")
     return {"sign_up_id": row["_id"], **{name: row.get(name) for name in names}}
 

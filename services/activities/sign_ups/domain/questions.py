@@ -2,6 +2,9 @@
 
 Questions and options keep their ids when they are reworded. An answer stores the wording that was
 answered, so editing the form never changes what someone answered.
+
+*Responses* are the answers and the emergency contact. After two profiles are merged, a sign-up can
+have two answers to one question, such as sizes M and L. The volunteer *settles* it by giving one.
 """
 
 from collections.abc import Collection, Mapping
@@ -160,7 +163,7 @@ def revise_responses(
 def _revise_answers(form: SignUpForm, row: SignUp, responses: Responses) -> list[Answer]:
     """Replace the answers. An unchanged one keeps its wording.
 
-    An answer to a question that is no longer asked stays unless ``texts`` names it. Of several
+    An answer to a question that is no longer asked stays unless the input names it. Of several
     answers from merged profiles, a new text replaces the first, or all if the question is settled,
     and a blank clears them all.
     """
@@ -220,6 +223,7 @@ def apply_edit(row: SignUp, before: SignUp, after: SignUp) -> SignUpChanges:
     old = before.get("answers", [])
     new = after.get("answers", [])
     added = [answer for answer in new if answer not in old]
+    # The questions that gained or lost an answer.
     edited = {
         answer["question_id"] for answer in (*added, *old) if answer not in new or answer in added
     }
@@ -228,6 +232,7 @@ def apply_edit(row: SignUp, before: SignUp, after: SignUp) -> SignUpChanges:
         for answer in row.get("answers", ())
         if answer["question_id"] not in edited or (answer in new and answer not in added)
     ]
+    # The questions that are still answered after the edit, but would now be blank in ``row``.
     lacking = {answer["question_id"] for answer in new} - {
         answer["question_id"] for answer in (*kept, *added)
     }

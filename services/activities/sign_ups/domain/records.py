@@ -2,6 +2,13 @@
 
 ``SignUp`` is not total, because queries project subsets of its keys and updates hold only the
 changed ones. A stored document has every key that is not listed as optional.
+
+- A *termination* (``ended``) is a sign-up's withdrawal, refusal or cancellation.
+- An *ending* (``EndingTrace``) is staff ending a shift by hand, which checks people out.
+- A *bridge* is a check-in that lasts until its shift ends, as the volunteer stays for the next.
+- A *voiding* annuls an activity afterwards, with its attendance.
+- A *merge* joins two profiles of one person. An *origin* is the profile that something came from,
+  and to which it returns if the merge is undone.
 """
 
 from datetime import datetime
@@ -14,16 +21,19 @@ BACK_ENTRY = "back_entry"
 EndingCause = Literal["leave", "cover", "death", "excuse"]
 """Why a sign-up ended, where something later depends on that.
 
-Leave that is called off and a death that is taken back restore it. After one-off cover, copying a
-duty's month gives the shift back to its usual person. An excused absence leaves no child alone.
+- leave: she took leave from a duty. Cancelling the leave drafts her into the shift again.
+- cover: a one-off swap or replacement. Copying the duty's month gives the shift back to her.
+- death: her death was recorded. Undoing that restores the sign-up.
+- excuse: her absence from a lesson was excused. Her child does not count as left alone.
 """
 
 
 Unrecorded = Literal["waiting", "submitted", "replaced"]
-"""Why an accepted person without attendance is no no-show after her shift.
+"""Why an accepted person without attendance is not marked absent after her shift.
 
-Nobody has recorded anything for the shift; a batch of back-entries names her and awaits its
-decision; or an approved batch says that somebody stood in for her.
+- waiting: nobody has recorded anything for the shift.
+- submitted: a batch of back-entries names her and awaits its decision.
+- replaced: an approved batch says that somebody stood in for her.
 """
 
 
@@ -227,7 +237,7 @@ class SignUp(TypedDict, total=False):
     tries: FailedAttempts  # recent incorrect check-in codes
     shows_code: bool  # this person has displayed the shift's check-in code
     voided: VoidedSignUp | None
-    merged_from: str | None  # the merged volunteer record that this place was given to
+    merged_from: str | None  # the duplicate profile that had this place before a merge
     attendance_origins: dict[str, str]  # merged records by the id of their attendance
     reassignments: dict[str, int]  # how often merges have moved each attendance
     originals: list["SignUp"]  # what each merged profile brought; see originals.py

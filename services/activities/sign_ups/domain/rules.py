@@ -3,6 +3,9 @@
 first come          → accepted | waitlisted → accepted (promoted)
 organiser chooses   → applied → accepted | declined
 from any of them    → withdrawn (by the volunteer) | cancelled (with the activity or shift)
+
+*Busy times* are the times of a volunteer's accepted shifts, kept on her replica to find clashes.
+To *release* a sign-up is to end it and free its place.
 """
 
 from collections.abc import Sequence
@@ -198,7 +201,7 @@ def withdraw_until(
         return start
     minutes = row.get("withdrawal_minutes", activity["withdrawal_minutes"])
     deadline = start - timedelta(minutes=minutes)
-    since = row.get("bound_at")
+    since = row.get("bound_at")  # when she got the place, or was last notified of a change
     return max(deadline, min(since + grace, start)) if since else deadline
 
 

@@ -42,7 +42,7 @@ class Termination:
     again: bool = True
     dates: int = 1
     handed_over: bool = False  # to a stand-in
-    is_summarised: bool = False  # a duty's one message covers it
+    is_summarised: bool = False  # a duty sends one message for all her shifts instead
     cause: EndingCause | None = None
 
 
@@ -79,7 +79,10 @@ def ending_cause(row: SignUp) -> EndingCause | None:
 
 
 def is_ended_by_person(row: SignUp) -> bool:
-    """Return whether the volunteer's own wish or status ended the sign-up."""
+    """Return whether the sign-up was withdrawn for a reason that concerns only its volunteer.
+
+    That includes a withdrawal by an organiser, but not a cancelled shift, her family or a move.
+    """
     return (
         row["status"] in ("withdrawn", "cancelled")
         and ended_by(row) not in (None, ACTIVITY, FAMILY)
@@ -95,7 +98,10 @@ def is_restorable(row: SignUp) -> bool:
 
 
 def final_fields(row: SignUp, by: str) -> SignUpChanges:
-    """Return the update after which nothing restores an ended sign-up."""
+    """Return the update after which nothing restores an ended sign-up.
+
+    ``by`` must be VOLUNTEER, LEAVING or FAMILY, which ``is_restorable`` treats as final.
+    """
     ended = row.get("ended") or {
         "by": by,
         "name": None,

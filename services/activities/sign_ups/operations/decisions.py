@@ -1,4 +1,9 @@
-"""Let an organiser accept, decline or withdraw sign-ups, one or several at a time."""
+"""Let an organiser accept, decline or withdraw sign-ups, one or several at a time.
+
+A course has one sign-up per lesson, and a family one per member. Deciding one application decides
+the others too, so a later request for one of those succeeds without a change. A *giver* is a
+volunteer who has offered her place: accepting her stand-in ends her own sign-up.
+"""
 
 from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import contextmanager
@@ -146,6 +151,7 @@ def _accept_other_lessons(
         rows = transaction.store.sign_ups.list_for_course(
             activity["_id"], [row["volunteer_id"]], transaction.session
         )
+        # The 1 is ``row`` itself, which the caller accepts afterwards.
         if 1 + enrolment.count_accepted_lessons(rows) < enrolment.required_lesson_count(
             terms, len(courses.lessons(activity))
         ):
@@ -272,7 +278,10 @@ def _current_decision(row: SignUp) -> Decision | None:
 
 
 def _check_still_pending(row: SignUp, message: Accept | Decline, status: str) -> None:
-    """Raise NotAnApplication, unless the caller decided it with another lesson or relative."""
+    """Raise NotAnApplication if the application that the caller saw is no longer pending.
+
+    The exception is her own identical decision, made through another lesson or family member.
+    """
     if message.is_pending and row["status"] != "applied":
         decision = _current_decision(row)
         is_own = decision and decision["by"] == message.by.volunteer_id
@@ -282,6 +291,7 @@ def _check_still_pending(row: SignUp, message: Accept | Decline, status: str) ->
 
 @contextmanager
 def _naming_earlier_decision(row: SignUp, context: Context) -> Iterator[None]:
+    """Add to an "already decided" error who decided the sign-up, how and when."""
     try:
         yield
     except (rules.NotAnApplication, rules.NotLive) as error:
@@ -357,6 +367,7 @@ def decide_several(
             if message.verdict == "accept":
                 accept(Accept(row["_id"], message.by, is_pending), context=context)
             elif message.verdict == "withdraw":
+                # Withdrawing one member also withdraws the others who have not checked in.
                 family = (row["shift_id"], row["status"], row.get("guardian_id") or row["_id"])
                 if family not in withdrawn_families or has_attendance(row):
                     withdraw(Withdraw(row["_id"], message.by, message.reason), context=context)

@@ -3,6 +3,9 @@
 A volunteer who no longer meets the requirements is flagged and notified, and the organiser decides.
 Only a young child who would be alone loses a place here. Everything is derived from the current
 records, so events may repeat or arrive in any order.
+
+A sign-up's ``unmet`` lists the failed requirements, such as "too_young". Its ``marks`` are roster
+flags, of which "accompanied" means a young child who must come with an adult.
 """
 
 from collections.abc import Collection, Iterable
@@ -136,6 +139,7 @@ def _keep_with_guardian(row: SignUp, transaction: TransactionContext) -> None:
     store = transaction.store
     session = transaction.session
     bookings = Bookings(store, session)
+    # None means that the child would be alone, and {} that nothing needs to change.
     if (fields := find_guardian(row, row["status"], bookings)) is not None:
         if fields:
             store.sign_ups.apply(Change(row, fields, transaction.now), session)

@@ -32,6 +32,8 @@ def find_guardian(
 ) -> SignUpChanges | None:
     """Return the fields to save with ``status``, or None if it would leave a child alone.
 
+    An empty result means that the status is allowed and the guardian, if any, stays the same.
+
     ``together`` are the people who get the same status in this transaction. The guardian is locked,
     so a concurrent cancellation cannot miss the child. The profile that a guardian was merged into
     counts only for the sign-ups that she already accompanies.

@@ -1,4 +1,8 @@
-"""End a giver's sign-up in the transaction that gives the place to a stand-in."""
+"""End a giver's sign-up in the transaction that gives the place to a stand-in.
+
+The *giver* is an accepted volunteer who has offered her place. The person in charge is notified of
+each *step* of the offer: "offered", "applied" (a stand-in awaits approval) and "taken".
+"""
 
 from services.activities.programme.domain.payloads import format_timestamp
 from services.activities.programme.domain.records import Activity, counter_id

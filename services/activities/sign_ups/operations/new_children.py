@@ -75,7 +75,7 @@ def _create(
         "status": "active",
         "team_ids": [],
         "qualifications": [],
-        "revision": 0,
+        "revision": 0,  # lower than that of the first event, which completes this replica
         "identified": False,
     }
     context.store.people.insert_if_missing({**profile, "volunteer_id": child_id}, session)

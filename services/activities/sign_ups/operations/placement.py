@@ -104,7 +104,10 @@ def build_sign_up(
     now: datetime,
     settings: ActivitySettings,
 ) -> SignUp:
-    """Build a sign-up without its status, keeping any attendance from the earlier one."""
+    """Build a sign-up without its status, keeping any attendance from the earlier one.
+
+    ``by`` is the id of the organiser who adds the person, or None if no organiser is involved.
+    """
     carried = _kept_fields(old, is_own=by is None) if old else {}
     reminder = settings.remind_at(shift["start"], activity["withdrawal_minutes"])
     return {

@@ -2,6 +2,11 @@
 
 Each sign-up stores the ``activity_revision`` it reflects, so an interrupted run resumes and a
 repeated one changes nothing.
+
+A sign-up holds copies of its shift's details, and its *target* is the values that they should have
+now. A *date* is one activity of a weekly series. *Busy times* are the times of a volunteer's
+accepted shifts, kept on her replica. Moving a shift from 9:00 to 10:00 first moves the busy times,
+and then updates each sign-up and notifies its volunteer.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -56,7 +61,7 @@ def reschedule_sign_ups(activity_id: str, *, context: Context) -> None:
     """Update all sign-ups to the activity's revision, then fill free places from the waitlists.
 
     The other dates of its series are updated with it; their own events then recount them.
-    Raises Hold if concurrent writes keep preventing progress.
+    Raises Hold (retry later) if concurrent writes keep preventing progress.
     """
     stalled_rounds = 0
     while (activity := context.store.activities.get(activity_id)) and activity["status"] != "draft":

@@ -44,6 +44,7 @@ def restore_sign_ups(sign_up_ids: Iterable[str], transaction: TransactionContext
         for row in rows
         if get_credit_type(row) == TRAINING
     ]
+    # If any lesson is full, all of them go to the waitlist.
     course_free = transaction.store.places.can_claim_all(lesson_places, transaction.session)
     placements = [
         (row, placement)
@@ -89,7 +90,10 @@ def restore_sign_ups(sign_up_ids: Iterable[str], transaction: TransactionContext
 def _try_restore(
     row: SignUp, transaction: TransactionContext, *, allow_accept: bool
 ) -> Placement | None:
-    """Return the sign-up's restored placement, or None if it cannot be restored."""
+    """Return the sign-up's restored placement, or None if it cannot be restored.
+
+    It writes the role's counter and the volunteer's busy times. The caller saves the sign-up.
+    """
     store = transaction.store
     session = transaction.session
     now = transaction.now

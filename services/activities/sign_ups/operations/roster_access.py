@@ -110,7 +110,7 @@ def authorise_roster(
 
 
 def _limit_for_key(criteria: Criteria, identity: Identity) -> Criteria:
-    """Refuse a key's search by phone, and leave out the service of its teams elsewhere."""
+    """Refuse an API key's search by phone, and limit its team rosters to its organisation."""
     if identity.key and criteria.phone_tail:
         raise ClosedToKeys(field="phone_tail")
     if identity.key and criteria.team_id and not criteria.organisation_id:

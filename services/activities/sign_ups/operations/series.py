@@ -1,6 +1,9 @@
 """Sign up for, or cancel, many dates of a weekly series in one transaction.
 
 Each date has its own outcome. A person gets one notification per resulting status.
+
+A *date* is the same shift in one week of the series. If one of four dates clashes with another
+shift, its error is remembered, the transaction is aborted, and a new one books the other three.
 """
 
 from collections import Counter
@@ -202,7 +205,7 @@ def _save_dates(
     counts = Counter(keys)
     rows = []
     for key, pending in zip(keys, unsaved, strict=True):
-        dates = counts.pop(key, 0)
+        dates = counts.pop(key, 0)  # 0 after the first, which sends no message
         if dates > 1:
             pending.extra["dates"] = dates
         rows.append(save_prepared(pending, min(dates, 1), context, bookings))

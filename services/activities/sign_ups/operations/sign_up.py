@@ -3,6 +3,9 @@
 The result is accepted, waitlisted or pending. One transaction writes the volunteer, the role's
 capacity counter and the sign-up with its event. The first two writes act as locks against double
 booking and overbooking. Concurrent requests for a shift share a transaction, in order of arrival.
+
+``Bookings`` buffers a transaction's writes. The order is ``prepare_sign_ups`` (check and allocate),
+``save_prepared`` for each result, and then ``Bookings.flush``.
 """
 
 from collections.abc import Sequence
@@ -304,7 +307,10 @@ def _check_link_replicated(child_id: str, guardian_id: str, bookings: Bookings) 
 
 
 def _guardian_fields(row: SignUp, message: SignUpRequest, bookings: Bookings) -> SignUpChanges:
-    """Apply the guardian rule, except to past attendance. Raises GuardianNotSignedUp."""
+    """Return the fields that name a young child's guardian on this shift.
+
+    Raises GuardianNotSignedUp if the child would be alone, except for attendance recorded later.
+    """
     together = {message.volunteer_id} if message.children else message.previewed_ids
     if message.came_at is None:
         return require_guardian(row, row["status"], bookings, together)

@@ -2,6 +2,9 @@
 
 That write also checks the volunteer out and notifies them. The freed place goes to the waitlist in
 the same transaction.
+
+To *release* is to end an active sign-up and free its place. To *give up* is to make an ended one
+final: a learner who leaves a course must not get a cancelled lesson back when it is reinstated.
 """
 
 from collections.abc import Sequence

@@ -107,6 +107,7 @@ def pages(context: Context) -> Pages:
             for question in sign_up_form["questions"]
             if (stored := questions.answers_to(question["question_id"], row))
         }
+        # Merged profiles may have answered differently. Such a question starts blank.
         conflicts = {
             key: t("；", "; ").join(texts)
             for key, texts in questions.conflicting_answers(row).items()
@@ -120,8 +121,10 @@ def pages(context: Context) -> Pages:
 
         def submit() -> None:
             body = load_responses(form, schemas.ResponsesInput())
+            # A new answer replaces all conflicting ones only if the page showed exactly those.
             shown = {key for key in conflicts if form.value(f"conflicts.{key}") == conflicts[key]}
             settled_ids = shown & body["answers"].keys()
+            # ``load_responses`` drops blank answers, so clear each submitted field first.
             cleared = {
                 key: "" for key in answers.keys() - conflicts if f"answers.{key}" in form.submitted
             }

@@ -27,10 +27,11 @@ class NextStep(NamedTuple):
 
 
 def find_next_step(sign_ups: Sequence[SignUp], now: datetime) -> NextStep | None:
-    """Return the most urgent step among a volunteer's recent and coming sign-ups, soonest first."""
+    """Return the most urgent step. ``sign_ups`` are the recent and coming ones, soonest first."""
     due = [row for row in sign_ups if can_check_in_or_out(row, now)]
     ahead = [row for row in sign_ups if row["end"] > now and not has_attended(row)]
     accepted = [row for row in ahead if row["status"] == "accepted"]
+    # Most urgent first. "go" is a shift today for which check-in is not open.
     candidates: dict[Stage, list[SignUp]] = {
         "check_out": [row for row in due if row["open"]],
         "check_in": due,

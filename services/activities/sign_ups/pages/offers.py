@@ -80,6 +80,7 @@ class Offers:
             and (closes_at is None or self.now < closes_at)
             and shift["cancelled"] is None
             and not shift["begun"]
+            # ``mine`` is the caller's own sign-up, and ``again`` whether she may make a new one.
             and (shift["mine"] is None or shift["mine"]["again"])
             and shift["shift_id"] not in self.refusals
         )

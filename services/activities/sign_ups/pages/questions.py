@@ -74,7 +74,7 @@ def _load(form: Form) -> JsonDict:
         options = [*filter(str.strip, data.get(f"{prefix}.options", "").splitlines())]
         if text or options:
             row: JsonDict = {"options": options, "required": f"{prefix}.required" in data}
-            if f"{prefix}.reworded" in data:
+            if f"{prefix}.reworded" in data:  # the same question in new words keeps its id
                 row["question_id"] = data.get(f"{prefix}.question_id") or None
             rows[prefix] = row | ({"text": text} if text else {})
     schema = QuestionInput()

@@ -7,6 +7,7 @@ number    str, the viewer's volunteer number
 scope     str, path of the organisation that owns the roster
 filter    {parameter: text}, the filters applied
 form      page | csv | xlsx | paper | offline | walk_in | emergency | kiosk_code | new_kiosk_code
+          | search
 rows      int, rows displayed; ``whole_phones`` of them had an unmasked phone number
 outbox    the event that enters a look-up in the volunteers' own access logs
 """

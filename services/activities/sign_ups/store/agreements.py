@@ -1,4 +1,9 @@
-"""The texts of activities' agreements, and the ``agreement_acceptances`` collection."""
+"""The texts of activities' agreements, and the ``agreement_acceptances`` collection.
+
+An *acceptance* is one person's consent to one version of an activity's service agreement. It has
+*lapsed* if it no longer counts, as when a guardian gave it and the child has since turned 18.
+A *paper* is an acceptance that an organiser recorded from a signed sheet.
+"""
 
 from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime, tzinfo
@@ -102,6 +107,7 @@ class Agreements:
         writes = []
         for row in acceptances:
             if _SIGNATURE(row) not in given:
+                # An earlier acceptance keeps its id, so add "-1", "-2" and so on until one is free.
                 ids = (f"{row['_id']}-{number}" if number else row["_id"] for number in count())
                 key = next(key for key in ids if key not in used_ids)
                 insert = {"$setOnInsert": {**row, "_id": key}}
@@ -127,7 +133,7 @@ class Agreements:
     def remove_paper(
         self, acceptance_id: str, activity_ids: Sequence[str], session: ClientSession
     ) -> str | None:
-        """Remove a paper of the first activity from them all; return its volunteer's id."""
+        """Delete the first activity's paper and its copies in the others; return whose it was."""
         query = {"_id": acceptance_id, "activity_id": activity_ids[0], "method": "paper"}
         if (paper := self._rows.find_one(query, session=session)) is None:
             return None

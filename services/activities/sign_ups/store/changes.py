@@ -2,6 +2,9 @@
 
 Callers say what changes and whether the volunteer gets a message. Whether the change is published
 is not theirs to decide: it follows from comparing the sign-up before and after.
+
+For example, a new ``status`` raises the revision and publishes an event even without a notice,
+whereas new ``answers`` do neither. A *copy* is what a consumer of these events stores.
 """
 
 from collections.abc import Iterator, Mapping
@@ -98,6 +101,7 @@ class Change:
         is_place_changed = not _PLACE_FIELDS.isdisjoint(names)
         if notice := self.notice:
             data = sign_up_data(after, **notice.extra, **previous)
+            # The status that this type of event implies, such as "accepted", if it implies one.
             stated = STATED_STATUSES.get(notice.contract.type)
             if stated and stated != after["status"]:
                 data["status"] = after["status"]
@@ -125,6 +129,7 @@ class Change:
             if brought.get(key) != revision:
                 yield attendance_event({**after, "open": source["open"]}, interval, self.at)
                 continue
+            # A merge of profiles, or its undo, moved the interval here unchanged.
             state = {"attendance_id": key, "void": interval["void"], "revision": revision}
             data = {**reference_data(after), **state, "reassignments": after["reassignments"][key]}
             yield outbox_entry(AttendanceReassigned, after["_id"], data, at=self.at)

@@ -1,4 +1,9 @@
-"""Queries for organisers: their activities, attendance totals and outstanding tasks."""
+"""Queries for organisers: their activities, attendance totals and outstanding tasks.
+
+To *lead* an activity is to be its person in charge. ``holder_id`` is the caller's volunteer id, or
+None if she cannot act as one, as with an API key. Each day of a standing duty is an activity. All
+but one are *folded*, so that lists show the duty once.
+"""
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime
@@ -17,10 +22,10 @@ from shared.storage.subtrees import in_subtrees
 from shared.time.clock import Clock, system_clock
 
 FORGOTTEN = "forgotten_check_out"
-EXPECTED_STATUSES = ("accepted", "no_show")
+EXPECTED_STATUSES = ("accepted", "no_show")  # of the volunteers who were expected to attend
 _IS_NO_SHOW = {"$eq": ["$status", "no_show"]}
 _IS_RECORDED = {"$or": [_IS_NO_SHOW, {"$not": ["$unrecorded"]}]}
-"""Statuses of the volunteers who were expected to attend."""
+"""False if ``unrecorded`` explains the missing attendance, which is then no absence."""
 Stage = Literal["running", "draft", "coming", "to_close", "finished", "closed", "cancelled"]
 INDEXES = {
     "activities": [
@@ -47,7 +52,7 @@ _OPEN = {"open.at": {"$exists": True}}
 _VALID_INTERVALS: Document = {"$filter": {"input": "$intervals", "cond": {"$not": "$$this.void"}}}
 _LENGTH: Document = {"startDate": "$$this.check_in_at", "endDate": "$$this.check_out_at"}
 _MINUTES: dict[str, Document] = {
-    # Both times are truncated to the minute, as in domain.attendance.interval_minutes.
+    # Both times are truncated to the minute, as in domain.intervals.interval_minutes.
     "minutes": {"$dateDiff": {**_LENGTH, "unit": "minute"}},
     "credited": {"$ifNull": ["$$this.credited", 0]},
 }
@@ -201,7 +206,7 @@ class OrganiserQueries:
         return self._find_activities(owner_filter, query, limit, newest=True, index=index)
 
     def kinds(self, paths: Sequence[str]) -> list[str]:
-        """Return the activity kinds most used in these subtrees."""
+        """Return the 30 most used kinds in a sample of 2,000 activities of these subtrees."""
         match = self.owner_filter("", paths)
         pipeline: list[Document] = [
             {"$match": match},
@@ -279,7 +284,9 @@ class OrganiserQueries:
         totals = next(iter(aggregate_in_memory(self._rows, pipeline)), None) or dict.fromkeys(
             group, 0
         )
-        if not totals["came"]:  # until the job has run, an unrecorded shift has no flags
+        # If nobody checked in, attendance may just not be recorded yet. Until a job has flagged
+        # those sign-ups as ``unrecorded`` they would look absent, so count only marked no-shows.
+        if not totals["came"]:
             totals["absent"] = totals["marked"]
         return {
             name: int(totals[name]) for name in ("held", "came", "absent", "still_in", *_MINUTES)

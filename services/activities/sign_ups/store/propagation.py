@@ -1,4 +1,9 @@
-"""Propagate changes of an activity or volunteer to their sign-ups in bulk."""
+"""Propagate changes of an activity or volunteer to their sign-ups in bulk.
+
+A sign-up holds copies of their fields, as of ``activity_revision`` and ``person_revision``.
+A *live* one is accepted, waitlisted or pending. One that was cancelled with its shift keeps its
+earlier status in ``ended.was``, and gets it back if the shift is restored.
+"""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -65,7 +70,7 @@ class SignUpSync:
         if len(activities) == 1 and not lessons(activities[0]):
             return cast(list[SignUp], list(cursor))
         rows = list(cursor.sort([("volunteer_id", 1), ("start", 1)]))
-        if len(rows) == limit:
+        if len(rows) == limit:  # the limit may have cut the last person's rows, so read all of them
             query["volunteer_id"] = rows[-1]["volunteer_id"]
             rows = [row for row in rows if row["volunteer_id"] != query["volunteer_id"]]
             rows += self.rows.find(query, {"outbox": 0}).sort("start")

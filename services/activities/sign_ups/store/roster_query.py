@@ -25,7 +25,7 @@ def finished_condition(now: datetime) -> Document:
 
 @dataclass(frozen=True, slots=True)
 class VisibleRows:
-    """The sign-ups that had finished by ``now``, and the listed ones."""
+    """The sign-ups that a caller may see: those finished by ``now``, and the listed ones."""
 
     now: datetime
     sign_up_ids: tuple[str, ...]
@@ -124,6 +124,7 @@ def name_search_filter(text: str) -> Document:
 
 
 def _is_name_character(char: str) -> bool:
+    # The Unicode categories of letters, numbers, combining marks and spaces.
     return unicodedata.category(char)[0] in "LNMZ" or char in _NAME_PUNCTUATION
 
 
