@@ -105,7 +105,10 @@ def lifetime_conditions(
 def birth_conditions(
     person: Mapping[str, Any], period: str, field: str | None = None
 ) -> Iterator[Unmet]:
-    """Yield the reason if a period precedes the birth, which rules out even an honour."""
+    """Yield the reason if a period ends before the birth.
+
+    The birth date is cut to the period's precision, so "1980" does not precede "1980-02-01".
+    """
     if period < (person.get("birth_date") or "")[: len(period)]:
         yield Unmet(DatedBeforeBirth(field=field, number=person["number"]))
 

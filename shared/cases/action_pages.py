@@ -1,4 +1,8 @@
-"""The parts of an action's page beside its form: the record that it acts on, and its effect."""
+"""The parts of an action's page beside its form: the record that it acts on, and its effect.
+
+An *action* is a step on a case, such as rejecting it. Its page shows a shortened form of the case's
+own page, and a sentence such as "The status becomes “Rejected”. This cannot be undone."
+"""
 
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -22,9 +26,9 @@ class CaseSummary(NamedTuple):
     heading: str
     badges: Sequence[Cell]
     subtitle: str
-    lead: Sequence[FieldRow]
+    lead: Sequence[FieldRow]  # the fields with which the case's page opens
     details: Sequence[FieldRow]
-    cautions: Sequence[FieldRow]
+    cautions: Sequence[FieldRow]  # the fields to know before acting
 
 
 class Effect(NamedTuple):

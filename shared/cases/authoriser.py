@@ -1,4 +1,13 @@
-"""Apply a case type's policy for one principal. Every case is selected through this module."""
+"""Apply a case type's policy for one principal. Every case is selected through this module.
+
+A *principal* is a signed-in person, an anonymous visitor or SYSTEM, which skips the policy. A
+policy gives the principal *rules*: MongoDB filters, each for one level of ``Access``. A case gets
+the best level among the rules that it matches. With ``content=[{"by": user_id}]`` and
+``metadata=[{}]``, a user reads the cases that she created, and sees only that the others exist.
+
+A *locked* case awaits destruction, and gives everybody metadata access at most. A *waiver* lets a
+person decide despite a conflict of interest, because no colleague could (shared/sole_decisions).
+"""
 
 from collections.abc import Callable, Sequence
 from functools import cached_property
@@ -80,9 +89,9 @@ class Authoriser:
         return self.storage.count([{"$or": rules}, *filters]) if rules else 0
 
     def handled_filter(self) -> Filter:
-        """Match the cases that the principal may read without asking, or could until locked."""
+        """Match the cases that the principal may read without giving a reason, ignoring locks."""
         rules = self._rules(single=False)
-        nothing: Filter = {"_id": None}
+        nothing: Filter = {"_id": None}  # matches no case; MongoDB refuses an empty $or or $nor
         readable = [*rules.content, *rules.read_only] or [nothing]
         return {"$or": readable, "$nor": [*rules.excluded] or [nothing]}
 
@@ -106,6 +115,7 @@ class Authoriser:
         named = [{field: {"$eq": case_id}}]
         for match in self.select(named, 1, single=True, is_unique=field == "_id"):
             return match
+        # If this session cannot open any confidential case, say why instead of "not found".
         if self.caller.identity and self._type.confidential:
             self.caller.identity.require_powers()
         raise self._type.not_found_error
@@ -184,6 +194,7 @@ class Authoriser:
         return waiver
 
     def _waive(self, refusal: Refusal, record: Record, identity: Identity) -> Waiver:
+        """Return a waiver if the type allows deciding alone and nobody else can; else raise."""
         if self._type.collection not in KINDS:
             raise refusal
         path = self._type.organisation.current_path(record, self._context)
@@ -198,7 +209,11 @@ class Authoriser:
         return (self._policy.single_case_rules if single else self._policy.rules)(self.caller)
 
     def _is_trusted(self) -> bool:
-        """Return False for a suspended account, and for confidential cases without open powers."""
+        """Return False for an account that is not active. Anonymous callers pass.
+
+        For a confidential type, also return False if the session may not use the person's
+        permissions, as after a sign-in without the password.
+        """
         identity = self.caller.identity
         if identity is None:
             return True

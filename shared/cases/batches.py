@@ -47,6 +47,8 @@ class CaseBatch:
 
     What hooks write to other records is rolled back, and a hook need not see the batch's other
     cases. The caller repeats such writes and checks when it commits.
+
+    The constructor runs the rehearsals, so it raises whatever a write raises.
     """
 
     def __init__(

@@ -1,6 +1,10 @@
 """Declare a type of case: its fields, states, transitions, deadlines, policy and hooks.
 
 A case is a record that moves through states, such as an application that someone approves.
+
+The package's docstring has an example. A transition's *summary* is a field of the record that says
+who last applied it, when and with which inputs, such as ``"rejected": {"by": …, "at": …, "reason":
+…}``. A *blind index* holds keyed hashes, by which encrypted values can be looked up.
 """
 
 from collections import Counter
@@ -194,7 +198,7 @@ class CaseType:
         return next(iter(self.states))
 
     def state_of(self, record: Record) -> str:
-        """Return the state. Without a ``status``, as in the first release, it is inferred."""
+        """Return the state. For a record without ``status``, infer it from the summaries."""
         reached = (
             transition.target
             for transition in self.transitions
@@ -206,7 +210,7 @@ class CaseType:
         """Return the filter that agrees with ``state_of``. None matches every state."""
         if state is None:
             return {}
-        if self.has_timeline:  # the first release had no such types
+        if self.has_timeline:  # every record of such a type has a status
             return {"status": state}
         inferred: dict[str, Any] = dict.fromkeys(self.summaries)
         if state != self.initial_state:

@@ -2,6 +2,10 @@
 
 Each class translates its arguments to the class it extends, so there is one implementation. New
 code does not use this module.
+
+For example, ``Step(to="lent", since=("open",))`` sets a Transition's ``target`` and ``sources``.
+Each ``__post_init__`` lists the pairs of names, and writes through ``vars(self)`` because the
+dataclasses are frozen.
 """
 
 from collections.abc import Callable, Mapping
@@ -27,7 +31,7 @@ from shared.storage.mongo import Document
 from shared.storage.outbox import OutboxEntry, outbox_entry
 from shared.storage.rows import Rows
 
-HERSELF = "volunteer"
+HERSELF = "volunteer"  # as a Step's role: only the case's owner may apply it
 
 
 @dataclass
@@ -54,6 +58,7 @@ class Case:
 def _adapt(
     hook: Callable[[Case], Any] | None, missing: type[NotFound] = NoSuchCase
 ) -> Callable[[CaseChange], Any] | None:
+    """Wrap a hook that takes a Case as one that takes a CaseChange."""
     if hook is None:
         return None
 

@@ -47,12 +47,16 @@ class DeadlineJob:
             if case_type.name in self._pending:
                 self._recompute_batch(case_type)
         # Begin with the next run, when no process has the old calendar in its cache any more.
+        # The fingerprint starts as "", so the first run counts as a change of the calendar too.
         if (fingerprint := self._calendar.days().fingerprint()) != self._fingerprint:
             self._fingerprint = fingerprint
             self._pending = {case_type.name: None for case_type in self._types}
 
     def _find_due(self, deadline: Deadline) -> list[Filter]:
-        """Return the filters for the cases whose time is up."""
+        """Return the filters for the cases whose time is up.
+
+        While the server's clock is in doubt, only an urgent deadline has any.
+        """
         state = f"deadlines.{deadline.name}"
         now = self._context.clock()
         running = {f"{state}.met_at": None}

@@ -1,4 +1,9 @@
-"""Declare deadlines and keep a case's ``deadlines`` and ``next_due`` up to date."""
+"""Declare deadlines and keep a case's ``deadlines`` and ``next_due`` up to date.
+
+For example, a deadline with ``within=working_days(5)`` and ``met_by=("reply",)`` starts when the
+case is created, and runs until the transition "reply" is applied. ``next_due`` is the earliest due
+time among the running deadlines.
+"""
 
 from collections.abc import Callable, Iterable
 from dataclasses import KW_ONLY, dataclass
@@ -93,7 +98,7 @@ def update_deadlines(
         state = _advance(deadline, states.pop(deadline.name, None), record, transition, at)
         if state is None:
             continue
-        if state["met_at"] in (None, at):
+        if state["met_at"] in (None, at):  # running, or met by this very write
             start = _start_of(deadline, state, record, context)
             due = state["fixed_due"] or deadline.within(start, record, context)
             state["due"] = due + timedelta(days=state["extended_days"])
@@ -109,6 +114,10 @@ def _advance(
     transition: str | None,
     at: datetime,
 ) -> DeadlineState | None:
+    """Return a deadline's state after a write, or None if it has not started or does not apply.
+
+    A new state's ``due`` is a placeholder, which the caller computes.
+    """
     started = DeadlineState(started_at=at, due=at, met_at=None, extended_days=0, fixed_due=None)
     if state and state["met_at"]:
         return started if transition in deadline.started_by and deadline.applies(record) else state

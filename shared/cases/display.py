@@ -1,4 +1,9 @@
-"""Format case views for pages and tables, in the user's language."""
+"""Format case views for pages and tables, in the user's language.
+
+The type's ``Layout`` divides a case's page into the *header* (heading, badges and subtitle), the
+*lead* (the main fields, such as the problem reported) and the *details* (the remaining fields, at
+the side if there is a lead). A *tone* is a badge's colour, such as "warning".
+"""
 
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -557,7 +562,7 @@ class CaseDisplay:
 
     @cached_property
     def _field_rows(self) -> dict[str, FieldRow]:
-        """The informative values by field name. Zero and "no" count only as required answers."""
+        """The rows to show, by field name. "No" is left out, and zero unless it was required."""
         rows = {}
         for field in self._type.fields:
             value = value_at(self._case, field.stored_name)

@@ -63,7 +63,10 @@ class Fold(NamedTuple):
 def fold_controls(
     form: Form, controls: Sequence[Control], groups: Iterable[FormGroup]
 ) -> tuple[list[Control], list[Fold]]:
-    """Split controls into those shown first, which include all required ones, and the groups."""
+    """Split controls into those shown first, which include all required ones, and the groups.
+
+    A group is a collapsed section, which opens if one of its fields has a value or an error.
+    """
     values = form.submitted.items(multi=True) if form.sent else form.first.items()
     filled = [name for name, value in values if value is not False and not is_empty(value)]
     in_use = {name.partition(".")[0] for name in (*filled, *form.errors, *form.lost_files)}
@@ -103,7 +106,7 @@ class CaseForms:
         ]
 
     def name_people(self, form: Form, controls: Iterable[Control]) -> list[Control]:
-        """Say in each person field's hint whose number it starts with."""
+        """Add the person's name to the hint of each field that is prefilled with her number."""
         return [
             control._replace(field=self._with_holder(control.field, form)) for control in controls
         ]
@@ -138,6 +141,7 @@ class CaseForms:
                 body[field.name] = {"name": upload.filename, "content": upload.read()}
         values: dict[str, Any] = schema.load(body)
         for field in fields:
+            # A field that explains another (``qualifies``) is required when that one changes.
             is_new = values.get(field.qualifies) not in (None, "", form.first.get(field.qualifies))
             if is_new and form.submitted.get(field.name) == "":
                 raise field.missing_error(field=field.name)
@@ -161,7 +165,10 @@ class CaseForms:
         return name if found and found["_id"] == person_id else number
 
     def _with_holder(self, field: CaseField, form: Form) -> CaseField:
-        """Name only people whom the user coordinates, because a URL can supply any number."""
+        """Return the field with a hint that says whose volunteer number it is prefilled with.
+
+        Only people whom the user coordinates are named, because a URL can supply any number.
+        """
         if field.kind != "person" or field.options:
             return field
         number = form.first.get(field.name)

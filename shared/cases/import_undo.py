@@ -1,7 +1,11 @@
 """Undo the cases that an import created or edited.
 
-A change holds only lengths of the case's history. A longer history means an edit, and the earlier
-values are read from the history, where an erasure reaches them.
+For each case, the import stored a *change* with the length of the case's history before and after
+it. From 2 to 3, for example, means that the import wrote entry 3. If the history now has 4 entries,
+somebody has edited the case since, and the undo keeps it.
+
+A change holds no values. The earlier ones are read from the history, which erasure of personal data
+already covers.
 """
 
 from collections.abc import Callable
@@ -41,6 +45,7 @@ class CaseReverser(Reverser):
         return str(case["title"])
 
     def judge(self, changes: Changes, undoing: Undoing) -> list[str | None]:
+        """Return for each change None if it can be undone, or else the reason why not."""
         cases = self.open(undoing).list_stored(list_record_ids(changes), by=SYSTEM)
         reaches = self._check_reach(undoing.by)
         verdicts: list[str | None] = []
@@ -80,7 +85,7 @@ class AddedCases(CaseReverser):
     """The undo of created cases, which deletes them."""
 
     def on_discard(self, change: CaseChange, undoing: Undoing) -> None:
-        """Take back the case's figures, and publish its end."""
+        """Remove the case's statistics and publish its deletion. Subclasses override this."""
 
     def revert(self, changes: Changes, undoing: Undoing) -> None:
         cases = self.open(undoing)
@@ -107,6 +112,7 @@ class EditedCases(CaseReverser):
             _renew_earlier_imports(cases, change, undoing)
 
     def _read_earlier_values(self, cases: CaseRepository, change: RecordChange) -> Document:
+        """Return the edited fields' values from before the import. The oldest entry wins."""
         count = change["after"]["history"] - change["before"]["history"]
         if not count:
             return {}
@@ -126,7 +132,11 @@ def read_history_length(cases: CaseRepository, case_id: str) -> int:
 
 
 def _renew_earlier_imports(cases: CaseRepository, change: RecordChange, undoing: Undoing) -> None:
-    """Let the import that left the case as it is again be undone too."""
+    """Keep the previous import of this case undoable, by updating its stored history length.
+
+    The case again has the values which that import left, but its longer history would look like
+    somebody's edit.
+    """
     earlier = {"record_id": change["record_id"], "after.history": change["before"]["history"]}
     update = {"$set": {"after.history": read_history_length(cases, change["record_id"])}}
     undoing.database[changes_store.COLLECTION].update_many(earlier, update, session=undoing.session)

@@ -14,6 +14,7 @@ HISTORY = "case_history"
 COUNTERS = "case_counters"
 ACCESS_LOG = "case_accesses"
 FILES = "case_files"
+# The next four are fields of a case's document, not collections. storage.py describes them.
 LOOKUPS = "_lookups"
 ACCESS_REQUESTS = "_access_requests"
 ATTACHMENTS = "_files"

@@ -1,4 +1,9 @@
-"""Generate a case type's pages: its list, its forms and the page of one case."""
+"""Generate a case type's pages: its list, its forms and the page of one case.
+
+A type with a *timeline* gives each transition its own route. Any other type is decided on the
+case's page, where the form's *verdict*, such as "rejected", selects the transition. ``key`` is the
+case's id in the URL.
+"""
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace

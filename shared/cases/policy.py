@@ -90,9 +90,10 @@ class Caller:
 
     @property
     def person_ids(self) -> list[str]:
-        """The caller's id and those of the records now merged into it.
+        """The caller's id and those of the duplicate profiles now merged into it.
 
-        They find her own records and conflicts of interest. Match a power by ``holder_id``.
+        Use them to find the caller's own records and conflicts of interest. To grant access to
+        other people's data, use ``holder_id``, because a merge passes on no permissions.
         """
         if self.identity is None:
             return []
@@ -101,6 +102,7 @@ class Caller:
 
     @property
     def holder_id(self) -> str | None:
+        """The caller's id, or None if this session may not use permissions granted to that id."""
         return self.identity.holder_id if self.identity else None
 
     def paths(self, role: str) -> list[str]:

@@ -1,4 +1,13 @@
-"""The one way to read and write cases."""
+"""The one way to read and write cases.
+
+A *principal* is a signed-in person's Identity, ANONYMOUS or SYSTEM. Reads return a ``CaseView``,
+which has only the values that the principal may see. For example, ``CaseRepository(LOANS,
+context).apply(case_id, "reject", {"reason": text}, by=user)`` rejects a case of the type in the
+package's docstring.
+
+Reading the content of a confidential case, as ``get`` and ``history`` do, also writes to its access
+log. Lists are not logged.
+"""
 
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -572,6 +581,8 @@ class CaseRepository:
 
     def _access_for(self, where: Filter | None, authoriser: Authoriser) -> Access:
         """Return the access that a case must give for the principal to filter it by ``where``."""
+        # Treat the filter as a record: if a metadata view keeps all its keys, it reveals no
+        # content.
         visible = build_view(self.case_type, where or {}, Access.METADATA, "list")
         is_metadata = authoriser.is_system or len(visible) == len(where or {})
         return Access.METADATA if is_metadata else Access.READ_ONLY

@@ -20,7 +20,7 @@ from shared.storage.paging import CursorPage
 
 RETENTION = "_retention"
 DEFAULT_YEARS = 10
-ADVICE_YEARS = 3
+ADVICE_YEARS = 3  # the period for cases that expire without approval; see Retention.expires
 CHILD_AGE = 21
 LOCK_PERIOD = timedelta(days=35)
 """Longer than backups are kept, so that every backup which has the key also has the lock."""
@@ -152,7 +152,7 @@ def track_closure(rules: Retention, change: CaseChange, *, is_closed: bool) -> N
     # An approval must be of the case as it was when its destruction was proposed.
     if state["stage"] == "proposed" and change.transition:
         state.update({"stage": "kept", "proposed_by": None})
-    if rules.involves_child(record):  # the history still has a child whom an edit removes
+    if rules.involves_child(record):  # never unset: the history keeps what an edit removes
         state["involved_child"] = True
     is_protected = state.get("needs_approval") or state.get("involved_child")
     state["expires"] = is_closed and not is_protected and bool(rules.expires(record))

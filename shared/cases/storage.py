@@ -80,7 +80,7 @@ class CaseStorage:
         order: Order = "newest",
         after: Document | None = None,
     ) -> Iterable[list[Document]]:
-        """Return ``find`` of each alternative: in one round trip, or in a transaction as needed."""
+        """Return ``find`` of each alternative in one round trip or, in a transaction, lazily."""
         if self._session or len(alternatives) < 2:
             return (self.find(filters, limit, order, after) for filters in alternatives)
         reads = [
@@ -226,6 +226,7 @@ class CaseStorage:
             upsert=True,
             session=self._session,
         )
+        # ``counter`` is the document from before the increment, so None for the year's first case.
         return f"{series}-{counter['last'] + 1 if counter else 1:04}"
 
     def append_history(self, record: Document, entry: HistoryEntry, command: str = "") -> None:
@@ -322,6 +323,7 @@ class CaseStorage:
         return {"$and": [self._type.discriminator, *filters]}
 
     def _entry_id(self, case_id: str, sequence: int) -> str:
+        # Zero-padded, so that ids sort by sequence and a case's entries form one range of ids.
         return f"{self._type.collection}/{case_id}/{sequence:09}"
 
     def _entries_of(self, case_id: str, before: int | None = None) -> Document:

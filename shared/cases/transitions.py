@@ -76,7 +76,7 @@ class Transition:
     guard: Callable[[Record, Identity, Any], Waiver | None] | None = None
     """A further check of a signed-in caller, which raises to refuse and may return a waiver."""
     conditions: Callable[[Record, Any, ClientSession | None], Iterable[Unmet]] | None = None
-    """Yields what stands against it now. The decider sees that, and what blocks is refused."""
+    """Yields the unmet conditions, which pages show. One that ``blocks`` refuses the action."""
     inputs: tuple[CaseField, ...] = ()
     logs_inputs: bool = True
     """False keeps the inputs out of the history, for text that a hook may move to another case."""
@@ -103,7 +103,7 @@ class Transition:
 
     @property
     def past_label(self) -> tuple[str, str]:
-        """The label in a timeline, where an English command becomes a statement."""
+        """The label in a timeline, with English in the past tense: "Added note" for "Add note"."""
         if self.is_internal:
             return self.zh, self.en
         english = _REGULAR_VERBS.sub(lambda verb: f"{verb[0].removesuffix('e')}ed", self.en)
@@ -142,7 +142,10 @@ ATTACH = Transition(
 
 
 def by_verdict(transitions: Sequence[Transition]) -> dict[str, Transition]:
-    """Key alternative transitions by target state or, where that is ambiguous, by name."""
+    """Key alternative transitions by target state or, where that is ambiguous, by name.
+
+    The key is the *verdict* by which a form or request chooses one, such as "rejected".
+    """
     targets = [transition.target for transition in transitions]
     names = [transition.name for transition in transitions]
     verdicts = [

@@ -1,4 +1,13 @@
-"""Carry out one write to a case: authorise it, validate it, run the hooks and save it."""
+"""Carry out one write to a case: authorise it, validate it, run the hooks and save it.
+
+A *document* is a case as stored, and a *record* is its decrypted form. A typical write has these
+phases: ``_begin`` builds the ``CaseChange`` that hooks edit, ``_complete`` updates what depends on
+it, ``_append`` adds the history entry, and ``_save`` stores the case with its events. ``_append``
+must precede ``_save``, because it puts the history's length in the record.
+
+A *command* is a request, identified by its idempotency key. The history entry stores a hash of it,
+by which ``_is_repeat`` recognises a retry.
+"""
 
 from collections.abc import Iterable, Mapping, Sequence
 from copy import deepcopy
@@ -42,6 +51,7 @@ from shared.storage.outbox import OutboxEntry
 from shared.storage.repeats import is_retry
 
 ACCESS_REQUEST_DURATION = timedelta(hours=1)
+# A uniqueness key that a type may store. It is removed in a final state, so that it can be reused.
 _UNIQUE_WHILE_OPEN = "standing"
 
 
@@ -205,6 +215,7 @@ class CaseWriter:
         person_ids = self.authoriser.caller.person_ids
         if refusal := retention.obstacle(name, document, person_ids, self._context):
             raise refusal
+        # The only decisions on a locked case, "cancel" and "hold", both unlock it.
         document = self._set_locked(document, locked=False)
         change = self._begin(document, (), values)
         retention.decide(self._type.retention, name, change)

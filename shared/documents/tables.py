@@ -70,11 +70,13 @@ def _amount(cell: Cell) -> float:
 
 def display_width(text: str) -> int:
     """Return the text's width in half-width characters."""
-    return sum(1 + (letter > "\u2e7f") for letter in text)
+    return sum(1 + (letter > "\u2e7f") for letter in text)  # CJK characters start at U+2E80
 
 
 def count_lines(text: str, width_mm: float, size: float) -> int:
     """Estimate the lines that text of ``size`` points takes, allowing for early breaks."""
+    # 72 / 25.4 converts millimetres to points, a half-width character is ``size`` / 2 wide, and 5%
+    # of the line is left for early breaks. -(-a // b) rounds up.
     per_line = max(int(width_mm * 72 / 25.4 / size * 2 * 0.95), 1)
     return sum(max(-(-display_width(line) // per_line), 1) for line in text.split("\n"))
 

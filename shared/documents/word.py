@@ -42,7 +42,7 @@ _MAX_PICTURE_HEIGHT_MM = 88  # two to a page, with their captions
 # Widths in a table, in half-width characters.
 _MIN_COLUMN = 4
 _MAX_COLUMN = 36
-_UNBROKEN = 10
+_UNBROKEN = 10  # the longest date or number kept on one line, such as 2026-05-20
 _CELL_PADDING = 2.4
 
 
@@ -68,7 +68,7 @@ class OfficialDocument:
             self._document.element.body.sectPr.addprevious(title._element)
 
     def title(self, text: str) -> None:
-        """Add the title of a paper that this one issues."""
+        """Start a new page with the title of an enclosed paper, such as a plan sent by a notice."""
         self._add(text, "Title").paragraph_format.page_break_before = True
 
     def addressee(self, text: str) -> None:
@@ -366,9 +366,9 @@ def _column_widths(
     from docx.shared import Pt
 
     half_width = Pt(_STYLES["Cell"][1] / 2)
-    needed = []
-    names = []
-    wanted = []
+    needed = []  # each column's minimum width
+    names = []  # the same, but wide enough for a short name
+    wanted = []  # each column's weight in sharing the spare width
     for index, (head, *cells) in enumerate(zip(*rows, strict=True)):
         # A record number starts with one Chinese character.
         unbroken = max((len(text) for text in cells if text[1:].isascii()), default=0)

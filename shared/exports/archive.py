@@ -1,4 +1,8 @@
-"""Write a service's records as a zip of workbooks that the imports read back."""
+"""Write a service's records as a zip of workbooks that the imports read back.
+
+Each text is tried on the import's own parser, and quoted if only that preserves it. For example, a
+list item that contains the separator 、 would otherwise be read back as two items.
+"""
 
 import io
 import re
@@ -65,7 +69,8 @@ def format_person(person: Mapping[str, Any]) -> str:
 def write_archive(tables: Iterable[ExportTable | ExportFile], language: str) -> bytes:
     """Write name.xlsx, name-2.xlsx and so on. An empty table gives a file of headings.
 
-    A mark makes an import read every line as a record, even one that says 合计 or 同上.
+    Each workbook is marked as an export, so that an import reads every line as a record, even one
+    that says 合计 (total) or 同上 (ditto).
     """
     out = io.BytesIO()
     with ZipFile(out, "w") as archive:

@@ -1,7 +1,9 @@
 """Authorise, log and run one service's part of an organisation's full data export.
 
 The ``move_outs`` collection is the audit log: by, at, organisation (its name), organisation_path,
-identity_numbers, reason, and a purpose if ID numbers alone were released for a ticket.
+identity_numbers, reason, and a purpose if only ID numbers were released, for use by another service
+(shared/security/identity_tickets.py). "Move out" and "Move in" are the office's pages for exporting
+and importing all its data.
 """
 
 from collections.abc import Callable, Iterable, Mapping
