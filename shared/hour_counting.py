@@ -1,9 +1,13 @@
-"""Convert attendance to credited minutes, for the ledger and for the preview of an ending.
+"""Convert attendance to credited minutes, for the ledger and for previews of what it will credit.
 
-Times are whole minutes since 1970. Where claims overlap, the earlier check-in gets the minutes, so
-no minute counts twice and the result depends only on the set of claims, not on their order of
-arrival. A claim too short for its shift takes nothing from others. The daily limit is also applied
-in check-in order.
+A *claim* is one attendance, from check-in to check-out. Its *window* is the part of that time which
+counts for its shift. A *session* is one day of one shift, and may have several claims. Times are
+whole minutes since 1970.
+
+Where claims overlap, the earlier check-in gets the minutes: windows of 9:00-11:00 and 10:00-12:00
+count 120 and 60. So no minute counts twice, and the result does not depend on the order of arrival.
+A claim too short for its shift takes nothing from others. The daily limit is also applied in
+check-in order.
 
 The ledger and the registers also share the rule for attendances among imported hours.
 """
@@ -14,7 +18,7 @@ from datetime import date
 from typing import Any, NamedTuple, NotRequired, Protocol, TypedDict, TypeVar
 
 DAY = 24 * 60
-_SESSION_LEAD_MINUTES = 2 * 60
+_SESSION_LEAD_MINUTES = 2 * 60  # a check-in up to this early belongs to the coming session
 
 
 class CountingRules(TypedDict):
@@ -124,7 +128,7 @@ class Countable(Protocol):
     start: int
     end: int
     void: bool
-    needed: int
+    needed: int  # the minutes that the session's claims must reach together to count at all
     terms: Terms
 
     @property
@@ -149,7 +153,7 @@ def clip_window(check_in: int, check_out: int, opens: int, closes: int) -> tuple
 
 
 def required_minutes(shift_start: int, shift_end: int, share: int) -> int:
-    """Return ``share`` percent of a shift, per day if it spans several."""
+    """Return ``share`` percent of a shift, rounded up, and per day if it spans several."""
     return -(-min(shift_end - shift_start, DAY) * share // 100)
 
 

@@ -140,7 +140,12 @@ def state_of(
     *,
     undelivered: bool = False,
 ) -> State:
-    """Return the most severe status that applies."""
+    """Return the most severe status that applies.
+
+    ``snapshot`` describes the queues (bus_store.py); its ``trouble`` is a broker error. Each
+    heartbeat lists a worker's handlers that are ``stopped`` after too many failures, ``stuck``
+    without progress, or ``held`` to retry. ``undelivered`` says that mail or SMS is failing.
+    """
     if not heartbeats or snapshot is None or now - snapshot["at"] > UNRESPONSIVE_AFTER:
         return UNRESPONSIVE
     if snapshot["trouble"] or not any(worker.get("broker") for worker in heartbeats):

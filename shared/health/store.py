@@ -89,7 +89,10 @@ def load(database: Db, now: datetime) -> list[Check]:
 
 
 def load_report(database: Db, now: datetime) -> Report:
-    """Return the recorded results. Without ``watch``, one result replaces the outdated ones."""
+    """Return the recorded results, and a warning if ``kindhours watch`` has never run.
+
+    If it has stopped, one failure that says so replaces all the outdated results.
+    """
     checks = load(database, now)
     last_round = database[BUS_STATUS].find_one({"_id": f"check:{WATCH}"})
     if last_round is None:

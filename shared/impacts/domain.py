@@ -1,4 +1,12 @@
-"""The impact of an action on people, and the caller's consent to it."""
+"""Show staff whom an action would affect, and carry it out only if that still holds.
+
+A *seat* is one person's place in one shift, and an *impact* lists the seats that an action changes.
+Cancelling a shift with three sign-ups, for example, has three "cancelled" seats.
+
+``preview`` runs the real action, and aborts it at ``Consent.check`` before anything is saved. The
+page shows the impact and sends back its *fingerprint*, a hash of the seats. If a fourth person has
+signed up meanwhile, the fingerprint differs and the user is asked again.
+"""
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping
@@ -9,6 +17,8 @@ from typing import Literal, NamedTuple
 from shared.ids import id_from
 from shared.refusal import Conflict
 
+# "flagged": marked as ineligible. "draft_lost": an unconfirmed change of the schedule is dropped.
+# "voided": credited hours are reversed.
 Outcome = Literal["cancelled", "changed", "restored", "flagged", "draft_lost", "voided"]
 MAX_NAMED = 200
 _NOTIFIED: tuple[Outcome, ...] = ("cancelled", "changed", "restored", "flagged")
@@ -72,7 +82,7 @@ class Impact:
 
     @property
     def notified(self) -> int:
-        """The number of people who get a message. Nobody has been told of a draft."""
+        """The number of people who get a message. A lost draft sends none."""
         affected = {seat.volunteer_id for seat in self.seats if _is_notified(seat)}
         return len(affected | self.also_notified)
 

@@ -1,4 +1,8 @@
-"""The confirmation page, and the wording of an impact for every page that shows one."""
+"""The confirmation page, and the wording of an impact for every page that shows one.
+
+An *impact* lists the people and shifts that an action would affect; see domain.py. The page runs
+the action even for a GET, as a preview that stops before anything is saved.
+"""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -84,7 +88,7 @@ def describe_impact(impact: Impact, today: date) -> Summary:
 
 
 def _describe_person(person: NamedPerson) -> str:
-    """Return her name with the hours that she loses, or else with her number of shifts."""
+    """Return a person's name with the hours to be reversed, or else with the number of shifts."""
     if person.reversed_minutes:
         length = minutes(person.reversed_minutes)
         return t(f"{person.name}（{length}）", f"{person.name} ({length})")

@@ -1,4 +1,8 @@
-"""Read what a sheet's name, its title or a section title states about the rows under it."""
+"""Read what a sheet's name, its title or a section title states about the rows under it.
+
+These texts are *captions*. The title 2019年3月志愿服务时长 gives its rows the year 2019 and the
+month 3. A date that only says when the list was made, as in 填报日期：2020年1月5日, gives nothing.
+"""
 
 import re
 import unicodedata
@@ -19,20 +23,27 @@ _NUMBERING = re.compile(
     r"([一二三四五六七八九十]{1,3}[、.．])|([(（][一二三四五六七八九十]{1,3}[)）])"
     r"|(第[一二三四五六七八九十\d]{1,3}(?:部分|[类章节]))[、:：]?"
 )
+# Signs that a date is not the rows' period: 截至 (as of), 制表 (prepared on), 学年 (school year), a
+# document number such as 〔2019〕5号, or a single day.
 _NOT_A_PERIOD = re.compile(
     r"截[至止]|以[来前后]|之[前后]|至今|[年月]底?[起止前后]|学年|[制填]表|填报|导出|打印|更新|版|〕"
     r"|\d\] ?\d+号|次年|历年|曾获|迎接? ?\d{4}"
     r"|since|until|as of|before|up to|\d{4} ?[-/.年] ?\d\d? ?[-/.月] ?\d\d?(?! ?月|\d)",
     re.I,
 )
+# A label after whose colon the period may follow: 年度：2019.
 _PERIOD_LABEL = re.compile(
     r"年度|年份|月份|期间|所属|(?:统计|服务)时[间段]|year|month|period", re.I
 )
+# A year, but not a count such as 2000人 or a class such as 2019级.
 _YEAR = re.compile(r"(?<![\d〇零一二三四五六七八九])((?:19|20)\d\d)(?![\d个人名户次元小级届班])")
+# The date of the list in brackets, which is ignored: (2020年1月统计).
 _FILING_DATE = re.compile(
     r"\((?:\d{4}年)?\d\d?月(?:\d\d?日)?(?:统计|上?报|整理)\)|(?<=.)\(\d{4}年\d\d?月\d\d?日\)"
 )
+# A range with one short year: 2018-19, 18-2019. A number up to 12 after the year may be a month.
 _YEAR_RANGE = re.compile(r"\d{4}年?[-–—~至到/](?:1[3-9]|[2-9]\d)(?![\d月])|\d\d[-–—~至到]\d{4}")
+# 3月 or 2019.03, but not 三月风, nor 2019.1, which a spreadsheet also makes of 2019.10.
 _MONTH = re.compile(r"(?<!\d)(1[0-2]|0?[1-9]) ?月(?![花风])|^\d{4}[-/.](1[0-2]|0[1-9]|[2-9])$")
 _NUMERAL = re.compile(r"[〇零一二三四五六七八九]{4}(?=年)|[一二三四五六七八九十]{1,2}(?=月)")
 _BARE_MONTH = re.compile(r"\(?(?:(?:\d{4}年)?\d\d?月份?|\d{4}[-/.]\d\d?)\)?")

@@ -1,4 +1,9 @@
-"""Check a job's file: validate its rows, and store its review and its open questions."""
+"""Check a job's file: validate its rows, and store its review and its open questions.
+
+A *review* is what the preview page shows: the tables as they were read, and each row's result.
+*Choices* are the uploader's corrections (choices.py). A *proposal* is a guess, such as a column's
+meaning, that a strict import needs confirmed. jobs.py describes the keys of a job and its outcome.
+"""
 
 import time
 from collections.abc import Callable, Iterator, Mapping
@@ -34,7 +39,8 @@ def check_file(
 ) -> tuple[list[Entry], Document]:
     """Read and validate the file. Return the new entries, and the results to store in the job.
 
-    The entries are not written here. The review, which the preview page shows, is saved.
+    The entries are not written here, but the progress and the review are. If the file is to be
+    imported, its choices may also be remembered for later files of the same layout.
     """
     upload = jobs.unseal_upload(importer, job)
     table = jobs.extract(importer, upload, jobs.is_from_page(job), importer.known_places(job))
@@ -146,6 +152,7 @@ def _progress_recorder(job_id: str, database: Db) -> Callable[[int], None]:
 
 
 def is_refused(job: Document, outcome: Document) -> bool:
+    """Return whether open questions, open proposals or unaccepted errors block the whole file."""
     has_errors = outcome["refused"] and not job["accept_valid"]
     return bool(outcome["unmapped"] or outcome["unconfirmed"] or has_errors)
 

@@ -1,4 +1,11 @@
-"""Import column definitions and the parsers that turn cell text into values."""
+"""Import column definitions and the parsers that turn cell text into values.
+
+A ``Column`` defines a *field* of an import, such as the name. The uploaded sheet's own columns are
+matched to fields by their headings: 姓名, 名字 and "Full name" may all give that field. A field can
+also come from a *caption*, which is a sheet's name, title or section title.
+
+Every parser takes a cell's text and the date formats of the mapping file, which most ignore.
+"""
 
 import re
 import unicodedata
@@ -109,6 +116,7 @@ def parse_code(text: str, _formats: Sequence[str] = ()) -> str:
     if (literal := unquote(text)) != text:
         return literal
     code = normalise_code(text).lstrip("'’")
+    # 1.3800138001E+10 still has all its digits, but 1.38E+10 may have lost some.
     if match := re.fullmatch(r"(\d)(?:[.,](\d+))?[eE]\+?(\d{1,2})", code):
         digits = match[1] + (match[2] or "")
         if len(digits) != int(match[3]) + 1:
@@ -116,6 +124,7 @@ def parse_code(text: str, _formats: Sequence[str] = ()) -> str:
         code = digits
     elif match := re.fullmatch(r"(\d{1,3}(?:,\d{3})+|\d{6,})(?:\.0+)?", code):
         code = match[1].replace(",", "")
+    # A spreadsheet that stores a long code as a number replaces the further digits with zeros.
     if len(code) > _EXACT_DIGITS and code.isdigit() and not code[_EXACT_DIGITS:].strip("0"):
         raise CellShortened
     return code
@@ -191,13 +200,13 @@ class Column:
     default_with: tuple[str, ...] = ()
     """The fields of which a row must have one for the default to apply."""
     looks_like: Callable[[str], object] | None = None
-    """Recognises a value in an unused column, which then rivals the default or a caption."""
+    """Recognises a value in an unused column, which the review then offers for this field."""
     further: "Column | None" = None
     """The field of a second column that adds to this one's list, rather than replacing it."""
     names_row: bool = False
-    """Whether a question calls the rows that it is about by this field."""
+    """Whether questions use this field's value to say which rows they are about."""
     reads_addresses: bool = False
-    """Whether a person's home address gives this organisation, as her village."""
+    """Whether this organisation field may be filled from the village in a home address."""
     is_remark: bool = False
     """Whether it takes the unused columns of remarks, and never refuses a row. It ``repeats``."""
 

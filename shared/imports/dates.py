@@ -1,4 +1,8 @@
-"""Parse dates in imported tables, detecting text that could mean more than one date."""
+"""Parse dates in imported tables, detecting text that could mean more than one date.
+
+A text is first expanded to all the dates that it could mean. 2026年3月1日 has one, 01/02/2026 has
+two, and 2026年3月 has all 31 days of the month. ``resolve_date`` then requires a single one.
+"""
 
 import re
 import unicodedata
@@ -19,6 +23,7 @@ _MONTH = f"({'|'.join(_MONTHS)})[a-z]*\\.?"
 _DAY_MONTH = re.compile(rf"^(\d\d?)(?:st|nd|rd|th)?[\s-]*{_MONTH}[\s,-]*(\d{{4}}|\d\d)(?!\d)")
 _MONTH_DAY = re.compile(rf"^{_MONTH}[\s-]*(\d\d?)(?:st|nd|rd|th)?[\s,-]+(\d{{4}})(?!\d)")
 _SERIAL_EPOCH = datetime(1899, 12, 30)  # noqa: DTZ001  the spreadsheet epoch
+# A spreadsheet's date as a count of days, with the time as a fraction: 46082.5.
 _SERIAL = re.compile(r"^[1-7]\d{4}(\.\d+)?$")
 _DIGITS = {sign: str(value) for value, sign in enumerate("〇一二三四五六七八九")} | {"零": "0"}
 _NUMERAL = re.compile(r"[〇零一二三四五六七八九十]+(?=[年月日号])")
@@ -151,7 +156,10 @@ def numeral_to_digits(text: str) -> str:
 
 
 def _valid_dates(order: str, numbers: Sequence[str]) -> Iterator[date]:
-    """Yield one reading's dates: a whole month without a day, and both centuries without one."""
+    """Yield the real dates that ``numbers`` give when read in an order such as "dmy".
+
+    An order without a day gives every day of the month, and a two-digit year both 19xx and 20xx.
+    """
     parts = dict(zip(order, map(int, numbers), strict=True))
     year = 100 * parts.get("c", 0) + parts["y"]
     month = 10 * parts.get("t", 0) + parts.get("m", 0)

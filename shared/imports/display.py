@@ -44,11 +44,14 @@ _NEXT_STEPS = {
 }
 _OTHER_RECORDS = ("/office/move-in", Bilingual("迁入其他数据", "Move in other records"))
 FAMILY_IMPORT = ("/desk/families/import", Bilingual("导入家庭", "Import families"))
+# An import's name, its link, and patterns for its usual headings. A sheet with 姓名 (name) and 时长
+# (hours) matches two patterns of "hours", so it probably belongs in that import.
 _TYPICAL_HEADINGS = (
     ("families", FAMILY_IMPORT, ("户主", "家庭|困难", "人口|收入|致贫")),
     ("hours", _HOURS, ("姓名|人员|(?i:name)", "时长|时数|(?i:hours)")),
     ("volunteers", PEOPLE_IMPORT, ("性别|(?i:sex)", "出生|年龄|(?i:birth)", "政治面貌|特长|民族")),
 )
+# An optional sheet name, then row numbers: "2018年 3–5, 9".
 _RANGES = re.compile(r"(?:(.*?) )??(\d+(?:–\d+)?(?:, \d+(?:–\d+)?)*(?: …)?)")
 
 

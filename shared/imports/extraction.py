@@ -3,6 +3,10 @@
 ``extract_table`` is the entry point. It finds the tables of the file, each a ``Layout``, decides
 which field each column holds, and builds the rows. Their cells are still text: ``validation``
 parses them afterwards.
+
+A *line* is a row of the sheet, and a *row* is a record made from it. A column's *meaning* is the
+field that it holds. A *question* must be answered before reading can go on, whereas a *proposal* is
+a guess that is already applied and only needs confirming (questions.py).
 """
 
 import re
@@ -118,7 +122,7 @@ class ExtractedTable:
         more_zh, more_en = ("等", " and others") if excerpt and has_others else ("", "")
         note = {"zh": f"{''.join(zh)}{excerpt}{more_zh}：" * bool(zh) + reason[0]}
         note["en"] = f"{', '.join(en)}{excerpt}{more_en}: " * bool(en) + reason[1]
-        self.left_out[index : index + 1] = [note]
+        self.left_out[index : index + 1] = [note]  # appends, or replaces the shared line's note
 
 
 def extract_table(
@@ -202,7 +206,7 @@ def _awaits_columns(layout: Layout) -> bool:
 
 
 def _read_waiting(layout: Layout, columns: Sequence[Column]) -> list[Row]:
-    """Return a waiting table's cells, and set the units in which they will be read."""
+    """Return the rows of a table that still lacks a column, and set ``layout.units``."""
     meanings.settle_units(replace(layout, questions=[]), columns)
     return list(RowBuilder(layout.copy(), columns, FieldMap({})).rows())
 
@@ -274,7 +278,11 @@ class _Reader:
     def find_layouts(
         self, sheets: Sequence[Sheet], edited: dict[str, str] | None = None, on_page: bool = False
     ) -> Iterator[Layout]:
-        """Yield the tables with meanings and sorted lines. Edits apply if ``edited`` takes them."""
+        """Yield the tables, with proposed fields and with records told apart from other lines.
+
+        The sheets are changed in place. The uploader's cell edits are applied only if ``edited`` is
+        given, which then receives those cells' former texts by address.
+        """
         filled = [sheet for sheet in sheets if sheet.lines]
         by_name = {sheet.name if len(filled) > 1 else "": sheet for sheet in filled}
         for sheet in filled:
@@ -448,6 +456,7 @@ def _find_problem(layouts: Sequence[Layout]) -> Invalid | None:
     asked = [question for layout in wanted for question in layout.questions]
     errors = [layout.problem for layout in wanted if layout.problem]
     if len(errors) == len(wanted) and not asked:
+        # The shortest message stands for the table that lacks the fewest columns.
         return min(errors, key=lambda error: len(str(error)), default=None)
     if not any(layout.is_verbatim and not layout.problem for layout in wanted):
         asked += (q for layout in wanted for q in _ask_about_unread(layout, len(layouts) == 1))

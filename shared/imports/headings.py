@@ -11,11 +11,14 @@ from shared.imports.layout import Heading
 from shared.imports.surveys import question_subject
 from shared.imports.units import split_unit
 
+# A bracket that does not change the meaning: (必填) (required), (11位), (yyyy-mm-dd), (男/女).
 _REMARK = re.compile(
     r"\((?:必填|选填|可不填|必填项|可选|required|optional|\d+位.*|如.*|例.*|格式.*|单位(?!.*分).*|"
     r"e\.?g\.?.*|[yYmMdD年月日/.\-]+|[^()]{1,4}/[^()]{1,4}|小时|人|hours)\)"
 )
+# A bracket that makes an amount a rate: （小时/次）, hours per visit.
 _RATE = re.compile(r"[(（].+[/／].+[)）]")
+# A bracket that may give the value to someone else: （单位） (workplace), （父/母） (parent).
 _OWNER = re.compile(r"[(（](?:单位|[^()（）年月日yYmMdD]+[/／][^()（）]+[)）])")
 _MAX_HEADING_LENGTH = 500
 _SERIAL_HEADINGS = ("序号", "序", "编号", "no", "no.", "#", "序列", "序次")
@@ -39,7 +42,10 @@ def is_serial_heading(title: str) -> bool:
 
 
 def is_declared(heading: Heading, column: Column) -> bool:
-    """Check the whole heading, with its upper lines. 时长（小时/次） and 电话（父/母） say more."""
+    """Return whether the whole heading, with its upper lines, is one that the column lists.
+
+    A qualifier that may change the meaning, as in 时长（小时/次） or 电话（父/母）, makes it False.
+    """
     if column.known_as and column.known_as(heading):
         return True
     whole = "".join(heading.parts)

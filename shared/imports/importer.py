@@ -1,4 +1,10 @@
-"""The interface that a service implements to import records from tables."""
+"""The interface that a service implements to import records from tables.
+
+For one file, ``interpret`` first corrects which column holds which field. ``look_up`` and ``entry``
+then turn parsed rows into entries, and ``known`` finds those that are stored already. Unless it is
+a dry run, ``write`` finally stores the others, one batch per transaction. After a crash, that may
+be done by another instance, so an entry must hold all that ``write`` needs.
+"""
 
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
@@ -43,14 +49,15 @@ class ParsedRow(NamedTuple):
     The value is None for a merged amount that counts in that row only.
     """
     captioned: Collection[str] = ()
-    """The fields whose values come from a caption. A row's own cells are better evidence."""
+    """The fields whose values come from a sheet's name or a title, and not from the row's cells."""
     section: str = ""
     """The section titles above the row."""
     answers: Mapping[str, str] = MappingProxyType({})
     """The user's answers, by the key of their question."""
     findings: object = None
-    """The ``findings`` of the row's table."""
+    """Whatever the importer's ``interpret`` stored in the ``findings`` of the row's table."""
     share: Share = ALONE
+    """The row's position among those made from one line, as when a cell lists several names."""
     home: str = ""
     """The id of the organisation that the title names, once the user has accepted it."""
 
@@ -94,7 +101,10 @@ class Importer(ABC):
     write_order = ""
     """The field by which records are sorted, if they are not written in file order."""
     people_from: Sequence[str] = ()
-    """The importers, sealing files alike, whose jobs are listed in ``same_file_jobs``."""
+    """The importers that may have created people from the same file, by name.
+
+    Their jobs are listed in this job's ``same_file_jobs``. They must use the same ``seal``.
+    """
     confidential = False
     """Whether the job must quote no cells, and opens only for its uploader."""
     max_rows = MAX_ROWS

@@ -1,5 +1,9 @@
 """Import jobs: uploaded files queued in MongoDB for a worker to validate and import.
 
+An upload on a page starts as a *preview*: a dry run whose file is kept for a day. The uploader
+corrects it with *choices* (choices.py), each set of which makes a new job that replaces the last.
+Confirming it queues the same job again, now to be written. To *seal* is to encrypt for storage.
+
 A job's document:
 
     _id, name, state   state: waiting | writing | done | refused (invalid rows, nothing imported)
@@ -17,6 +21,7 @@ A job's document:
     problems           [{row, column, value, zh, en, sheet?, cell}], at most MAX_PROBLEMS
     ignored            [str], unused columns of the file
     left_out           [{zh, en}], skipped sheets, hidden rows and totals
+    confirms_names     True for an upload on a page: see ``is_from_page``
     preview            True for a dry run that awaits confirmation
     kept_until         when the file of an unconfirmed preview is deleted
     discarded_at       when a preview was given up, and its file deleted
@@ -146,6 +151,10 @@ def start(
     A retried command returns the original job. An unreadable file is rejected immediately with
     NotATable, TableTooLarge, BadMapping, ColumnsMissing or FileAmbiguous. On a page,
     the last two are left to the review.
+
+    On a page, a file identical to an earlier import reuses that import's choices, unless
+    ``mapping`` is given. Otherwise ``use_remembered`` applies those of earlier files with the same
+    layout.
     """
     upload = Upload(file, mapping)
     on_page = is_from_page(facts)
@@ -184,7 +193,7 @@ def start(
 
 
 def find_sequel(database: Db, name: str, job: Document, now: datetime) -> Document | None:
-    """Return the preview that ``Review.pass_on`` left, while it awaits confirmation."""
+    """Return the pending preview in which the importer ``name`` reads this job's file too."""
     query = {"name": name, "follows": job["_id"], "kept_until": {"$gt": now}}
     return database[COLLECTION].find_one(query, ["_id"])
 

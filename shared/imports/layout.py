@@ -1,4 +1,17 @@
-"""One table of an uploaded file, and what each of its columns and lines is taken to mean."""
+"""One table of an uploaded file, and what each of its columns and lines is taken to mean.
+
+Take a sheet with the title 2025年服务时长, the header 姓名 | 时长, a line 王芳 | 2 and a line 合计
+| 2. The title is in ``above`` and the last two lines are in ``below``. Of those, 王芳's is in
+``data`` and the total in ``skipped``. ``fields`` gives each heading its *meaning*, a field of the
+import, and ``stated`` may hold the year from the title.
+
+A *caption* is the sheet's name, a title or a section title. A heading is *declared* if the import
+lists it, and *chosen* if the uploader has picked its field. Doubts take three forms:
+
+- a *question* blocks the file until it is answered;
+- a *proposal* is a guess that is already applied, and only needs confirming;
+- an *offer* is one checkbox (``Tick``) in the proposal that collects the smaller guesses.
+"""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from copy import deepcopy
@@ -43,7 +56,7 @@ class Statement(NamedTuple):
     caption: str
     text: str
     unconfirmed: str = ""
-    """The bare month that states it under a title, and may be when the list was made."""
+    """Its source, if that is a lone month under the title, which may only date the list itself."""
 
 
 @dataclass
@@ -100,8 +113,9 @@ class Layout:
     is_on_page: bool = False
     """True if every proposal will be answered, so that a likely guess need not be a question."""
     title_place: str = ""
+    """The id of the organisation that the title names, even if the uploader has not accepted it."""
     home: str = ""
-    """The id of the organisation that the title names: as proposed, and once it is accepted."""
+    """That id once it is accepted, and otherwise empty."""
     findings: Any = None
     """Anything that ``interpret`` wants the table's rows to carry, as ``ParsedRow.findings``."""
     split_row: Callable[[Any], Iterable[Any]] | None = None

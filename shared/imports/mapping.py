@@ -107,6 +107,7 @@ class FieldMap:
         if self.checks_twins:
             for heading in headings:
                 occurrence = 2
+                # "Twins" share a heading. The reader names the later ones "电话 (2)" and so on.
                 while (duplicate := f"{heading} ({occurrence})") in cells:
                     if cells[duplicate] != cells[heading]:
                         raise TwinsDiffer(field=name, name=heading)
@@ -141,6 +142,7 @@ def read_rules(data: bytes | None, columns: Sequence[Column]) -> tuple[FieldMap 
         return None, Choices()
     try:
         config = _load(data)
+        # Any part that is not a choice means a file with ``fields``, which reads ``values`` itself.
         has_fields = bool(config.keys() - set(PARTS))
         parts = set(PARTS) - {"headings", "values"} if has_fields else set(PARTS)
         choices = Choices.from_json({name: config.pop(name) for name in parts & config.keys()})
@@ -157,6 +159,7 @@ def read_rules(data: bytes | None, columns: Sequence[Column]) -> tuple[FieldMap 
     if unknown:
         text = ", ".join(sorted(unknown))
         raise BadMapping(field="mapping", zh=f"无法识别字段 {text}", en=f"there is no field {text}")
+    # Turn a variant such as in_2019 into its field, plus an answer that names the variant.
     if not field_map and not names.isdisjoint(variants):
         named = {title: name for title, name in choices.headings.items() if name in variants}
         choices |= Choices(

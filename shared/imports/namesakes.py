@@ -180,6 +180,7 @@ class Namesakes:
         return redact(f"person: {', '.join(words)}") + fingerprint
 
     def _holder_of(self, number: str) -> Document | None:
+        """Return the volunteer in scope who has this volunteer number, unless she was deleted."""
         if number not in self._holders:
             holders = filter(self._directory.is_in_scope, self._directory.holders_of(number))
             present = (person for person in holders if person["name"] != ERASED_NAME)
@@ -227,7 +228,11 @@ class Namesakes:
         return answer(key, person["number"], *(" · ".join(filter(None, item)) for item in (zh, en)))
 
     def _is_placed(self, person: Document, row: ParsedRow, *, may_be_above: bool = False) -> bool:
-        """Check the row's village and team. A profile kept by the town may be of any village."""
+        """Check that the person belongs to the row's village and team, where it gives them.
+
+        ``may_be_above`` ignores the team and an unknown village, and also accepts a profile in an
+        organisation above the village: somebody registered with the town may live in any of them.
+        """
         path = person["organisation_path"]
         team = row.values.get("team")
         if place := row.values.get("organisation"):

@@ -1,4 +1,9 @@
-"""Find and write organisation names in spreadsheets, where several villages may share a name."""
+"""Find and write organisation names in spreadsheets, where several villages may share a name.
+
+The *selected* organisation is the one chosen at upload, and the root of the subtree that is
+searched. A *place* is an organisation's name without the word for its office: 青禾村 for 青禾村妇联
+(place_names.py). A *grid* (网格) is the level below a village.
+"""
 
 import re
 from collections import defaultdict
@@ -59,7 +64,10 @@ class OrganisationUnclear(Invalid):
 
 
 def drop_report_places(layouts: Sequence[Layout], columns: Sequence[Column]) -> None:
-    """Ignore a place in a report's title or a single sheet's name: it is whose report it is."""
+    """Remove from ``stated`` a place in the title, or in the name of the file's only sheet.
+
+    Such a place says which office made the list, and not where each row belongs.
+    """
     ignored = {TITLE} if len({layout.sheet_name for layout in layouts}) > 1 else {TITLE, SHEET_NAME}
     fields = (column.name for column in columns if column.stated_in is place_in_title)
     for field, layout in product(fields, layouts):
@@ -124,6 +132,7 @@ class OrganisationNames(Generic[Node]):
         return self._by_text.get(name_key(text), [])
 
     def everyday_matches(self, text: str) -> list[Node]:
+        """Match the longest known place that ends the text, after nothing but its ancestors."""
         place = place_of(text)
         for start in range(len(place)):
             named = {node["_id"]: node for node in self._by_place.get(place[start:], ())}
@@ -168,12 +177,14 @@ class OrganisationNames(Generic[Node]):
         keys = frozenset(filter(self._by_place.__contains__, possible_places(text)))
         if (keys, outside) not in self._named:
             nodes: dict[str, Node] = {}
+            # Drop a name that is only the end of a longer match, as 青禾村 is of 新青禾村.
             for key in keys - {long[at:] for long in keys for at in range(1, len(long))}:
                 own = {node["path"]: node for node in self._by_place[key]}
                 if not (
                     outside and any(p.startswith(outside) or outside.startswith(p) for p in own)
                 ):
                     nodes |= own
+            # A path ends in "<own id>/", so [:-2] leaves the ancestors.
             above = {self._root_id, *(key for path in nodes for key in path.split("/")[:-2])}
             lowest = (nodes[path] for path in sorted(nodes) if nodes[path]["_id"] not in above)
             self._named[keys, outside] = [node for node in lowest if node["_id"] in self._by_id]
@@ -273,6 +284,7 @@ class OrganisationNames(Generic[Node]):
         return [self._by_id[key] for key in path.split("/") if key in self._by_id]
 
     def _spellings(self, node: Node) -> list[str]:
+        """List the ways to write a node: 和平村, 幸福镇/和平村, then its whole path."""
         root, *below = (ancestor["name"] for ancestor in self._nodes_on(node["path"]))
         suffixes = ["/".join(below[start:]) for start in reversed(range(len(below)))]
         suffixes = [text for text in suffixes if text != SELECTED]  # a unit may be named so

@@ -1,4 +1,9 @@
-"""The import pages: upload, review, confirmation and progress."""
+"""The import pages: upload, review, confirmation and progress.
+
+An upload becomes a *preview*, a job that is checked but not written. Its page, the *review*, shows
+the rows and the open questions. Submitting answers or edits there *repairs* it: a new preview
+replaces the old one, whose URL then redirects. Confirming the latest preview starts the import.
+"""
 
 import re
 from collections.abc import Callable, Sequence
@@ -46,7 +51,11 @@ class Begin(Input):
 
 @dataclass(frozen=True)
 class Sequel:
-    """Another import that goes on with the same file. ``facts`` fills in its upload form."""
+    """A second import that reads the columns which this one left unused.
+
+    Confirming the first also queues a preview of the second, if a table ``has_content`` for it.
+    ``facts`` takes the first job, and returns the values of the second's upload form.
+    """
 
     config: "ImportPageConfig"
     label: Bilingual

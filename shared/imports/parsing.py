@@ -1,4 +1,8 @@
-"""Parse the cells of rows into the values of an import's fields."""
+"""Parse the cells of rows into the values of an import's fields.
+
+A number is *masked* if some digits are hidden, as in 138****8000. A field that ``repeats`` may have
+several columns, such as hours for each year, and gets one ``Part`` for each filled cell.
+"""
 
 import re
 from collections import defaultdict
@@ -32,6 +36,12 @@ class MoreCells(Conflict):
 
 
 class RowParser:
+    """A parser of one import's rows.
+
+    With ``is_strict``, a note beside a phone number is a problem until the uploader has said whose
+    number it is; see phone_notes.py.
+    """
+
     def __init__(self, columns: Sequence[Column], *, is_strict: bool = True) -> None:
         self._columns = columns
         self._is_strict = is_strict
@@ -46,6 +56,7 @@ class RowParser:
         """Return the row's values and all of its problems. An invalid cell's value is None."""
         field_map = row.field_map
         values = self._blank_values.copy()
+        # The key "" holds the cells of a CSV line that lie beyond its header.
         problems = [CellProblem(MoreCells(), ())] * ("" in row.cells) + list(row.doubts)
         parts: list[Part] = []
         captioned: list[str] = []
@@ -89,7 +100,7 @@ class RowParser:
         return parsed, problems
 
     def _parse_once(self, text: str, column: Column, field_map: FieldMap) -> Any:
-        """Parse a text that its column has not had yet. Rows never share a list or an error."""
+        """Parse a cell, caching the value by column and text. Lists and errors are not cached."""
         known = self._known[column.name]
         if text in known:
             return known[text]
@@ -119,6 +130,7 @@ def is_masked(text: str | None) -> bool:
 
 
 def is_stored_number(column: Column) -> bool:
+    """Check for a phone or ID number that is saved, rather than only used to find a person."""
     is_stored = not (column.identifies or column.is_hint)
     return is_stored and column.name.endswith(("phone", "identity_number"))
 
@@ -138,7 +150,7 @@ def _parse_cell(text: str, column: Column, field_map: FieldMap, is_strict: bool)
 
 
 def _list_asides(row: Row, *, has_phone: bool) -> list[str]:
-    """List what the cells of the name and the phone say beyond their fields."""
+    """List the extra text to keep as a remark: 队长 of 王芳（队长）, and any second phone."""
     asides = [row.name_remark] if row.name_remark else []
     text = row.field_map.text("phone", row.cells) if has_phone else ""
     if not text.isdecimal() and (further := find_further_phones(text)):

@@ -107,6 +107,7 @@ def read_person(values: Mapping[str, Any], today: date) -> PersonDetails:
     if not (values["name"] or values["number"]):
         raise CellMissing(field="name")
     details = PersonDetails((values["name"],) if values["name"] else ())
+    # The volunteer number, phone and ID number columns, each with the details that it gives.
     for column, parts in zip(
         PERSON_COLUMNS[1:4], (["number"], ["phone"], ["born", "sex"]), strict=True
     ):
@@ -115,7 +116,7 @@ def read_person(values: Mapping[str, Any], today: date) -> PersonDetails:
                 field=column.name, zh=f"有效的{column.zh}", en=f"a valid “{column.en}”"
             )
             try:
-                cell = parse_person(f"某,{text}", today)  # a line needs a name
+                cell = parse_person(f"某,{text}", today)  # the parser needs a name: 某 is "someone"
             except Invalid:
                 raise unreadable from None
             if len(cell.words) > 1 or not getattr(cell, parts[0]):
@@ -127,7 +128,8 @@ def read_person(values: Mapping[str, Any], today: date) -> PersonDetails:
 class PeopleOfImport:
     """Finds the volunteers that the rows of one job name by PERSON_COLUMNS.
 
-    A unique name is enough, unless the job is reviewed on its page, where one click confirms all.
+    Through the API, a unique name is enough. On the review page, the uploader must confirm matches
+    by name alone. Call ``find`` in file order, as a row may take its village from the one above.
     """
 
     def __init__(self, directory: Directory, job: Document) -> None:

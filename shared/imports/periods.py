@@ -1,4 +1,8 @@
-"""Parse dates at the precision that a cell gives (see shared/time/periods.py), and their ranges."""
+"""Parse dates at the precision that a cell gives (see shared/time/periods.py), and their ranges.
+
+2019年 gives "2019", 2019年3月 gives "2019-03", and 2019年3月5日-7日 gives the range from
+"2019-03-05" to "2019-03-07".
+"""
 
 import re
 from collections.abc import Sequence
@@ -100,7 +104,7 @@ def _parse_prefix(text: str, formats: Sequence[str]) -> tuple[str, str]:
         raise YearMissing
     days, rest = parse_date_prefix(text, formats)
     months = {day.isoformat()[:7] for day in days}
-    if len(months) == 1 < len(days):
+    if len(months) == 1 < len(days):  # a month without a day comes back as all of its days
         return months.pop(), rest.removeprefix("份")
     if len(months) == 2 and len(days) > _MAX_READINGS:  # 2025.1 may have been typed as 2025.10
         raise DayUnclear(first=min(months), second=max(months))

@@ -1,4 +1,9 @@
-"""Ask about a note beside a phone number, since whoever holds the phone can sign in with it."""
+"""Ask about a note beside a phone number, since whoever holds the phone can sign in with it.
+
+In 13800138000（儿子）, the note says that the phone is the son's. A *strict* import, such as one on
+a page, asks the uploader whose it is. Any other leaves out a phone whose note names another person,
+and keeps the rest.
+"""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -12,6 +17,7 @@ from shared.refusal import Invalid
 
 _WORD = re.compile(r"[^\W\d_]+")
 _NUMBER = re.compile(r"\d(?:\W?\d){6}")
+# Notes that need no question: 本人 (her own), 微信同号 (also on WeChat), 座机 (landline).
 _HARMLESS = re.compile(
     "(?:本人|自己|微信|同步?|[长短全]号|虚拟网|手机|联系|电话|号码?|座机|固话|分机|移动|联通|电信"
     "|常用|备用|[的或转]|tel|phone|mobile|wechat|[vw]x)+|ext|or|[ex]",
@@ -19,8 +25,10 @@ _HARMLESS = re.compile(
 )
 _PLACE = "(?:办公?室?|单位|宅电?|家庭?)"
 _LOCAL = r"(?<!\d)(?:0\d{2,3}\W?)?[2-9]\d{6,7}(?!\d)"
+# A landline marked as office or home, which needs none either: 办公室:88886666.
 _LANDLINE = re.compile(rf"{_PLACE}:?{_LOCAL}|{_LOCAL}\({_PLACE}\)")
 _WHOLE_NUMBER = re.compile(r"\d(?:\W?\d){6,12}")
+# Another person: 丈夫 (husband), 儿子 (son), 邻居 (neighbour).
 _ANOTHER = re.compile(
     r"丈夫|老[公伴]|爱人|配偶|儿[子媳]|女[儿婿]|媳妇|孙[子女]|邻居|非本人|\b(?:son|daughter|husband)\b",
     re.I,
@@ -61,7 +69,7 @@ def find_further_phones(text: str) -> str:
 
 
 def propose_noted_phones(layout: Layout, columns: Sequence[Column]) -> Iterator[Question]:
-    """List the notes for the API. Unless it is strict, it drops only the phones of others."""
+    """Yield a proposal for each unanswered note. Its first option is the non-strict default."""
     for heading in layout.headings_of(*(c.name for c in columns if is_own_phone(c))):
         for text in filterfalse(str.isdecimal, layout.texts(heading)):
             if (question := _ask_about(text)) and question.key not in layout.answers:
@@ -70,7 +78,10 @@ def propose_noted_phones(layout: Layout, columns: Sequence[Column]) -> Iterator[
 
 
 def _is_anothers(text: str) -> bool:
-    """Check 138…（儿子） or 老伴：138…, but not 138… 儿子139…, whose first number is hers."""
+    """Return whether a note gives the cell's first number to another person.
+
+    It does in 138…（儿子） and 老伴：138…, but in 138… 儿子139… it is about the second number.
+    """
     before, after, *more = _WHOLE_NUMBER.split(normalise_code(text))
     if more:  # what follows may introduce the next number
         after = "".join(re.findall(r"^\s*\(.*?\)", after))

@@ -1,4 +1,8 @@
-"""The everyday names of places: 青禾村, 青禾 and 青禾村委会 all mean the place of 青禾村妇联."""
+"""The everyday names of places: 青禾村, 青禾 and 青禾村委会 all mean the place of 青禾村妇联.
+
+A name has a proper part (青禾), an ending that shows its *level* (村, village), and perhaps a word
+for an *office* (妇联, women's federation). The *place* is the name without the office.
+"""
 
 import re
 from collections.abc import Iterator
@@ -13,6 +17,7 @@ _ENDINGS = {
     "grid": "网格",
     "village": "行政村|村|社区",
     "town": "镇|乡|街道",
+    # 区 is a district, except in words such as 社区 (community) and 小区 (housing estate).
     "county": "县|(?<![社小片园校厂景])区",
 }
 _ENDING = re.compile(f"(?<=..)(?:{'|'.join(_ENDINGS.values())}|市)$")
@@ -20,11 +25,16 @@ _LEVEL_WORD = re.compile("|".join(_ENDINGS.values()))
 _SECTION_NUMBER = re.compile(
     r"^(?:\([一二三四五六七八九十\d]+\)|[一二三四五六七八九十\d]+[、.)])\s*"
 )
+# Signs that a title is more than a place's name: 名单 (list), 统计 (statistics), 各村 (each
+# village).
 _DOCUMENT_WORD = re.compile(
     r"[:]|名单|名册|台账|登记|统计|汇总|一览|情况|志愿者|[各全本某]个?[村镇乡区县]$"
 )
+# In an address, a village's name may start after a match of the first, and end at one of the
+# second.
 _ABOVE_VILLAGE = re.compile(r"省|市|县|(?<![社小])区|镇|乡|街道|[/,、;·>-]")
 _VILLAGE_END = re.compile(r"村|社区|(?=第?[\d一二三四五六七八九十]+[组队号社])|[(]|$")
+# A detail below the village: 3组 (group 3), 8号 (number 8), 2单元 (unit 2).
 _STREET = re.compile(r"[\d一二三四五六七八九十](?:[组队号幢栋室弄楼]|单元)|小区|(?:村|社区)[(\d]")
 _MAX_PLACE_LENGTH = 20
 _MAX_ADDRESS_LENGTH = 100

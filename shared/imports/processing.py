@@ -29,7 +29,7 @@ from shared.time.clock import Clock
 
 MAX_ATTEMPTS = 5
 BATCH_SIZE = 500
-_TIME_SHARE = 0.6
+_TIME_SHARE = 0.6  # of the time, for writing batches while live work such as check-outs goes on
 
 
 def run_next(importer: Importer, *, database: Db, clock: Clock) -> bool:
@@ -57,7 +57,11 @@ def check_preview(importer: Importer, job_id: str, *, database: Db, clock: Clock
 
 
 def _validate_and_stage(importer: Importer, job: Document, database: Db, clock: Clock) -> Document:
-    """Validate the file and return the job, now either finished or in the state "writing"."""
+    """Validate the file and return the job, now either finished or in the state "writing".
+
+    It is "waiting" again if it has become a preview once more. If another worker got ahead, the
+    returned state is a text that matches no real state, and is never stored.
+    """
     jobs = database[COLLECTION]
     job_filter = {"_id": job["_id"]}
     claimed = jobs.find_one_and_update(
@@ -73,6 +77,8 @@ def _validate_and_stage(importer: Importer, job: Document, database: Db, clock: 
     try:
         entries, outcome = check_file(importer, job, database, clock)
         is_held = is_refused(job, outcome)
+        # ``seen`` is the number of new rows on the page that the user confirmed. More new rows, or
+        # new obstacles, need her confirmation again.
         if job.get("seen") is not None and (is_held or outcome["accepted"] > job["seen"]):
             return _reopen_preview(job, database)
         if is_held:

@@ -27,7 +27,10 @@ class Option(NamedTuple):
 
 
 class Tick(NamedTuple):
-    """A part of a question that is accepted or declined by itself."""
+    """A checkbox within a question.
+
+    ``on`` and ``off`` are the choices that accepting and declining it make. ``is_on`` is the guess.
+    """
 
     zh: str
     en: str
@@ -35,7 +38,7 @@ class Tick(NamedTuple):
     off: Choices
     is_on: bool = True
     is_open: bool = False
-    """True if a person must decide it, so that nothing is selected for her."""
+    """True if the page preselects neither answer, so that the uploader must decide."""
 
 
 class Question(NamedTuple):

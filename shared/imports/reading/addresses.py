@@ -1,4 +1,7 @@
-"""Take people's villages from a column of home addresses, where nothing else says them."""
+"""Take people's villages from their home addresses, if the table gives no organisation.
+
+For example, 青山镇青禾村3组 under 家庭住址 (home address) puts the person in the village 青禾村.
+"""
 
 import re
 from collections.abc import Sequence
@@ -12,6 +15,7 @@ from shared.imports.place_names import village_of
 from shared.imports.reading.defaults import list_free
 from shared.imports.reading.other_people import is_own_detail
 
+# The heading of a home address, also as a survey's question: 现住址, 住在哪个村.
 _HOME = re.compile(
     "(?:本人|家庭|现在?|目前)?(?:详细|联系|居住|常住|住)?(?:住址|地址|居住地|常住地)(?:[(].*)?"
     "|(?:家?住在?|来自|所在|属于|是)?哪[个一]*(?:村|社区).*|家?住在?哪[里儿]?|(?:home)?address"
@@ -19,10 +23,11 @@ _HOME = re.compile(
 
 
 def read_addresses(layout: Layout, columns: Sequence[Column], places: KnownPlaces) -> None:
-    """Read a column such as 家庭住址 as the organisation, if at least half of it names villages.
+    """Assign an address column to the organisation field, if at least half of it names villages.
 
-    An address without any village, such as 幸福路8号, gets the default. A program must map the
-    column itself, since nobody reads the defaults for it.
+    An address without any village, such as 幸福路8号, is replaced with "" and so gets the default.
+    Only an upload on a page is read this way, because the review states the assumption there. An
+    API client must map the column itself.
     """
     column = next((column for column in columns if column.reads_addresses), None)
     if not (column and layout.is_on_page) or _is_placed(layout, column.name):
@@ -51,6 +56,7 @@ def read_addresses(layout: Layout, columns: Sequence[Column], places: KnownPlace
 
 
 def _is_placed(layout: Layout, field: str) -> bool:
+    """Check whether a column, title, constant or proposal already gives the organisation."""
     given = {*layout.stated, *layout.section_fields, *layout.choices.constants, *layout.covered}
     return bool(field in given or layout.headings_of(field) or layout.title_place)
 

@@ -1,4 +1,9 @@
-"""Build a table's rows, filling in merged cells, 同上, blanks under a name and section titles."""
+"""Build a table's rows, filling in merged cells, 同上, blanks under a name and section titles.
+
+Office tables often write a value once for several lines. Under 王芳 | 3月1日, the line 同上 (ditto)
+| 3月8日 becomes 王芳 | 3月8日, and ``row.origins`` records the line that the name came from. Where
+that would be a guess, ``row.doubt`` attaches an error, usually with a question.
+"""
 
 import re
 import time
@@ -115,6 +120,8 @@ class RowBuilder:
     def _build(self, line: Line, previous: Row | None, stated: dict[str, str], section: str) -> Row:
         layout = self._layout
         cells = {heading.name: heading.text_in(line) for heading in layout.headings}
+        # A CSV file has no sheet name. Cells beyond its header go under "", which the parser
+        # refuses.
         if not layout.sheet_name and not layout.label:
             beyond = " ".join(filter(None, line.cells[len(cells) :]))
             cells |= {"": beyond} if beyond else {}
@@ -169,7 +176,12 @@ class RowBuilder:
                 row.inherit(name, previous.origin_of(name), previous.cells[name])
 
     def _is_usual_to_leave_names_blank(self) -> bool:
-        """Distinguish a register that names each person once from a list with a forgotten name."""
+        """Distinguish a register that names each person once from a list with a forgotten name.
+
+        Blanks are not deliberate if any name is written out twice in a row. They are if those lines
+        also lack the serial number that the table has, or if they are at least a quarter of all
+        lines. A single blank in a numbered line is never enough.
+        """
         layout = self._layout
         headings = [heading for heading in layout.headings if heading.name in self._identity]
         if not headings or all(map(any, zip(*map(layout.texts, headings), strict=True))):
@@ -189,6 +201,7 @@ class RowBuilder:
         merged: _Merged = {}
         lines = self._lines
         numbers = [line.number for line in layout.data]
+        # Amounts come last, because ``_counts_once`` needs to know which names are merged.
         for heading in sorted(layout.headings, key=self._amounts.__contains__):
             spans = [
                 (top, numbers[bisect_left(numbers, top) : bisect_right(numbers, bottom)])

@@ -1,4 +1,9 @@
-"""Locate a table's header, which may have several lines, and name its columns."""
+"""Locate a table's header, which may have several lines, and name its columns.
+
+A *group* is an upper heading that spans several columns. With 监护人 (guardian) above 姓名 and
+电话, the first column's *parts* are ("监护人", "姓名") and its name is 监护人姓名. A *form* line,
+such as 填报单位：青山镇 (reporting office), stands above the table and is no part of its header.
+"""
 
 import re
 from collections import defaultdict
@@ -110,7 +115,7 @@ class HeaderFinder:
         return [self._name(parts) for parts in self.parts(self.first_header()) if parts]
 
     def is_header(self, index: int) -> bool:
-        """Check whether most of a line's cells are known headings, of at least two fields."""
+        """Check for known headings of two fields, which are most cells if the line has numbers."""
         texts = [text for text in self._lines[index].cells if text]
         fields = [field for field in map(self._field_of, texts) if field]
         has_data = any(_NUMBER.fullmatch(text) and not self._field_of(text) for text in texts)
@@ -235,6 +240,7 @@ class HeaderFinder:
 
 
 def _has_blanks(cells: Sequence[str]) -> bool:
+    """Check whether a line starts with a form's label, such as 填报单位： or 日期：."""
     first = next(filter(None, cells), "")
     return bool(re.match(r"[^:：]{0,8}(?:单位|人|日期|时间)[^:：]{0,4}[:：]", first))
 

@@ -46,7 +46,11 @@ class ColumnsMissing(Invalid):
 
 
 def propose_fields(layout: Layout, index: HeadingIndex) -> None:
-    """Match the headings. A field that the user gave to a column is proposed for no other."""
+    """Set ``layout.fields`` from the user's choices, and otherwise from the known headings.
+
+    Several columns may get one field. A column that the survey tool Wenjuanxing (问卷星) adds for
+    the channel of a response gets none.
+    """
     chosen = layout.choices.headings
     names = {heading.name for heading in layout.headings}
     for heading in layout.headings:

@@ -1,4 +1,9 @@
-"""Check that a name cell holds one real person's name, and give each of several names a row."""
+"""Check that a name cell holds one real person's name, and give each of several names a row.
+
+王秀英、李桂兰 becomes two rows, where the field allows lists. 王芳（队长） (team leader) is trimmed
+to 王芳. 杨丽（已退出） (has left) and 暂缺 (vacant) become questions for the uploader. A text that
+starts with the quotation mark OPENING is taken as written.
+"""
 
 import re
 from collections import defaultdict
@@ -196,7 +201,10 @@ class _NameColumn:
             self._report_trimming()
 
     def _take_phone(self, row: Row) -> Row:
-        """Propose the phone beside a name as hers, unless the row gives another."""
+        """Move a phone from the name's cell to the phone field, unless the row gives another.
+
+        The first such row also adds a checkbox with which the uploader can decline this.
+        """
         if not self._takes_phones:
             return row
         fields = row.field_map
@@ -222,7 +230,7 @@ class _NameColumn:
         return row.field_map.source_text(self._column.name, row.cells)
 
     def _split(self, row: Row, names: Sequence[str]) -> Iterator[Row]:
-        """Yield a row per name. If no look-up will test the names, ask once before."""
+        """Yield a row per name. Ask first, unless the names will be matched to stored people."""
         if not (self._column.identifies or (key := "several names") in self._layout.answers):
             listed = " + ".join(names[:5])
             option = answer(key, "split", "是，分别导入", "Yes")
@@ -244,7 +252,8 @@ class _NameColumn:
         text = row.field_map.replace(column.name, self._text(row))
         if not has_text(text) or text.startswith(OPENING):
             return row
-        if names_nobody(text):  # of several who are looked up, each can be skipped by herself
+        if names_nobody(text):
+            # Leave one of several names to the look-up, whose question can skip that name alone.
             return row if column.identifies and row.share.people > 1 else self._ask(row, NotAName)
         plain = strip_list_marker(text)
         name, remark = match.groups() if (match := _find_remark(plain)) else (plain, "")

@@ -1,6 +1,10 @@
-"""Turn every meaning that is not known into a proposal, whichever rule assigned it.
+"""Collect the guesses made in reading a file, so that the uploader can confirm them.
 
-A meaning is known if its whole heading is declared, chosen or confirmed, and its values fit.
+A column's *meaning* is the field that it is read as. It needs no confirmation if its values fit the
+field and its whole heading is *declared* (listed by the import), *chosen* by the uploader or
+*confirmed* earlier. Any other meaning becomes a ``Tick``, a checkbox such as 奖励金 100 → 时长 100
+小时（E3）, whichever rule assigned it. So do units and values that come from a *caption*: a sheet's
+name, title or section title. All ticks form one *proposal*, the question "Is this read correctly?".
 """
 
 import re
@@ -45,7 +49,10 @@ _KINDS = {
 
 
 def list_proposals(layouts: Sequence[Layout], columns: Sequence[Column]) -> list[Question]:
-    """List the proposals of a file. A guess that its values contradict is asked in its table."""
+    """List the proposals of a file, adding to the layouts' ``offers`` on the way.
+
+    A guessed column whose values do not fit becomes a blocking question of its layout instead.
+    """
     proposals = {item.key: item for layout in layouts for item in layout.proposals}
     for layout in (item for item in layouts if not item.is_on_page):
         proposals |= {item.key: item for item in propose_noted_phones(layout, columns)}
@@ -116,6 +123,7 @@ def find_name_columns(layout: Layout, column: Column) -> list[Heading]:
 
 
 def offer_column(layout: Layout, heading: Heading, column: Column, text: str) -> Tick:
+    """Build the tick that gives a column a field, quoting ``text``. Mark the column ``covered``."""
     layout.covered.add(heading.name)
     on = Choices({heading.name: column.name})
     off = Choices({heading.name: ""})
@@ -137,7 +145,7 @@ def _offer_unused(layout: Layout, column: Column) -> Iterator[Tick]:
         if 2 * len(fitting) > len(texts) and not (is_settled or name in layout.choices.counted):
             is_own = is_own_detail(layout, heading)
             if not (is_free or is_own):
-                continue  # 紧急联系电话 is no rival of her own phone
+                continue  # such as an emergency contact's phone, once the person's own is found
             is_on = is_free and is_own
             is_open = is_on and _may_reach_another(layout, heading, column)
             yield offer_column(layout, heading, column, fitting[0])._replace(
@@ -147,7 +155,7 @@ def _offer_unused(layout: Layout, column: Column) -> Iterator[Tick]:
 
 
 def _may_reach_another(layout: Layout, heading: Heading, column: Column) -> bool:
-    """Doubt a phone whose heading says anything more, or that follows another person."""
+    """Check whether a phone may be someone else's, by its heading or the name to its left."""
     is_qualified = any(map(_QUALIFIED.search, heading.parts[-1:])) and "本人" not in heading.name
     return column.name == "phone" and (is_qualified or not is_own_detail(layout, heading))
 
@@ -157,6 +165,7 @@ def _sample(layout: Layout, heading: Heading) -> list[str]:
 
 
 def _check_column(layout: Layout, heading: Heading, column: Column) -> Tick | None:
+    """Return the tick that confirms a used column, or None if it needs none or gets a question."""
     name = heading.name
     confirmed = layout.choices.confirmed
     texts = _sample(layout, heading)

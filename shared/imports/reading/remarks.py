@@ -14,17 +14,21 @@ from shared.imports.layout import Heading, Layout
 from shared.imports.surveys import QUESTION_NUMBER
 
 _OTHER = "其[他它](?:情况|信息|事项)?"
+# A heading that only means "remarks", and is left out of the note: 备注, 其他说明, notes.
 _PLAIN = re.compile(
     r"(?:其[他它]|情况|补充|特殊)?(?:备注|说明|附注|注)(?:说明|信息|栏|事项)?[\d一二三]?"
     f"|{_OTHER}|补充|特殊情况"
     r"|(?:remarks?|notes?|comments?)\d?"
 )
+# A word for free text within any heading: 留言 (message), 建议 (suggestions), 爱好 (hobbies).
 _QUALIFIED = re.compile("备注|[需要]说明|[需要]补充|想说|留言|建议|特长|专长|擅长|技能|爱好")
+# A heading about free time: 空闲时间, 可服务时间, 周几方便.
 _AVAILABILITY = re.compile(
     "[有没]空|空[闲余]|[闲业]余时|有时间|availab|freetime"
     "|(?:方便|[可能]以?(?:提供)?(?:志愿)?(?:服务|值班|参[加与]|到|来)|意向|希望|期望).*(?:时[间段]|班次)"
     "|(?:时候|时[间段]|哪.?天|[周期]几).*(?:方便|可以|能)|(?:服务|值班)时[间段](?:意向|偏好)"
 )
+# Headings that start with, or contain, a word for remarks. [^不没无] rules out a negation.
 _LEADING = re.compile("(?:备注|说明)[^不没无]*")
 _GENERAL = re.compile("[^不没无]*(?:备注|说明|补充|想说|留言)[^不没无]*")
 _AMOUNT = re.compile(r"[\d.]+(?:小时|分钟)?")
@@ -41,7 +45,7 @@ def find_remarks(layout: Layout, columns: Sequence[Column]) -> dict[str, str]:
 
 
 def join_remarks(parts: Sequence[Part], field: str) -> str:
-    """Return a row's remarks, one to a line. A heading that says more stays: 空闲时间：周末."""
+    """Return a row's remarks, one to a line, after any informative heading: 空闲时间：周末."""
     lines = []
     remarks = [part for part in parts if part.field == field]
     for part in remarks:
@@ -51,7 +55,7 @@ def join_remarks(parts: Sequence[Part], field: str) -> str:
 
 
 def _word_heading(heading: Heading, *, is_sole: bool) -> str:
-    """Return what a note needs of a heading: nothing of 备注, and 空闲时间 for 4、什么时候有空."""
+    """Return a remark's label: "" for 备注, and 空闲时间 (free time) for 4、什么时候有空."""
     title = normalise_heading(heading.label)
     if _PLAIN.fullmatch(title) or not heading.parts:
         return ""

@@ -1,4 +1,9 @@
-"""Divide a sheet into its tables, which may stand below or beside each other."""
+"""Divide a sheet into its tables, which may stand below or beside each other.
+
+A second header further down starts a new table if its headings differ or it has its own title. A
+header that repeats from left to right, as in 姓名 | 电话 | 姓名 | 电话, gives one table for each
+*block* of columns. Each table is returned as a ``Layout``.
+"""
 
 import re
 from bisect import bisect_left, bisect_right
@@ -61,6 +66,7 @@ def find_tables(
 
 def _chosen_tables(lines: Sequence[Line], name: str, choices: Choices) -> list[tuple[int, Header]]:
     """Return the first line and header of a table for each run of rows chosen as a header."""
+    # A row's key in the choices: "7", "Sheet1!7" or, for a block, "Sheet1 (A:B)!7".
     reference = re.compile(rf"(?:{re.escape(name)} ?(?:\([A-Z]+:[A-Z]+\))?!)?(\d+)")
     numbers = {
         match[1]
@@ -83,6 +89,7 @@ def _chosen_tables(lines: Sequence[Line], name: str, choices: Choices) -> list[t
 
 def _find_start(lines: Sequence[Line], first: int, previous: Header) -> int:
     """Return the first line of a later table, whose header starts at ``first``, with its titles."""
+    # The previous table keeps at least one line under its header.
     while first > previous.last + 2 and _is_title_line(lines[first - 1]):
         first -= 1
     return first
@@ -110,6 +117,7 @@ def _later_tables(
 
 
 def _is_title_line(line: Line) -> bool:
+    """Check for a form's labels, or a lone cell with a year or more text than a Chinese name."""
     texts = [text for text in line.cells if text]
     if not texts or is_total(texts[0]) or is_signature(texts[0]):
         return False

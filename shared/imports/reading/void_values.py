@@ -60,7 +60,7 @@ def _compile(*alternatives: str) -> re.Pattern[str]:
     return re.compile("|".join(alternatives), re.I)
 
 
-# The values that hold a row back in every import. Adding one refuses files that programs send.
+# The values that hold a row back even in an API import, so adding one can break a client's files.
 _VOID = _compile("[已被]?(?:驳回|作废|落选)|未当选|不予认定|审[核批].*|rejected|void")
 # A denial, which may be about the row or about something else: 已取消 (cancelled), 未参加.
 _NEGATIVE = _compile(
@@ -213,7 +213,7 @@ class ColumnJudge(NamedTuple):
         return self.is_status and bool(_CONFIRMING.search(self.title))
 
     def is_fine(self, value: str) -> bool:
-        """Check for a status with which a row counts. 已退出 is one for her past hours."""
+        """Check for a status with which a row counts, such as 已退出 (left) for past hours."""
         return bool(_FINE.fullmatch(value) or (not self._minds_leaving and _GONE.search(value)))
 
     def judge(self, value: str) -> Verdict:
@@ -282,7 +282,11 @@ def _judge_leaving(clause: str) -> Verdict:
 
 
 def _judge_absence(clause: str, is_prose: bool) -> Verdict:
-    """请假1次 leaves the other times, and 未参加 outside remarks may be about anything."""
+    """Judge whether a clause says that the person was absent or the activity called off.
+
+    With a number, as in 请假1次 (excused once), the absence is only partial. Outside a column of
+    remarks, 未参加 (did not take part) may be about anything, such as insurance.
+    """
     if not is_prose and "参" in clause:
         return Verdict.HARMLESS
     is_whole = not re.search(r"[\d一二两三半]", clause)
