@@ -6,7 +6,8 @@ There are three secrets:
 - the *token*, which the tablet gets in return and sends with each request;
 - a *kiosk code*, which belongs to one volunteer, who types or scans it.
 
-An account's *generation* is a counter. Raising it ends the kiosk code that was issued before.
+An account's *generation* is a version number. Raising it, as when its owner signs out everywhere,
+ends the kiosk code that was issued before.
 """
 
 import hashlib

@@ -77,7 +77,7 @@ class VolunteerReplica(TypedDict, total=False):
     availability: list[str]
     accepts_invitations: bool
     guardian_ids: list[str]  # absent if no guardian's account was ever linked
-    claimant_ids: list[str]  # accounts that may be this listed person's; see pairs/
+    claimant_ids: list[str]  # accounts that may be this listed person's
     roles: list[dict[str, str]]  # {role, organisation_id}; only the access token grants anything
     role_losses: list[dict[str, str]]  # with ``deactivated_at``, see shared/sole_decisions
     deactivated_at: str | None
@@ -86,7 +86,7 @@ class VolunteerReplica(TypedDict, total=False):
     died_on: str | None
     merged_into: str | None  # on a duplicate: the profile that is kept
     merge_chain: list[str]  # the profiles that it is merged into, nearest first
-    merge_targets: list[str]
+    merge_targets: list[str]  # the other profiles that may hold its data, also after an undo
     merged_ids: list[str]  # on a kept profile: its duplicates
 
     # Owned by this service. All but the first two are optional.

@@ -1,7 +1,7 @@
 """Show, replace and end a kiosk code, for its owner or a coordinator, whose access is logged.
 
 A *kiosk code* is the ten digits with which a volunteer checks in on a venue's tablet. It is stored
-with her account's *generation*, a counter, and ``has_ended`` once that has been raised.
+with her account's *generation*, a version number, and ``has_ended`` once that has been raised.
 """
 
 from typing import TypedDict

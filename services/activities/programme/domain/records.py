@@ -2,6 +2,9 @@
 
 ``Activity`` is not total, because queries project subsets of its keys and updates hold only the
 changed ones. A stored document has every key that is not listed as optional.
+
+A *duty* (值班) is a weekly pattern of shifts, and each of its *days* is an activity. To *void* an
+activity is to annul it afterwards. An *archived* activity is a past one that was imported.
 """
 
 from collections.abc import Iterable, Mapping
@@ -184,10 +187,10 @@ class ActivityBase(TypedDict, total=False):
     series: str  # id of the first activity in its weekly series
     duty_id: str  # of a duty's day; also its ``series``
     duty_day: str  # the ISO date that it was created for
-    is_folded: bool  # a duty's day for which another stands in activity lists
+    is_folded: bool  # hidden from activity lists, which show only one day of each duty
     is_dropped: bool  # a duty's day that its duty cancelled
     dropped_for: DropCause | None  # the dropped day comes back once this cause has gone
-    own_keys: list[str]  # a duty's day's own values that equal the usual ones; see day_edits.py
+    own_keys: list[str]  # set for this duty day alone, though equal to the duty's; see day_edits.py
     staffed_shift_ids: list[str]  # of a duty's day: the shifts that somebody attended
     summarised_revision: int  # made by an edit of its duty, which sent its own messages
     exceptions: list[str]  # values edited in this week alone; see weekly_series.py

@@ -10,7 +10,10 @@ from shared.security.auth import Identity, name_with_key
 
 
 def is_in_charge(identity: Identity, activity: Activity) -> bool:
-    """Return whether the caller is the person in charge, in a session that opens powers."""
+    """Return whether the caller is the person in charge, and may act as such in this session.
+
+    That needs an unrestricted sign-in with a password; see ``Identity.opens_powers``.
+    """
     return identity.holds(charge_holder_id(activity))
 
 

@@ -1,7 +1,11 @@
 """The ``generations`` collection: accounts that may have changed hands.
 
-See shared/security/generations.py. It is separate from ``people`` because a generation can arrive
-before its person. The latest heartbeat is the document "generations" of ``bus_seen``.
+An account's *generation* is a version number. Raising it, as when its owner signs out everywhere,
+revokes her calendar links and codes; see shared/security/generations.py. The collection is separate
+from ``people`` because a generation can arrive before its person.
+
+A *heartbeat* is an event that says up to which time the generations are complete. The latest one is
+the document "generations" of ``bus_seen``.
 
 _id         the volunteer's id; without a document the account is in generation 0
 generation  the latest one
@@ -53,6 +57,7 @@ class Generations:
     def list_since(self, volunteer_id: str, at: datetime, now: datetime) -> list[int]:
         """List the generation that the account was in at ``at``, and those that started since."""
         known = (self._rows.find_one({"_id": volunteer_id}) or {}).get("known", [])
+        # A generation's number is the Unix time at which it started.
         earlier = (number for number in known if not at.timestamp() < number <= now.timestamp())
         current = max(earlier, default=0)
         return [current, *(number for number in known if number > current)]
@@ -60,7 +65,8 @@ class Generations:
     def get_for_caller(self, caller: Identity) -> int:
         """Return the generation of the caller's own links and codes. Raises TokenOutdated.
 
-        A token that is ahead of the event ends the earlier links here and now.
+        If her access token has a generation whose event has not arrived, it is stored now, which
+        revokes her earlier links.
         """
         row = self._rows.find_one({"_id": caller.volunteer_id}) or {}
         latest = row.get("generation", 0)
@@ -88,6 +94,7 @@ class Generations:
         failed = {"$elemMatch": {"handler": HANDLER, "dead": {"$gt": 0}}}
         if self._status.find_one({"_id": "bus", "queues": failed}, ["_id"]):
             return
+        # Replace a stored time that lies in the future, which $max alone would keep.
         from_fast_clock = {"as_of": {"$gt": system_clock() + TOLERANCE}}
         self._status.update_one(_HEARTBEAT | from_fast_clock, {"$set": {"as_of": as_of}})
         self._status.update_one(_HEARTBEAT, {"$max": {"as_of": as_of}}, upsert=True)

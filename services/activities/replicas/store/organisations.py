@@ -119,6 +119,7 @@ class Replicas(volunteers.Replicas):
     ) -> list[Document]:
         """Return the open cases of these organisations' lineage, latest year first.
 
+        The lineage is the organisations at and above ``paths``, and those merged into them.
         With ``below``, include their descendants' cases too.
         """
         own_paths = list(paths)

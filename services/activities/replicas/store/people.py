@@ -1,7 +1,11 @@
 """The ``people`` collection: volunteer replicas and the times they are booked.
 
 The document is also a per-person lock. Every transaction that signs up, promotes or bars the
-volunteer writes it, so they are serialised and accepted shifts cannot overlap.
+volunteer writes it, so they are serialised and accepted shifts cannot overlap. Incrementing
+``turn`` takes that lock. ``busy`` lists the times of her accepted shifts.
+
+A *pair* is a profile on an office's list and an account that may be the same person's, which the
+profile names in ``claimant_ids``. On such a list of texts, ``"$gt": ""`` means "is not empty".
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -188,7 +192,7 @@ class People(TypedReplica[VolunteerReplica]):
         """Return the name and phone of each activity's person in charge, by activity id.
 
         The name and personal phone are withheld if she has left, is suspended, is in charge no
-        longer, or has her name left off shared lists.
+        longer, or has her name left off shared lists. A missing or withheld phone is "—".
         """
         rows = list(activities)
         contacts = {}

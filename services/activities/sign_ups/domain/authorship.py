@@ -1,6 +1,12 @@
 """Tell a guardian's responses on a child's sign-up from those that others gave.
 
-A response's *key* is its question's id, or "emergency_contact".
+Erasing a guardian's data must also remove what she entered for her child. If she gave a shirt size
+and an emergency contact, and the child later changed the size, only the contact is removed.
+
+A *response* is an answer or the emergency contact. Its *key* is its question's id, or
+"emergency_contact". ``answered_by`` names the guardian who responded, and ``own_response_keys``
+lists what the child changed last. If the child's profiles were merged, ``originals`` holds the
+*part* that each one brought, and ``origin`` is that profile's id.
 """
 
 from collections.abc import Callable, Collection, Iterator, Sequence
@@ -35,6 +41,7 @@ def without_guardians_responses(
     shared = [response for own in guardian_rows for response in _responses(own)]
 
     def list_hers(part: SignUp) -> list[Response]:
+        """Return the responses in this part that the guardian gave."""
         author = part.get("signed_up_by")
         responses = list(_responses(part))
         if author == part.get("origin", row["volunteer_id"]):

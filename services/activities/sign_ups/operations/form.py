@@ -1,4 +1,11 @@
-"""Edit a sign-up form or the responses to it, and find the children a volunteer may sign up."""
+"""Edit a sign-up form or the responses to it, and find the children a volunteer may sign up.
+
+*Responses* are the answers and the emergency contact. An edited question or option *claims* an id
+by sending it back, and so stays linked to its answers when it is reworded.
+
+A *power* is any access to another person's data, such as a child's. Only an unrestricted session
+that was signed in with a password *opens* powers.
+"""
 
 from collections.abc import Collection, Mapping, Sequence
 from datetime import date
@@ -122,6 +129,7 @@ def _assign_ids(
 
 def _new_id(kind: str, text: str, taken: Collection[str]) -> str:
     """Derive an id from the text, so that the dates of a series agree on it."""
+    # A reworded item may still have this text's id. Trailing spaces then give another.
     candidates = (id_from(kind, text + " " * attempt) for attempt in count())
     return next(key for key in candidates if key not in taken)
 
@@ -198,7 +206,10 @@ def list_children(caller: Identity, context: Context) -> list[Child]:
 
 
 def admits_children(activity: Activity) -> bool:
-    """Return whether pages offer children a place of their own. At a duty they only come along."""
+    """Return whether pages offer children a place of their own. Courses never do.
+
+    Nor does a standing duty's day without a minimum age, where a child can only come along.
+    """
     if activity.get("duty_id") and activity.get("minimum_age") is None:
         return False
     return (activity.get("minimum_age") or 0) < ADULT_AGE and not activity.get("course")
