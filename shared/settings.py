@@ -18,7 +18,19 @@ DEFAULT_TIMEZONE = "Asia/Shanghai"
 
 @dataclass(frozen=True, slots=True)
 class Settings:
-    """The settings common to all services."""
+    """The settings common to all services.
+
+    The *example* is the demonstration data.
+
+    clock_file          a file that shifts the time, for simulations (shared/time/clock.py)
+    guard_clock_file    treat a shift in that file as a jump of the machine's clock
+    relay_idle_seconds  the outbox relay's basic polling interval
+    batch_events        the number of events at which a consumer's batch is full
+    tour_file           the file that lists the guided tour's accounts
+    example_texts       the file that translates the example's phrases
+    example_language    the language in which the example is stored
+    baseline            the optional stricter security rules, or None while they are off
+    """
 
     service: str
     mongo_uri: str

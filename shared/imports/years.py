@@ -50,7 +50,7 @@ def read_with_year(row: ParsedRow, field: str, parse: Parse, this_year: int) -> 
     if not isinstance(cell := row.values[field], Yearless):
         return cell
     if (year := get_year(row)) is None:
-        # The answer applies to all rows. It is asked only if the file has one table (``sheet`` "").
+        # The answer applies to all rows. Rows with a sheet label get the error without a question.
         raise YearMissing(field=field).asking(*[_ask_for_year(this_year)] * (not row.sheet))
     if short := re.fullmatch(r"(\d\d?)\.([123])", normalise_code(cell.text)):
         first, second = (f"{year}-{short[1]}-{short[2]}{zero}" for zero in ("", "0"))

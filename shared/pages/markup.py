@@ -12,6 +12,7 @@ _SEARCH_FIELD = re.compile(r'<div class="search-field">.*?</div>', re.DOTALL)
 _FIRST_SENTENCE = re.compile(r"([^<“]+?)(。|\.(?= |$))")
 _MAX_HEADLINE_WIDTH = 60
 _MIN_OPTIONS_IN_COLUMNS = 6
+# (the greatest width of a label, in Latin letters; the CSS classes for such a list)
 _OPTION_COLUMNS = ((5, "options options-tiny"), (14, "options options-short"), (36, "options"))
 
 

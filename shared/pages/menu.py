@@ -1,4 +1,10 @@
-"""The office menu: ten sections with their tabs. Add each new office page here."""
+"""The office menu: ten sections with their tabs. Add each new office page here.
+
+A section has tabs, and a tab has pages: Hours › Rewards › Reservations. navigation.py decides which
+of them a user sees. A page with ``once_used`` is listed only when its *area*, an optional feature
+such as "kiosks", has a record. The *reach* says whose records count: those of the user's
+organisation ("own"), also those below it ("within"), or also those above it ("above").
+"""
 
 from typing import NamedTuple
 
@@ -10,7 +16,7 @@ class OnceUsed(NamedTuple):
 
     areas: tuple[tuple[str, Reach], ...]
     starter: str = ""
-    """The lowest role that can add the first record there. Until then it finds it under More."""
+    """The lowest role that can add the first record. That role finds the unused page under More."""
     always_for: str = ""
     """The lowest role whose main job it is, and for which it is always listed."""
 
@@ -27,7 +33,7 @@ class MenuPage(NamedTuple):
     desk_only: bool = False
     """Listed only for the members of a rights desk."""
     has_years: bool = False
-    """The page also stands at ``href/<year>``."""
+    """The page is also served at ``href/<year>``."""
     icon: str = "gear"
     about: tuple[str, str] = ("", "")
     """The page's purpose in Chinese and English, for the index of settings."""

@@ -1,4 +1,9 @@
-"""The menu, tabs and breadcrumbs that a user sees on an office page."""
+"""The menu, tabs and breadcrumbs that a user sees on an office page.
+
+menu.py declares all sections, tabs and pages; this module filters them for one user. An *area* is
+an optional feature, such as kiosks. It is *unused* until the user's organisations have a record in
+it, and its pages are then left out of the tabs, or offered under More to those who can add one.
+"""
 
 import re
 from collections.abc import Callable, Collection, Mapping, Sequence
@@ -75,7 +80,7 @@ class Navigation:
     roles: Collection[str]
     location: Location | None
     hidden: Collection[str] = ()
-    is_desk_member: Callable[[], bool] = bool
+    is_desk_member: Callable[[], bool] = bool  # of a rights desk; ``bool()`` is False
     usage: Callable[[], Usage] = Usage
 
     @property
@@ -112,7 +117,7 @@ class Navigation:
     def unused_pages(self, sections: Sequence[Section] = MENU) -> list[MenuPage]:
         """Return the unused pages where the user can add the first record.
 
-        A tab that is one area gives its own name to its page.
+        If all of a tab's listed pages belong to one area, the page takes the tab's name.
         """
         return [
             page._replace(zh=tab.zh, en=tab.en) if _is_one_area(tab) else page

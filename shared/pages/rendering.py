@@ -41,7 +41,7 @@ def show(
     """Render a full page.
 
     ``back`` is the back link's URL and label. With ``heading=False`` the template supplies its
-    <h1>.
+    <h1>. The response sets the CSRF cookie if it is missing, and clears the message of ``done``.
     """
     lang = language()
     body = render_template(
@@ -65,7 +65,7 @@ def show(
 
 
 def _list_sole_decisions() -> list[SoleDecision]:
-    """List the latest sole decisions on the record that an office page's address names."""
+    """List the latest decisions taken without a second person on the record in the page's URL."""
     user = g.get("identity")
     ids = [str(value) for value in (request.view_args or {}).values()]
     if not (user and ids and request.path.startswith(("/office/", "/desk/"))):
@@ -128,7 +128,7 @@ def template_helpers(lang: str) -> dict[str, Any]:
         "minutes": words.minutes,
         "part": include_fragment,
         "csrf": csrf,
-        "mark": new_id,
+        "mark": new_id,  # for a form's hidden "command" field, its idempotency token
     }
 
 
@@ -164,7 +164,7 @@ def show_visitors_site_of(path: str) -> None:
 
 
 def current_site() -> Site:
-    """Return the settings of the user's branch, cached for the request."""
+    """Return the settings of the user's branch (such as a county), cached for the request."""
     if "site" not in g:
         user = g.get("identity")
         branch_id = viewer_branch_id(user) if user else g.get("host_branch_id", "")

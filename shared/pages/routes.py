@@ -1,4 +1,9 @@
-"""The base blueprint for pages: authentication, CSRF, idempotency, headers and error handling."""
+"""The base blueprint for pages: authentication, CSRF, idempotency, headers and error handling.
+
+Each rendered form has a token in its hidden field ``command``. The *command id* is derived from it,
+so that a form submitted twice is recognised as a retry. A URL with "/parts/" is a fragment of
+another page, and is never redirected to renew the session.
+"""
 
 import hashlib
 import json
@@ -107,6 +112,7 @@ def _authenticate() -> Response | None:
             g.identity = authenticate_token(token, kernel, request.environ)
         except NotSignedIn:
             return _redirect_to_renewal()
+        # A session with an idle limit records its activity by renewing its token.
         is_due = g.identity.active_at and is_unrecorded_action(
             g.identity, request.full_path, kernel.settings.baseline, kernel.clock()
         )

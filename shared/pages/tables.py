@@ -44,7 +44,7 @@ class Column(NamedTuple):
 
 
 def as_columns(columns: Iterable[object]) -> list[Column]:
-    """Return labels as columns, leaving out empty ones: ``is_shown and label`` is optional."""
+    """Turn labels into columns. Falsy ones are dropped, so ``is_shown and label`` can hide one."""
     return [item if isinstance(item, Column) else Column(item) for item in columns if item]
 
 

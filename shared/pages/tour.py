@@ -1,4 +1,8 @@
-"""Access control for the guided tour, which signs visitors in without asking for a password."""
+"""Access control for the guided tour, which signs visitors in without asking for a password.
+
+The tour exists only with the *example*, the demonstration data, and only for a browser on the
+server's own machine. It uses the example's accounts, which tour_accounts.py reads from a file.
+"""
 
 from dataclasses import dataclass
 from pathlib import Path
@@ -68,8 +72,9 @@ def require_tour() -> Tour:
 
 
 def _is_direct_loopback() -> bool:
-    """Only nginx sees the client's own forwarding headers, so it reports on them in a header.
+    """Check that the request comes from this machine, through no proxy but our nginx.
 
+    Only nginx sees the client's own forwarding headers, so it reports on them in a header.
     The host check stops DNS rebinding and proxies that add no header.
     """
     return (

@@ -4,8 +4,8 @@ A request belongs to a screen if its URL, or else its Referer, has ``?tour_scree
 reads and writes that screen's cookies, such as ``tour_volunteer_session``, in place of the
 visitor's own, and only this site may frame its page. The pages themselves know nothing of it.
 
-Only an example installs these hooks, and they do nothing unless ``current_tour`` admits the
-visitor.
+Only an *example*, an installation with demonstration data, installs these hooks. They do nothing
+unless ``current_tour`` admits the visitor.
 """
 
 import re
@@ -62,11 +62,12 @@ def give_cookies_to(screen: str, response: Response) -> None:
 
 
 def leave_screen() -> None:
-    """Address the response to the visitor herself, although a screen's account has acted."""
+    """Let this response's cookies and redirect apply to the visitor, outside any screen."""
     g.pop("screen", None)
 
 
 def _enter_screen() -> Response | None:
+    """Rewrite a screen's request: drop ``tour_screen``, and swap in the screen's cookies."""
     screen = _find_screen()
     page_language = _admit_visitor() if screen else None
     if not (screen and page_language):
@@ -79,7 +80,7 @@ def _enter_screen() -> Response | None:
     request.args = ImmutableMultiDict(
         parse_qsl(request.query_string.decode(errors="replace"), True)
     )
-    vars(request).pop("full_path", None)
+    vars(request).pop("full_path", None)  # Werkzeug has cached it with the old query
     jar = {name: value for name, value in request.cookies.items() if name not in SCREEN_COOKIES}
     for name in SCREEN_COOKIES:
         if value := jar.get(screen_cookie(screen, name)):

@@ -97,6 +97,7 @@ def split_list(text: str) -> list[str]:
     text = clean_text(text)
     if "\n" in text and not _WRAPPED_LINE.search(text):
         return [item for line in _LINE_SEPARATOR.split(text) if (item := line.strip())]
+    # Blank out bracketed text at equal length, so that positions still apply to ``text``.
     masked = re.sub(r"[(（〖][^()（）〖〗\n]*[)）〗]", lambda note: "_" * len(note[0]), text)
     ends = [separator.start() for separator in _LIST_SEPARATOR.finditer(masked)]
     spans = zip([-1, *ends], [*ends, len(text)], strict=True)

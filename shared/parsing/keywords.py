@@ -52,7 +52,11 @@ _fold_searched = lru_cache(maxsize=4096)(_fold)  # every search reads the same g
 
 
 def _pattern(letters: str) -> re.Pattern[str]:
-    """Check the start of a word after its first letter, which lets the search skip to that."""
+    """Compile a pattern that allows spaces and hyphens between letters: "signup" finds "sign-up".
+
+    The check for the start of a Latin word comes after the first letter, because a pattern that
+    begins with a literal is searched faster.
+    """
     parts = [*map(re.escape, letters)]
     if parts and letters[0].isascii():
         parts[0] += "(?<![a-z0-9].)"

@@ -136,6 +136,8 @@ def _sum_terms(text: str, sizes: Mapping[str, int]) -> Decimal | None:
         number = _read_numeral(numeral.removeprefix("零") or numeral)
         if number is None or not word or word not in sizes:
             return None
+        # A term must be less than one of the unit before it (not 1小时90分), and must not follow
+        # a fraction (1.5小时10分).
         if previous and (max(number, Decimal(1)) * sizes[word] >= previous or total % previous):
             return None
         total = total + number * sizes[word]
@@ -158,5 +160,6 @@ def _read_numeral(text: str) -> Decimal | None:
     rest = _read_numeral(tail.removeprefix("零"))
     if rest is None or rest >= size or factor % 1:
         return None
+    # In speech, 3千5 means 3,500. Only 3千零5 is read as 3,005.
     is_shortened = rest * 10 < size and not {"零", *_MULTIPLIERS} & set(tail)
     return None if is_shortened else factor * size + rest

@@ -63,6 +63,7 @@ class PdfDocument(FPDF):
 
     def measure(self, text: str, size: float) -> float:
         """Return the width of drawable text in type of ``size`` points."""
+        # Glyph widths are thousandths of the type size, and fpdf2's ``k`` is points per millimetre.
         return sum(self._glyph_widths[ord(character)] for character in text) * size / 1000 / self.k
 
     def wrap(

@@ -1,4 +1,9 @@
-"""The Chinese fonts of PDFs: each is loaded once per process and subset for each document."""
+"""The Chinese fonts of PDFs: each is loaded once per process and subset for each document.
+
+A *subset* holds only the glyphs that a document uses. HarfBuzz builds it here, in place of fpdf2's
+slower fontTools. A *CID* is a glyph's number in the font, as in the glyph name "cid01234". With the
+PDF encoding "Identity-H", text is written directly as CIDs.
+"""
 
 from collections.abc import Container
 from copy import copy

@@ -1,4 +1,9 @@
-"""Parse a line that names one person: "2. 王桂花 女 62岁", "138 0013 8000", "Mary Li 1962"."""
+"""Parse a line that names one person: "2. 王桂花 女 62岁", "138 0013 8000", "Mary Li 1962".
+
+``_read_details`` takes the details out one kind at a time, and leaves "|" in their place. The order
+matters: ID numbers, then phones and volunteer numbers, then birth dates, then ages. What remains is
+the sex and the words of the name. The first line above gives 王桂花, female, aged 62.
+"""
 
 import re
 import unicodedata
@@ -61,6 +66,7 @@ _OWNER = (
     "|儿媳|女婿|孙[子女]|老[伴公婆]|爱人|丈夫|妻子|哥哥|姐姐|弟弟|妹妹|家[人属里]|邻居|本人)的?"
     "|(?:m[uo]m|mother|dad|father|parent|guardian|son|daughter|wife|husband)(?:'s)? ?"
 )
+# A note on whose phone it is: 妈妈电话 (mother's phone), or (女儿) (daughter) after a number.
 _PHONE_NOTE = re.compile(
     rf"(?:(?<![a-z{HAN}])|(?<=\d岁))(?:{_OWNER})"
     rf"(?:(?:联系)?(?:电话|手机)(?:号码?)?|号码?|phone(?: number)?|mobile|number)(?![a-z{HAN}])"
@@ -198,14 +204,14 @@ class _Reader:
             raise error from None
         if day > self.today or self.today.year - day.year > _MAX_AGE:
             raise error
-        born = day.isoformat()[: 1 + 3 * len(parts)]
+        born = day.isoformat()[: 1 + 3 * len(parts)]  # 1962, 1962-03 or 1962-03-12
         return "|" if (self.details.born or "").startswith(born) else self._set("born", born)
 
     def read_identity_number(self, match: re.Match[str]) -> str:
         number = re.sub("[ -]", "", match[0]).upper().replace("×", "X")
         if number.startswith("0086"):  # a phone with its country code
             return match[0]
-        if len(number) == 15:
+        if len(number) == 15:  # the older format, without the century or a check character
             number = f"{number[:6]}19{number[6:]}"
         elif check_character(number[:17]) != number[17]:
             raise InvalidIdentityNumber()
@@ -218,7 +224,7 @@ class _Reader:
 
     def read_number(self, match: re.Match[str]) -> str:
         digits = re.sub(r"[^\d+]", "", match[0].removesuffix(".0"))
-        if re.fullmatch(r"[1-9]\d{11}", digits):
+        if re.fullmatch(r"[1-9]\d{11}", digits):  # twelve digits are a volunteer number
             return self._set("number", digits)
         if re.fullmatch(r"1[3-9]\d{9}", digits):
             return self._set("phone", f"+86{digits}")
@@ -259,6 +265,7 @@ class _Reader:
 
 
 def _continues_chinese_name(name: str, previous: str, token: str) -> bool:
+    """Check whether ``token`` continues a spaced-out name, as in "王 桂花" or "王 桂 花"."""
     if not _HAN_WORD.fullmatch(name + token):
         return False
     if _SURNAME.fullmatch(name):

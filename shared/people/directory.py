@@ -1,4 +1,9 @@
-"""Look people up in a service's ``people`` collection, within the caller's scope."""
+"""Look people up in a service's ``people`` collection, within the caller's scope.
+
+A text such as "王桂花 62岁" gives a ``Match``: the one person who fits, or candidates to pick from.
+After two profiles are merged, the duplicate's ``merged_into`` names the profile that was kept, and
+that profile's ``merged_ids`` lists its duplicates.
+"""
 
 import re
 from collections.abc import Iterable, Sequence

@@ -76,5 +76,8 @@ def _birth_agrees(details: PersonDetails, record: Document, today: date) -> bool
 
 
 def is_estimated_birth(born: str, record: Mapping[str, object]) -> bool:
-    """Check the birth date of someone entered by name: on site, an age becomes a first of month."""
+    """Check whether the birth date of someone entered by name may have been derived from an age.
+
+    An age that is given on site is stored as a birth date on the first of a month.
+    """
     return is_full_date(born) and born.endswith("-01") and not record.get("from_list")

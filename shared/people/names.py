@@ -46,11 +46,11 @@ def is_full_name(word: str) -> bool:
 
 
 def is_form_of_address(word: str) -> bool:
-    """Return whether the word is like 孙阿婆, 小李 or 朵朵妈妈."""
+    """Return whether the word is like 孙阿婆 (Granny Sun), 小李 or 朵朵妈妈 (Duoduo's mum)."""
     return bool(_ADDRESS.fullmatch(word))
 
 
 def addressed_name(word: str) -> str:
-    """Return the part of her name that a form of address contains, or "": 孙 for 孙阿婆."""
+    """Return the part of a name that a form of address contains, or "": 孙 for 孙阿婆."""
     match = _ADDRESS.fullmatch(word)
     return (match[1] or match[2]) if match else ""

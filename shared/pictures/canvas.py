@@ -183,6 +183,7 @@ class Canvas:
         for size, max_lines in choices:
             count = len(self._wrap(text, size, width))
             if count <= max_lines:
+                # Widen from the average line in steps of half a character, until no line is added.
                 even = self.measure(text, size) / count
                 widths = (even + step * size / 2 for step in range(1, 12) if count > 1)
                 attempts = (self._wrap(text, size, min(width, each)) for each in (*widths, width))

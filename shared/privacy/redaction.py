@@ -1,4 +1,9 @@
-"""Remove one person's details from text, documents and events."""
+"""Remove one person's details from text, documents and events.
+
+For the contact +8613800138000, "call 138 0013 8000" becomes "call ***". Events about the person
+also lose fields. A *state* event, which carries the whole profile, keeps only ``_RETAINED_STATE``.
+``_OVERWRITTEN`` and ``_DROPPED`` list the personal fields of other event types.
+"""
 
 import re
 from collections.abc import Collection, Mapping, Sequence
@@ -93,6 +98,7 @@ class Redactor:
         )
 
     def _add(self, before: str, contact: str, after: str) -> None:
+        """Add a contact's pattern: with boundaries for replacing, and without them for scanning."""
         self._patterns.append(re.compile(before + contact + after, re.IGNORECASE))
         self._prefilters.append(re.compile(contact, re.IGNORECASE))
 

@@ -39,7 +39,7 @@ class NameRedactor:
         return any(number in text for number in self._numbers)
 
     def redact_report(self, report: Report, document: Document) -> Document:
-        """Return a copy of the document without her in the report's fields."""
+        """Return a copy of the document with the person removed from the report's fields."""
         fields = {name: self._redact(document[name]) for name in report.fields if name in document}
         return document | fields
 
@@ -47,8 +47,8 @@ class NameRedactor:
         if isinstance(value, list):
             return [self._redact(item) for item in value]
         if isinstance(value, dict):
-            # "Did you mean 王芳 123…?" is about her, even if it has an earlier name of hers or
-            # quotes a cell that misspells it.
+            # "Did you mean 王芳 123…?" is removed whole, as it may have an earlier name or
+            # quote a cell that misspells the name.
             if self._has_number(value.get("en") or ""):
                 value = without_text(value)
             return {
@@ -70,6 +70,6 @@ def _name_pattern(name: str) -> re.Pattern[str]:
 
 
 def without_text(message: Document) -> Document:
-    """Return a report's message without its wording and its quoted cell. Its place stays."""
+    """Return a report's message without its wording and its quoted cell. Other keys stay."""
     quoted = {"value": REDACTED} if message.get("value") else {}
     return message | REMOVED | quoted

@@ -1,8 +1,9 @@
 """Branches: the organisations directly under the top one, such as a city's counties.
 
 A branch's own settings are stored under its id and apply to every path through it. So a move or a
-merger rewrites none of them: a merged branch lies under its successor, and its settings rest until
-the merger is revoked.
+merger rewrites none of them: a merged branch lies under its successor, and its settings are unused
+until the merger is revoked. In the path "/city/county/town/", which holds ids, "county" is the
+branch.
 """
 
 from collections.abc import Iterable

@@ -5,6 +5,13 @@ the row has moved. The row belongs with the origin's *holder*: the profile that 
 into now, or else the origin itself. Moving rows depends only on the origin's latest state, so the
 same code serves merging, undoing, chains of merges, replays and any order of events.
 
+For example, A is merged into B, and B into C. A's rows are then with C, and ``people`` has:
+
+    merged_into    on A: C, the profile that survives
+    merge_chain    on A: [B, C], the merges that lead there
+    merge_targets  on A: every profile that it was ever merged into, also after an undo
+    merged_ids     on C: the profiles that are now merged into it
+
 *Declared rows* are those of the collections that the service's inventory of personal data marks
 with ``on_merge="move"``.
 """

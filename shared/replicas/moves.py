@@ -6,6 +6,10 @@ rewrites the collections that the service's inventory declares. It compares only
 tree, so the same code serves moves, mergers, chains, revocations, replays and restarts.
 
 A service calls it when an organisation changes, and from a job, for writes that raced with a move.
+
+For example, a village moves from town A to town B. Each stored "/county/A/village/" becomes
+"/county/B/village/": a path consists of ids, so its last one finds the current path.
+The *inventory* is the service's list of its collections (shared/storage/inventory.py).
 """
 
 import time
@@ -94,6 +98,7 @@ class MoveSweep:
 
     def __call__(self) -> int:
         changed = self._organisations.find({"revision": {"$gt": 1}}, ["revision"])
+        # Any edit of an organisation raises this sum. Creating one (revision 1) does not.
         revisions = sum(row["revision"] for row in changed)
         now = self._seconds()
         if revisions != self._revisions:

@@ -2,7 +2,7 @@
 
 Each service's ``site`` collection has the site's document, and one for each branch with settings of
 its own, in which None means inherited. The volunteers service owns them, and the others replicate
-them in their ``keep_site`` handlers.
+them in their ``keep_site`` handlers. A *branch* is an organisation directly under the top one.
 """
 
 import base64
@@ -63,7 +63,10 @@ def load_site(database: Db, branch_id: str = "") -> Site:
 
 
 def resolve_site(site: Mapping[str, Any], branch: Mapping[str, Any]) -> Site:
-    """Apply a branch's own settings. Its own text never gets the site's translation."""
+    """Lay a branch's settings over the site's.
+
+    A branch with its own Chinese name or welcome does not inherit the site's English one.
+    """
     own = {name: branch[name] for name in BRANCH_FIELDS if branch.get(name) is not None}
     untranslated = {f"{name}_en": "" for name in ("name", "welcome") if name in own}
     return _read({**site, **untranslated, **own})

@@ -2,6 +2,10 @@
 
 usage  _id = "<service>:<organisation_id>", own, within, tracked, revision, outbox
 
+``own`` lists the areas with a record of the organisation itself, and ``within`` those with one in
+its subtree. A village's first kiosk adds "kiosks" to both, and to ``within`` of its town. The empty
+id stands for the whole site, whose ``tracked`` lists all areas that the service reports on.
+
 A job of the owning service publishes them, and every other service replicates them, because all
 render the menu. They decide only where a link stands, never access, and lag by up to
 ``PUBLISH_SECONDS``. Confidential cases must not be an area, as that would reveal where they lie.

@@ -5,6 +5,10 @@ and registers a handler for each replica in its consumers and in the catalogue:
 
     Replicas(database, people=("name", "phone"))
     "hours.keep_team": replication_handler(context.store.copies.kept["teams"].keep)
+
+An organisation's ``path`` holds the ids from the root down to itself: "/county/town/village/".
+``former_parents`` lists its earlier parents, each with the ``last_year`` for which it counts.
+``successor_id`` names the organisation that it was merged into.
 """
 
 import re
@@ -92,7 +96,7 @@ class TypedReplica(Generic[Row]):
             self.rows.bulk_write(list(map(self._upsert_if_newer, complete)), ordered=False)
 
     def _insert(self, states: Sequence[State]) -> bool:
-        """Insert records, at a fifth of the cost of upserts. Return False if one was stored."""
+        """Insert records, at a fifth of the cost of upserts. Return False if one already exists."""
         rows = [{"_id": state[self._key], **self._own, **self._copy(state)} for state in states]
         try:
             self.rows.insert_many(rows)

@@ -1,4 +1,9 @@
-"""The cells of a sheet as tokens, with each merged cell in every position that it covers."""
+"""The cells of a sheet as tokens, with each merged cell in every position that it covers.
+
+A *token* is a piece of a duty rota's text, such as a name or a date, and its *kind* is one letter
+(tokens.py). A cell's *shape* joins those letters: "11月2日 王芳" is "D N". ``has`` takes a string
+of kinds, so ``cell.has("DW")`` checks for a date or a weekday.
+"""
 
 import re
 from collections.abc import Iterator
@@ -11,11 +16,13 @@ from shared.spreadsheets.columns import column_name
 from shared.spreadsheets.sheets import Sheet
 
 _DITTO = ("同上", "同前", "〃", "″")
+# A title, mostly told by its ending: 11月值班表 (duty sheet), 志愿者名单 (list of volunteers).
 _TITLE = re.compile(
     r"[\w)] ?(?:表|名[单册]|安排|月历|日历|接龙|排班|如下)\W*(?:\(.*\))?$"
     r"|^[【\[].*值班.*[】\]]$|[周月]值班\W*$"
     r"|\b(?:rota|roster|schedule)\b"
 )
+# The label that starts a note: "备注:" (remarks), "图例:" (legend).
 _NOTE = re.compile(
     r"\W*(?:备? ?注(?:意(?:事项)?)?|说 ?明|(?:值班|工作)?要求|温馨提示|图例|notes?) ?:"
 )
@@ -64,6 +71,7 @@ def build_cell(where: str, text: str, names: KnownNames, *, is_hidden: bool = Fa
     """Tokenise a text. A title has no names, although 文明实践站值班表 may begin like one."""
     cell = Cell(where, normalise(text), tokenise(text, names), is_hidden)
     first_name = cell.shape.find(kinds.NAME)
+    # A colon, date or weekday before the first name shows a list of people: "周一:王芳".
     is_listing = re.search("[:DW]", cell.shape[: max(first_name, 0)])
     if not (is_listing or cell.is_note or "\n" in cell.text.strip()) or first_name < 0:
         cell.is_title = bool(_TITLE.search(re.sub(r"(?<![a-z])\s", "", cell.text)))
@@ -74,7 +82,7 @@ def build_cell(where: str, text: str, names: KnownNames, *, is_hidden: bool = Fa
 
 
 def build_rows(sheet: Sheet, prefix: str, names: KnownNames) -> list[Row]:
-    """Return the rows. ``prefix`` starts each address."""
+    """Tokenise a sheet. ``prefix``, such as "11月!", starts each cell's ``where``."""
     rows: dict[int, Row] = {}
     for line in sheet.lines:
         row = rows[line.number] = Row(line.number, {})

@@ -1,4 +1,13 @@
-"""Find the lines that name a message's sender and time in a chat that was copied from WeChat."""
+"""Find the lines that name a message's sender and time in a chat that was copied from WeChat.
+
+Such a line, a *stamp*, must not be read as a *turn*, which puts a person on duty::
+
+    王芳 19:42
+    14号我请假
+
+Here 王芳 is the sender, and so the 我 (I) who takes leave on the 14th. Stamps count only if at
+least one is *certain*, for example because its minutes are no multiple of five.
+"""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -21,11 +30,12 @@ _SENDER_FIRST = re.compile(rf"(?P<sender>.{{1,40}}?):?[ (\[]+{_STAMP}[)\]]?:?")
 _TIME_FIRST = re.compile(
     rf"(?P<bracket>\[)?{_STAMP}\]? *(?P<sender>[^:]{{0,40}})(?::(?P<text>.*))?"
 )
+# WeChat's own lines: a date between dashes, "recalled a message", "patted", "joined the chat".
 _NOTICE = re.compile(
     r"[-—]{3,} *20\d\d-\d\d?-\d\d? *[-—]{3,}|.*(?:撤回了一条消息|拍了拍.*|加入了群聊)"
 )
 _RULE = re.compile(r"(?:- ?){5,}")
-_SELF = re.compile("我(?![们镇村])")
+_SELF = re.compile("我(?![们镇村])")  # "I", but not "we", "our town" or "our village"
 _NO_SENDER = AXIS_KINDS + kinds.HEADING + kinds.REMARK_KINDS
 
 
@@ -38,7 +48,7 @@ class _Stamp(NamedTuple):
 
 
 def mark_senders(rows: Sequence[Row], names: KnownNames) -> list[Row]:
-    """Return the rows, with an empty line that has a ``sender`` in place of each sender's."""
+    """Replace each sender's line with an empty row that has ``sender``. Drop quotes and notices."""
     texts = [row.distinct[0].text if len(row.distinct) == 1 else "" for row in rows]
     stamps = [_read_stamp(text, names) for text in texts]
     for at in _find_listed(stamps):
@@ -102,6 +112,7 @@ def _start_message(row: Row, stamp: _Stamp, names: KnownNames) -> Iterator[Row]:
         sender = known[0]  # 桥头王芳, but not 王芳华
     else:
         sender = people[-1].text if people else re.sub(r"[\d:]", "", stamp.sender).strip()
+    # 王芳妈妈 (王芳's mother) is not 王芳, so a relative keeps the whole nickname.
     if re.search(f"{re.escape(sender)}的?(?:妈|爸|老公|丈夫|家|女儿|儿子)", stamp.sender):
         sender = re.sub(r"[\d:]", "", stamp.sender).strip()
     yield Row(row.number, {0: build_cell(where, "", names)}, is_line=True, sender=sender)
@@ -114,7 +125,11 @@ def speaks_of_herself(line: Cell) -> bool:
 
 
 def drop_addressee(line: Cell) -> None:
-    """Take the name out of 杨主席，我明天请假. It stays in 王芳，你替我."""
+    """Delete from the line's tokens a leading name that only addresses someone.
+
+    It goes from 杨主席，我明天请假 (Chair Yang, I am off tomorrow), and stays in 王芳，你替我
+    (王芳, you stand in for me).
+    """
     match = re.match("N[ ,:]+(?=[^N ,:])", line.shape)
     if not match or line.tokens[1].text in "、/" or "你" in line.text:
         return

@@ -1,4 +1,9 @@
-"""Cut a sentence into its shifts, and tell how certain its leave or its stand-in is."""
+"""Cut a sentence into its shifts, and tell how certain its leave or its stand-in is.
+
+The sentence is from a duty rota. Patterns of Latin letters match its *shape*, which has a letter
+for each token (tokens.py): "上午:王芳请假" is "S:NO", for shift, name and off duty. C is a change,
+f a filler word, n a number and w any other word.
+"""
 
 import re
 from collections.abc import Sequence
@@ -7,7 +12,9 @@ from itertools import pairwise
 from shared.rotas import tokens as kinds
 from shared.rotas.tokens import AXIS_KINDS, DAY_KINDS, Token, select, shape_of
 
+# Words that may concern several shifts: swap, all, both, the above, cancelled.
 _ABOUT_ALL = re.compile("[调换都均]|两人|以上|取消")
+# Words that qualify a statement: perhaps, if, half a day, late, as usual.
 _UNSURE = re.compile(
     "可能|也许|如果|要是|吗|是否|能否|可以|半天|小时|迟|早退|除|销|仍|照常|[已后又]到"
 )
@@ -41,7 +48,10 @@ def split_shifts(tokens: Sequence[Token]) -> list[list[Token]]:
 
 
 def is_certain(tokens: Sequence[Token], start: int, end: int) -> bool:
-    """Return whether nothing questions these tokens, as in 可能请假, 未请假 or 王芳代签."""
+    """Return whether ``tokens[start:end]`` can be taken at face value.
+
+    They cannot in 可能请假 (may take leave), 未请假 (took no leave) or 王芳代签 (signed for).
+    """
     shape = shape_of(tokens)
     words = select(tokens, kinds.WORD)
     if kinds.CHANGE in shape or any(_UNSURE.search(word.text) for word in words):

@@ -1,4 +1,16 @@
-"""The patterns of the days, weekdays and times that rotas write, and their values."""
+"""The patterns of the days, weekdays and times that rotas write, and their values.
+
+tokens.py finds these patterns in a text. A ``read_…`` function turns a match into a ``Slot``, which
+holds days and shifts as far as they are known; an unknown year or month is 0.
+
+    DATE         11月2日, 2026-11-02, 2日, 2-6日, 20261102, or Excel's five-digit day number
+    MONTH        2026年11月, 10-12月, 第四季度 (fourth quarter)
+    NTH_WEEKDAY  第二个周六 (second Saturday)
+    WEEK         第3周 (week 3), 下周 (next week), 单周 (odd weeks)
+    WEEKDAYS     周一至周五 (Monday to Friday), 周末 (weekend), mon
+    CLOCK        8:30-11:30, 8点半
+    SHIFT        上午 (morning), 夜班 (night shift), a班
+"""
 
 import re
 from collections.abc import Sequence
@@ -18,6 +30,7 @@ _TO = r" ?(?:[-–—~至到]+|to) ?"
 _Y = r"20\d\d"
 _M = r"(?:1[0-2]|0?[1-9])"
 _D = r"(?:3[01]|[12]\d|0?[1-9])(?!\d)"
+# What follows a number that is no day: 8点 (o'clock), 3人 (people), 2号门 (gate 2).
 _NOT_A_DAY = r"(?![:点时月人名次个]|小时|号[门岗楼线]|\.\d)"
 _WEEK = "(?:星期|礼拜|周)"
 # 周三妹 is a name, and the 天 of 周一天气 no Sunday.
@@ -106,7 +119,11 @@ def _read_day(text: str) -> Day:
 
 
 def continue_day(day: Day, before: Day, *, is_later: bool = False) -> Day:
-    """Give a bare day the month of the one before it: 11月30日、1日 ends in December."""
+    """Give a bare day the month of the one before it: 11月30日、1日 ends in December.
+
+    A lower day starts the next month if it is lower by more than ``_LONGEST_STEP``, or by any
+    amount if it ``is_later`` for certain, as the end of a range is.
+    """
     if day.month:
         is_next_year = day.month < before.month
         return day._replace(year=day.year or (before.year and before.year + is_next_year))

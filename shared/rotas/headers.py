@@ -67,13 +67,17 @@ class Headers:
         )
 
     def _build_layer(self, cells: dict[int, Cell], kind: str) -> dict[int, list[Token]]:
-        """Pasted cells have lost their merges, so a heading also covers the blanks after it."""
+        """Map each column to the row's tokens of one kind.
+
+        Pasted cells have lost their merges, so a heading also covers the blanks after it. A date or
+        weekday reaches as far as the smallest gap between two of them; others, to the next cell.
+        """
         layer = {at: select(cell.tokens, kind) for at, cell in cells.items() if cell.has(kind)}
         width = min((right - left for left, right in pairwise(layer)), default=1)
         if kind in (kinds.MONTH, kinds.WEEK, kinds.SHIFT):
             width = max([*cells, *self._name_columns], default=0) + 1
         if kind == kinds.MONTH:
-            width += 31
+            width += 31  # room for a column for each day
         for start in list(layer):
             for column in range(start + 1, start + width):
                 if column in cells:
@@ -82,9 +86,11 @@ class Headers:
         return layer
 
     def has(self, column: int, wanted: str) -> bool:
+        """Check for a heading of any of these kinds of token: "D" is a date, "W" a weekday."""
         return any(column in self._layers.get(kind, ()) for kind in wanted)
 
     def slots(self, column: int) -> list[Slot]:
+        """Return the days and shifts that a column's headings state together."""
         if column not in self._slots:
             tokens = [t for kind in AXIS_KINDS for t in self._layers.get(kind, {}).get(column, ())]
             slots = build_slots(tokens)

@@ -3,6 +3,9 @@
 Most patterns here match a line's *shape*, which has a letter for each token (see ``tokens``):
 "11月2日 上午:王芳" is "D S:N", for date, shift and name. W is a weekday, H a heading such as
 值班人员, v a place, n a number, and w any other word.
+
+The result is *turns*: one name each, with its *slot*, the days and shifts (records.py). The lines
+"11月2日" and "上午:王芳、李娟" give two turns, which both take their day from the first line.
 """
 
 import re

@@ -1,4 +1,19 @@
-"""Relate the names of one cell or line to the days, shifts, labels and remarks beside them."""
+"""Relate the names of one cell or line to the days, shifts, labels and remarks beside them.
+
+"2日 上午:王芳(请假) 下午:李娟" gives two *mentions*: 王芳 is off on the morning of the 2nd, and
+李娟 serves that afternoon. A *slot* holds days and shifts, and a *turn* is a name's entry in the
+rota (records.py). To *doubt* a turn is to put the unclear words into its ``remark``.
+
+``gaps[i]`` holds the tokens before name i, and the last gap those after the last name.
+``brackets[i]`` holds the bracket directly after name i.
+
+Patterns of Latin letters match the text's *shape*, which has a letter for each token (tokens.py):
+
+    N name     O off (请假)          L leader's label   v place
+    D date     R stands in (替)      G signer's label   p phone
+    W weekday  A changed to (改为)   H heading          f filler
+    S shift    C other change        w any other word
+"""
 
 import re
 from collections.abc import Sequence
@@ -41,7 +56,7 @@ class Mention:
     turn: Turn
     is_known: bool
     slots: list[Slot] = field(default_factory=list)
-    is_settled: bool = False  # a remark says for certain whether she serves
+    is_settled: bool = False  # a remark says for certain whether the person serves
 
 
 def quote(tokens: Sequence[Token]) -> str:
@@ -101,6 +116,7 @@ def _take_bracket(gap: list[Token]) -> list[Token]:
 def _assign_slots(
     mentions: list[Mention], gaps: list[list[Token]], brackets: list[list[Token]]
 ) -> None:
+    """Set each mention's slots from the days and shifts before it, after it and in its bracket."""
     following = _find_following(gaps)
     if kinds.SHIFT not in following and not select(gaps[0], kinds.SHIFT):
         for gap, bracket in zip(gaps[1:], brackets, strict=True):
@@ -124,7 +140,10 @@ def _assign_slots(
 
 
 def _find_following(gaps: list[list[Token]]) -> str:
-    """Days follow their names if none comes before the first name, and so do shifts."""
+    """Return the kinds of token that follow their names, as the days do in "王芳 2日 李娟 3日".
+
+    Days follow if one comes after the last name and none before the first. So do shifts.
+    """
     return "".join(
         group
         for group in (DAY_KINDS, kinds.SHIFT)
@@ -239,6 +258,7 @@ def _settle_remarks(mentions: dict[int, Mention], tokens: Sequence[Token]) -> No
             if len(match.groupdict()) == 2 and is_certain(tokens, *match.span()):
                 on = mentions[match.start("on")]
                 on.turn = replace(on.turn, replaces=(tokens[match.start("off")].text,))
+            # Blank out what is understood, keeping positions, so that no later pattern reads it.
             used = re.sub("[NORA]", "_", match[0])
             shape = shape[: match.start()] + used + shape[match.end() :]
     _find_stand_ins(mentions, tokens, shape)

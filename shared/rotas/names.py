@@ -41,6 +41,8 @@ class KnownNames:
 
         The names cover as much as possible: 李明华丽 is 李明 and 华丽, even if there is a 李明华.
         """
+        # Working backwards: ``covered[i]`` is the most characters of text[i:] that names can cover,
+        # and ``chosen[i]`` the length of the name that then starts at i, or 0.
         covered = [0] * (len(text) + 1)
         chosen = [0] * len(text)
         for start in reversed(range(len(text))):
@@ -75,6 +77,7 @@ def cut_into_names(word: str) -> list[str]:
         return [word]
     if not 4 <= len(word) <= _MAX_RUN:
         return []
+    # Try the fewest names first, each of two or three characters: 王芳李娟 is 王芳 and 李娟.
     for count in range((len(word) + 2) // 3, len(word) // 2 + 1):
         cuts = []
         for lengths in (cut for cut in product((3, 2), repeat=count) if sum(cut) == len(word)):

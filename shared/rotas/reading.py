@@ -1,4 +1,10 @@
-"""Read the turns of an uploaded or pasted rota."""
+"""Read the turns of an uploaded or pasted rota.
+
+A *turn* is one name with its days and shifts: "11月2日 上午:王芳、李娟" gives two. A *mark* is a
+sign such as √ under a day, and the *key* is the sheet's legend for its marks. A *line* is a row of
+running text, outside the table's columns. A *shape* has a letter for each token of a text, such as
+N for a name and H for a heading (tokens.py). The package's docstring says which module does what.
+"""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -48,7 +54,7 @@ def _too_large() -> RotaTooLarge:
 
 
 def read_pasted_rota(text: str, known_names: Iterable[str]) -> list[Turn]:
-    """Read a message, or cells that were copied from a table. A line's place is its number."""
+    """Read a message, or cells that were copied from a table. A message's ``where`` is a line."""
     if len(text) > MAX_CHARACTERS:
         raise _too_large()
     rows = read_pasted(text)
@@ -77,6 +83,7 @@ def read_rota(sheets: Sequence[Sheet], known_names: Iterable[str]) -> list[Turn]
             turns.append(turn)
             if len(turns) > MAX_TURNS:
                 raise _too_large()
+    # Resolving a stand-in or a 同上 (ditto) may search all the turns.
     references = sum(turn.replaces is not None or bool(DITTO.match(turn.name)) for turn in turns)
     if references * len(turns) > _MAX_REFERENCE_WORK:
         raise _too_large()
@@ -130,7 +137,7 @@ def _read_sheet(sheet: Sheet, prefix: str, names: KnownNames) -> Iterator[Turn]:
     rows = [row for row in mark_senders(rows, names) if not structure.is_total(row)]
     _check_density(rows)
     rows = expand_groups(rows, names)
-    _check_density(rows)
+    _check_density(rows)  # again, as the groups have become names
     key = Key(" ".join(cell.text for cell in row.distinct) for row in rows if _may_be_key(row))
     tables = [structure.turn_if_names_are_across(table) for table in structure.split_tables(rows)]
     for table in tables:

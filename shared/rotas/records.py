@@ -1,11 +1,17 @@
-"""The turns of a rota, with their days and shifts as far as the sheet gives them."""
+"""The turns of a rota, with their days and shifts as far as the sheet gives them.
+
+"11月2日 上午:王芳" is one ``Turn`` for 王芳. Its ``Slot`` has ``first=Day(0, 11, 2)`` and
+``shifts=("上午",)``. Only a range of days has ``last``. A *mark* is a sign such as √ under a day,
+and the sheet's *key* is its legend.
+"""
 
 import re
 from dataclasses import dataclass, replace
 from typing import Literal, NamedTuple
 
 Role = Literal["", "leader", "signer", "hidden", "note", "unread"]
-"""Why a name may not be on duty: it is a 带班领导's, a 制表人's, hidden, or in a note.
+"""Why a name may not be on duty: it is a supervisor's (带班领导), that of someone who signed the
+sheet (制表人), in a hidden cell, or in a note. An ordinary turn has "".
 
 An "unread" turn has words in place of a name, such as a 同上 that is unclear.
 """
@@ -96,5 +102,6 @@ class Turn:
     remark: str = ""  # words beside the name that may change its meaning
     mark: str = ""  # a mark whose meaning is unknown
     mark_words: str = ""  # what the sheet's key says about it, or else a known mark as written
-    # Only while reading: she stands in for one of these people, or if empty for anyone in her slot.
+    # Only while reading: the names of which a stand-in replaces one. An empty tuple means anyone in
+    # the same slot, and None that this person is no stand-in.
     replaces: tuple[str, ...] | None = None

@@ -1,4 +1,9 @@
-"""Complete the days that are clear only from their order: the 1 after a 31, and 11.1 after 11.9."""
+"""Complete the days that are clear only from their order: the 1 after a 31, and 11.1 after 11.9.
+
+In a rota for November, the days 28, 29, 30, 1, 2 end in December. Each rising stretch is a *run*.
+The date tokens are changed in place: a day gets its month, or an ``offset`` in months from the
+title's month. Days that are in order neither across nor down are left alone.
+"""
 
 import re
 from collections.abc import Sequence
@@ -81,6 +86,7 @@ def _add_months(days: list[Day], months: tuple[int, ...]) -> list[Day]:
     if len(runs) == len(months) > 1:
         return [day._replace(month=m) for run, m in zip(runs, months, strict=True) for day in run]
     main = max(range(len(runs)), key=lambda at: len(runs[at]), default=0)
+    # A calendar may begin with the end of the month before, and end with the start of the next.
     offsets = [0] * len(runs)
     if main == 1 and runs[0][0].day > 20:
         offsets[0] = -1

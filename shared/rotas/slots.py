@@ -1,4 +1,8 @@
-"""Pair the days and shifts that stand together in a text."""
+"""Pair the days and shifts that stand together in a text.
+
+A ``Slot`` holds days of a duty rota and their shifts, as far as they are known. ``a.over(b)`` fills
+in what ``a`` lacks from ``b``: "morning" over "2 November" is the morning of that day.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
@@ -29,6 +33,7 @@ def build_slots(tokens: Sequence[Token]) -> list[Slot]:
         if group.days and _completes(group.days[-1], token):
             group.days[-1] = _complete(group.days[-1], token.slot)
             continue
+        # Whichever the text began with, a day or a shift, also begins each further group.
         if group.days and group.shifts and (token.kind == SHIFT) == is_shift_first:
             group = _Group()
             groups.append(group)

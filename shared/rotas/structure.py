@@ -3,6 +3,9 @@
 Many patterns here match a cell's *shape*, which has a letter for each token (see ``tokens``):
 "11月2日 王芳" is "D N", for date and name. n is a bare number, W a weekday, S a shift, H a heading
 such as 日期, L a leader's label, and G a signer's label such as 制表人 (prepared by).
+
+A *side* column gives the day or shift of its rows. A *mark* is a sign such as √ under a day.
+``Classifier`` works in place: it sets the rows' flags and changes the kinds of their tokens.
 """
 
 import re
@@ -253,7 +256,7 @@ class Classifier:
 
 
 def _keep_hours_as_marks(table: Sequence[Row]) -> None:
-    """Beside a name and under a day, 2.5 is a number of hours and not 5 February."""
+    """Stop reading 2.5 as 5 February beside a name and under a day, where it means hours."""
     headers = (row for row in table if row.is_header)
     days = {at for row in headers for at, c in row.cells.items() if c.has(DAYS + kinds.NUMBER)}
     for row in (row for row in table if row.has(kinds.NAME)):
@@ -281,6 +284,7 @@ def _has_headings(row: Row) -> bool:
 
 
 def _read_side_cell(cell: Cell, label: str, before: Cell | None) -> None:
+    """Read a bare number by its heading: 3 is Wednesday under 星期, and the 3rd under 日期."""
     if not cell.tokens:
         return
     first = cell.tokens[0]

@@ -8,6 +8,9 @@ The cells under the days and shifts hold either names or *marks*::
 On the right, 王芳 is the *owner* of the marks in her row. The *sides* of a row are its cells that
 are neither names nor marks, such as 11月2日. A table may repeat its columns, for example to put
 the two halves of a month next to each other. Each repetition is a *block*, and is read by itself.
+
+The result is *turns*: one name each, with its *slot*, the days and shifts (records.py). To *doubt*
+a turn is to put the unclear words into its ``remark``. The *key* is the sheet's legend for marks.
 """
 
 import re
@@ -294,7 +297,7 @@ class TableReader:
                     yield from [own] if is_days else self._apply_mark(own, cell)
 
     def _find_end_of_marks(self, column: int) -> int:
-        """Return the column of the next block's names, whose marks are not hers."""
+        """Return the next column of names, at which the marks of the name in ``column`` end."""
         others = (at for at in self._name_columns if at > column and not self._is_mark_column(at))
         after_marks = (at for at in others if any(map(self._is_mark_column, range(column, at))))
         return min(after_marks, default=_FAR)
@@ -360,7 +363,7 @@ def _is_narrower(shifts: Sequence[str], others: Sequence[str]) -> bool:
 
 
 def _find_nearest(column: int, others: Sequence[int], name_columns: set[int]) -> list[int]:
-    """Return the cells of a name's shift: those before her, or after her if none leads."""
+    """Pick a name's shift columns from ``others``: on its left, or right if shifts follow names."""
     if not others:
         return []
     first_name = min(name_columns)

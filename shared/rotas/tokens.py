@@ -25,16 +25,16 @@ OFF = "O"  # 请假
 INSTEAD = "R"  # 替
 ARROW = "A"  # 改为
 CHANGE = "C"  # 换班, 待定
-LEADER = "L"
-SIGNER = "G"
+LEADER = "L"  # a label such as 带班领导 (supervisor)
+SIGNER = "G"  # a label such as 制表人 (prepared by)
 HEADING = "H"  # 日期, 值班人员
-FILLER = "f"
+FILLER = "f"  # a word that adds nothing, such as 值班 (on duty)
 DIGITS = "p"  # a phone or another long number
 NUMBER = "n"
 PLACE = "v"
 WORD = "w"
 DAY_KINDS = DATE + WEEKDAY + WEEK + MONTH
-AXIS_KINDS = DAY_KINDS + SHIFT
+AXIS_KINDS = DAY_KINDS + SHIFT  # everything that says when
 REMARK_KINDS = OFF + INSTEAD + ARROW + CHANGE
 
 NEGATION = re.compile(r"[不没无未别勿停改迟退病除]|有事|可能|临时|半天|\b(?:not?|off|leave|sick)\b")
@@ -57,6 +57,7 @@ DITTO = re.compile(
 )
 """Words that stand for the people of another shift. They are read as a name until the end."""
 _APART = rf"(?:(?<![{HAN}])|(?<=[日号午天]))"  # before a word of one letter, as in 3日由王芳代班
+# The first pattern that matches wins. A key is a kind, or a name that ``_scan`` turns into one.
 _PATTERNS = {
     NAME: DITTO.pattern,
     DIGITS: r"(?:\+?86)?1[3-9]\d[ -]?[\d*]{4}[ -]?\d{4}(?!\d)|0\d{2,3}-\d{7,8}",
@@ -103,7 +104,7 @@ _PLACE = re.compile(
     r".+(?:[之微]家|[站岗点室门口村厅馆园校场屋堂区镇乡路街桥所院]|中心|妇联|街道|小学)|[东南西北前后]门"
 )
 _OFFICE = re.compile("(?:副|..+)(?:主席|主任|书记|队长|会计)")
-_NUMBER_ENDING = 3
+_NUMBER_ENDING = 3  # from this many digits on, a number is DIGITS, such as the end of a phone
 
 
 @dataclass(slots=True)
@@ -157,7 +158,7 @@ def _scan(text: str) -> Iterator[Token]:
         group = match.lastgroup or ""
         lone = _LONE_NAME.match(text, position) if group == "letter" else None
         if lone and is_full_name(lone[0]) and not re.search("[上下]午|[全白]天|晚上", lone[0]):
-            match = lone  # 李代玉 stands in for nobody
+            match = lone  # the 代 in the name 李代玉 does not mean "stands in for"
             yield Token(NAME, match[0])
         elif group in _READERS:
             kind, read = _READERS[group]

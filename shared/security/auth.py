@@ -1,4 +1,11 @@
-"""Roles, the caller's identity and permission checks."""
+"""Roles, the caller's identity and permission checks.
+
+A *grant* is a role in one subtree: a coordinator of "/county/town/" also *reaches*
+"/county/town/village/". A *power* is any permission to see or change another person's data, such as
+a role or leading a team, and its *holder* is the person who has it. A session *opens* powers if
+they may be used in it. After signing in by SMS code, for example, a coordinator's are closed.
+The *security baseline* is an optional set of stricter rules for staff sessions.
+"""
 
 from dataclasses import dataclass, field, replace
 from typing import Literal
@@ -156,7 +163,7 @@ class Identity:
     """The last recorded action in Unix seconds, if the session has an idle limit."""
     restriction: Restriction | None = None
     home_branch_id: str = field(default="", compare=False)
-    """The branch whose site a person without roles sees. It opens nothing."""
+    """The branch, such as a county, whose site a person without roles sees. It grants no access."""
 
     @property
     def opens_powers(self) -> bool:

@@ -1,4 +1,6 @@
-"""The decisions that may be taken alone. A case type is listed by its collection.
+"""The decisions that need a second person, but may be taken alone if the office has nobody else.
+
+A key of ``KINDS`` is stored as ``kind`` in the log. For a case type, it is the collection's name.
 
 Safeguards that protect a person at risk are deliberately missing: clearing a mandatory report,
 attesting one's own record check, deciding an objection to one's own nomination, and destroying a

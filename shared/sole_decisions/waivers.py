@@ -1,4 +1,10 @@
-"""Waive a two-person safeguard where nobody else could decide, and log the decision."""
+"""Waive a two-person safeguard where nobody else could decide, and log the decision.
+
+For example, a coordinator may not approve her own hours. The operation passes that error to
+``waive``, which raises it if a colleague could decide, and otherwise returns a ``Waiver``.
+``decide_alone`` then logs the request's ``alone_reason``. If the request has none, it raises the
+same error with an offer to give one.
+"""
 
 from collections.abc import Collection
 from datetime import timedelta
@@ -84,7 +90,8 @@ def waive(
     Otherwise raise ``refusal``. Colleagues count if they have ``role``, or had it within the
     waiting period. ``excluding`` names those who cannot decide either, such as the person whose
     hours these are; if the caller is among them, everybody counts. With ``up_to``, the id of an
-    organisation on the path, colleagues above that one do not count.
+    organisation on the path, colleagues above that one do not count. With ``counting_below``,
+    those in the organisations below ``path`` count too.
     """
     if by.key or not by.reaches("coordinator", path):
         raise refusal
@@ -103,7 +110,7 @@ def waive(
             is_listed |= decider.until is None
         elif decider.volunteer_id in ignored:
             continue
-        elif decider.until is None:
+        elif decider.until is None:  # a colleague who still has the role
             raise refusal
         else:
             ends.append(decider.until + WAITING_PERIOD)

@@ -55,6 +55,7 @@ class _Page:
         self._number = self._column = 0
         self._cell: int | None = None
         self._is_in_row = self._row_has_text = False
+        # By column, the last row that a merged cell covers. A new cell skips such columns.
         self._spanned_until = [0] * MAX_COLUMNS
 
     def read_tag(self, tag: str, attributes: str) -> None:

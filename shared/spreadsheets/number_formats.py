@@ -2,6 +2,8 @@
 
 A format adds what the number lacks: that it is a date, a month or a duration, its unit, or its
 leading zeros. Decoration such as colours, currency signs and thousands separators is left out.
+So 0.25 in the format 0% gives "25%", 7 in 000 gives "007", and 1.5 in [h]:mm gives "36:00".
+A format's *code* has *sections*, separated by ";", for positive, negative and zero values.
 """
 
 import operator
@@ -45,8 +47,8 @@ _MULTIPLIER = re.compile(r"^(?:[十百千万萬亿億]+|[kwm]$)", re.IGNORECASE)
 _CURRENCY = re.compile(r" ?[¥￥$](?!-)")  # [$-804] only names a locale
 _LABELS = ("岁", "周岁", "工时", "学时", "课时", "时")  # repeat the heading; never converted
 _EPOCH = datetime(1899, 12, 30)  # noqa: DTZ001  a workbook has no time zone
-_DAYS_TO_1904 = 1462
-_FALSE_LEAP_DAY = 60
+_DAYS_TO_1904 = 1462  # some workbooks count their days from 1904
+_FALSE_LEAP_DAY = 60  # Excel counts a 29 February 1900, so earlier days are off by one
 _LAST_DAY = 2_957_000
 
 Renderer = Callable[[float], str]
@@ -173,6 +175,7 @@ def _number_renderer(tokens: list[_Token]) -> Renderer:
 
 def _scale(body: list[_Token], after: list[_Token]) -> int:
     """Return the power of ten by which a format such as 0!.0,"万" shrinks the shown number."""
+    # Each trailing comma divides by 1,000, and each digit after a literal point by 10.
     commas = next((at for at, token in enumerate(after) if token.code != ","), len(after))
     points = [at for at, token in enumerate(body) if token == ("", ".")]
     decimals = sum(token.code in _DIGITS for token in body[points[0] :]) if points else 0

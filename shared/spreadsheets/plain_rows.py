@@ -14,6 +14,7 @@ _END = b"</sheetData>"
 _ROW_END = b"</row>"
 _CHUNK = 1 << 16
 _MAX_CHUNK = 1 << 18  # bounds the memory for matching
+# <c r="B2" s="1" t="s"><v>7</v></c> is cell B2, with style 1 and shared string 7.
 _CELL = (
     r'<c r="([A-Z]{1,3})([0-9]{1,7})"(?: s="([0-9]{1,9})")?(?: t="([sn])")?'
     r"(?:/>|><v>([-+.0-9Ee]{1,40})</v></c>)"

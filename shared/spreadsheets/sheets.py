@@ -73,7 +73,7 @@ class Sheet:
 
 
 def export_mark(sheet_name: str) -> str:
-    """Name the workbook property that marks a sheet of Move out, whose lines are all records."""
+    """Name the workbook property that marks a sheet as our own export, with only records in it."""
     return f"Kindhours export of {sheet_name}"
 
 

@@ -19,6 +19,7 @@ from shared.spreadsheets.worksheet import SharedStrings, SheetReader, WorkbookCo
 from shared.spreadsheets.xml_reader import Attributes, XmlReader, is_true, local_name
 
 _ROW_END = re.compile(rb"</row>")
+# In UTF-8, the common Chinese characters start with a byte from E4 to E9.
 _VALUE = re.compile(rb"<v>([-.\w]+)</v>|<t[^<>]{0,30}>[0-9A-Za-z\xe4-\xe9]")
 _STRING_WITHOUT_WORD = re.compile(rb"<si(?!><t[^<>]{0,30}>[0-9A-Za-z\xe4-\xe9])")
 
@@ -98,7 +99,7 @@ def _refuse_long_sheet(part: bytes, strings: bytes, max_rows: int) -> None:
     limit = max_lines(max_rows)
     if part.count(b"</row>") <= limit:
         return
-    maybe_blank = set()
+    maybe_blank = set()  # the indexes of shared strings that may hold no text
     number = 0
     start = 0
     for match in islice(_STRING_WITHOUT_WORD.finditer(strings), limit):

@@ -1,4 +1,9 @@
-"""Read the cells of one XLSX worksheet, and the strings that the worksheets share."""
+"""Read the cells of one XLSX worksheet, and the strings that the worksheets share.
+
+<c r="B2" s="1" t="s"><v>7</v></c> is cell B2 with style 1. Its type "s" makes the value an index
+into the shared strings; "n" or none is a number, "b" a boolean and "d" an ISO date. The element "f"
+is a formula, "si" a shared string, "t" a run of text, and "rPh" a phonetic guide, which is skipped.
+"""
 
 import re
 from typing import NamedTuple
@@ -29,6 +34,7 @@ class SharedStrings(XmlReader):
         self._is_phonetic = False
 
     def get(self, index: int) -> str:
+        # Each step parses another piece and yields None. True means that the list has ended.
         while index >= len(self._strings) and next(self._steps, True) is None:
             pass
         return self._strings[index]

@@ -142,7 +142,8 @@ def fill_sheet(
     for number, line in enumerate((columns, *rows)):
         for column, value in enumerate(line):
             cell = _cell_value(value)
-            write = sheet.write_string if isinstance(cell, str) else sheet.write  # "{=1}" too
+            # ``write`` would still turn a text such as "{=1}" into an array formula.
+            write = sheet.write_string if isinstance(cell, str) else sheet.write
             write(number, column, cell, bold if number == 0 else plain)
             widths[column] = min(widest, max(widths[column], display_width(str(cell)[:60]) + 2))
         if wraps:  # LibreOffice does not always fit rows to their text

@@ -32,6 +32,8 @@ def read_xls(data: bytes, make_error: ErrorFactory, max_rows: int) -> Iterator[S
     book = _run_decoder(data, make_error, max_rows, 0)
     usage = Usage(max_rows)
     yield from _to_sheets(book, usage)
+    # The first run stops early once its sheets exceed the row limit together. The rest is decoded
+    # only if the caller reads on.
     if usage.sheets < book["sheet_count"]:
         yield from _to_sheets(_run_decoder(data, make_error, max_rows, usage.sheets), usage)
 
@@ -99,5 +101,5 @@ def _run_decoder(
 
 
 def _has_stream(data: bytes, name: str) -> bool:
-    """Return whether the container's directory has the name. A cell's text is not terminated."""
+    """Check for a stream in the OLE container. Unlike a cell's text, its name ends with a NUL."""
     return f"{name}\0".encode("utf-16-le") in data

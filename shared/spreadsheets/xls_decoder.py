@@ -68,7 +68,7 @@ class _Collector:
         self._cells.append((row, column, value, style))
 
     def read_sheets(self, book: Any, first: int) -> list[DecodedSheet]:
-        """Read from a sheet on. A run from the start ends once the import may be too long."""
+        """Read the sheets from ``first`` on. From 0, stop once their lines add up to too many."""
         sheets = []
         lines = 0
         for index, name in enumerate(book.sheet_names()[first:], first):

@@ -4,6 +4,11 @@ archives         a ``Package`` per request; it outlives its files, as the record
 archive_parts    a ``Part`` per finished item, so that an interrupted build resumes
 archive_numbers  a ``FileNumber`` per organisation and record; never changed or deleted
 archive_files    the parts' files, as attachments
+
+A *package* holds an organisation's records of one year, for handing to an archive. It is laid out
+as a BagIt *bag*: files with manifests of their checksums. Each *item* in it has a permanent file
+number. A *series* is a category of records, *retention* is how long they are kept, and ``fonds`` is
+the archive's code for the organisation.
 """
 
 from collections.abc import Iterator, Sequence
@@ -214,7 +219,7 @@ class ArchiveStore:
         """Delete the files of expired and withdrawn packages, and those that a crash left."""
         if is_trusted(self.database, now):
             self._withdraw({"state": "ready", "expires_at": {"$lte": now}}, "expired")
-        for file_id in self._files.pending_since(now, 0):
+        for file_id in self._files.pending_since(now, 0):  # 0: no limit
             self._files.discard(file_id)
         self._delete_unused_parts()
 

@@ -27,7 +27,7 @@ _EVERYWHERE = (
 )
 _BY_SERVICE = {
     "hours": ("rules", "calendar"),
-    # A desk is made of its appointments and of its members' roles, which lie in ``people``.
+    # Membership of a rights desk depends on ``desk_members`` and on the roles in ``people``.
     "registers": ("desk_members", "people", "forms", "indicators", "venue_types", "case_releases"),
 }
 

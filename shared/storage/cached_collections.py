@@ -35,7 +35,7 @@ _READ_ONCE = frozenset({"people", "teams", "data_keys"})
 _MAX_AGE_SECONDS = 600.0
 # Longer lists of ids belong to bulk work, which does not read its records twice.
 _MAX_IDS = 500
-_MISSING = b""
+_MISSING = b""  # a record known not to exist; None means that it has not been read
 
 process_replies: dict[tuple[str, str], Replies] = {}
 """This process's replies, by service and collection."""

@@ -2,6 +2,11 @@
 
 Each service's leading worker compares the clock with the last trusted reading, and stores the
 result in one ``ClockRecord``: the document "clock" of the collection ``bus_seen``.
+
+A *jump* is a change of the time that the machine's uptime does not explain, as when the clock gains
+a year within a minute. It starts a *hold*, during which guarded jobs do not run. The hold ends when
+the clock is set right, or a person confirms the new time. Uptime cannot be compared across a
+reboot, so any time up to ``MAX_DOWNTIME`` after the last trusted one is then accepted.
 """
 
 import socket

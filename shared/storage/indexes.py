@@ -82,7 +82,7 @@ def _options(index: Mapping[str, Any]) -> Document:
 
 
 def _find_conflicts(present: Mapping[str, Document], new: Document, names: set[str]) -> list[str]:
-    """Return the differently named indexes that conflict with ``new``."""
+    """Return the differently named indexes that equal ``new``, apart from any expiry time."""
     return [
         name
         for name, index in present.items()

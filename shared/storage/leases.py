@@ -26,7 +26,7 @@ def acquire(database: Db, name: str, owner: str, seconds: float) -> bool:
             {"$set": {"owner": owner, "until": now + timedelta(seconds=seconds)}},
             upsert=True,
         )
-    except DuplicateKeyError:
+    except DuplicateKeyError:  # another owner's lease did not match, so the upsert tried to insert
         return False
     return True
 

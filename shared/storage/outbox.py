@@ -188,6 +188,7 @@ def clear(database: Db, collection: str, records: Sequence[PendingRecord]) -> No
 
 def first_id_at(moment: datetime) -> str:
     """Return the lower bound of the ids that were issued at or after ``moment``."""
+    # An ObjectId starts with its Unix time as eight hexadecimal digits.
     return f"{int(moment.timestamp()):08x}"
 
 

@@ -133,7 +133,10 @@ class Keyset:
         return {"$and": [query, later]} if query else later
 
     def ranges(self, position: Document) -> Iterator[Document]:
-        """Yield the filters for the rows that follow, nearest first. Each is one index range."""
+        """Yield the filters for the rows that follow, nearest first. Each is one index range.
+
+        Ascending by (at, _id), they are "the same at and a greater _id", then "a greater at".
+        """
         fields = list(self.fields)
         is_ascending = self.direction == ASCENDING
         while fields:
@@ -142,6 +145,7 @@ class Keyset:
             value = position[field]
             if value is not None or field not in self.nullable:
                 yield ties | {field: {"$gt" if is_ascending else "$lt": value}}
+            # Null sorts lowest, but $gt and $lt never cross between null and other values.
             if field in self.nullable and (value is None) == is_ascending:
                 yield ties | {field: {"$ne": None} if is_ascending else None}
 
@@ -194,7 +198,7 @@ def _decode_value(value: Any) -> Any:
             raise ValueError
         return moment
     if isinstance(value, str):
-        value.encode()
+        value.encode()  # raises for a lone surrogate
     elif isinstance(value, int) and abs(value) > _MAX_INTEGER:
         raise ValueError
     elif value is not None and not isinstance(value, int | float | bool):

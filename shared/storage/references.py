@@ -2,6 +2,10 @@
 
 Undoing an import keeps whatever is referred to. Each service lists its references in
 ``store/references.py``. Most follow from its inventory, so a new collection counts by default.
+The *inventory* declares which collections name a person or an organisation (inventory.py).
+
+For example, an imported volunteer who has since signed up is not removed, because the sign-up holds
+that volunteer's id. The *subject* of such a reference, the kind of record referred to, is "person".
 """
 
 from collections.abc import Collection, Iterator, Mapping, Sequence

@@ -144,6 +144,7 @@ def days_within(first: str, last: str) -> Document:
     days: Document = {"$gte": first, "$lte": last}
     if first.endswith("-01"):
         days["$gte"] = first.removesuffix("-01").removesuffix("-01")
+    # The year and month of ``last`` sort before it, so exclude those that it does not complete.
     if not last.endswith("-12-31"):
         year, month, day = map(int, last.split("-"))
         days["$nin"] = [last[:4], last[:7]] if day < monthrange(year, month)[1] else [last[:4]]

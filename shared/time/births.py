@@ -64,7 +64,8 @@ def age_of(person: Mapping[str, Any], day: date) -> AgeRange:
     """Return a volunteer's ages on a day, given her record or its replica.
 
     A stated age, or else a coordinator's statement that she is an adult, counts only while no birth
-    date is known. Rules that protect children from a visitor need that, and use ``age_range``.
+    date is known. Rules that protect children from a visitor need a birth date, so they call
+    ``age_range`` instead.
     """
     if (stated := person.get("stated_age")) and not person["birth_date"]:
         on = date.fromisoformat(stated["on"])

@@ -62,6 +62,8 @@ def allow(role: str, *, secret: bool = False, provisional: bool = False) -> Call
 def _authorise(role: str, provisional: bool, is_write: bool) -> None:
     identity = current()
     if not identity.has(role):
+        # The session may be what withholds the role, as after a sign-in without a password.
+        # Raise the error that says so. A provisional account gets RoleMissing instead.
         if identity.limited or not identity.provisional:
             identity.require_powers()
         raise RoleMissing(role=role)
@@ -81,7 +83,7 @@ def _read_alone_reason() -> None:
 
 
 def set_alone_reason(reason: object) -> None:
-    """Add the request's reason for deciding alone to the caller's identity."""
+    """Add the request's reason for deciding without a second person to the caller's identity."""
     if reason is not None and g.identity:
         g.identity = replace(g.identity, alone_reason=reason if isinstance(reason, str) else "")
 

@@ -81,6 +81,7 @@ class RequestMiddleware:
         rule = environ["werkzeug.request"].url_rule
         route = rule.rule if rule else "none"
         _histogram(route, method, status).observe(seconds)
+        # Nobody may learn who opened the page for confidential help requests.
         if self._logs_addresses and HELP_PATH.match(environ["PATH_INFO"]):
             return  # its time could be matched with the visitor's previous page in the request log
         milliseconds = round(seconds * 1000, 1)
@@ -90,7 +91,10 @@ class RequestMiddleware:
 
 
 def _is_live_work(environ: Environ) -> bool:
-    """Leave out reads, which an unattended page repeats, and an import's own commands."""
+    """Check for a user's action, for which bulk work such as an import should slow down.
+
+    Reads do not count, as an unattended page repeats them. Nor do an import's own commands.
+    """
     is_read = environ["REQUEST_METHOD"] in _READING_METHODS
     return not (is_read or environ["PATH_INFO"].startswith("/api/v1/imports/"))
 

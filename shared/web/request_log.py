@@ -1,6 +1,8 @@
 """The security baseline's request log: who used which route, when and from where.
 
 A line holds the route's pattern and never the URL, so no link, code or case id can reach it.
+The *security baseline* is an optional set of stricter rules; without it there is no such log.
+"/help" is the page for confidential help requests, whose visitors must leave no trace.
 """
 
 import re
@@ -89,7 +91,8 @@ class RequestLog:
 def _is_left_out(response: Response) -> bool:
     """Return whether a line could show who asked for help or reported an incident.
 
-    Static files could: the help page is the only one that would load them without a line before.
+    Static files are left out too: fetching them with no page logged before would reveal a visit
+    to the help page.
     """
     path = request.path
     if HELP_PATH.match(path) or _FILES_AND_PROBES.match(path):

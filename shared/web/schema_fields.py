@@ -38,7 +38,8 @@ def input_field(field: Field) -> SchemaField:
     """Build an input field that is either required or defaults to the blank value."""
     blank = list if field.blank == [] else field.blank  # a new list per request
     if field.kind == "choice" and blank == "":
-        blank = str  # a function is not documented as the default, which a client could not send
+        # ``str()`` gives "" too, but OpenAPI omits a callable default. A client may not send "".
+        blank = str
     options = _common_options(field) | (
         {"required": True} if field.required else {"load_default": blank}
     )
@@ -72,6 +73,7 @@ def _number(field: Field, options: dict[str, Any]) -> SchemaField:
 def _unit(field: Field) -> str:
     if field.kind == "minutes":
         return MINUTES
+    # A label may end with its unit in brackets: 金额（元）.
     in_label = re.search("[(（]([^()（）]+)[)）]$", field.zh)
     return field.unit or (in_label[1] if in_label else COUNT)
 

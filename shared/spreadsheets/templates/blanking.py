@@ -1,4 +1,9 @@
-"""Turn an uploaded template into a blank: a file without examples, and the layout of its table."""
+"""Turn an uploaded template into a blank: a file without examples, and the layout of its table.
+
+A *template* is a spreadsheet, such as another platform's upload form, that Kindhours is to fill.
+Its *body* is the rows to fill, and its *foot* the total, signatures and notes below them.
+*Examples* are body rows that already have content. They may name real people, so they are removed.
+"""
 
 import csv
 import re
@@ -76,6 +81,7 @@ def make_blank(name: str, data: bytes, vocabulary: Vocabulary, hints: Hints) -> 
             blank = _blank_workbook(name, Book(data), vocabulary, hints)
         else:
             blank = _blank_csv(CsvFile(data), vocabulary, hints)
+        # Fill two rows and discard the result, so that a file that cannot be filled fails now.
         trial = {column["position"]: "0" for column in blank.layout["columns"]}
         fill(blank.extension, blank.content, blank.layout, [trial, trial], trial)
     except (LookupError, ValueError, ExpatError, BadZipFile, csv.Error) as error:

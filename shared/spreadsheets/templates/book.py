@@ -1,4 +1,8 @@
-"""An XLSX workbook that is opened for editing. Parts that nobody asks for are copied unread."""
+"""An XLSX workbook that is opened for editing. Parts that nobody asks for are copied unread.
+
+An XLSX file is a ZIP archive whose files are called *parts*. In a worksheet's XML, a cell reads
+<c r="B2" s="1"><f>A2*2</f><v>6</v></c>: its reference, style, formula and value.
+"""
 
 import io
 import posixpath
@@ -65,6 +69,7 @@ class Worksheet:
         self._data.children = []
         for number, row in sorted(self.rows.items()):
             row.attributes.pop("spans", None)
+            # The empty "r" only makes that attribute come first.
             row.attributes = {"r": "", **row.attributes} | {"r": str(number)}
             row.children = []
             for position, cell in sorted(self.cells[number].items()):

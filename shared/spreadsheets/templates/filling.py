@@ -1,4 +1,9 @@
-"""Write rows into a copy of a blank."""
+"""Write rows into a copy of a blank.
+
+A *blank* is an uploaded spreadsheet template without its example rows (blanking.py). The rows go
+into its *body*, and its *foot*, the total and notes below, moves down if they need more room.
+In a cell's XML, "s" is the style ("0" by default), "f" the formula and "v" the value.
+"""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -17,6 +22,7 @@ Row = Mapping[int, Value]
 """Values by column position. A column that is left out keeps its formula."""
 
 _SUM = re.compile(r"SUM\(([$A-Z\d]+:[$A-Z\d]+)\)")
+# The elements that must precede calcPr in workbook.xml.
 _BEFORE_CALCULATION = ("sheets", "functionGroups", "externalReferences", "definedNames")
 
 
@@ -68,7 +74,8 @@ def _extend_body(sheet: Worksheet, growth: Growth) -> None:
     formulas: dict[int, tuple[int, str]] = {}
     for number, position, formula in sheet.formulas():
         if number in body and position in growth.columns:
-            formulas[position] = (number, formula.text)  # the last: a first may begin a series
+            # Keep each column's last formula. The first may differ, as in a running total.
+            formulas[position] = (number, formula.text)
     model = sheet.row(growth.first_row).attributes
     styles = {position: _style_of(sheet, growth.first_row, position) for position in growth.columns}
     for number in range(growth.first_row, growth.last_row + 1):

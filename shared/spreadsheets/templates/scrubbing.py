@@ -1,4 +1,10 @@
-"""Remove example rows from a workbook, with every trace that its other parts keep of them."""
+"""Remove example rows from a workbook, with every trace that its other parts keep of them.
+
+The rows to fill (the *body*) of an uploaded template may still name real people. Emptying their
+cells is not enough: other files of the XLSX archive (*parts*) keep shared strings, comments and a
+thumbnail. In the XML, "c" is a cell, "f" its formula, "v" its value, "si" a shared string, "is" an
+inline one and "t" a run of text. A cell with t="s" holds the index of a shared string.
+"""
 
 import re
 
@@ -103,6 +109,7 @@ def remove_traces(book: Book) -> None:
 
 
 def _keep_strings(strings: Node, values: list[Node]) -> None:
+    """Keep only the shared strings that ``values`` refer to, and renumber those references."""
     items = [node for node in strings.children if node.name == "si"]
     indexes = {old: new for new, old in enumerate(sorted({int(value.text) for value in values}))}
     strings.children = [items[old] for old in indexes]

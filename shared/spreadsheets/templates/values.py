@@ -1,4 +1,8 @@
-"""Write values into a workbook's cells, in the type that each cell's format expects."""
+"""Write values into a workbook's cells, in the type that each cell's format expects.
+
+A date becomes Excel's day number in a cell with a date format, and text in any other. A number
+becomes text in a cell with a date, time or Text format.
+"""
 
 import re
 from datetime import date, datetime, time, timedelta
@@ -12,11 +16,12 @@ from shared.spreadsheets.templates.book import WORKBOOK, Book, clear_cell
 from shared.spreadsheets.templates.xml_tree import Node
 from shared.spreadsheets.xml_reader import is_true
 
-_TEXT_FORMAT = 49
+_TEXT_FORMAT = 49  # Excel's built-in format Text, whose code is "@"
 _MAX_CELL_LENGTH = 32_767
 _EPOCH = datetime(1899, 12, 30)  # noqa: DTZ001  a workbook has no time zone
 _DAYS_TO_1904 = 1462
 _LITERAL = re.compile(r'"[^"]*"|\\.|\[(?![hms]+\])[^\]]*\]|general|g/通用格式', re.I)
+# Excel reads _x0041_ as "A", so such an underscore is itself escaped, as _x005F_.
 _ESCAPE = re.compile(r"_(?=x[0-9A-Fa-f]{4}_)")
 
 
@@ -87,6 +92,7 @@ class CellWriter:
         else:
             return None
         days = (moment - _EPOCH) / timedelta(days=1) - _DAYS_TO_1904 * self._is_1904
+        # Up to day 60, Excel's numbers are off by one, as it counts a 29 February 1900.
         return repr(days).removesuffix(".0") if (has_date or has_time) and days > 60 else None
 
     def _write_text(self, cell: Node, text: str) -> None:

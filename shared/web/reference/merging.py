@@ -97,7 +97,7 @@ def _clashing_schemas(documents: Mapping[str, JsonDict]) -> set[str]:
 
 
 def _rename_schemas(document: JsonDict, names: Mapping[str, str]) -> JsonDict:
-    """Return a copy of the document."""
+    """Return a copy of the document with these schemas, and the references to them, renamed."""
     text = _SCHEMA_REFERENCE.sub(lambda found: names.get(found[0], found[0]), json.dumps(document))
     copy: JsonDict = json.loads(text)
     schemas = copy["components"]["schemas"]

@@ -11,7 +11,7 @@ class Tag(NamedTuple):
     name: str
     description: str
     paths: str
-    """A pattern for the start of its paths, in which each parameter is written ``*``."""
+    """A regex for the start of its paths. A parameter is reduced to ``*``, which ``.`` matches."""
 
 
 # In the reference's order. The longest match wins, and other paths get their first segment.
