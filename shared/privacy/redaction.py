@@ -141,6 +141,8 @@ class Redactor:
         """Return a copy of an event, still valid and with its id, without the person's details."""
         if not self._may_edit(event):
             return event
+        if isinstance(event, list):  # the broker can dead-letter a whole batch
+            return [self.redact_event(item) for item in event]
         if not isinstance(event, dict) or not isinstance(event.get("data"), dict):
             return self.redact(event)  # a dead letter can have any shape
         data = event["data"]

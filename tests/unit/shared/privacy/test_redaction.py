@@ -47,3 +47,12 @@ def test_a_walk_in_event_is_redacted_only_if_it_is_about_the_erased_volunteer():
     erased = REDACTOR.redact_event(make_person_entered_event("v1"))["data"]
     assert erased == {"volunteer_id": "v1", "name": "已注销志愿者", "phone": None}
     assert REDACTOR.redact_event(make_person_entered_event("v2")) == make_person_entered_event("v2")
+
+
+def test_a_dead_letter_with_a_whole_batch_is_redacted_event_by_event():
+    def entered(volunteer_id, name):
+        data = {"volunteer_id": volunteer_id, "name": name, "phone": None}
+        return {"type": "activities.person_entered", "data": data}
+
+    batch = REDACTOR.redact_event([entered("v1", "王兰"), entered("v2", "李梅")])
+    assert batch == [entered("v1", "已注销志愿者"), entered("v2", "李梅")]
