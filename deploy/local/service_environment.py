@@ -45,7 +45,7 @@ class ServiceEnvironments:
         """Return the variables for a service's web and worker processes."""
         own = {name: self.keys[name] for name in OWN_SECRETS.get(service, ()) if name in self.keys}
         return {
-            **_inherited_settings(),
+            **_inherited_settings(service),
             "PYTHONUNBUFFERED": "1",
             **LOW_MEMORY_ENV,
             "MONGO_URI": self.mongo_uris[service],
@@ -70,10 +70,13 @@ def web_concurrency(service: str) -> dict[str, str]:
     return {"WEB_WORKERS": str(workers), "WEB_THREADS": str(threads)}
 
 
-def _inherited_settings() -> dict[str, str]:
+def _inherited_settings(service: str) -> dict[str, str]:
     """Return the settings from .env.example that are set in the caller's environment."""
     lines = ENV_EXAMPLE.read_text().splitlines()
     names = {line.lstrip("# ").split("=", 1)[0] for line in lines if "=" in line}
     names |= {name.lower() for name in names if name.endswith("_PROXY")}
     names -= {"MONGO_URI", "AMQP_URI", *OPERATOR_SECRETS}
+    for owner, secrets in OWN_SECRETS.items():
+        if owner != service:
+            names -= set(secrets)
     return {name: os.environ[name] for name in names if name in os.environ}
