@@ -49,9 +49,10 @@ def roster_choices(
     )
     chosen = next((activity for activity in activities if activity["_id"] == activity_id), None)
     if activity_id and chosen is None:
-        chosen = store.activities.get(activity_id)
-        in_scope = chosen and identity.reaches("organiser", chosen["organisation_path"])
-        activities = [chosen, *activities] if chosen and in_scope else activities
+        requested = store.activities.get(activity_id)
+        if requested and identity.reaches("organiser", requested["organisation_path"]):
+            chosen = requested
+            activities = [requested, *activities]
     return Choices(
         organisations=store.copies.organisations_within(paths, MAX_CHOICES),
         teams=store.copies.teams_within(paths, identity.holder_id, MAX_CHOICES),

@@ -260,3 +260,15 @@ def test_access_log_names_the_activity_and_filters_for_full_phones(
     assert [cell.text for cell in log.html.select("tbody th")] == [full_activity["title"]] * 2
     assert len(log.click(href="only_unmasked").html.select("tbody th")) == 1
     assert not service.store.activities.find_titles([shift_id_of(full_activity)], [PATHS[OTHER]])
+
+
+def test_the_filter_offers_no_shift_of_another_organisations_activity(
+    service: ActivitiesService,
+) -> None:
+    activity = service.publish_activity(
+        shifts=[shift_fields(service), shift_fields(service, hours=99)]
+    )
+    path = f"/office/rosters?activity_id={activity['activity_id']}"
+    assert shift_id_of(activity) in browser_for(service, ORGANISER, COORDINATOR).get(path).text
+    outsider = browser_for(service, "e" * 24, [("organiser", PATHS[OTHER])])
+    assert shift_id_of(activity) not in outsider.get(path, status="*").text
