@@ -6,7 +6,10 @@ from typing import cast
 
 from pymongo.client_session import ClientSession
 
-from services.activities.sign_ups.domain.intervals import origins_after_reopening
+from services.activities.sign_ups.domain.intervals import (
+    list_valid_intervals,
+    origins_after_reopening,
+)
 from services.activities.sign_ups.domain.records import Interval, OpenCheckIn, SignUp
 from services.activities.sign_ups.store.changes import (
     Change,
@@ -57,7 +60,7 @@ class OnSite:
 
     def _count(self, shift_id: str) -> dict[str, int]:
         checked_in = {"$cond": [{"$eq": [{"$type": "$open"}, "object"]}, 1, 0]}
-        attended = {"$cond": [{"$gt": [{"$size": "$intervals"}, 0]}, 1, 0]}
+        attended = {"$cond": [{"$in": [False, "$intervals.void"]}, 1, 0]}
         pipeline: list[Document] = [
             {"$match": {"shift_id": shift_id, "status": {"$in": list(_EXPECTED_STATUSES)}}},
             {"$project": {"there": checked_in, "came": attended}},
@@ -118,7 +121,8 @@ class OnSite:
         self, row: SignUp, day: str | None, now: datetime, session: ClientSession | None = None
     ) -> bool:
         """Undo the open check-in, counted on ``day`` if at all. Return False on a conflict."""
-        first = min((interval["check_in_at"] for interval in row["intervals"]), default=None)
+        remaining = list_valid_intervals(row)
+        first = min((interval["check_in_at"] for interval in remaining), default=None)
         pairs = dict(row.get("pairs", {}))
         if day:
             pairs[day] = pairs.get(day, 0) - 1

@@ -56,6 +56,17 @@ def test_organiser_can_undo_a_check_in_and_a_check_out(service: ActivitiesServic
     assert scenario.row(1)["open"] is None
 
 
+def test_undoing_both_taps_leaves_no_arrival(service: ActivitiesService) -> None:
+    scenario = ShiftScenario(service, people=1)
+    page = staff_browser(service).get(onsite_path(scenario))
+    for label in ("签到", "签退", "撤销", "撤销"):
+        page = tap(page, scenario.sign_up_ids[0], label).follow()
+    assert scenario.row()["open"] is None
+    assert scenario.row().get("first_in_at") is None
+    scenario.advance(minutes=1)
+    assert service.store.on_site.counts(scenario.row()["shift_id"])["left"] == 0
+
+
 def test_undo_is_limited_to_the_organisers_own_recent_taps(service: ActivitiesService) -> None:
     scenario = ShiftScenario(service, people=2)
     scenario.check_in(scenario.people[0])
