@@ -175,7 +175,7 @@ def _confirm_or_send(
 
 def _render_form(kind: str, title: str, form: Form, context: Context) -> Response:
     volunteer_id = current().volunteer_id
-    wallet = read_wallet(volunteer_id, context.clock().date(), store=context.store)
+    wallet = read_wallet(volunteer_id, context.today, store=context.store)
     person = context.store.copies.person(volunteer_id) or {}
     organisation = context.store.copies.organisation(person.get("organisation_id", "")) or {}
     return show(

@@ -39,7 +39,9 @@ def format_approximate(value: float, unit: str, language: str) -> str:
     if unit == "元":
         money = " yuan" if language == "en" else "元"
     if value >= above * _NEARLY:
-        return (f"nearly {above:,}" if language == "en" else f"近{_format_round(above)}") + money
+        if language == "en":
+            return f"nearly {above:,}{money}"
+        return f"近万{money}" if above == _WAN else f"近{_format_round(above)}{money}"
     # Keep two significant digits if the first is 1, or from 1,000 to 99,999. Otherwise keep one.
     finer = value < 2 * size or _WAN > value >= 1_000 or _WAN <= value < 10 * _WAN
     step = size // 10 if finer else size
@@ -58,7 +60,5 @@ def _format_decimal(value: float, group: str = "") -> str:
 
 
 def _format_round(value: float) -> str:
-    """Format a round number in Chinese: 万, 3000, 20万, 1.2万."""
-    if value == _WAN:
-        return "万"
-    return f"{_format_decimal(value / _WAN)}万" if value > _WAN else _format_decimal(value)
+    """Format a round number in Chinese: 3000, 1万, 1.2万, 20万."""
+    return f"{_format_decimal(value / _WAN)}万" if value >= _WAN else _format_decimal(value)
