@@ -6,7 +6,6 @@ from services.hours.certificates.domain.period import DateRange
 from services.hours.person_totals.domain.periods import period_key
 from services.hours.person_totals.domain.places import Village
 from services.hours.person_totals.domain.table import Group, Scope, Team, tenths_of_hours
-from shared.pages.example_texts import translate_lines
 from shared.pages.words import full_date, t
 
 _FEDERATION = re.compile(r"(?<=..)(妇女联合会|妇联)$")
@@ -49,12 +48,7 @@ def village_label(village: Village | None) -> str:
     """Name the place, not its office: 东河村 for 东河村妇联."""
     if village is None:
         return t("其他单位", "Elsewhere")
-    return " ".join(map(_shorten_name, village.names))
-
-
-def _shorten_name(name: str) -> str:
-    """Drop the suffix, unless the page is to translate the example's whole name."""
-    return _FEDERATION.sub("", name) if translate_lines(name) == name else name
+    return " ".join(t(_FEDERATION.sub("", name), name) for name in village.names)
 
 
 def group_label(group: Group) -> str:

@@ -38,8 +38,8 @@ def test_hours_hosted_by_the_town_are_grouped_by_the_volunteers_own_villages(tow
         ("外镇人", 1, 148, 148),
     ]
     assert pick(table["groups"], "name", "minutes") == [
-        ("东河村", 296),
-        ("西山村", 148),
+        ("东河村妇联", 296),
+        ("西山村妇联", 148),
         ("Elsewhere", 148),
     ]
     paper = town.open("/paper", "period=2026-05").html
