@@ -140,10 +140,10 @@ class Identity:
     grants: tuple[Grant, ...] = ()
     language: str = "zh"
     provisional: bool = False
-    """The password was set with an issued code and is unconfirmed: no roles, limited commands."""
+    """Staff helped to set the password or phone, as yet unconfirmed: no roles, few commands."""
     session_id: str = field(default="", compare=False)
     since: int = field(default=0, compare=False)
-    """When the grants were read, in Unix seconds."""
+    """The token's issue time in Unix seconds. A revocation with a later time applies to it."""
     name: str = field(default="", compare=False, repr=False)
     """Display name for the page header. Empty in tokens of earlier releases."""
     child_ids: tuple[str, ...] = field(default=(), compare=False, repr=False)

@@ -7,7 +7,7 @@ Its route must be ``@allow(…, secret=True)``, so that no response is stored fo
 
 There are two ways to a ticket:
 
-- An administrator gives a reason, as on Move out. This is logged for each person.
+- An administrator gives a reason, as on the page "Move out". That is logged for each person.
 - A volunteer types her own number, and gets a ticket only if it is the one on record. No session
   is ever told the number, because its ending is evidence at sign-in.
 
@@ -20,7 +20,7 @@ carry            any text that ``next`` needs
 back             the page to return to
 reason           optional, as is ``identity_number``: the volunteers service asks for what it lacks
 
-The answer lists who has no ID number, and its button posts ``identity_ticket`` and ``carry`` to
+The response lists who has no ID number, and its button posts ``identity_ticket`` and ``carry`` to
 ``next``. A program gets the ticket from ``POST /api/v1/volunteers/identity-tickets``.
 """
 

@@ -3,6 +3,30 @@
 They are EdDSA (Ed25519) JSON web tokens (RFC 7519, RFC 8037). Verification is cached per process.
 Several concatenated PEM public keys can be valid at once, so keys can be rotated without signing
 anyone out (docs/operate/daily.md).
+
+Every token has ``iss``, ``exp``, ``iat`` (read back as ``Identity.since``), ``sub`` (the
+volunteer's id), ``num`` (the volunteer number), ``lang`` and ``grants`` (pairs of a role and the
+organisation subtree in which it applies). The other claims are left out when false, zero or empty,
+and as noted. *Powers* are permissions to see or change other people's data.
+
+provisional  Staff issued the code that set the password, or entered the phone number used to sign
+             in, and no second person has confirmed the owner: no powers, only some commands.
+limited      Signed in without a password, as by SMS code: no powers, no changes to the account.
+proof        The evidence of identity, "phone" or "staff". Left out for "password", the only proof
+             that allows powers.
+gen          The account's *generation*, a number that is raised to revoke its long-lived links and
+             codes (generations.py).
+sid          The session's id.
+children     The ids of the children linked to this guardian.
+name         The name for the page header.
+branch       The part of the organisation tree, such as a county, whose site the person sees. It
+             grants no access. Left out if there are grants, since their paths then decide.
+baseline     Present only under the *security baseline*, an optional set of stricter rules for staff
+             sessions. It lists three values:
+             rank         "volunteer", "staff" or "administrator", which selects the rules;
+             active_at    the last recorded action in Unix seconds, or 0 without an idle limit;
+             restriction  "second_factor" if powers are withheld until one is set up, or None.
+                          The other restriction, "network", is decided for each request.
 """
 
 import hashlib
@@ -47,7 +71,8 @@ class NotSignedIn(Refusal):
 def sign(identity: Identity, private_key: str, *, at: datetime, minutes: int) -> str:
     """Issue a token for ``identity``, valid for ``minutes`` from ``at``.
 
-    Its issue time is at least ``identity.since``, so a revocation at that moment does not cover it.
+    The caller sets ``identity.since`` to the account's revocation time: tokens issued before it
+    are refused. The issue time is raised to it if need be, so that the new token is accepted.
     """
     claims: dict[str, Any] = {
         "iss": ISSUER,
@@ -96,6 +121,9 @@ def verify(token: str, public_keys: str, at: datetime) -> Identity:
         identity, expires = _decode_token(token, public_keys)
     except (jwt.InvalidTokenError, LookupError, TypeError, ValueError, zlib.error):
         raise NotSignedIn from None
+    # A token signed while the clock ran far ahead would stay valid long after the clock is reset.
+    # ``< expires`` exempts one whose issue time alone is ahead, because ``sign`` raised it to a
+    # revocation time in the future. Refusing that would lock the account out until near that time.
     is_from_fast_clock = (at + _MAX_AHEAD).timestamp() < identity.since < expires
     if at.timestamp() >= expires or is_from_fast_clock:
         raise NotSignedIn
@@ -143,6 +171,7 @@ def _claims(token: str, public_keys: str) -> dict[str, Any]:
         verified.add(digest)
     # PyJWT's decoding would cost as much again as the signature.
     claims: dict[str, Any] = orjson.loads(base64url_decode(payload))
+    # The tickets of identity_tickets.py have an audience ("aud"), and are no access tokens.
     is_ours = claims["iss"] == ISSUER and not claims.get("aud") and isinstance(claims["sub"], str)
     if not is_ours or ("nbf" in claims and int(claims["nbf"]) > time.time()):
         raise NotSignedIn

@@ -20,7 +20,7 @@ FINISH_PATH = "/sign-in/wechat/finish"
 
 class Ticket(NamedTuple):
     state: str
-    open_id: str
+    open_id: str  # WeChat's id for the user, within the office's WeChat service account
 
 
 def state_of(browser_secret: str) -> str:

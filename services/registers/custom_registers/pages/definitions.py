@@ -1,5 +1,9 @@
 """The pages that define a register, change it and show who has read it.
 
+A custom *register* (台账) is a table whose columns an office defines, such as a list of loans. A
+*retired* one can be read, but takes no new rows. A *hidden* column keeps its values until it is
+deleted. ``form.first`` holds a form's initial values, and ``form.sent`` says that it was submitted.
+
 In the form, each column has a *slot*: its key if it is stored ("columns.c2.name"), or a number if
 it is new ("columns.5.name"). The schema takes a list without gaps, so saving renames slots to
 positions, and renames the errors back. ``held`` is an uploaded spreadsheet from which the
@@ -128,7 +132,7 @@ def _hold_upload(organisation_id: str, context: Context) -> HeldFile:
 
 
 def _open_upload(upload: Form, context: Context) -> HeldFile | None:
-    """Return the file that the address names. If it is gone, the upload form says so."""
+    """Return the file that the URL names. If it is gone, the upload form says so."""
     if upload.sent or not (upload_id := request.args.get("upload")):
         return None
     try:
@@ -228,6 +232,7 @@ def _save(form: Form, schema: Schema, write: Callable[[JsonDict], Record]) -> bo
 def _show_form(
     form: Form, register: Register | None, held: HeldFile | None = None, **variables: Any
 ) -> Response:
+    """Render the stored columns, and then slots for new ones up to ``MAX_COLUMNS`` in all."""
     columns = register["columns"] if register else []
     filled = _filled_slots(form)
     hidden = [column for column in columns if column["is_hidden"]]

@@ -1,4 +1,9 @@
-"""The columns of the table that previews a register while it is being defined."""
+"""The columns of the table that previews a register while it is being defined.
+
+A custom *register* is a table whose columns an office defines. ``held`` is the uploaded spreadsheet
+from which they were suggested, if any, and a column's ``source`` identifies its column in that
+file. ``form.first`` holds the form's initial values.
+"""
 
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -17,7 +22,7 @@ class PreviewColumn(NamedTuple):
 
 
 def preview_columns(form: Form, slots: Sequence[str], held: HeldFile | None) -> list[PreviewColumn]:
-    """Describe each slot, with the first values of her spreadsheet. Unused slots are hidden."""
+    """Describe each slot, with the first values of the spreadsheet. Unused slots are hidden."""
     samples = {item.source: item.samples for item in held.suggestion.columns} if held else {}
     # An EditForm would treat each field that is read through it as one that the page shows.
     values = form.submitted if form.sent else form.first

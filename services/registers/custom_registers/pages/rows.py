@@ -1,4 +1,20 @@
-"""The case pages and import pages of the register that a URL names."""
+"""The pages that list, enter, change, export and import the rows of a custom register.
+
+A *custom register* (台账) is a table whose columns an office defines for itself and the offices
+below it. Each row is a *case*, a record with a form and a workflow, so these pages extend the
+generic ``CasePages``. In a "stock" register, such as one of clubs, a row counts every year until it
+ends. In any other, such as one of donations, it counts only in the period of its date.
+
+A row has four transitions, none of which deletes it:
+
+end     Stop counting a stock row from a given day, as when a club closes. Its past still counts.
+void    Stop counting the row in any period, as when it was entered by mistake.
+reopen  Undo either of those.
+erase   Delete chosen values and files for good, with their history. Totals do not change.
+
+``copies`` is this service's replica of organisations and people. A *path* is an organisation's
+place in the tree, and stands for its whole subtree. ``current()`` is the signed-in caller.
+"""
 
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
@@ -44,8 +60,8 @@ from shared.pages import Bilingual, Form, Pages, t, words
 from shared.pages.form_data import load_query
 from shared.web import allow, current
 
-_YEARS = 8
-_LINE_LENGTH = 60
+_YEARS = 8  # offered in the list's filter
+_LINE_LENGTH = 60  # a longer text is edited in a box of several lines
 
 
 class _RowForms(CaseForms):
@@ -73,15 +89,19 @@ class RowPages(CasePages):
 
     @cached_property
     def _selection(self) -> Selection:
+        """The list's filters in the URL: an organisation, a period and a search text (``word``)."""
         return Selection(**load_query(CustomRowSelection()))
 
     @cached_property
     def _entry_paths(self) -> list[str]:
+        """The subtrees for which the caller may enter rows. Empty if the caller may only read."""
         return entry_paths(self._register, current(), role_for(self._register), self._rows.context)
 
     def load_page(self, **options: Any) -> CasePage:
         where = self._rows.filter_for(self._selection, current())
         log_read(self._register, "list", current(), self._rows.context)
+        # Turn off the generic organisation filter. ``where`` already selects the subtree, as it
+        # was in the period's year, which is also how the totals count it.
         return self.cases.page(**options | {"organisation_id": None, "where": where})
 
     def list_context(self, page: CasePage) -> JsonDict:
@@ -101,10 +121,13 @@ class RowPages(CasePages):
             "selection": Form(chosen),
             "query": urlencode({name: value for name, value in chosen.items() if value}),
             "periods": [("_".join(period), label) for period, label in periods.items()],
+            # Totals ignore the search text, so they would not match the rows that it finds.
             "totals": [] if selection.word else self._totals(),
             "can_enter": can_enter,
             "can_import": can_enter and by.has("coordinator"),
             "is_owner": by.reaches("coordinator", self._copies.path_of(register)),
+            # ``is_unused`` shows "no rows yet" and hides the filters. The base class knows nothing
+            # of the period or search text, and could take no matches for an empty register.
             **({"is_filtered": True, "is_unused": False} if any(selection) else {}),
         }
 
@@ -136,6 +159,7 @@ class RowPages(CasePages):
         return {"extra_rows": rows, **untitled}
 
     def rare_transitions(self, case: CaseView) -> Collection[str]:
+        """Name the transitions that are never the page's primary action."""
         return ("end", "erase")
 
     def initial_values(self) -> JsonDict:
@@ -150,8 +174,11 @@ class RowPages(CasePages):
     def _as_control(self, field: CaseField, form: Form) -> CaseField:
         """Choose a column's control. A list includes the stored value, even if since removed."""
         column = next((row for row in self._register["columns"] if row["key"] == field.name), None)
-        stored = form.first.get(field.name) or ""
+        stored = form.first.get(field.name) or ""  # ``first`` holds the form's initial values
         if field.kind == "organisation":
+            # A column may name any organisation under the office that defined the register, or
+            # under its successor after a merger. The built-in field for the row's owner is no
+            # column, and offers only those for which the caller may enter rows.
             paths = [self._copies.successor_path(self._register)] if column else []
             names = dict([*self._copies.choices(self._entry_paths), *self._copies.choices(paths)])
             if stored and stored not in names:
@@ -185,6 +212,7 @@ def pages(context: Context) -> Pages:
         def view(custom_register_id: str, **path: str) -> Response:
             return page(RowPages(open_rows(custom_register_id, context)), *path.values())
 
+        # ``secret`` keeps the response and the body's fingerprint out of the idempotency store.
         routes.add_url_rule(rule, name, allow("organiser", secret=True)(view), methods=methods)
 
     row = "/<string:custom_row_id>"

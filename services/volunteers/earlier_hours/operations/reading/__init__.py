@@ -14,4 +14,8 @@ The modules share these terms:
 - A *balance* is hours brought forward from before the table, or what is left in a time bank.
 - A *question* must be answered before the table is read. A *proposal* is a guess that is already
   applied and awaits confirmation. An *offer* is a checkbox, and applies once it is accepted.
+- An offer is a ``Tick``. ``is_on`` is its guessed answer, and ``is_open`` preselects no answer.
+- ``layout.covered`` holds the columns and fields for which nothing more is to be proposed.
+- ``layout.is_on_page`` marks an import through the web page, where the user confirms every guess.
+- ``layout.findings`` is the table's plan, and ``layout.problem`` says why it is not imported.
 """

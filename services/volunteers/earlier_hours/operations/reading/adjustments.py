@@ -1,4 +1,9 @@
-"""Show the unused columns that may change a row's hours, and offer to deduct or add them."""
+"""Show the unused columns that may change a row's hours, and offer to deduct or add them.
+
+An *offer* (``Tick``) is a checkbox in the review of an imported table. ``on`` and ``off`` are the
+effects of accepting and declining it. These offers start declined (``is_on=False``). If the heading
+itself says to add or deduct, no answer is preselected (``is_open``), so the user must decide.
+"""
 
 import re
 from collections.abc import Iterator

@@ -3,6 +3,11 @@
 An *amount* is a number of minutes with a period and an activity. Under 2019年3月 | 2019年4月 | 合计
 (total), the row 2 | 3 | 5 gives 120 minutes in 2019-03 and 180 in 2019-04. The total is only
 checked. A row whose ``findings`` is None has no plan, because a mapping file names its columns.
+
+``row.values`` holds the parsed cells by field, and ``row.parts`` those of fields with several
+columns, such as the months above (a *grid*). ``row.share`` is the person's position among the names
+in the row, and their number. An amount with ``is_balance`` is brought forward from before the
+table. A *time bank* also lists spending; bank_model.py defines the flags of its ``Bank``.
 """
 
 from collections import defaultdict
@@ -173,7 +178,7 @@ def _add_earlier_service(served: list[Amount], figures: Figures, bank: Bank) -> 
         earlier = figures.served_total - _sum(served)
         brought = Amount("served_total", "", earlier, "此前累计", is_balance=True)
     elif bank.has_own_deposits or (bank.points_per_hour and bank.has_service_columns):
-        return served  # the opening balance is in the wallet's measure
+        return served  # the opening balance counts deposits or points, and not hours served
     return [brought, *served] if brought.minutes > 0 else served
 
 

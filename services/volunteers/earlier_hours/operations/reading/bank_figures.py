@@ -17,14 +17,14 @@ class Figures(NamedTuple):
     """Minutes. None stands for a cell that is empty, or that the table does not have."""
 
     served: int = 0
-    cancelled: int = 0
-    received: int = 0
+    cancelled: int = 0  # earlier service that the row takes back
+    received: int = 0  # raises the balance, but not the hours served
     spent: int = 0
     opening: int | None = None
-    served_total: int | None = None
+    served_total: int | None = None  # cumulative, as is ``spent_total``
     spent_total: int | None = None
     balance: int | None = None
-    is_unknown: bool = False
+    is_unknown: bool = False  # the row could be a deposit or spending
 
 
 def find_unreadable(row: ParsedRow) -> str | None:
@@ -33,6 +33,7 @@ def find_unreadable(row: ParsedRow) -> str | None:
 
 
 def read_figures(row: ParsedRow, bank: Bank) -> Figures:
+    """Read a row. A total row gives nothing, nor do points without a rate (not ``is_carried``)."""
     entry_type = bank.entry_types.get(row.number, EntryType.SERVED)
     if entry_type is EntryType.TOTAL or not bank.is_carried:
         return Figures()

@@ -36,12 +36,12 @@ class Bank:
     entry_types: dict[int, EntryType] = field(default_factory=dict)
     """By row number. A row without one is service."""
     is_carried: bool = True
-    """False for points that are left out, beside hours that are imported."""
+    """True if its balances go into wallets. False for points that have no rate in hours."""
     points_per_hour: Decimal | None = None
     has_own_deposits: bool = False
     """True if the deposits have a column beside the hours served, and may differ from them."""
     counts_as_service: bool = True
-    """False if nothing in the table says how long anybody served."""
+    """False if its figures change only the wallet, and add nothing to the hours served."""
     derives_service: bool = False
     """True if the hours served are the balance plus what was spent."""
     has_service_columns: bool = False
@@ -50,7 +50,9 @@ class Bank:
     omits_earlier_spending: bool = False
     """True if deposits are of all time (累计存入) but spending is of one period (本月支取)."""
     has_inflow: bool = True
+    """True if it lists service, other income or an opening balance."""
     has_outflow: bool = True
+    """True if it lists spending."""
     is_passbook: bool = False
     """True if a person may have several rows. Otherwise equal names are different people."""
     is_periodic: bool = False
@@ -60,7 +62,7 @@ class Bank:
 
 @dataclass(eq=False)
 class Account:
-    """One person's rows. Her balance is carried over with the last row, if all were valid."""
+    """One person's rows. The balance is carried over with the last row, if all were valid."""
 
     name: str
     rows: set[RowKey]
@@ -74,3 +76,4 @@ class Account:
     is_stated: bool = False
     """True if the balance stands in a cell."""
     has_unlisted_opening: bool = False
+    """True if the balance includes hours from before the table, which no row lists."""

@@ -3,6 +3,9 @@
 For example, if one person's rows have 2, 3, 4 in one column and 2, 5, 9 in another, the first gets
 the field "hours" and is imported. The second gets "running" and is only checked. Assigning the
 field "" leaves a column out. The package's docstring defines the other terms.
+
+``meanings`` holds what each heading says: ``is_other`` marks another measure, such as a count or
+points. ``layout.is_on_page`` marks an import through the web page, where guesses are confirmed.
 """
 
 import re

@@ -1,8 +1,22 @@
 """Decide which column or caption says whose hours a table holds.
 
 Usually that is the column 姓名 (name). Without one, it may be a column such as 值班人员 (person on
-duty), or a *caption*: a sheet named 王兰, or the line 姓名：王兰 above the table. An *offer*
-(``Tick``) is a checkbox that applies once the user accepts it. 同上, 同前 and 〃 mean "as above".
+duty), or a *caption*: a sheet named 王兰, or the line 姓名：王兰 above the table. In a cell,
+同上, 同前 and 〃 mean "as above".
+
+A ``Layout`` is one table of an uploaded spreadsheet, and the functions change it in place:
+
+assign       Gives a column a meaning, or "" for unused, unless the user has *chosen* one.
+stated       The values that captions give to all rows.
+ask          Adds a *question*, which blocks the import until the user answers it.
+offers       Checkboxes (``Tick``) for smaller guesses. ``is_on`` is the guessed answer. With
+             ``is_open``, the page preselects neither answer, so the user must decide.
+covered      The columns already dealt with, for which later steps propose nothing more.
+is_on_page   True for an import through the web page. The user confirms every guess there, so
+             weaker evidence is enough.
+
+``unchosen`` lists the unused columns about which the user has said nothing. ``holds`` checks that
+at least half of a sample of a column's filled cells pass a test.
 """
 
 import re
@@ -25,7 +39,7 @@ from shared.imports.reading.other_people import ANOTHERS, ask_who, quote_column
 from shared.imports.reading.proposals import find_name_columns
 from shared.people.names import is_full_name
 
-_NAME = "[\u4e00-\u9fff·]{2,4}"
+_NAME = "[\u4e00-\u9fff·]{2,4}"  # two to four Chinese characters
 # A sheet name that is no person. Matches "汇总" (summary), "李家村" (a village); not "王兰".
 _NOT_A_NAME = re.compile(
     r"表|汇总|明细|[合总统累]计|时[长数]|志愿|服务|活动|记录|名[单册]|台账|数据|说明|目录|封面|模板|个人"
@@ -90,7 +104,17 @@ def name_by_columns(layouts: Sequence[Layout]) -> None:
 
 
 def name_by_captions(layouts: Sequence[Layout]) -> None:
-    """Find the person of a table without a name column in its titles or its sheet's name."""
+    """Find the person of a table without a name column in its titles or its sheet's name.
+
+    The first of these wins:
+
+    1. a labelled line above the table, such as 姓名：王兰;
+    2. the sheet's name, such as 王兰 or 3.王兰;
+    3. the start of the title, such as 王兰同志的志愿服务 (Comrade Wang Lan's volunteer service).
+
+    ``listed`` holds the cells of the name columns in the file's other tables. If there are any,
+    2 and 3 must be among them. Otherwise they only have to look like a name.
+    """
     listed = {
         text
         for layout in layouts
@@ -108,6 +132,8 @@ def name_by_captions(layouts: Sequence[Layout]) -> None:
         name = layout.sheet_name.strip("0123456789.、 ")
         is_name = re.fullmatch(_NAME, name) and not _NOT_A_NAME.search(name)
         is_name = is_name and not _lists_people(layout, name, is_alone=len(layouts) == 1)
+        # ``setdefault`` lets a labelled name win. In the title's pattern, the ? after _NAME makes
+        # its {2,4} lazy, not optional: the name is 王兰, and not 王兰同志.
         if name in listed or (is_name and not listed):
             layout.stated.setdefault("name", [Statement(SHEET_NAME, name)])
         elif (match := re.match(rf"({_NAME}?)(?:同志)?的?(?:个人)?志愿服务", text)) and (
@@ -148,12 +174,13 @@ def offer_substitutes(layout: Layout) -> None:
     if len(named) != 1 or not all(
         has_text(t) and t not in "同上同前〃" for t in layout.texts(named[0])
     ):
-        return  # the rows below would inherit her name
+        return  # a blank or "as above" cell would inherit the substitute from the row above
     for other in (item for item in unchosen(layout) if _SUBSTITUTE.search(item.label)):
         lines = [line for line in layout.data if has_text(other.text_in(line))]
         if not holds(layout, other, is_full_name):
             continue
         layout.covered.add(other.name)
+        # Multiplying by a bool gives the substitute for the name cell, and "" for the others.
         edits = {
             layout.address(line.number, item.position): other.text_in(line) * (item in named)
             for line in lines
@@ -170,7 +197,7 @@ def offer_substitutes(layout: Layout) -> None:
 
 
 def offer_companions(layout: Layout) -> None:
-    """Ask whether the people beside a list of participants, such as its leader, served too."""
+    """Offer to give hours also to the people beside a list of participants, such as its leader."""
     name_columns = layout.headings_of("name")
     others = [
         heading
@@ -229,7 +256,12 @@ def _list_names(layout: Layout, heading: Heading) -> list[list[str]]:
 
 
 def choose_volunteer(layout: Layout) -> None:
-    """Ask who gets the hours where a row names two people, and its headings leave a doubt."""
+    """Ask who gets the hours where a row names two people, and its headings leave a doubt.
+
+    A question is needed if the column in use may well be wrong: only a rival's heading says
+    "volunteer", or several columns were read as the name and not exactly one is headed 姓名.
+    Otherwise, as for 姓名 beside 联系人 (contact), the column stays and an offer confirms it.
+    """
     named = layout.headings_of("name")
     if not named or any(map(layout.is_chosen, named)) or all(map(_says_volunteer, named)):
         return

@@ -1,4 +1,9 @@
-"""Keep headings that releases up to 0.3 ignored from changing how their files are read."""
+"""Keep headings that releases up to 0.3 ignored from changing how their files are read.
+
+These *newer* headings name a list of people, an activity or the hours per person. Such a column is
+left out (assigned "") if another column has the same purpose. The exception is a table with several
+names in a row: there 每人 or 人均 (per person) wins over the other hours, the group's total.
+"""
 
 from services.volunteers.earlier_hours.operations.columns import (
     ACTIVITY_HEADINGS,
@@ -23,6 +28,7 @@ def settle_newer_headings(layout: Layout, plan: TableInterpretation) -> None:
             layout.assign(heading, "")  # an account of the activity, not its name
     durations = layout.headings_of(*DURATION_FIELDS)
     each = [item for item in durations if "每人" in item.name or "人均" in item.name]
+    # In an import on the web page, the names may still be in a column that is unused so far.
     is_named = has_person(layout) or not layout.is_on_page
     names = (
         text

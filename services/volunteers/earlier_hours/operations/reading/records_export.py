@@ -1,4 +1,10 @@
-"""Recognise the sheets of Kindhours' own export of the five kinds of record, in either language."""
+"""Recognise the sheets of Kindhours' own export of the five kinds of record, in either language.
+
+When that workbook is imported as earlier hours, its training minutes and evaluation scores must not
+count as service. Its sheet of services states each duration twice: as hours, and as minutes checked
+in plus minutes entered afterwards. Adding those two columns to ``layout.covered`` keeps the import
+from proposing them as further hours.
+"""
 
 from collections.abc import Sequence
 

@@ -3,6 +3,11 @@
 A *way* is one possible answer: a column of hours, a start and an end (a *span*), or a count times a
 length. Each is shown with a real row, as in 服务次数 12 × 每次时长 2 → 24 h. A *rival* is an unused
 column that may hold hours too.
+
+``layout.ask`` blocks the import until the user answers, whereas ``layout.propose`` has a guess
+confirmed that is already applied. ``layout.covered`` holds the columns that need no further
+proposal, and ``layout.stated`` the values that apply to all rows. ``layout.label`` names the table
+if the file has several sheets or tables side by side, and is otherwise empty.
 """
 
 import re

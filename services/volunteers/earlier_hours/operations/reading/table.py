@@ -69,7 +69,11 @@ def unchosen(layout: Layout) -> list[Heading]:
 
 
 def tick_column(layout: Layout, heading: Heading, field: str, *, is_on: bool = True) -> Tick:
-    """Offer a meaning for a column, as in 走访日期 5月6日 → 服务日期."""
+    """Build a checkbox that gives a column a meaning, as in "Visited on 6 May → Date".
+
+    ``is_on`` is the guessed answer. The column is also added to ``layout.covered``, so that later
+    steps propose nothing else for it. The caller must put the checkbox in the offers or a question.
+    """
     text = f"{heading.label} {''.join(filled(layout, heading)[:1])[:20]}"
     (zh, en) = _OFFERED[field]
     on = choose([heading], field)

@@ -34,6 +34,7 @@ class Service(NamedTuple):
     own: list[Amount] | None
     """The amounts in its cells, or None if it has none."""
     running: int | None
+    """The minutes in its column of running totals, if any."""
     origin: int
     """The row from which a merged cell gives it the duration, or 0."""
 
@@ -119,7 +120,7 @@ def _read_services(layout: Layout) -> Iterator[Service]:
             is_blank = is_blank and (not layout.findings.bank or column in row.inherited)
             own = None if is_blank else amounts.read_own_amounts(row)
         except Invalid:
-            continue  # the row is refused when it is read for good
+            continue  # a trial run: the import itself reports the error later
         yield Service(
             layout,
             row.number,

@@ -1,11 +1,29 @@
 """Add up each person's rows of a time bank, and compare the result with the stated balance.
 
-An opening balance of 10 hours, 4 served and 2 spent make an ``Account`` with a balance of 12. If
-the sheet says 15, the account keeps 12 and records 15 as its ``stated_balance``. The code counts
-in minutes.
+In a *time bank*, volunteers deposit the hours that they serve and spend them on rewards. Importing
+its spreadsheet gives each person hours served, which spending never lowers, and a balance for the
+person's *wallet* of time credits. An opening balance of 10 hours, 4 served and 2 spent make an
+``Account`` with a balance of 12. If the sheet says 15, the account keeps 12 and records 15 as its
+``stated_balance``. The code counts in minutes.
 
-A *passbook* has a line for each deposit or withdrawal, and a *summary* has one row per person. A
-row's ``key`` is (table, row number, the person's position among the names in that row).
+A ``Layout`` is one table. Its ``findings`` (the *plan*) say how to read it, and its ``problem``
+says why it is not imported. The plan's ``Bank`` has these flags:
+
+is_carried         Its balances go into wallets. False for points that have no rate in hours.
+counts_as_service  Its figures are also hours served. If False, they change only the wallet.
+derives_service    It lists no deposits, so the hours served are the balance plus the spending.
+is_passbook        A person may have several rows, such as one per deposit or withdrawal.
+is_periodic        Its figures cover a period, not all time. That is so in most passbooks, and
+                   also with one row per person under a heading such as "deposited this month".
+
+A *correction* cancels earlier service. It is subtracted from the deposit itself, so the computed
+balance drops earlier than the sheet's, and ``early`` holds the difference. In hours::
+
+    line             sheet's balance  values of the row          tally.balance  tally.early
+    opening    10    10               brought 10                 10             0
+    visit      +4    14               amounts 3, corrected 1     13             1
+    correction -1    13               cancelled_service 1        13             0
+    reward     -2    11               figures.spent 2            11             0
 """
 
 import re
@@ -40,14 +58,16 @@ _EXPLANATION = re.compile("备注|说明|原因|摘要|事由|note|remark", re.I
 
 
 class _Row(NamedTuple):
+    """One person's part of a row, in a time bank's table or in an ordinary table of hours."""
+
     layout: Layout
-    key: RowKey
+    key: RowKey  # (table, row number, the person's position among the names in that row)
     name: str
-    details: tuple[str, ...]
-    period: str
-    text: str
-    own: list[Amount]
-    figures: Figures
+    details: tuple[str, ...]  # volunteer number, ID number, phone and organisation, or "" each
+    period: str  # "2019-03-05", "2019-03", "2019" or ""
+    text: str  # the description and remarks, only of a correction
+    own: list[Amount]  # the service in its cells; ``amounts`` includes changes by other rows
+    figures: Figures  # the time bank's cells, such as spending and balance
     is_readable: bool
 
     @property
@@ -70,7 +90,7 @@ class _Row(NamedTuple):
 
     @property
     def cancelled_service(self) -> int:
-        """The minutes of its correction, unless the table only fills wallets."""
+        """The service that the row cancels as a correction: 0 if its table counts no service."""
         return 0 if self.bank and not self.bank.counts_as_service else self.figures.cancelled
 
 
@@ -92,21 +112,28 @@ class _Tally:
 
 
 class _Result(NamedTuple):
+    """The closing balance of some rows. ``stated_balance`` is set only if the sheet disagrees."""
+
     rows: Sequence[_Row]
     tally: _Tally
     balance: int
     stated_balance: int | None = None
-    has_unlisted_opening: bool = False
+    has_unlisted_opening: bool = False  # the balance includes earlier hours that no row lists
 
 
 def open_accounts(layouts: Sequence[Layout]) -> None:
-    """Give each row of a time bank its person's account. A left-out summary still counts."""
+    """Store each person's account in ``plan.accounts``, and apply corrections to the deposits.
+
+    A table whose hours are left out because it sums up other tables (``SummaryLeftOut``) is still
+    read here, for its spending and balances.
+    """
     by_name: dict[str, list[_Row]] = defaultdict(list)
     for layout in layouts:
         if isinstance(layout.problem, SummaryLeftOut | None):
             for row in _read_rows(layout):
                 by_name[row.name].append(row)
     banks = [layout.findings.bank for layout in layouts if layout.findings.bank]
+    # A table of spending without deposits draws on the hours in the file's ordinary tables.
     lists_spending = any(bank.has_outflow and not bank.has_inflow for bank in banks)
     lists_spending = lists_spending and not any(bank.derives_service for bank in banks)
     by_name.pop("", None)
@@ -119,11 +146,12 @@ def _read_rows(layout: Layout) -> Iterator[_Row]:
     bank = layout.findings.bank
     for row, problems in parse_on_trial(layout, COLUMNS):
         figures = read_figures(row, bank) if bank else Figures()
+        # Several people in one row can share service, but not spending or a balance.
         is_shared = row.share.people > 1 and figures._replace(served=0) != Figures()
         is_readable = False
         own: list[Amount] = []
         period = ""
-        with suppress(Invalid):  # the row is refused when it is read for good
+        with suppress(Invalid):  # a trial run: the import itself reports the error later
             period = amounts.read_when(row).period
             is_adjusted = row.number in layout.findings.adjusted
             own = [] if problems or is_adjusted else amounts.read_own_amounts(row)
@@ -150,16 +178,23 @@ def _describe(layout: Layout, row: ParsedRow) -> str:
 
 
 def _split_namesakes(rows: Sequence[_Row]) -> list[list[_Row]]:
-    """Tell people of one name apart by their numbers, or by their rows in a summary."""
+    """Divide the rows of one name into people, by the first detail that all of the rows have.
+
+    Two phone numbers for 王兰 within one table mean two people. One number in the sheet for 2018
+    and another in that for 2019 do not.
+    """
     for at in range(len(DETAILS)):
         if all(row.details[at] for row in rows):
+            # Count the detail's distinct values per table. A Layout is unhashable, hence id().
             tables = Counter(table for table, _ in {(id(r.layout), r.details[at]) for r in rows})
             if max(tables.values()) == 1:
-                break
+                break  # no table has two values; the remaining details are not tried
             people: dict[str, list[_Row]] = defaultdict(list)
             for row in rows:
                 people[row.details[at]].append(row)
             return list(people.values())
+    # Here a summary is any table with one row per person. A name that it repeats belongs to
+    # several people whose rows cannot be matched up, so every row gets its own account.
     summaries = Counter(id(row.layout) for row in rows if row.bank and not row.bank.is_passbook)
     if max(summaries.values(), default=0) > 1:
         return [[row] for row in rows]
@@ -230,6 +265,7 @@ def _apply_corrections(rows: Sequence[_Row]) -> bool:
     for index, correction in enumerate(rows):
         if not (minutes := correction.cancelled_service):
             continue
+        # Amounts are stored by row number, so take each row once: for its first person.
         earlier = [row for row in rows[:index] if not row.key[2] and len(row.amounts) == 1]
         shares = share_correction(minutes, correction.text, [row.amounts[0] for row in earlier])
         for at, share in shares.items():
@@ -249,7 +285,19 @@ def _subtract(minutes: int, deposit: _Row) -> None:
 
 
 def _list_readings(rows: Sequence[_Row], *, uses_all: bool) -> Iterator[Sequence[_Row]]:
-    """Yield the sets of rows that may make up the account, the likeliest first."""
+    """Yield the *readings*: the selections and orders of rows that may make up the account.
+
+    The likeliest is the person's summary rows if there are any, or else ``own``: the imported rows
+    of time bank tables (of all tables with ``uses_all``). Four fallbacks follow, each only if it
+    states a balance to check against:
+
+    1. ``own``, for a summary that does not add up;
+    2. ``own`` reversed, for a table that lists the newest line first;
+    3. ``own`` by date, for lines that are out of order or spread over tables;
+    4. all imported rows, for deposits that are listed in an ordinary table of hours.
+    """
+    # Here a summary is a row that gives the whole account. Its table sums up the others or has one
+    # all-time row per person, and it states a balance, or both deposits and spending.
     summaries = [
         row
         for row in rows
@@ -290,6 +338,7 @@ def _add_row(tally: _Tally, row: _Row, *, is_first: bool) -> None:
     """Add a row's deposits and spending. Only the first row can state the opening balance."""
     figures = row.figures
     deposits = _list_deposited_service(row)
+    # ``brought`` is brought forward from before the table. It raises the balance, but is no line.
     brought = sum(item.minutes for item in deposits if item.is_balance)
     spent = tally.spent + figures.spent if figures.spent_total is None else figures.spent_total
     outflow = spent - tally.spent
@@ -299,7 +348,7 @@ def _add_row(tally: _Tally, row: _Row, *, is_first: bool) -> None:
         if row.layout.headings_of("spent"):
             outflow = figures.spent  # the opening balance is already net of earlier spending
         if figures.opening and any(item.is_balance for item in deposits):
-            brought -= row.corrected
+            brought -= row.corrected  # ``figures`` still has the cell's uncorrected value
     elif is_first and brought:
         tally.opening = brought
 
@@ -321,13 +370,13 @@ def _list_deposited_service(row: _Row) -> list[Amount]:
 
 
 def _reconcile(rows: Sequence[_Row]) -> _Result:
-    """Find the closing balance. A passbook may start in the middle; a summary must add up."""
+    """Find the closing balance: the sheet's if the rows explain it, or else the computed one."""
     tally = _add_up(rows)
     if not tally.stated:
         return _Result(rows, tally, tally.balance)
     last = tally.stated[-1]
     closing = last + tally.since_stated
-    for stated in (closing, last):  # one cell may be merged across all of her rows
+    for stated in (closing, last):  # one cell may be merged across all of a person's rows
         if abs(stated - tally.balance) <= ROUNDING_MINUTES:
             return _Result(rows, tally, stated)
     return _explain_difference(rows, tally, closing)
@@ -360,14 +409,21 @@ def _explain_difference(rows: Sequence[_Row], tally: _Tally, closing: int) -> _R
 
 
 def _omits_spending(rows: Sequence[_Row]) -> bool:
+    """Check for all-time deposits beside one period's spending, without an opening balance."""
     first = rows[0]
     return bool(first.bank and first.bank.omits_earlier_spending and first.figures.opening is None)
 
 
 def _build_figures(result: _Result, served: int) -> BankAccount:
+    """Build the account as it is stored. Its "key" is a hash of the figures.
+
+    "is_cumulative" says that the spending is that of all time. "is_complete" is False if the
+    balance is only the sum of these lines, which may continue those of another file.
+    """
     tally = result.tally
     periods = [*(row.period for row in result.rows), *(line["date"] for line in tally.lines)]
     has_totals = any(row.figures.spent_total is not None for row in result.rows)
+    # Here a summary is a table of all-time figures, however many rows a person has in it.
     is_summary = all(row.bank and not row.bank.is_periodic for row in result.rows)
     is_cumulative = has_totals or (is_summary and not any(periods))
     lines = sorted(tally.lines, key=lambda line: (line["date"], line["minutes"]))

@@ -1,4 +1,9 @@
-"""Choose the deposits of a passbook from which a correction is subtracted."""
+"""Choose the deposits of a passbook from which a correction is subtracted.
+
+A *passbook* lists a volunteer's deposits of hours served, and a *correction* is a later line that
+cancels some. After deposits of 60 and 120 minutes, a correction of 60 cancels the first. One of 150
+takes 120 from the second and 30 from the first.
+"""
 
 from collections.abc import Sequence
 
@@ -10,8 +15,8 @@ def share_correction(minutes: int, text: str, deposits: Sequence[Amount]) -> dic
     """Return the minutes to subtract by index of ``deposits``, or nothing if they are too few.
 
     The deposits are oldest first. Those whose day or activity the text names come first, as in
-    4月4日多记. Of these it takes the latest of the same size, else the latest that is large enough,
-    else as many as it needs, from the latest back.
+    4月4日多记 (too much recorded on 4 April). Of these it takes the latest of the same size, else
+    the latest that is large enough, else as many as it needs, from the latest back.
     """
     latest_first = [at for at in reversed(range(len(deposits))) if deposits[at].minutes > 0]
     dated = [at for at in latest_first if _names_date(text, deposits[at])]

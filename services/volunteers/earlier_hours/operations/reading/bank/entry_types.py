@@ -7,7 +7,9 @@ A *passbook* is a time bank's table with one line for each deposit or withdrawal
     敬老探访 (a visit)         | 2            | 12                SERVED
     兑换大米 (redeemed rice)   | 5            | 7                 SPENT
 
-The user is asked about the words of lines that remain UNKNOWN.
+The user is asked about the words of lines that remain UNKNOWN. ``layout`` is the table,
+``headings_of("")`` lists its unused columns, and ``is_on_page`` marks an import through the web
+page. In ``names_deposits`` and ``names_spending``, "names" is a verb: the lines mention them.
 """
 
 import re
@@ -87,6 +89,7 @@ class Passbook:
             *(item for item in layout.headings_of("") if DESCRIPTION.search(item.label)),
         ]
         remarks = [item for item in layout.headings_of("") if _REMARK.search(item.label)]
+        # A line's words come from its type, else its description, else (least trusted) its remark.
         self._is_remark = not (self.type_column or described)
         columns = [self.type_column] if self.type_column else described or remarks
         self._texts = _filled_down(layout, columns[0]) if columns else [""] * len(layout.data)
@@ -97,7 +100,7 @@ class Passbook:
         )
         self._is_signed = any(amount < 0 for amount in self._amounts if amount)
         is_titled = any(map(BANK_CAPTION.search, [layout.sheet_name, *layout.titles]))
-        # Under 服务时长, 积分兑换 may be the name of an activity.
+        # Under 服务时长 (hours served), 积分兑换 (redeeming points) may be the name of an activity.
         self._may_be_service = bool(re.search("服务|志愿", amount.label)) and not (
             is_titled or self._is_signed or (self.type_column and self._names_deposits)
         )
@@ -146,7 +149,7 @@ class Passbook:
         return directions
 
     def _count_support(self, directions: dict[int, int]) -> tuple[int, int]:
-        """Rank a reading. Where all amounts are equal, both orders fit, and deposits are usual."""
+        """Rank an order of rows by the lines that it explains, then by those whose words agree."""
         expected = (-1 if _is_spending(self._texts[index]) else 1 for index in directions)
         return len(directions), sum(map(int.__eq__, expected, directions.values()))
 

@@ -8,6 +8,14 @@ In a time bank, volunteers deposit the hours that they serve and spend them on r
 These columns get the fields "name", "opening", "hours", "spent" and "balance". Spending lowers the
 balance that opens the volunteer's *wallet*, but never the hours served. A *passbook* has a line for
 each deposit or withdrawal instead, and a column that holds both gets the field "change".
+
+A column's ``Role`` is what its heading suggests. Its *field* is the final decision, where "" means
+unused. The flags of ``Bank`` are defined in ../bank_model.py: notably, ``is_carried`` is False for
+points that have no rate in hours. *Own deposits* are a column that raises the balance in place of
+the hours served. ``is_alone`` says that the file has no other table to read.
+
+``layout.covered`` holds the columns whose meaning needs no further confirmation, and
+``layout.is_on_page`` marks an import through the web page, where the user confirms every guess.
 """
 
 import re
@@ -120,7 +128,7 @@ class BankFinder:
             self._layout.merged_amounts[heading.name] = ONCE
 
     def _drop_other_measures(self) -> None:
-        """Forget a 余额 of money, and the 剩余时长 of a target."""
+        """Ignore spending and balances of money, and the 剩余时长 (hours remaining) of a target."""
         others = " ".join(item.label for item in self._layout.headings)
         has_money = _MONEY.search(f"{others} {self._captions}") and not self._adds_up()
         has_target = _TARGET.search(others) and not self._with(Role.SPENT)
@@ -191,7 +199,7 @@ class BankFinder:
         return any(item is not EntryType.OPENING for item in types)
 
     def _lists_spending(self) -> bool:
-        """Check for a 兑换记录, whose 时长 was spent. Its 服务时长 would still be service."""
+        """Check for a list of redemptions, whose hours were spent unless headed as service."""
         amount = self._amount_column()
         if (
             not amount
@@ -293,14 +301,17 @@ class BankFinder:
         return None
 
     def _assign_own_deposits(self, deposits: Sequence[Heading]) -> None:
-        """Let a column beside the hours served fill the wallet."""
+        """Let one of these columns raise the balance, in place of the hours served."""
         ranked = sorted(deposits, key=lambda item: self._meanings[item].is_cumulative)
         for heading in ranked:
             self._assign(heading, "received" if heading == ranked[0] else "")
         self._bank.has_own_deposits = bool(deposits)
 
     def _split(self, headings: Sequence[Heading]) -> tuple[list[Heading], list[Heading]]:
-        """Divide columns into those of the period and the cumulative. 本年 beside 本月 is one."""
+        """Divide columns into those of the period and the cumulative ones.
+
+        本年 (this year) counts as cumulative beside a shorter period, such as 本月 (this month).
+        """
         totals = [item for item in headings if self._meanings[item].is_cumulative]
         own = [item for item in headings if item not in totals]
         yearly = [item for item in own if self._meanings[item].is_yearly]

@@ -34,7 +34,10 @@ def apply_rate(layout: Layout, bank: Bank) -> bool:
 
 
 def offer_rate(layout: Layout, names: str, own_rate: Decimal | None) -> None:
-    """Propose to leave out points that stand beside the hours."""
+    """Propose to leave out points that stand beside the hours, in an import on the web page.
+
+    ``names`` quotes the columns of points. ``own_rate`` is the rate that the rows imply, if any.
+    """
     if layout.answers.get(RATE) == _LEFT_OUT or not layout.is_on_page:
         return
     options = [

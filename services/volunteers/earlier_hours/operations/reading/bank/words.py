@@ -1,7 +1,9 @@
 """The words with which time banks head their columns and describe their lines.
 
-A heading has a role only if nothing else is left of it: 本月兑换（小时） is spending, while
-兑换物品, 兑换日期 and 消费维权 are not.
+In a *time bank*, volunteers deposit the hours that they serve and spend them on rewards. A heading
+has a ``Role`` only if, without its period, unit and filler words, all of it matches that role. So
+本月兑换（小时） (redeemed this month, hours) is spending, while 兑换物品 (goods redeemed) and
+消费维权 (consumer rights) are not.
 """
 
 import re
@@ -57,8 +59,8 @@ _FILLER = re.compile(
 class Role(Enum):
     PLAIN = auto()  # 服务时长, 累计: nothing but words for hours and totals
     DEPOSIT = auto()
-    CHANGE = auto()
-    RECEIVED = auto()
+    CHANGE = auto()  # deposits and spending in one column
+    RECEIVED = auto()  # gifts and bonuses, which are no service
     SPENT = auto()
     OTHER_OUTFLOW = auto()  # 捐赠 is spending only in a bank, and an activity elsewhere
     OPENING = auto()
@@ -83,11 +85,14 @@ class BankHeading(NamedTuple):
     role: Role
     is_cumulative: bool
     is_yearly: bool
-    """True for 本年, which may stand beside 本月."""
+    """True for 本年 (this year), which may stand beside 本月 (this month)."""
     is_periodic: bool
+    """True for the current period without a date, such as either of those."""
     is_dated: bool
+    """True for a named period, such as 3月 (March)."""
     is_points: bool
     is_time: bool
+    """True if the heading says hours or minutes."""
 
 
 def read_bank_heading(heading: Heading) -> BankHeading | None:
