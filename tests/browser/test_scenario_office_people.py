@@ -88,22 +88,23 @@ def test_an_administrator_adds_closes_and_reopens_organisation(
     name = f"青禾镇妇联分会 {profile}"
     with browsers.open_in_profile(profile, "coordinator") as page:
         open_office_page(page, "/office/organisations")
-        page.locator("main").get_by_role("link", name="柯桥区妇联").click()
-        page.get_by_role("link", name="青禾镇妇联").click()
+        page.locator("main").get_by_role("link", name="柯桥区妇联", exact=True).click()
+        page.get_by_role("link", name="青禾镇妇联", exact=True).click()
         expect(page.locator("h1")).to_have_text("青禾镇妇联")
-        expect(page.get_by_role("link", name="青禾村妇联")).to_be_visible()
+        expect(page.get_by_role("link", name="青禾村妇联", exact=True)).to_be_visible()
         assert page.locator("main a[href$='/add']").count() == 0
         assert page_checks.layout(page) == []
     with browsers.open_in_profile(profile, "administrator") as page:
         open_office_page(page, "/office/organisations")
         search(page, "青禾镇")
-        page.locator(f"main tbody a[href$='{office.organiser.organisation_id}']").click()
+        town_id = office.organiser.organisation_id
+        page.locator(f"main tbody a[href='/office/organisations/{town_id}']").click()
         page.locator("main a[href$='/add']").click()
         page.locator("#f-name").fill(name)
         page.locator("#f-level").select_option("unit")
         submit_form(page.locator("main form[method=post]"))
         expect_confirmation(page)
-        page.get_by_role("link", name=name).click()
+        page.get_by_role("link", name=name, exact=True).click()
         open_more(page).locator(".ask-once summary").click()
         submit_form(page.locator("main details.ask-once form"))
         expect(page.locator("main .badge-warning")).to_be_visible()
