@@ -71,7 +71,7 @@ def check_entry_page(page: Page, office: SampleOffice, profile: BrowserProfile) 
     page.locator(f"main a[href='/hours/{office.known['journal_id']}']").click()
     expect(page.locator("h1")).to_have_text("敬老院陪伴")
     step = page.locator("#calculation .item").last
-    expect(step).to_contain_text(profile.translate("计入2小时", "2 h credited"))
+    expect(step).to_contain_text(profile.translate("计 2小时", "2 h credited"))
     expect(page.locator("#record")).to_contain_text(profile.translate("点名", "roll call"))
     assert page_checks.layout(page) == []
     page.locator(".way-back a").click()
