@@ -5,9 +5,9 @@ the rows and the open questions. Submitting answers or edits there *repairs* it:
 replaces the old one, whose URL then redirects. Confirming the latest preview starts the import.
 """
 
-import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from datetime import date
 from functools import cached_property
 from urllib.parse import parse_qsl
 
@@ -17,6 +17,7 @@ from shared.imports import display, jobs, sheets
 from shared.imports.http import file_response, mapping_response, raise_upload_limit
 from shared.imports.importer import Importer
 from shared.imports.layout import Layout
+from shared.imports.pasted import build_table
 from shared.imports.processing import check_preview
 from shared.imports.review.bar import Declaration
 from shared.imports.review.form import Changes, read_changes
@@ -37,8 +38,6 @@ from shared.web.schemas import Id, Input
 
 _FORMATS = ("xlsx", "csv")
 _MAX_SHORT_ROWS = 1_000
-_HAS_COLUMNS = re.compile(r"\S\t+\S|姓\s*名|名字|\bname\b", re.I)
-"""Tells a pasted table or heading from bare names, which get the heading that they lack."""
 _COMPLETED = Bilingual("已完成", "Completed")
 MOVE_IN = ("/office/move-in", Bilingual("数据迁入", "Move in"))
 
@@ -132,7 +131,7 @@ class ImportPageConfig:
         mapping = request.files.get("mapping")
         return jobs.start(
             self.importer,
-            _read_table(self.lists_people),
+            _read_table(self.lists_people, self.clock().date()),
             (mapping.read() or None) if mapping else None,
             {**values, "organisation_path": path, "by": caller.volunteer_id}
             | {"dry_run": True, "accept_valid": False, "preview": True, "confirms_names": True},
@@ -234,13 +233,12 @@ def _find_source_problem(accepts_paste: bool) -> str:
     return t("请选择要导入的表格。", "Choose a file to import.")
 
 
-def _read_table(accepts_paste: bool) -> tuple[str, bytes]:
+def _read_table(accepts_paste: bool, today: date) -> tuple[str, bytes]:
     """Return the name and content of the uploaded file, or of the pasted list as a text file."""
     if upload := request.files.get("file"):
         return upload.filename or "table", upload.read()
-    text = _read_pasted(accepts_paste)
-    if not _HAS_COLUMNS.search(text):
-        text = f"{t('姓名', 'Name')}\n{text}"
+    headings = (t("姓名", "Name"), t("性别", "Sex"), t("手机号", "Phone"))
+    text = build_table(_read_pasted(accepts_paste), headings, today)
     return t("粘贴的名单.csv", "Pasted list.csv"), text.encode()
 
 

@@ -199,3 +199,21 @@ def test_title_places_rows_and_a_remark_awaits_her_decision(service: VolunteersS
     assert "东一村" in page.html.select_one("#row-3 .result").text
     assert "decide" not in page.forms
     assert "导入这 1 人" in press(page, "不导入", ".question").text
+
+
+@pytest.mark.parametrize("language", ["zh", "en"])
+def test_untidy_pasted_lines_become_names_and_phones(
+    service: VolunteersService, language: str
+) -> None:
+    page = browser_as(service, "coordinator").get(f"{IMPORT_PAGE}?lang={language}").maybe_follow()
+    form = form_with(page, "file")
+    form["pasted"] = (
+        "1. 张 芳  139 0000 2222\n\n2、王丽，女，１３９００００３３３３\n"
+        " 赵小敏 电话:139-0000-4444\n孙梅"
+    )
+    review = form.submit(status=303).follow().html.main
+    assert {"zh": "新增 4", "en": "New 4"}[language] in " ".join(review.text.split())
+    people = [("张芳", "2222"), ("王丽", "3333"), ("赵小敏", "4444"), ("孙梅", "")]
+    for line, (name, phone_end) in zip(review.select("tbody tr"), people, strict=True):
+        assert name in str(line)
+        assert phone_end in str(line)

@@ -1,0 +1,52 @@
+"""Turn a pasted list of people into a table that an import can read."""
+
+import csv
+import io
+import re
+from datetime import date
+
+from shared.people.details import LABELS, parse_person, strip_line_number
+from shared.refusal import Invalid
+
+# Cells copied from a spreadsheet, or a heading. Neither "王丽 13900003333" nor "王丽" matches.
+_HAS_COLUMNS = re.compile(r"\S\t+\S|姓\s*名|名字|\bname\b", re.I)
+# Removing these from "王丽, 女, 电话 139-0000-3333" leaves "王丽女".
+_LABELS_AND_NON_LETTERS = re.compile(rf"{LABELS}|[\W\d_]", re.I)
+_SEXES = {"female": "女", "male": "男"}
+
+
+def build_table(text: str, headings: tuple[str, str, str], today: date) -> str:
+    """Return the list as CSV, under the ``headings`` for name, sex and phone that it needs.
+
+    A text that already has columns or a heading is returned as it is.
+    """
+    if _HAS_COLUMNS.search(text):
+        return text
+    rows = [_split_line(line, today) for line in text.splitlines() if line.strip()]
+    used = [index for index in range(len(headings)) if any(row[index] for row in rows)]
+    table = io.StringIO()
+    csv.writer(table).writerows([row[index] for index in used] for row in (headings, *rows))
+    return table.getvalue()
+
+
+def _split_line(line: str, today: date) -> tuple[str, str, str]:
+    """Return a line's name, sex and phone. A line that says more stays whole, for the review.
+
+    >>> _split_line("2、王 丽，女，电话:139-0000-3333", date(2026, 1, 1))
+    ('王丽', '女', '13900003333')
+    >>> _split_line("王丽 13900003333（儿子）", date(2026, 1, 1))
+    ('王丽 13900003333（儿子）', '', '')
+    """
+    whole = (line.strip(), "", "")
+    try:
+        person = parse_person(line, today)
+    except Invalid:
+        return whole
+    if not person.has_clean_name or person.number or person.born or person.age is not None:
+        return whole
+    sex = _SEXES.get(person.sex or "", "")
+    # The parser drops a note such as 儿子, which says that the phone is somebody else's.
+    letters = _LABELS_AND_NON_LETTERS.sub("", strip_line_number(line))
+    if letters != _LABELS_AND_NON_LETTERS.sub("", person.name) + sex:
+        return whole
+    return person.name, sex, (person.phone or "").removeprefix("+86")
