@@ -107,8 +107,8 @@ RULES: dict[str, RuleLabel] = {
             "One break is deducted from service longer than {break_after} ({break_minutes}).",
         ),
         Bilingual(
-            "目前不扣除休息时间。如需对连续服务超过{break_after}的扣除，请设置“休息时长”。",
-            "No break is deducted at present. "
+            "不扣除休息时间。如需对连续服务超过{break_after}的扣除，请设置“休息时长”。",
+            "No break is deducted. "
             "To deduct one from service longer than {break_after}, set a break length.",
         ),
     ),

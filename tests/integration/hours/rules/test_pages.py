@@ -48,7 +48,7 @@ def test_page_explains_each_rule_and_its_source(office_site: OfficeSite) -> None
     assert "Change rules" not in page.text
     chinese = office_site.open(language="zh").get("/office/rules")
     assert "提前签到的，最多计入15分钟。" in chinese.text
-    assert "目前不扣除休息时间。如需对连续服务超过6小时的扣除" in chinese.text
+    assert "不扣除休息时间。如需对连续服务超过6小时的扣除" in chinese.text
     assert len(page.html.select("#common .item")) == 5
     assert example(page) == ["2 h 30 min", "+15 min", "Not counted", "2 h 45 min"]
 
