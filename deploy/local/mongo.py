@@ -54,6 +54,9 @@ def process(
         # wait longer than the 40 seconds between an idle worker's counts of its outboxes.
         parameters["wiredTigerFileHandleCloseMinimum"] = "100"
         parameters["wiredTigerFileHandleCloseIdleTime"] = str(_IDLE_FILE_SECONDS)
+        # A changed interval applies only after the current one has passed, and a first migration
+        # can end within the usual ten seconds. ``closing_files_at_once`` sets those afterwards.
+        parameters["wiredTigerFileHandleCloseScanInterval"] = "1"
     if not expire:
         parameters["ttlMonitorEnabled"] = "false"
     program = programs.folder("mongodb", version) / "bin" / "mongod"
