@@ -5,6 +5,7 @@ import io
 import re
 from datetime import date
 
+from shared.parsing.phones import national_digits
 from shared.people.details import LABELS, parse_person, strip_line_number
 from shared.refusal import Invalid
 
@@ -34,6 +35,8 @@ def _split_line(line: str, today: date) -> tuple[str, str, str]:
 
     >>> _split_line("2、王 丽，女，电话:139-0000-3333", date(2026, 1, 1))
     ('王丽', '女', '13900003333')
+    >>> _split_line("周芳 0575-82012338", date(2026, 1, 1))
+    ('周芳', '', '057582012338')
     >>> _split_line("王丽 13900003333（儿子）", date(2026, 1, 1))
     ('王丽 13900003333（儿子）', '', '')
     """
@@ -49,4 +52,7 @@ def _split_line(line: str, today: date) -> tuple[str, str, str]:
     letters = _LABELS_AND_NON_LETTERS.sub("", strip_line_number(line))
     if letters != _LABELS_AND_NON_LETTERS.sub("", person.name) + sex:
         return whole
-    return person.name, sex, (person.phone or "").removeprefix("+86")
+    phone = person.phone or ""
+    if phone.startswith("+86"):
+        phone = national_digits(phone)
+    return person.name, sex, phone
