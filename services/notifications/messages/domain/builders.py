@@ -98,7 +98,7 @@ class Message:
     merged_from: str | None = None
     """The merged duplicate profile that it concerns. It moves there if the merge is undone."""
     is_about_child: bool = False
-    """It concerns the recipient's child, so reading it needs a sign-in with the password."""
+    """A message about the recipient's child opens only after a sign-in with the password."""
     supersedes: tuple[str, ...] = ()
     """In a summary for a duty or series, the ids of the sign-ups that were removed or changed."""
 
