@@ -25,6 +25,9 @@ _QUEUE_ARGUMENTS = {
     "x-overflow": "drop-head",
     "x-max-length-bytes": 50_000_000,
     "x-message-ttl": timedelta(days=7) // timedelta(milliseconds=1),
+    # RabbitMQ 4 drops a message after 20 deliveries, so a reader that keeps crashing would empty
+    # its queue. A large number works on 3.13 too, where -1 does not mean "no limit".
+    "x-delivery-limit": 1_000_000_000,
 }
 _USER_LIMITS = {"max-connections": 10, "max-channels": 20}
 
