@@ -11,6 +11,7 @@ the blocks after them are read.
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from itertools import groupby
+from typing import cast
 
 from cryptography.exceptions import InvalidSignature
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
@@ -63,7 +64,7 @@ def find_chain_faults(
     ids = _ids_after(databases, book, start) if databases.scope.checkpoint else None
     for entry, digest in scan_ledger(databases.hours, book, databases.session, ids):
         if digest is None:
-            yield from proof.check_block(entry)
+            yield from proof.check_block(cast(Block, entry))
         else:
             proof.add_journal(entry["_id"], digest)
         advance(1)

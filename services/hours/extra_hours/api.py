@@ -11,7 +11,7 @@ from services.hours.extra_hours.domain import NoSuchLongDay
 from services.hours.extra_hours.operations import Decision, decide_long_day
 from services.hours.extra_hours.schemas import LongDayBody
 from services.hours.extra_hours.views import list_pending_approvals, list_volunteer_long_days
-from shared.storage.mongo import Document
+from services.hours.ledger.domain.approval_types import Approval
 from shared.web import allow, current
 from shared.web.conditions import unmet_conditions_field
 from shared.web.schemas import CursorArgs, Instant
@@ -93,7 +93,7 @@ def blueprint(context: Context) -> Blueprint:
     @allow("coordinator")
     @routes.arguments(LongDayBody())
     @routes.response(200, LongDay())
-    def post_decision(body: dict[str, Any], volunteer_id: str, day: str) -> Document:
+    def post_decision(body: dict[str, Any], volunteer_id: str, day: str) -> Approval:
         """Approve or reject extra hours.
 
         You cannot decide on your own hours or on hours you recorded.

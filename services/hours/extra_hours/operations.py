@@ -10,6 +10,7 @@ A *waiver* lets a coordinator who has no colleague decide where a second person 
 
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
+from typing import cast
 
 from pymongo.client_session import ClientSession
 
@@ -21,6 +22,7 @@ from services.hours.extra_hours.domain import (
     OwnRecord,
 )
 from services.hours.ledger.domain.allocation import REACH
+from services.hours.ledger.domain.approval_types import Approval, ApprovalDecision
 from services.hours.ledger.domain.daily_limits import DailyLimits
 from services.hours.ledger.domain.journals import unreversed_claims
 from services.hours.ledger.domain.refusals import OwnHours
@@ -34,7 +36,6 @@ from shared.decisions import with_decision
 from shared.replicas.conditions import kept_profile
 from shared.security.auth import Identity
 from shared.sole_decisions.waivers import Waiver, decide_alone, waive
-from shared.storage.mongo import Document
 from shared.storage.repeats import is_retry
 
 APPROVED = "approved"
@@ -57,7 +58,7 @@ class Decision:
 
 def decide_long_day(
     volunteer_id: str, day: date, decision: Decision, *, by: Identity, context: Context
-) -> Document:
+) -> Approval:
     """Record the decision and return the updated day. Approval reverses and reposts its credits.
 
     Raises NoSuchLongDay, OutOfScope, OwnHours (the hours are the caller's), OwnRecord (the caller
@@ -66,7 +67,7 @@ def decide_long_day(
     """
     key = day_key(volunteer_id, day)
 
-    def write(session: ClientSession) -> Document:
+    def write(session: ClientSession) -> Approval:
         row = context.store.approvals.find(key, session)
         if row is None:
             raise NoSuchLongDay
@@ -78,7 +79,11 @@ def decide_long_day(
             waiver = must_not_have_approved(row, by, context) or waiver
         limit = _approved_limit(row, decision)
         at = context.clock()
-        decision_record = _decision_fields(decision, row["stage"], limit) | {
+        decision_record: ApprovalDecision = {
+            "decision": APPROVED if decision.approve else DECLINED,
+            "stage": row["stage"],
+            "minutes": limit,
+            "reason": decision.reason,
             "by": by.volunteer_id,
             "at": at,
             **decide_alone(waiver, "extra_hours", f"{volunteer_id}/{day}", session),
@@ -94,13 +99,13 @@ def decide_long_day(
         # The day goes on to the next stage only if this one approved its maximum and more is held.
         claimed_minutes = row["minutes"] + row["held"]
         return context.store.approvals.set_pending(
-            key, row["ceiling"] <= limit < claimed_minutes, session
+            key, _get_ceiling(row) <= limit < claimed_minutes, session
         )
 
     return context.store.transaction(write)
 
 
-def _must_be_undecided(row: Document, decision: Decision, context: Context) -> None:
+def _must_be_undecided(row: Approval, decision: Decision, context: Context) -> None:
     """Raise NothingWaits if no minutes are held, or a colleague has decided in the meantime."""
     if row["held"] and decision.decisions_seen in (None, len(row["decisions"])):
         return
@@ -112,16 +117,7 @@ def _must_be_undecided(row: Document, decision: Decision, context: Context) -> N
     raise with_decision(NothingWaits(), approver, outcome, last["at"], context.zone)
 
 
-def _decision_fields(decision: Decision, stage: int, limit: int) -> Document:
-    return {
-        "decision": APPROVED if decision.approve else DECLINED,
-        "stage": stage,
-        "minutes": limit,
-        "reason": decision.reason,
-    }
-
-
-def authorise_decision(row: Document, by: Identity, context: Context) -> Waiver | None:
+def authorise_decision(row: Approval, by: Identity, context: Context) -> Waiver | None:
     """Check that the caller may decide this day. Raises OutOfScope, OwnHours, OwnRecord."""
     copies = context.store.copies
     [path] = approver_paths([row], copies)
@@ -133,7 +129,7 @@ def authorise_decision(row: Document, by: Identity, context: Context) -> Waiver 
     return None
 
 
-def must_not_have_approved(row: Document, by: Identity, context: Context) -> Waiver | None:
+def must_not_have_approved(row: Approval, by: Identity, context: Context) -> Waiver | None:
     """Raise SamePersonTwice if the caller approved another stage and somebody else can decide."""
     for decision in row["decisions"]:
         is_other_stage = decision["decision"] == APPROVED and decision["stage"] != row["stage"]
@@ -143,11 +139,16 @@ def must_not_have_approved(row: Document, by: Identity, context: Context) -> Wai
     return None
 
 
-def _approved_limit(row: Document, decision: Decision) -> int:
+def _get_ceiling(row: Approval) -> int:
+    """Return the ceiling of a day with held minutes, which always has one."""
+    return cast(int, row["ceiling"])
+
+
+def _approved_limit(row: Approval, decision: Decision) -> int:
     """Validate the decision and return the resulting daily limit in minutes."""
     if not decision.approve:
         return int(row["limit"])
-    high = min(row["minutes"] + row["held"], row["ceiling"])
+    high = min(row["minutes"] + row["held"], _get_ceiling(row))
     limit = high if decision.minutes is None else decision.minutes
     if not row["minutes"] < limit <= high:
         raise ApprovalOutOfRange(field="minutes_up_to", low=row["minutes"] + 1, high=high)

@@ -24,6 +24,7 @@ from services.hours.extra_hours.views import (
     list_volunteer_long_days,
     read_long_day,
 )
+from services.hours.ledger.domain.approval_types import Approval
 from services.hours.page_components.pages.display import PAGE_SIZE, cursor, next_page_url
 from services.hours.page_components.pages.office import (
     OfficeContext,
@@ -138,7 +139,7 @@ def _badge(row: Any) -> Badge:
     return BADGES["approved" if row["decisions"][-1]["decision"] == "approved" else "declined"]
 
 
-def _decide(form: Form, volunteer_id: str, day: date, context: OfficeContext) -> Any:
+def _decide(form: Form, volunteer_id: str, day: date, context: OfficeContext) -> Approval:
     body = form.load(LongDayForm())
     decision = Decision(
         body["decision"] == "approve", body["reason"], body["minutes_up_to"], body["decisions_seen"]

@@ -10,6 +10,7 @@ from typing import Any
 from services.hours.access.views import COORDINATOR, log_read
 from services.hours.context import Context
 from services.hours.extra_hours.domain import NoSuchLongDay
+from services.hours.ledger.domain.approval_types import Approval
 from services.hours.ledger.store.approvals import approver_paths, day_key
 from services.hours.replicas.views import with_organisations, with_people
 from services.hours.store import Store
@@ -30,8 +31,11 @@ def list_pending_approvals(
     page, next_cursor = store.approvals.list_pending(paths, by.volunteer_id, cursor, limit)
     people = store.copies.people({row["volunteer_id"] for row in page})
     items = [
-        row
-        | {"name": person.get("name"), "unmet_conditions": [*hours_conditions(person, row["date"])]}
+        {
+            **row,
+            "name": person.get("name"),
+            "unmet_conditions": [*hours_conditions(person, row["date"])],
+        }
         for row in page
         for person in [people.get(row["volunteer_id"], {})]
         if not _approved_other_stage(row, by)
@@ -50,7 +54,7 @@ def list_decided_approvals(
     page, next_cursor = store.approvals.list_decided(organisation_ids, cursor, limit)
     people = store.copies.people({row["volunteer_id"] for row in page})
     items = [
-        row | {"name": people.get(row["volunteer_id"], {}).get("name")}
+        {**row, "name": people.get(row["volunteer_id"], {}).get("name")}
         for row, path in zip(page, approver_paths(page, store.copies), strict=True)
         if by.reaches(COORDINATOR, path)
     ]
@@ -65,7 +69,7 @@ def list_volunteer_long_days(
     return {"items": page, "next_cursor": next_cursor}
 
 
-def _approved_other_stage(row: Document, by: Identity) -> bool:
+def _approved_other_stage(row: Approval, by: Identity) -> bool:
     return any(
         decision["by"] == by.volunteer_id
         and decision["decision"] == "approved"

@@ -18,6 +18,7 @@ sequence of blocks. A batch's *line* is one credit, whose ``held`` counts its op
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
+from typing import cast
 
 from pymongo import ASCENDING, DESCENDING, IndexModel, UpdateOne
 from pymongo.client_session import ClientSession
@@ -89,7 +90,7 @@ class Notices:
         # Block numbers have 12 digits in ids, so the upper bound is the end of this chain.
         id_range = {"$gt": block_id(chain, after), "$lt": block_id(chain, 10**12 - 1)}
         rows = self._blocks.find({"_id": id_range, "kind": BLOCK}, {"outbox": 0}, limit=limit)
-        return list(rows.sort("_id", ASCENDING))
+        return cast("list[Block]", list(rows.sort("_id", ASCENDING)))
 
     def mark_processed(self, block: Block) -> None:
         """Mark a chain as processed up to this block."""

@@ -99,7 +99,7 @@ def honour_pages(context: Context) -> Pages:
 def _render_stars(form: Form, context: Context) -> Response:
     by = current()
     today = context.today
-    account: Any = context.store.accounts.find_for_volunteer(by.volunteer_id) or {"minutes": 0}
+    account = context.store.accounts.find_for_volunteer(by.volunteer_id) or {"minutes": 0}
     star = get_star_rating(by.volunteer_id, account, today, store=context.store)
     return show(
         "recognition/stars.html",

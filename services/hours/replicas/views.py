@@ -1,6 +1,7 @@
 """Add the names of volunteers and organisations to rows."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
 
 from services.hours.store import Store
 from shared.storage.mongo import Document
@@ -17,7 +18,9 @@ def with_people(rows: Sequence[Document], *fields: str, store: Store) -> list[Do
     return [{**row, "people": names} for row in rows]
 
 
-def with_organisations(rows: Iterable[Document], *fields: str, store: Store) -> list[Document]:
+def with_organisations(
+    rows: Iterable[Mapping[str, Any]], *fields: str, store: Store
+) -> list[Document]:
     """Add ``units`` ({id: name}) to each row, for the organisation ids in ``fields``."""
     all_rows = list(rows)
     ids = {row[name] for row in all_rows for name in fields if row.get(name)}

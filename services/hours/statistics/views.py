@@ -4,7 +4,7 @@ The public figures name no individual, because that needs consent (order 685, ar
 not recorded.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from datetime import datetime, timedelta
 from typing import Any, NamedTuple
 
@@ -52,7 +52,7 @@ def totals_by_organisation(
     NoSuchOrganisation, OutOfScope.
     """
     roots = _roots(organisation_id, by, store)
-    lines: dict[str, list[Document]] = {}
+    lines: dict[str, list[Mapping[str, Any]]] = {}
     by_path: dict[str, Document] = {}
     for year, months in period.by_year().items():
         organisations = store.copies.within_year(roots, year)
@@ -116,7 +116,7 @@ def _ids(organisations: Iterable[Document]) -> list[str]:
     return [organisation["_id"] for organisation in organisations]
 
 
-def _sums(rows: Iterable[Document]) -> dict[str, int]:
+def _sums(rows: Iterable[Mapping[str, Any]]) -> dict[str, int]:
     all_rows = list(rows)
     return {name: sum(row.get(name, 0) for row in all_rows) for name in _SUMS} | imported_part(
         *all_rows

@@ -32,6 +32,7 @@ from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
 
+from services.hours.ledger.domain.account_types import ChainHead
 from services.hours.ledger.domain.blocks import Block
 from services.hours.ledger.store.chains import TIME_CREDITS, Chain
 from services.hours.ledger.store.commands import run_write_command
@@ -101,7 +102,7 @@ class TimeCreditJournals:
 
         Raises BulkWriteError if a journal already exists.
         """
-        batch = self._chain.build_block(journals, wallets, at)
+        batch = self._chain.build_block(journals, cast("Mapping[str, ChainHead]", wallets), at)
         command = self._chain.insert_command(batch, pack_events(events))
         run_write_command(self._database, command, session)
         return batch.block

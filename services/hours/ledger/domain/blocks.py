@@ -11,13 +11,27 @@ import hashlib
 import zlib
 from collections.abc import Mapping, Sequence
 from datetime import datetime
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypedDict, cast
 
-Block = dict[str, Any]
 # The stored ``kind`` of a block. Blocks share a collection with the journals (ledger entries).
 BLOCK = "page"
 FINGERPRINT_BYTES = 4
 _MAX_UNCOMPRESSED_BYTES = 2**24
+
+
+class Block(TypedDict):
+    """A stored block, without its outbox. A query with a projection returns only some fields."""
+
+    _id: str  # see ``block_id``
+    kind: str  # always BLOCK
+    chain: str  # "record:0"
+    number: int  # from 1
+    previous: bytes  # the digest of the block before
+    count: int  # number of journals
+    at: datetime
+    names: bytes  # the journals' ids, compressed
+    marks: bytes  # the first bytes of each journal's digest, to identify an altered one
+    digest: bytes
 
 
 class Head(NamedTuple):
@@ -40,11 +54,7 @@ def journal_digest(journal: bytes) -> bytes:
 def build_next_block(
     head: Head, chain: str, ids: Sequence[str], digests: Sequence[bytes], at: datetime
 ) -> Block:
-    """Build the block that follows ``head`` and covers these journals.
-
-    ``names`` holds their ids, compressed. ``marks`` holds the first bytes of each digest, to
-    identify which journal was altered.
-    """
+    """Build the block that follows ``head`` and covers these journals."""
     names = "\n".join(ids)
     block = {
         "_id": block_id(chain, head.number + 1),
@@ -58,7 +68,7 @@ def build_next_block(
         "names": zlib.compress(names.encode(), 1),
         "marks": b"".join(digest[:FINGERPRINT_BYTES] for digest in digests),
     }
-    return block | {"digest": block_digest(block, names, digests)}
+    return cast(Block, block | {"digest": block_digest(block, names, digests)})
 
 
 def block_digest(block: Mapping[str, Any], names: str, digests: Sequence[bytes]) -> bytes:

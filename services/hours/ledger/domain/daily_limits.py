@@ -5,22 +5,21 @@ day's total; minutes beyond the limit of the claim's own organisation are held f
 
 A *claim* is an attendance's time, submitted for crediting. With a limit of 8 hours, claims of 6 and
 4 hours make a long day with 8 hours credited and 2 held. The fields of its approval document are
-described in ledger/store/approvals.py.
+described in ledger/domain/approval_types.py.
 """
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime, tzinfo
-from typing import Any, Final, NamedTuple
+from typing import NamedTuple
 
+from services.hours.ledger.domain.approval_types import ApprovalRequest, ClaimSummary
 from services.hours.ledger.domain.time_claims import TimeClaim
 from services.hours.ledger.domain.times import to_epoch_minute, to_local_time
 from services.hours.rules.domain.approval_levels import combine_approvals, required_approval
 from services.hours.rules.domain.book import Source
 from services.hours.rules.domain.values import Rules
 from shared.hour_counting import Count
-
-_SUMMARY_FIELDS: Final = ("attendance_id", "activity_title", "organisation_id", "organisation_path")
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,7 +79,7 @@ def group_long_days(
 
 def build_approval_request(
     volunteer_id: str, day: date, long_day: LongDay, days: DailyLimits
-) -> dict[str, Any]:
+) -> ApprovalRequest:
     """Build the day's approval document: a summary and the next approval stage required."""
     needs = [
         required_approval(
@@ -90,8 +89,11 @@ def build_approval_request(
         if count.held
     ]
     need = combine_approvals(needs) if needs else None
-    recorders = {staff_id for claim, _ in long_day.claims for staff_id in _recorders(claim)} - {
-        None
+    recorders = {
+        staff_id
+        for claim, _ in long_day.claims
+        for staff_id in _recorders(claim)
+        if staff_id is not None
     }
     return {
         "volunteer_id": volunteer_id,
@@ -113,9 +115,12 @@ def _recorders(claim: TimeClaim) -> list[str | None]:
     return [claim.record["recorded_by"], *claim.record.get("also_recorded_by", ()), approver_id]
 
 
-def _summarise_claim(claim: TimeClaim, count: Count) -> dict[str, Any]:
+def _summarise_claim(claim: TimeClaim, count: Count) -> ClaimSummary:
     return {
-        **{key: claim.record[key] for key in _SUMMARY_FIELDS},
+        "attendance_id": claim.record["attendance_id"],
+        "activity_title": claim.record["activity_title"],
+        "organisation_id": claim.record["organisation_id"],
+        "organisation_path": claim.record["organisation_path"],
         "minutes": count.minutes,
         "held": count.held,
     }

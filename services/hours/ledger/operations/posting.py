@@ -19,6 +19,7 @@ from functools import partial
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
+from services.hours.ledger.domain.account_types import Account
 from services.hours.ledger.domain.allocation import Allocation, Claims, Posting, allocate
 from services.hours.ledger.domain.daily_limits import DailyLimits, LongDay, build_approval_request
 from services.hours.ledger.domain.journal_types import Journal, OptionalFields
@@ -41,7 +42,6 @@ from services.hours.rules.domain.book import RuleBook
 from services.hours.rules.domain.stars import has_custom_star_rules, new_stars
 from services.hours.store import Store
 from shared.contracts.envelope import Event
-from shared.storage.mongo import Document
 from shared.storage.outbox import pack_events
 
 Changes = Mapping[str, Mapping[str, TimeClaim | None]]
@@ -255,7 +255,7 @@ def star_thresholds(
 def _star_events(
     entries: Sequence[Entry],
     changes: Mapping[str, Change],
-    accounts: Mapping[str, Document],
+    accounts: Mapping[str, Account],
     thresholds: Mapping[str, Sequence[int]],
     at: datetime,
 ) -> list[Event]:

@@ -1,25 +1,17 @@
 """The ``accounts`` collection: running hour balances, updated with every journal.
 
-_id                        "volunteer:<id>" or "issued:<organisation_id>:<YYYY-MM>";
-                           "chain:record:<partition>" is a chain head (chains.py)
-minutes                    sum of the account's journal lines; all accounts sum to 0
-back_minutes               the back-entered part; absent means 0
-imported_minutes           the imported part; absent means 0. Without a month, it is issued
-                           from "issued:<organisation_id>:<YYYY>" or "…:undated"
-journals                   number of lines; changes on every write, so that concurrent
-                           transactions on one account always conflict
-attendances                number of attendances (人次), including imported ones
-star                       volunteer accounts: the highest star rating announced
-organisation_id, month     issuing accounts only
+The rows are described in ledger/domain/account_types.py. They include the chain heads (chains.py).
 """
 
 from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, fields
 from operator import attrgetter
+from typing import cast
 
 from pymongo import ASCENDING, IndexModel
 from pymongo.client_session import ClientSession
 
+from services.hours.ledger.domain.account_types import Account, IssuedTotal
 from services.hours.ledger.domain.blocks import Block
 from services.hours.ledger.domain.journals import parse_account_id, volunteer_account
 from services.hours.ledger.store.chains import RECORD, Chain
@@ -60,7 +52,7 @@ class Accounts:
         self._rows = database[COLLECTION]
         self._chain = chain
 
-    def get_many(self, keys: Sequence[str], session: ClientSession | None) -> dict[str, Document]:
+    def get_many(self, keys: Sequence[str], session: ClientSession | None) -> dict[str, Account]:
         """Return the existing accounts (``minutes`` and ``star``) and the chain head, by id."""
         rows = self._rows.find(
             {"_id": {"$in": [*keys, self._chain.key]}},
@@ -68,7 +60,7 @@ class Accounts:
             batch_size=len(keys) + 2,
             session=session,
         )
-        return {row["_id"]: row for row in rows}
+        return cast("dict[str, Account]", {row["_id"]: row for row in rows})
 
     def add(
         self,
@@ -98,12 +90,12 @@ class Accounts:
         command = {"update": COLLECTION, "updates": updates, "ordered": False}
         run_write_command(self._rows.database, command, session)
 
-    def find_for_volunteer(self, volunteer_id: str) -> Document | None:
-        return self._rows.find_one({"_id": volunteer_account(volunteer_id)})
+    def find_for_volunteer(self, volunteer_id: str) -> Account | None:
+        return cast("Account | None", self._rows.find_one({"_id": volunteer_account(volunteer_id)}))
 
     def issued_totals(
         self, organisation_ids: Iterable[str], first: str, last: str, by: str
-    ) -> list[Document]:
+    ) -> list[IssuedTotal]:
         """Sum the organisations' minutes, back_minutes and attendances over a range of months.
 
         ``by`` is the field to group on, returned as ``_id``: "month" or "organisation_id". Hours
@@ -113,7 +105,7 @@ class Accounts:
         # one that stops before December must exclude its last year.
         partial_years = [] if last.endswith("-12") else [last[:4]]
         months = {"$gte": first.removesuffix("-01"), "$lte": last, "$nin": partial_years}
-        return aggregate_in_memory(
+        totals = aggregate_in_memory(
             self._rows,
             [
                 {
@@ -135,6 +127,7 @@ class Accounts:
                 {"$sort": {"_id": 1}},
             ],
         )
+        return cast("list[IssuedTotal]", totals)
 
 
 def _build_update(change: Change) -> Document:

@@ -1,26 +1,22 @@
 """The ``approvals`` collection: days over a volunteer's daily limit and the decisions on them.
 
-_id               "<volunteer_id>:<date>"; ``volunteer_id``, ``date`` (local, "2026-05-04")
-minutes, held     minutes credited and minutes held for approval
-stage, ceiling, path   the next approval required; ``path`` follows the tree while it waits
-claims            [{attendance_id, activity_title, organisation_id, organisation_path, minutes,
-                  held}] of the day
-recorded_by       staff who recorded one of the attendances and so may not approve
-limit             the approved daily total in minutes; 0 if none
-decisions         [{decision, stage, minutes, by, at, reason}]; minutes: the limit approved
-waiting           whether a decision is pending; false after a rejection or partial approval,
-                  until the day changes
-
-Stage 1 is decided by the parent of the organisation that recorded the hours, and stage 2 by the
-level above it. ``ceiling`` is the highest daily total that the stage may approve.
+The rows are described in ledger/domain/approval_types.py.
 """
 
 from collections.abc import Iterable, Sequence
 from datetime import date
+from typing import cast
 
 from pymongo import ASCENDING, DESCENDING, IndexModel, ReturnDocument, UpdateOne
 from pymongo.client_session import ClientSession
+from pymongo.collection import Collection
 
+from services.hours.ledger.domain.approval_types import (
+    Approval,
+    ApprovalDecision,
+    ApprovalRequest,
+    LimitChange,
+)
 from services.hours.rules.domain.approval_levels import approver_path, common_ancestor_path
 from shared.replicas.volunteers import Replicas
 from shared.storage import paging
@@ -43,11 +39,15 @@ _NEWEST_FIRST = paging.Keyset(DESCENDING, {"date": str, "_id": str})
 _OWN_DAYS = paging.Keyset(DESCENDING, {"date": str})
 
 
+def _approval_collection(database: Db) -> Collection[Approval]:
+    return cast("Collection[Approval]", database[COLLECTION])
+
+
 def day_key(volunteer_id: str, day: date) -> str:
     return f"{volunteer_id}:{day.isoformat()}"
 
 
-def approver_paths(days: Sequence[Document], replicas: Replicas) -> list[str]:
+def approver_paths(days: Sequence[ApprovalRequest], replicas: Replicas) -> list[str]:
     """Return for each day the current path of the organisation that decides it.
 
     Levels are counted from a merged organisation's successor, which must not approve its own hours.
@@ -63,9 +63,10 @@ def approver_paths(days: Sequence[Document], replicas: Replicas) -> list[str]:
     ]
 
 
-def misassigned_approvals(database: Db) -> list[tuple[Document, str]]:
+def misassigned_approvals(database: Db) -> list[tuple[Approval, str]]:
     """List the pending days whose approver has changed, each with the new approver's path."""
-    days = database[COLLECTION].find({"waiting": True}, ["path", "stage", "claims"]).to_list()
+    rows = _approval_collection(database)
+    days = rows.find({"waiting": True}, ["path", "stage", "claims"]).to_list()
     paths = approver_paths(days, Replicas(database))
     return [(day, path) for day, path in zip(days, paths, strict=True) if path != day["path"]]
 
@@ -84,7 +85,7 @@ class Approvals:
     """Repository of extra-hours approvals."""
 
     def __init__(self, database: Db) -> None:
-        self._rows = database[COLLECTION]
+        self._rows = _approval_collection(database)
         self._replicas = Replicas(database)
 
     def approved_limits(
@@ -102,7 +103,7 @@ class Approvals:
             by_date[date.fromisoformat(row["date"])] = row["limit"]
         return limits
 
-    def save_days(self, days: Sequence[Document], session: ClientSession) -> None:
+    def save_days(self, days: Sequence[ApprovalRequest], session: ClientSession) -> None:
         """Upsert the days' totals, marking those with held minutes as pending again."""
         writes = [
             UpdateOne(
@@ -118,17 +119,17 @@ class Approvals:
         if writes:
             self._rows.bulk_write(writes, ordered=False, session=session)
 
-    def find(self, key: str, session: ClientSession | None = None) -> Document | None:
+    def find(self, key: str, session: ClientSession | None = None) -> Approval | None:
         return self._rows.find_one({"_id": key}, session=session)
 
     def decide(
-        self, key: str, decision: Document, changes: Document, session: ClientSession
+        self, key: str, decision: ApprovalDecision, changes: LimitChange, session: ClientSession
     ) -> None:
         """Append a decision and apply its ``changes``."""
         write = {"$push": {"decisions": decision, **push_command_id()}, "$set": changes}
         self._rows.update_one({"_id": key}, write, session=session)
 
-    def set_pending(self, key: str, waiting: bool, session: ClientSession) -> Document:
+    def set_pending(self, key: str, waiting: bool, session: ClientSession) -> Approval:
         """Set whether the day is still pending and return the updated document."""
         row = self._rows.find_one_and_update(
             {"_id": key},
@@ -136,11 +137,11 @@ class Approvals:
             return_document=ReturnDocument.AFTER,
             session=session,
         )
-        return row or {}
+        return cast(Approval, row or {})
 
     def list_pending(
         self, paths: Sequence[str], approver_id: str, cursor: str | None, limit: int
-    ) -> paging.Page[Document]:
+    ) -> paging.Page[Approval]:
         """List pending days under ``paths``, oldest first.
 
         Omits days that ``approver_id`` volunteered on or recorded.
@@ -155,7 +156,7 @@ class Approvals:
 
     def list_decided(
         self, organisation_ids: Sequence[str], cursor: str | None, limit: int
-    ) -> paging.Page[Document]:
+    ) -> paging.Page[Approval]:
         """List the days with a decision and hours at these organisations, newest first."""
         query: Document = {
             "claims.organisation_id": {"$in": organisation_ids},
@@ -165,6 +166,6 @@ class Approvals:
 
     def list_for_volunteer(
         self, volunteer_id: str, cursor: str | None, limit: int
-    ) -> paging.Page[Document]:
+    ) -> paging.Page[Approval]:
         """List a volunteer's days over the limit, newest first."""
         return _OWN_DAYS.find(self._rows, {"volunteer_id": volunteer_id}, cursor, limit)

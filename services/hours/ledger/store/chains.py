@@ -19,6 +19,7 @@ from typing import Any, NamedTuple
 import bson
 from bson.raw_bson import RawBSONDocument
 
+from services.hours.ledger.domain.account_types import ChainHead
 from services.hours.ledger.domain.blocks import Block, Head, build_next_block, journal_digest
 from shared.storage import leases
 from shared.storage.mongo import Db, Document
@@ -58,7 +59,7 @@ class Chain:
         self.key = f"{HEAD_PREFIX}{self.name}"
 
     def build_block(
-        self, journals: Sequence[Mapping[str, Any]], accounts: Mapping[str, Document], at: datetime
+        self, journals: Sequence[Mapping[str, Any]], accounts: Mapping[str, ChainHead], at: datetime
     ) -> EncodedBatch:
         """Encode and hash the journals. ``accounts`` includes the chain head under ``key``."""
         encoded = [bson.encode(journal) for journal in journals]

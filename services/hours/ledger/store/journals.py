@@ -17,6 +17,7 @@ from pymongo import ASCENDING, DESCENDING, IndexModel
 from pymongo.client_session import ClientSession
 from pymongo.collection import Collection
 
+from services.hours.ledger.domain.account_types import ChainHead
 from services.hours.ledger.domain.allocation import REACH
 from services.hours.ledger.domain.blocks import BLOCK
 from services.hours.ledger.domain.journal_types import Journal
@@ -167,7 +168,7 @@ class Journals:
         return {row["_id"]: row for row in self._rows.find({"_id": {"$in": list(keys)}}, fields)}
 
     def encode(
-        self, journals: Sequence[Mapping[str, Any]], accounts: Mapping[str, Document], at: datetime
+        self, journals: Sequence[Mapping[str, Any]], accounts: Mapping[str, ChainHead], at: datetime
     ) -> EncodedBatch:
         """Prepare the next block, without a round trip; ``accounts`` includes the chain head."""
         if command_fields := command_id_field():

@@ -7,7 +7,7 @@ so a plain sum gives the net hours. ``volume`` leads the index: it is the UTC mo
 
 from collections.abc import Iterator
 from datetime import datetime, timedelta
-from typing import Any
+from typing import Any, TypedDict
 
 from services.hours.ledger.domain.imported import IMPORTED_VOLUME
 from services.hours.ledger.domain.times import to_epoch_minute, volume_of
@@ -19,6 +19,35 @@ _MINUTES: Document = {"$arrayElemAt": ["$lines.minutes", 0]}
 _BACK_MINUTES: Document = {"$cond": [{"$eq": ["$checked_in_by", "back_entry"]}, _MINUTES, 0]}
 
 
+class MonthTotal(TypedDict):
+    """A volunteer's net minutes in one month."""
+
+    _id: str  # "2026-05"
+    minutes: int
+    back_minutes: int  # the back-entered part
+
+
+class ActivityKey(TypedDict):
+    """An activity's id and kind."""
+
+    activity: str
+    kind: str
+
+
+class ActivityTotal(TypedDict):
+    """A volunteer's net minutes in one activity."""
+
+    _id: ActivityKey
+    minutes: int
+
+
+class OrganisationTotal(TypedDict):
+    """The net minutes that one organisation recorded for a volunteer."""
+
+    _id: str  # the organisation's id
+    minutes: int
+
+
 class VolunteerTotals:
     """Per-volunteer aggregations. Each is one round trip on the ``volumes`` index."""
 
@@ -27,8 +56,8 @@ class VolunteerTotals:
 
     def months(
         self, volunteer_id: str, first: datetime, end: datetime, zone: str
-    ) -> Iterator[Document]:
-        """Yield {_id: "2026-05", minutes, back_minutes} by local month of the shift's start.
+    ) -> Iterator[MonthTotal]:
+        """Yield the totals by local month of the shift's start.
 
         Covers shifts from ``first`` until before ``end``.
         """
@@ -36,14 +65,16 @@ class VolunteerTotals:
         sums: Document = {"minutes": {"$sum": _MINUTES}, "back_minutes": {"$sum": _BACK_MINUTES}}
         yield from self._aggregate(_of_shifts(volunteer_id, first, end), {"_id": month, **sums})
 
-    def activities(self, volunteer_id: str, first: datetime, end: datetime) -> Iterator[Document]:
-        """Yield {_id: {activity, kind}, minutes} for shifts from ``first`` until before ``end``."""
+    def activities(
+        self, volunteer_id: str, first: datetime, end: datetime
+    ) -> Iterator[ActivityTotal]:
+        """Yield each activity's total for shifts from ``first`` until before ``end``."""
         key = {"activity": "$activity_id", "kind": "$activity_kind"}
         group = {"_id": key, "minutes": {"$sum": _MINUTES}}
         yield from self._aggregate(_of_shifts(volunteer_id, first, end), group)
 
-    def organisations(self, volunteer_id: str) -> Iterator[Document]:
-        """Yield {_id: organisation id, minutes} for each organisation that recorded hours."""
+    def organisations(self, volunteer_id: str) -> Iterator[OrganisationTotal]:
+        """Yield a total for each organisation that recorded hours."""
         query = {"volume": {"$gte": IMPORTED_VOLUME}, "volunteer_id": volunteer_id}
         yield from self._aggregate(
             query, {"_id": "$organisation_id", "minutes": {"$sum": _MINUTES}}

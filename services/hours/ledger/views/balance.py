@@ -5,15 +5,17 @@ from datetime import date, datetime, tzinfo
 from typing import Any, NamedTuple
 
 from services.hours.context import Context
+from services.hours.ledger.domain.account_types import Account
 from services.hours.ledger.domain.imported import imported_minutes
 from services.hours.ledger.domain.journals import imported_part
+from services.hours.ledger.store.totals import MonthTotal
 from services.hours.rules.domain.stars import current_star, has_custom_star_rules, star_for_minutes
 from services.hours.store import Store
-from shared.storage.mongo import Document
 
 _MONTHS_A_YEAR = 12
 _EARLIEST = 1990
 _LATEST = 2200
+_NO_HOURS = MonthTotal(_id="", minutes=0, back_minutes=0)
 
 
 def get_balance(volunteer_id: str, today: date, *, store: Store) -> dict[str, Any]:
@@ -50,7 +52,7 @@ class StarRating(NamedTuple):
 
 
 def get_star_rating(
-    volunteer_id: str, account: Document, today: date, *, store: Store
+    volunteer_id: str, account: Account, today: date, *, store: Store
 ) -> StarRating:
     """Return the rating, querying the database only if star rules are customised."""
     book = store.rules.book()
@@ -120,9 +122,9 @@ def monthly_hours(
     return [
         {
             "month": month,
-            "minutes": totals.get(str(month), {}).get("minutes", 0) + imported[str(month)],
+            "minutes": totals.get(str(month), _NO_HOURS)["minutes"] + imported[str(month)],
             "imported_minutes": imported[str(month)],
-            "back_minutes": totals.get(str(month), {}).get("back_minutes", 0),
+            "back_minutes": totals.get(str(month), _NO_HOURS)["back_minutes"],
         }
         for month in months
     ]

@@ -6,6 +6,7 @@ follows ":" in ASCII, so the range from "page:" to "page;" matches every block.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
+from typing import cast
 
 import bson
 from bson.codec_options import CodecOptions
@@ -47,7 +48,8 @@ def blocks_after(database: Db, book: Ledger, start: Mapping[str, Head]) -> Itera
     )
     bounds = ["page:", *(bound for pair in earlier for bound in pair), "page;"]
     for after, before in zip(bounds[::2], bounds[1::2], strict=True):
-        yield from database[book.journals].find({"_id": {"$gt": after, "$lt": before}})
+        blocks = database[book.journals].find({"_id": {"$gt": after, "$lt": before}})
+        yield from cast("Iterator[Block]", blocks)
 
 
 def last_blocks(

@@ -18,6 +18,7 @@ from typing import Any
 from services.hours.access.views import COORDINATOR, get_authorised_organisation, log_read
 from services.hours.certificates.domain.period import DateRange
 from services.hours.context import Context
+from services.hours.ledger.domain.account_types import IssuedTotal
 from services.hours.person_totals.domain.entries import EntrySums
 from services.hours.person_totals.domain.periods import (
     likely_months,
@@ -148,12 +149,12 @@ def _first_month(days: DateRange) -> str:
     return f"{min(days.first, year_so_far(days).first):%Y-%m}"
 
 
-def _read_months(hosts: Sequence[str], days: DateRange, context: Context) -> list[Document]:
+def _read_months(hosts: Sequence[str], days: DateRange, context: Context) -> list[IssuedTotal]:
     accounts = context.store.accounts
     return list(accounts.issued_totals(hosts, _first_month(days), f"{days.last:%Y-%m}", "month"))
 
 
-def _check_size(totals: Sequence[Document], days: DateRange) -> None:
+def _check_size(totals: Sequence[IssuedTotal], days: DateRange) -> None:
     read = [row for row in totals if _first_month(days) <= row["_id"] <= f"{days.last:%Y-%m}"]
     if sum(row["attendances"] for row in read) > MAX_ATTENDANCES:
         raise TableTooLong(limit=f"{MAX_ATTENDANCES:,}")

@@ -6,6 +6,7 @@ from dataclasses import replace
 from pymongo.client_session import ClientSession
 
 from services.hours.context import Context
+from services.hours.ledger.domain.account_types import Account
 from services.hours.ledger.domain.journals import volunteer_account
 from services.hours.ledger.domain.merges import origin_field
 from services.hours.ledger.operations.events import star_reached_event
@@ -118,7 +119,7 @@ def _prepare_application(change: CaseChange) -> Record | None:
     return None
 
 
-def _get_account(volunteer_id: str, context: Context, session: ClientSession | None) -> Record:
+def _get_account(volunteer_id: str, context: Context, session: ClientSession | None) -> Account:
     name = volunteer_account(volunteer_id)
     return context.store.accounts.get_many([name], session).get(name, {"minutes": 0})
 

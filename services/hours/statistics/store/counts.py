@@ -14,6 +14,7 @@ and year that are derived from the subjects.
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cache
 from itertools import chain, islice
+from typing import cast
 
 from pymongo import DeleteOne, IndexModel, InsertOne, ReplaceOne
 from pymongo.client_session import ClientSession
@@ -72,7 +73,7 @@ class LedgerCounts:
                 last = min(after + _BATCH_SIZE, head.number)
                 query = {"_id": {"$gt": block_id(name, after), "$lte": block_id(name, last)}}
                 rows = self._journals.find(query, ["chain", "number", "count", "names"])
-                yield from _in_runs(list(rows.sort("_id")))
+                yield from _in_runs(cast("list[Block]", list(rows.sort("_id"))))
 
     def _count_blocks(self, blocks: Sequence[Block]) -> None:
         added = self._count(self._journals_in(blocks, {}))
