@@ -26,6 +26,7 @@ from shared.contracts.volunteer_fields import MERGE_FIELDS
 from shared.messaging.batch import Batch, Handler
 from shared.refusal import NotFound
 from shared.replicas.organisation_history import former_parent, former_path
+from shared.replicas.records import OrganisationReplica, TeamReplica
 from shared.replicas.removals import follow_removals
 from shared.storage.mongo import Db, Document
 from shared.storage.read_cache import cacheable
@@ -212,16 +213,17 @@ class Replicas:
         organisation = self.organisation(record["organisation_id"]) or {}
         return str(organisation.get("path", record["organisation_path"]))
 
-    def root(self) -> Document | None:
+    def root(self) -> OrganisationReplica | None:
         """Return the root organisation."""
         rows = self.kept["organisations"].rows
-        return rows.find_one({"parent_id": None}, sort=[("path", ASCENDING)])
+        root = rows.find_one({"parent_id": None}, sort=[("path", ASCENDING)])
+        return cast("OrganisationReplica | None", root)
 
-    def team(self, team_id: str) -> Document | None:
-        return self.kept["teams"].get(team_id)
+    def team(self, team_id: str) -> TeamReplica | None:
+        return cast("TeamReplica | None", self.kept["teams"].get(team_id))
 
-    def teams(self, team_ids: Iterable[str]) -> dict[str, Document]:
-        return self.kept["teams"].get_many(team_ids)
+    def teams(self, team_ids: Iterable[str]) -> dict[str, TeamReplica]:
+        return cast("dict[str, TeamReplica]", self.kept["teams"].get_many(team_ids))
 
     @cacheable
     def within(self, paths: Iterable[str]) -> list[Document]:

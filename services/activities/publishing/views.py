@@ -8,7 +8,7 @@ from services.activities.context import Context
 from services.activities.programme.domain.records import Activity, ActivityView
 from services.activities.programme.domain.staffing import Staffing, count_staffing
 from services.activities.programme.views import serialise_activities
-from services.activities.replicas.domain import TASK
+from services.activities.replicas.domain import TASK, CaseReplica
 from services.activities.store import Store
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
@@ -66,7 +66,7 @@ def add_counts(rows: Sequence[Activity], store: Store, now: datetime) -> dict[st
 
 def list_unassigned(
     year: int, by: Identity, *, context: Context, suggest: bool = True
-) -> tuple[list[Document], list[Document]]:
+) -> tuple[list[Document], list[CaseReplica]]:
     """Return a year's unlinked activities that have started, and its plan items to choose from.
 
     Returns the latest 50 activities, plus one to show that there are more. ``likely`` is the item

@@ -1,8 +1,8 @@
-"""Types of the replicated volunteers, organisations and teams, and the year of a plan item."""
+"""Types of the replicated volunteers and cases, and the year of a plan item."""
 
 from collections.abc import Mapping
 from datetime import datetime
-from typing import Any, TypedDict
+from typing import Any, NotRequired, TypedDict
 
 from shared.time.births import StatedAge
 
@@ -10,26 +10,19 @@ TASK = "task"
 """The kind of a replicated case that is a plan item."""
 
 
-class OrganisationReplica(TypedDict):
-    """The main keys of a replicated organisation; shared/replicas/volunteers.py lists all."""
+class CaseReplica(TypedDict):
+    """A plan item, project or venue that activities link to, in the ``cases`` collection."""
 
     _id: str
-    name: str
-    parent_id: str | None
-    path: str  # the ids from the root down to this organisation
-    status: str
-
-
-class TeamReplica(TypedDict):
-    """A document of the ``teams`` collection."""
-
-    _id: str
-    name: str
+    kind: str  # task | project | place
+    title: str
     organisation_id: str
     organisation_path: str
-    leader_ids: list[str]
-    status: str
+    status: str  # open | done | void
     revision: int
+    year: NotRequired[int | None]  # of a plan item
+    address: NotRequired[str | None]  # of a venue
+    place: NotRequired[dict[str, Any] | None]  # a venue's coordinates; see ``PlaceOnEarth``
 
 
 class BusyTime(TypedDict):

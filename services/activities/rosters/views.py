@@ -6,9 +6,9 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from services.activities.programme.domain.records import Activity, Shift
-from services.activities.replicas.domain import OrganisationReplica, TeamReplica
 from services.activities.sign_ups.domain.roster_rows import RosterRow
 from services.activities.store import Store
+from shared.replicas.records import OrganisationReplica, TeamReplica
 from shared.security.auth import Identity, name_with_key
 from shared.storage.saved_views import SavedView
 

@@ -54,6 +54,7 @@ from shared.contracts.hours_people import MinutesReceived
 from shared.ids import command_id, new_id
 from shared.people.profiles import merged_profile_ids
 from shared.refusal import NotYet
+from shared.replicas.records import TeamReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
@@ -298,7 +299,7 @@ def donate_for_team(
     return move_minutes(DONATE, lines, reason, by=by, context=context)
 
 
-def _get_active_team(team_id: str, store: Store) -> Document:
+def _get_active_team(team_id: str, store: Store) -> TeamReplica:
     team = store.copies.team(team_id)
     if team is None or team["status"] != "active":
         raise NoSuchTeam(field="team_id")

@@ -35,6 +35,7 @@ from services.hours.time_credits.domain.refusals import (
     ToOneself,
 )
 from shared.refusal import NotYet
+from shared.replicas.records import TeamReplica
 from shared.security.auth import Identity
 from shared.storage.mongo import Document
 
@@ -71,7 +72,7 @@ def read_team_wallet(team_id: str, by: Identity, *, store: Store) -> dict[str, A
     return _serialise_team_wallet(team, store.wallets.find(team_wallet(team_id)), by.volunteer_id)
 
 
-def must_reach_team(team_id: str, by: Identity, *, store: Store) -> Document:
+def must_reach_team(team_id: str, by: Identity, *, store: Store) -> TeamReplica:
     """Return the team if the caller is a member or coordinator. Raises NoSuchTeam, NotAMember."""
     team = store.copies.team(team_id)
     if team is None:
@@ -112,7 +113,9 @@ def _team_wallets(team_ids: list[str], volunteer_id: str, store: Store) -> list[
     ]
 
 
-def _serialise_team_wallet(team: Document, wallet: Document, volunteer_id: str) -> dict[str, Any]:
+def _serialise_team_wallet(
+    team: TeamReplica, wallet: Document, volunteer_id: str
+) -> dict[str, Any]:
     return {
         "team_id": team["_id"],
         "name": team["name"],
@@ -209,8 +212,8 @@ def _owner_names(wallets: set[str], store: Store) -> dict[str, str]:
         owners = store.copies.people(people).values()
         names |= {f"volunteer:{owner['_id']}": owner["number"] for owner in owners}
     if teams := by_kind.get("team"):
-        owners = store.copies.teams(teams).values()
-        names |= {f"team:{owner['_id']}": owner["name"] for owner in owners}
+        team_rows = store.copies.teams(teams).values()
+        names |= {f"team:{team['_id']}": team["name"] for team in team_rows}
     if pools := by_kind.get("pool"):
         owners = store.copies.organisations(pools).values()
         names |= {f"pool:{owner['_id']}": owner["name"] for owner in owners}

@@ -22,6 +22,7 @@ from services.activities.programme.operations.permissions import can_manage_acti
 from services.activities.programme.schemas import ActivitiesArgs
 from services.activities.programme.store.series import series_of
 from services.activities.programme.views import describe_location, get_visible_activity
+from services.activities.replicas.domain import CaseReplica
 from services.activities.sign_ups import views as sign_ups_views
 from services.activities.sign_ups.domain.agreements import AgreementNotAccepted, get_agreement
 from services.activities.sign_ups.domain.questions import AnswerMissing, has_form
@@ -423,6 +424,6 @@ def _team_names(team_ids: list[str], store: Store) -> list[str]:
     return [team["name"] for team in store.copies.teams(team_ids).values()] if team_ids else []
 
 
-def _public_venue(key: str, store: Store) -> JsonDict | None:
+def _public_venue(key: str, store: Store) -> CaseReplica | None:
     venue = store.copies.case(key)
     return None if is_withheld(venue) else venue

@@ -16,10 +16,10 @@ from services.activities.kiosks import domain
 from services.activities.kiosks.domain import Kiosk, KioskStatus
 from services.activities.kiosks.operations.throttle import count_guess
 from services.activities.programme.domain.case_links import PLACE, check_case
+from services.activities.replicas.domain import CaseReplica
 from shared.context import command_key
 from shared.ids import command_id, id_from
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
 
 
 class KioskView(TypedDict):
@@ -47,7 +47,7 @@ class Device(NamedTuple):
     venue: str
 
 
-def list_venues(by: Identity, *, context: Context) -> list[Document]:
+def list_venues(by: Identity, *, context: Context) -> list[CaseReplica]:
     """Return the venues at which the caller may add a kiosk."""
     venues = context.store.copies.open_cases(PLACE, by.paths("organiser"), limit=0, below=True)
     return [venue for venue in venues if by.reaches("organiser", venue["organisation_path"])]

@@ -6,6 +6,7 @@ Each date of a recurring activity is linked to the items of that year's work pla
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from typing import cast
 
 from services.activities.context import Context
 from services.activities.programme.domain import lifecycle
@@ -53,6 +54,10 @@ def links_for_date(case_ids: Sequence[str], starts_at: datetime, context: Contex
     copies = context.store.copies
     year = starts_at.astimezone(context.zone).year
     cases = copies.cases(case_ids)
-    outdated = [key for key, case in cases.items() if case["kind"] == TASK and case["year"] < year]
+    outdated = [
+        key
+        for key, case in cases.items()
+        if case["kind"] == TASK and cast(int, case["year"]) < year
+    ]
     current = [key for key in case_ids if key not in outdated]
     return [*dict.fromkeys([*current, *copies.open_case_ids_for_year(year, outdated)])]

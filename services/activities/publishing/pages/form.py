@@ -22,7 +22,7 @@ from services.activities.programme.domain.validation import EndBeforeStart
 from services.activities.publishing.operations.edit_preview import Effects
 from services.activities.publishing.operations.pictures import prepare_picture
 from services.activities.publishing.views import list_recent
-from services.activities.replicas.domain import TASK
+from services.activities.replicas.domain import TASK, CaseReplica
 from services.activities.store import Store
 from shared.contracts.activity_fields import FIELDS
 from shared.pages import Bilingual, EditForm, Form, now, t, zone
@@ -31,7 +31,6 @@ from shared.pages.words import dial
 from shared.parsing.cells import join_list
 from shared.refusal import Refusal
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
 from shared.web.problems import language
 
 Values = dict[str, Any]  # strings, or lists of strings for multiple-choice fields
@@ -378,7 +377,7 @@ def plan_and_project_options(
     return options
 
 
-def case_options(rows: Sequence[Document], store: Store) -> list[Option]:
+def case_options(rows: Sequence[CaseReplica], store: Store) -> list[Option]:
     """Return (id, title) options. Plan items assigned down share a title, so duplicates include the
     organisation's name, lowest level first.
     """
@@ -394,7 +393,7 @@ def case_options(rows: Sequence[Document], store: Store) -> list[Option]:
     return options
 
 
-def list_venues(identity: Identity, chosen: str, store: Store) -> list[Document]:
+def list_venues(identity: Identity, chosen: str, store: Store) -> list[CaseReplica]:
     """Return the venues of the caller's organisations and their parents, plus ``chosen``."""
     rows = store.copies.open_cases(PLACE, identity.paths("organiser"), _MAX_OPTIONS, below=True)
     return rows + [venue for venue in store.copies.cases([chosen]).values() if venue not in rows]

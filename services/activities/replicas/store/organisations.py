@@ -1,11 +1,7 @@
 """Replicas of organisations, teams and cases, built from other services' events.
 
-Organisation: {_id, name, level, code, parent_id, path, status, revision}.
-
-Team: {_id, name, organisation_id, organisation_path, leader_ids, status, revision}.
-
-Case (a plan item, project or venue that activities link to): {_id, kind (task | project | place),
-title, year (of a task), organisation_id, organisation_path, status, address, place, revision}.
+A *case* is a plan item, project or venue that activities link to. Its type is in
+replicas/domain.py, and the other two are in shared/replicas/records.py.
 """
 
 from collections.abc import Iterable
@@ -13,9 +9,10 @@ from typing import cast
 
 from pymongo import ASCENDING, IndexModel
 
-from services.activities.replicas.domain import TASK, OrganisationReplica, TeamReplica, with_year
+from services.activities.replicas.domain import TASK, CaseReplica, with_year
 from shared.replicas import volunteers
 from shared.replicas.moves import with_current_paths
+from shared.replicas.records import OrganisationReplica, TeamReplica
 from shared.replicas.volunteers import Replica, State
 from shared.storage.mongo import Db, Document
 from shared.storage.subtrees import in_subtrees
@@ -85,11 +82,11 @@ class Replicas(volunteers.Replicas):
     def replicate_cases(self, states: Iterable[State]) -> None:
         self.kept["cases"].keep(with_current_paths(self._database, map(with_year, states)))
 
-    def case(self, case_id: str) -> Document | None:
-        return self.kept["cases"].get(case_id)
+    def case(self, case_id: str) -> CaseReplica | None:
+        return cast("CaseReplica | None", self.kept["cases"].get(case_id))
 
-    def cases(self, case_ids: Iterable[str]) -> dict[str, Document]:
-        return self.kept["cases"].get_many(case_ids)
+    def cases(self, case_ids: Iterable[str]) -> dict[str, CaseReplica]:
+        return cast("dict[str, CaseReplica]", self.kept["cases"].get_many(case_ids))
 
     def plan_item_ids(self, year: int) -> list[str]:
         """Return the ids of a year's plan items, in any status."""
@@ -116,7 +113,7 @@ class Replicas(volunteers.Replicas):
 
     def open_cases(
         self, kind: str, paths: Iterable[str], limit: int, *, below: bool = False
-    ) -> list[Document]:
+    ) -> list[CaseReplica]:
         """Return the open cases of these organisations' lineage, latest year first.
 
         The lineage is the organisations at and above ``paths``, and those merged into them.
@@ -127,4 +124,4 @@ class Replicas(volunteers.Replicas):
         where += [in_subtrees("organisation_path", own_paths)] if below else []
         query = {"kind": kind, "status": "open", "$or": where}
         rows = self.kept["cases"].rows.find(query, limit=limit)
-        return list(rows.sort([("year", -1), ("title", 1)]))
+        return cast("list[CaseReplica]", list(rows.sort([("year", -1), ("title", 1)])))

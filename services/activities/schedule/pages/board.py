@@ -24,8 +24,8 @@ from services.activities.schedule.pages.selection import PATHS, Selection, Span,
 from services.activities.schedule.pages.timeline import Timeline, build_timeline
 from services.activities.schedule.views import MAX_SHIFTS, list_shifts, list_short_shifts
 from shared.pages import Bilingual, Form, Pages, show, t
+from shared.replicas.records import TeamReplica
 from shared.security.auth import Identity
-from shared.storage.mongo import Document
 from shared.time.public_holidays import official_calendar
 from shared.web import allow, current
 
@@ -213,7 +213,7 @@ def _build_chips(
     shifts: Sequence[ScheduledShift],
     selection: Selection,
     scope: Scope,
-    teams: Mapping[str, Document],
+    teams: Mapping[str, TeamReplica],
 ) -> Chips:
     shift_filter = selection.shift_filter
     kinds = {shift.kind for shift in shifts} | {shift_filter.kind or ""}
@@ -245,7 +245,7 @@ def _note_unknown_holidays(first: date, last: date) -> list[str]:
 
 
 def _build_roster_query(
-    selection: Selection, scope: Scope, teams: Mapping[str, Document], caller: Identity
+    selection: Selection, scope: Scope, teams: Mapping[str, TeamReplica], caller: Identity
 ) -> str:
     """Return the roster's filters for the same period, organisation and team."""
     params = {"from": str(selection.first), "to": str(selection.last), "sort": "start"}

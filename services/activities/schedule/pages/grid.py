@@ -15,7 +15,7 @@ from services.activities.schedule.pages.selection import Selection
 from services.activities.store import Store
 from shared.pages import t
 from shared.pages.words import on_day, weekday_name
-from shared.storage.mongo import Document
+from shared.replicas.records import TeamReplica
 from shared.time.working_days import WorkingDays
 
 # The most cards shown for a day in one row, and for a day overall, by view. None is no limit.
@@ -115,7 +115,7 @@ def build_organisation_rows(
 
 
 def build_team_rows(
-    cards: Sequence[Card], selection: Selection, teams: Mapping[str, Document]
+    cards: Sequence[Card], selection: Selection, teams: Mapping[str, TeamReplica]
 ) -> list[Row]:
     """Return a row for each team with shifts reserved for it, and one for the other shifts."""
     by_team: dict[str, list[Card]] = defaultdict(list)

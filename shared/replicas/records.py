@@ -1,0 +1,43 @@
+"""Types of the replicated organisations and teams."""
+
+from typing import TypedDict
+
+
+class FormerParent(TypedDict):
+    """An organisation's parent up to and including ``last_year``."""
+
+    last_year: int
+    parent_id: str
+
+
+class OrganisationReplica(TypedDict, total=False):
+    """A document of the ``organisations`` collection.
+
+    The type is not total, because each service chooses the fields that it replicates.
+    """
+
+    _id: str
+    name: str
+    level: str  # one of LEVELS in shared/contracts/volunteers.py
+    code: str | None  # GB/T 2260
+    parent_id: str | None  # None for the root
+    path: str  # the ids from the root down to this organisation
+    status: str  # active | closed
+    former_parents: list[FormerParent]  # oldest first; may be absent
+    successor_id: str | None  # the organisation that it was merged into; may be absent
+    revision: int
+
+
+class TeamReplica(TypedDict, total=False):
+    """A document of the ``teams`` collection.
+
+    A stored team has every key. The type is not total, because callers use {} for an unknown team.
+    """
+
+    _id: str
+    name: str
+    organisation_id: str
+    organisation_path: str
+    leader_ids: list[str]
+    status: str  # active | dissolved
+    revision: int
