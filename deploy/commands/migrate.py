@@ -30,6 +30,7 @@ from deploy.local.mongo import declare_users, logs_slow_operations
 from deploy.local.processes import REFUSED
 from shared.contracts.catalogue import SERVICES, SUBSCRIPTIONS
 from shared.messaging.connection import connection_to
+from shared.privacy.past_erasures import clean_dead_letters
 from shared.storage.format import Format, Unfit, migrate, plan
 from shared.storage.indexes import sync_indexes, undeclared
 from shared.storage.mongo import Db
@@ -83,6 +84,8 @@ def command(dry_run: bool, backup_to: Path | None) -> None:
         except (Unfit, OperationFailure) as error:
             raise Refused(str(error)) from None
         console.print(f"bus: {len(queues)} queues {'to create' if dry_run else 'declared'}")
+        if not dry_run and clean_dead_letters(endpoints.amqp_uri, database_of):
+            console.print("bus: past erasures applied to dead letters")
         _replay_events(database_of, endpoints.amqp_uri, dry_run, console)
 
 

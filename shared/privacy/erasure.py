@@ -73,7 +73,7 @@ def erase(data: ServiceData, redactor: Redactor) -> int:
     ArchiveStore(database).erase()
     _require_published(data, redactor)
     _redact_history(database, redactor)
-    _redact_dead_letters(data, redactor)
+    redact_dead_letters(data.service, database, data.amqp_uri, redactor)
     return retained
 
 
@@ -171,7 +171,9 @@ def _redact_history(database: Db, redactor: Redactor) -> None:
                 raise NotYet  # another erasure or a compaction changed it first
 
 
-def _redact_dead_letters(data: ServiceData, redactor: Redactor) -> None:
+def redact_dead_letters(service: str, database: Db, amqp_uri: str, redactor: Redactor) -> None:
+    """Redact a service's dead letters, both in its queues and set aside in its database."""
+
     def redact_body(body: str) -> str:
         if not redactor.is_mentioned(body):
             return body
@@ -181,9 +183,7 @@ def _redact_dead_letters(data: ServiceData, redactor: Redactor) -> None:
             return redactor.redact_text(body)
         return redactor.redact_text(json.dumps(redactor.redact_event(event), ensure_ascii=False))
 
-    if data.amqp_uri:
-        dead_letters.rewrite(connection_to(data.amqp_uri), handlers_of(data.service), redact_body)
-    for key in _scan(data.database, ASIDE, redactor.is_mentioned):
-        _rewrite(
-            data.database, ASIDE, key, lambda row: row and row | {"body": redact_body(row["body"])}
-        )
+    if amqp_uri:
+        dead_letters.rewrite(connection_to(amqp_uri), handlers_of(service), redact_body)
+    for key in _scan(database, ASIDE, redactor.is_mentioned):
+        _rewrite(database, ASIDE, key, lambda row: row and row | {"body": redact_body(row["body"])})

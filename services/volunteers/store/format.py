@@ -36,12 +36,19 @@ from services.volunteers.store.migrations import (
 from services.volunteers.teams import store as teams_store
 from shared.health import bus_store
 from shared.imports import jobs
-from shared.privacy.past_erasures import past_erasures_migration
+from shared.privacy.past_erasures import past_erasures_migration, schedule_dead_letter_cleanup
 from shared.replicas.moves import catch_up_migration
 from shared.sole_decisions import store as sole_decisions_store
 from shared.storage import kernel, saved_views
 from shared.storage.format import Format, Migration, cache_migration
 from shared.storage.indexes import merge_indexes
+from shared.storage.mongo import Db
+
+
+def _schedule_cleanup(database: Db) -> None:
+    erased_ids = database[privacy_store.COLLECTION].distinct("record_ids", {"kind": "erasure"})
+    schedule_dead_letter_cleanup(database, erased_ids)
+
 
 STEPS: tuple[Migration, ...] = (
     Migration(2, "publish staff roles", publish_roles),
@@ -53,7 +60,7 @@ STEPS: tuple[Migration, ...] = (
     Migration(8, "publish who is on the office's list", publish_listed),
     Migration(9, "one index finds names and their pinyin", index_pinyin_with_names),
     cache_migration(10),
-    past_erasures_migration(11),
+    past_erasures_migration(11, _schedule_cleanup),
     Migration(12, "publish ended roles and stated ages", publish_ended_roles_and_ages),
     Migration(13, "publish who has no account", publish_unclaimed),
 )

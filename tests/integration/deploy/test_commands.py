@@ -5,6 +5,7 @@ process. Services keep a history of the events they published (``archive_message
 `refill` and `migrate` can fill a queue again. ``waiting`` counts a queue's messages.
 """
 
+import json
 from collections.abc import Callable, Iterator
 from functools import partial
 from typing import Any
@@ -17,12 +18,15 @@ from pymongo import MongoClient
 
 from deploy.cli import main
 from deploy.commands import migrate
+from services.volunteers.store.format import FORMAT
 from shared.contracts.catalogue import SERVICES
-from shared.contracts.volunteers import OrganisationChanged
+from shared.contracts.volunteer_fields import ERASED_NAME
+from shared.contracts.volunteers import OrganisationChanged, VolunteerChanged
 from shared.health import bus_store
 from shared.messaging import dead_letters
 from shared.storage.outbox import archive_messages, build_messages, outbox_entry
 from shared.time.clock import system_clock
+from tests.migrations import check_migration
 
 HANDLER = "hours.keep_organisation"
 Run = Callable[..., Result]
@@ -100,6 +104,43 @@ def test_lost_events_are_resent_even_after_an_interrupted_attempt(
     for _ in range(2):  # the second finds nothing to do
         assert run(["migrate"]).exit_code == 0
         assert waiting(amqp_uri, HANDLER) == 1
+
+
+def test_upgrade_removes_erased_people_from_dead_letters_even_after_an_interruption(
+    run: Run, mongo_uri: str, amqp_uri: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    names = {"erased": "王芳", "duplicate": "王方", "other": "李梅"}
+    batch = [
+        {"id": key, "type": VolunteerChanged.type, "data": {"volunteer_id": key, "name": name}}
+        for key, name in names.items()
+    ]
+    body = json.dumps(batch)
+    dead_letters.publish_dead_letters(kombu.Connection(amqp_uri), HANDLER, [(body, "rejected")])
+    before = {
+        "people": [{"_id": "erased", "name": ERASED_NAME}],
+        "data_requests": [
+            {"_id": "r1", "kind": "erasure", "record_ids": ["erased", "duplicate"]},
+            {"_id": "r2", "kind": "download", "record_ids": ["other"]},
+        ],
+    }
+    [step] = (step for step in FORMAT.steps if "past erasures" in step.says)
+    monkeypatch.setattr(migrate, "_migrate_all", Mock(return_value=[]))  # slow, and done below
+    monkeypatch.setattr(migrate, "_replay_events", Mock())
+    with MongoClient[Any](mongo_uri) as client:
+        check_migration(client.kindhours_volunteers, step, before)
+        set_aside = client.kindhours_notifications[bus_store.ASIDE]
+        set_aside.insert_one({"body": body})
+        with monkeypatch.context() as cut:
+            cut.setattr(dead_letters, "rewrite", Mock(side_effect=KeyboardInterrupt))
+            assert run(["migrate", "--dry-run"]).exit_code == 0
+            run(["migrate"])
+        assert run(["migrate"]).exit_code == 0
+        [row] = set_aside.find()
+    [letter] = dead_letters.read(kombu.Connection(amqp_uri), HANDLER)
+    for events in (letter.events, json.loads(row["body"])):
+        assert [event["data"]["name"] for event in events] == [ERASED_NAME, ERASED_NAME, "李梅"]
+        assert events[2] == batch[2]
+    assert "dead letters" not in run(["migrate"]).output
 
 
 def test_env_prints_settings_that_a_shell_can_read(run: Run, amqp_uri: str) -> None:

@@ -191,7 +191,7 @@ def test_a_crash_before_the_commit_deletes_nothing(service, person, monkeypatch)
 
 
 @pytest.mark.parametrize(
-    "step", ["_erase_temporary_data", "_redact_history", "_redact_dead_letters"]
+    "step", ["_erase_temporary_data", "_redact_history", "redact_dead_letters"]
 )
 def test_redelivery_finishes_an_interrupted_erasure(service, person, monkeypatch, step):
     database, headers = (
