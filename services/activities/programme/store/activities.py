@@ -53,27 +53,28 @@ INDEXES = [
     ),
     outbox_index(),
 ]
-
-
-_WITH_FREE_PLACE: list[Document] = [
-    {
-        "$lookup": {
-            "from": "places",
-            "localField": "_id",
-            "foreignField": "activity_id",
-            "pipeline": [
-                {"$match": {"$expr": {"$lt": ["$taken", "$places"]}}},
-                {"$limit": 1},
-            ],
-            "as": "free",
-        }
-    },
-    {"$match": {"free": {"$ne": []}}},
-    {"$project": {"free": 0}},
-]
 _ORDER = paging.Keyset(
     ASCENDING, {"starts_at": paging.unchecked, "_id": paging.unchecked}, ["starts_at"]
 )
+
+
+def _free_place_stages(query: ActivityQuery) -> list[Document]:
+    """Build the stages that require a free place in an uncancelled shift of the query's period."""
+    conditions: list[Document] = [{"$not": ["$$this.cancelled"]}]
+    if query.since:
+        conditions.append({"$gt": ["$$this.end", query.since]})
+    if query.until:
+        conditions.append({"$lt": ["$$this.start", query.until]})
+    is_free = [{"$lt": ["$taken", "$places"]}, {"$in": ["$shift_id", "$$shifts.shift_id"]}]
+    lookup = {
+        "from": "places",
+        "localField": "_id",
+        "foreignField": "activity_id",
+        "let": {"shifts": {"$filter": {"input": "$shifts", "cond": {"$and": conditions}}}},
+        "pipeline": [{"$match": {"$expr": {"$and": is_free}}}, {"$limit": 1}],
+        "as": "free",
+    }
+    return [{"$lookup": lookup}, {"$match": {"free": {"$ne": []}}}, {"$project": {"free": 0}}]
 
 
 class Activities(ActivityWriter):
@@ -100,7 +101,7 @@ class Activities(ActivityWriter):
         self, query: ActivityQuery, cursor: str | None, limit: int, *, free: bool
     ) -> paging.Page[Activity]:
         """Return a page of matches by start time; with ``free``, only those with a free place."""
-        stages = [{"$project": {"outbox": 0}}, *(_WITH_FREE_PLACE if free else ())]
+        stages = [{"$project": {"outbox": 0}}, *(_free_place_stages(query) if free else ())]
         page = _ORDER.aggregate(self.rows, query.filter(), cursor, limit, stages)
         return cast(paging.Page[Activity], page)
 

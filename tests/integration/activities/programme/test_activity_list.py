@@ -1,5 +1,7 @@
 """The public list: filters and pages."""
 
+from urllib.parse import quote
+
 import pytest
 
 from tests.integration.activities.harness import ActivitiesService
@@ -58,6 +60,25 @@ def test_filters_select_the_matching_activities(
     response = service.request("GET", f"/activities?{query}")
     assert response.status_code == 200, response.json
     assert [item["title"][-1] for item in response.json["items"]] == expected
+
+
+def test_free_places_count_only_in_the_periods_uncancelled_shifts(
+    service: ActivitiesService,
+) -> None:
+    """Of three shifts, the second is full."""
+    shifts = [shift_fields(service, hours) for hours in (2, 26, 50)]
+    activity = service.publish_activity(shifts=shifts)
+    service.sign_up(shift_id_of(activity, 1), service.put_volunteer())
+    service.clock.advance(hours=5)
+
+    def is_listed(query: str = "") -> bool:
+        return bool(service.request("GET", f"/activities?free=true{query}").json["items"])
+
+    assert is_listed()
+    assert not is_listed(f"&to={quote(shifts[1]['end'])}")
+    path = f"/shifts/{shift_id_of(activity, 2)}/cancel"
+    service.request("POST", path, {"reason": "台风"}, by=service.organiser_headers())
+    assert not is_listed()
 
 
 def test_cursor_pages_through_all_activities(service: ActivitiesService) -> None:
