@@ -10,6 +10,7 @@ _id = honour_id, title, unit (the awarding body)
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
+from heapq import nsmallest
 from typing import Any
 
 from pymongo import ASCENDING, IndexModel, ReplaceOne
@@ -20,6 +21,7 @@ from shared.storage.mongo import Db, Document
 
 COLLECTION = "activities"
 INDEXES = {COLLECTION: [IndexModel([("belongings", ASCENDING)], name="belongings")]}
+_MAX_UPCOMING = 50
 _REPLICATED_FIELDS = ("title", "status", "shifts", "revision")
 _OPTIONAL_FIELDS = ("head_counts", "held_in", "address", "summary_excerpt", "co_hosts")
 
@@ -68,8 +70,8 @@ class Activities:
             "status": "published",
             "shifts.end": {"$gt": moment},
         }
-        rows = self._rows.find(query, limit=50)
-        return sorted(rows, key=lambda activity: next_shift(activity, moment)["start"])
+        rows = self._rows.find(query)
+        return nsmallest(_MAX_UPCOMING, rows, key=lambda row: next_shift(row, moment)["start"])
 
     def ids_linked_to(
         self, keys: Sequence[str], among: set[str] | None = None

@@ -99,3 +99,15 @@ def test_new_coordinates_need_their_map_source_and_are_converted(
     longitude, latitude = parse_qs(urlsplit(link).query)["position"][0].split(",")
     expected = to_gcj02(39.915, 116.404)  # the map's own system
     assert (float(latitude), float(longitude)) == pytest.approx(expected, abs=1e-5)
+
+
+def test_busy_venue_lists_its_soonest_activities(
+    app: Flask, visitor: Any, api: Api, deliver: Deliver, clock: SettableClock
+) -> None:
+    key = api("POST", "places", PLACE).json["place_id"]
+    now = clock()
+    later = [sample_events.activity(f"day {n}", now + 48 * HOUR, place_id=key) for n in range(50)]
+    deliver(later)
+    deliver([sample_events.activity("soon", now + HOUR, title="下棋", place_id=key)])
+    titles = visitor(app).get(f"/places/{key}").html.select(".item-title")
+    assert (titles[0].text, len(titles)) == ("下棋", 50)
