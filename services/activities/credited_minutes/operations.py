@@ -59,10 +59,22 @@ def _apply_to_holder(credit: Credit, context: Context) -> None:
         raise Hold(f"attendance {credit.attendance_id} is being moved")
 
 
+def _is_reversed_or_void(event: Event) -> bool:
+    """Return whether a correction removes the attendance, and not only its minutes.
+
+    An overlap or a daily limit can leave a valid attendance with 0 minutes. Events of earlier
+    releases have no ``void``, and show a voiding only as a correction to zero.
+    """
+    data = event["data"]
+    if event["type"] != HoursCorrected.type or data["minutes"]:
+        return False
+    is_reversal = int(data["journal_id"].rpartition("-")[2]) % 2 == 1
+    return is_reversal or bool(data.get("void", True))
+
+
 def _parse_credit(event: Event) -> Credit:
     data = event["data"]
     names = ("attendance_id", "journal_id", "shift_id", "activity_id", "minutes")
-    is_reversed = event["type"] == HoursCorrected.type and data["minutes"] == 0
     check_in = datetime.fromisoformat(data["check_in_at"])
     check_out = datetime.fromisoformat(data["check_out_at"])
     # Like the hours service, drop the seconds of both times: 9:00:50 to 11:00:10 is 120 minutes.
@@ -72,7 +84,7 @@ def _parse_credit(event: Event) -> Credit:
         volunteer_id=data.get("merged_from") or data["volunteer_id"],
         check_in_at=check_in,
         check_out_at=check_out,
-        stands=not is_reversed,
+        stands=not _is_reversed_or_void(event),
         explanation=data["explanation"] if data["minutes"] != attended else None,
     )
 

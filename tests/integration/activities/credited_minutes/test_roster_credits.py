@@ -137,6 +137,22 @@ def test_reversed_back_entry_leaves_a_no_show(scenario: ShiftScenario) -> None:
     assert roster_row(scenario, absent)["status"] == "accepted"
 
 
+def test_back_entry_recounted_to_zero_stays_unless_voided_or_reversed(
+    scenario: ShiftScenario,
+) -> None:
+    absent = scenario.people[1]
+    for entry, fields, status in [
+        (2, {"void": False}, "accepted"),  # recounted, for example because of an overlap
+        (3, {"void": False}, "no_show"),  # reversed
+        (4, {"void": True}, "no_show"),
+        (6, {}, "no_show"),  # an earlier release's event
+    ]:
+        event = credit(scenario, absent, ENTRY, entry, minutes=0)
+        event["data"] |= fields
+        scenario.service.consume([event])
+        assert roster_row(scenario, absent)["status"] == status, entry
+
+
 def test_interval_keeps_the_newest_credited_minutes(scenario: ShiftScenario) -> None:
     attendance_id = scenario.row()["intervals"][0]["attendance_id"]
     came = scenario.people[0]
