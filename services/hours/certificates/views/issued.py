@@ -85,5 +85,6 @@ def _issued_row(certificate: Certificate, holder: Document | None, by: Identity)
         state=certificate_state(certificate, None),
         reason=revoked["reason"] if revoked else None,
         can_open_holder=bool(holder and by.reaches("coordinator", holder["organisation_path"])),
-        can_revoke=not revoked and certificate["volunteer_id"] != by.volunteer_id,
+        # Also the caller's own: revoking it checks whether she may decide alone.
+        can_revoke=not revoked,
     )

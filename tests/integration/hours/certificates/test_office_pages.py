@@ -16,6 +16,7 @@ from tests.integration.hours.office_site import (
     submit,
 )
 from tests.integration.hours.service import HoursService
+from tests.integration.hours.test_office_of_one import REASON, appoint
 from tests.unit.hours.attendances import attendance
 
 SETTINGS_PAGE = "/office/hours/certificates"
@@ -96,3 +97,26 @@ def test_first_signatories_form_offers_the_contact_of_the_site(
     form = find_form(office_site.open().get(SETTINGS_PAGE), "responsible")
     assert (form["responsible"].value, form["contact"].value) == ("", "8800")
     assert flash_message(submit(form, responsible="陈月华", handler="李敏")) == "Saved."
+
+
+def test_coordinator_revokes_her_own_certificate_only_without_a_colleague(
+    office_site: OfficeSite, service: HoursService
+) -> None:
+    office_site.credit_attendance()
+    appoint(office_site, SECOND)
+    colleague = office_site.open(SECOND)
+    form = find_form(colleague.get(SETTINGS_PAGE), "responsible")
+    submit(form, responsible="陈月华", handler="李敏", contact="人民路 12 号")
+    page = colleague.get(f"{SETTINGS_PAGE}/print", {"volunteer_ids": VOLUNTEER})
+    page = submit(find_form(page, "volunteer_ids"))
+    assert flash_message(page) == "1 certificate issued."
+    appoint(office_site, VOLUNTEER)
+    page = office_site.open(VOLUNTEER).get(SETTINGS_PAGE)
+    assert page.html.select("#issued tbody form")
+    page = submit(find_form(page, "reason"), reason="单位名称有误")
+    assert "Ask another coordinator" in page
+    assert not page.html.select("[name=alone_reason]")
+    service.database["people"].delete_one({"_id": SECOND})  # as if never appointed
+    page = submit(find_form(page, "reason"), reason="单位名称有误")
+    page = submit(find_form(page, "alone_reason"), **REASON)
+    assert flash_message(page) == "Certificate revoked."
