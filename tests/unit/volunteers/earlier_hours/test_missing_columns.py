@@ -6,7 +6,7 @@ from services.volunteers.earlier_hours.operations.columns import COLUMNS
 from services.volunteers.earlier_hours.operations.reading.interpret import interpret
 from shared.imports.choices import Choices
 from shared.imports.extraction import extract_table
-from tests.unit.volunteers.earlier_hours.files import read
+from tests.unit.volunteers.earlier_hours.files import read, workbook
 from tests.unit.volunteers.earlier_hours.test_built_hours import csv
 
 
@@ -39,3 +39,10 @@ def test_a_page_proposes_the_only_names_unless_the_title_names_the_volunteer(tab
     ).proposals
     reading = read(csv(table), mapping=card.options[0].choices.to_json(), strict=True)
     assert (reading.hours(0), reading.amounts[0][0]) == ({"": 3}, "王兰")
+
+
+def test_blank_name_cell_does_not_name_a_numbered_sheet() -> None:
+    listed = [["姓名", "日期", "时长"], ["王兰", "2019-03-05", 3], ["", "2019-03-06", 1]]
+    own = [["王兰同志的志愿服务"], ["日期", "时长"], ["2020-04-05", 2]]
+    reading = read(workbook(("2019", listed, "A2:A3"), ("2020", own)))
+    assert [name for name, _ in reading.amounts] == ["王兰"] * 3

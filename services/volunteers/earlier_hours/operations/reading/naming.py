@@ -134,7 +134,7 @@ def name_by_captions(layouts: Sequence[Layout]) -> None:
         is_name = is_name and not _lists_people(layout, name, is_alone=len(layouts) == 1)
         # ``setdefault`` lets a labelled name win. In the title's pattern, the ? after _NAME makes
         # its {2,4} lazy, not optional: the name is 王兰, and not 王兰同志.
-        if name in listed or (is_name and not listed):
+        if (name and name in listed) or (is_name and not listed):
             layout.stated.setdefault("name", [Statement(SHEET_NAME, name)])
         elif (match := re.match(rf"({_NAME}?)(?:同志)?的?(?:个人)?志愿服务", text)) and (
             match[1] in listed or not (listed or _NOT_A_NAME.search(match[1]))
