@@ -17,7 +17,7 @@ from shared.version import VERSION
 FOLDER = "upgrades"
 _PENDING = "pending.json"
 _ACTIVITIES = "kindhours_activities"
-ACTIVITIES_FORMATS = {"0.1": 1, "0.2": 2, "0.3": 4, "0.4": 7, "0.5": 10}
+ACTIVITIES_FORMATS = {"0.1": 1, "0.2": 2, "0.3": 4, "0.4": 7, "0.5": 10, "0.6": 15}
 """The format in which each release stored activities, which tells the releases apart."""
 # Matches "## 0.5.0 (2026-12-30, 3dae2b96)" and "## 0.3 (…)", with the list that opens the entry.
 _UPGRADE_ACTIONS = re.compile(r"^## (\d+\.\d+)[^\n]*\n\s*### Upgrade actions\n(.*?)^#", re.M | re.S)

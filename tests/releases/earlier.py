@@ -10,7 +10,19 @@ import json
 from pathlib import Path
 from typing import Any
 
-EARLIER = sorted(path.parent for path in Path(__file__).parent.glob("*/set.json"))
+from deploy.backup.contents import read
+from deploy.backup.encryption import decrypt_blocks
+from shared.settings import parse_keys
+
+
+def parse_version(name: str) -> tuple[int, ...]:
+    return tuple(int(part) for part in name.split("."))
+
+
+EARLIER = sorted(
+    (path.parent for path in Path(__file__).parent.glob("*/set.json")),
+    key=lambda release: parse_version(release.name),
+)
 
 
 def released_interfaces(release: Path) -> dict[str, Any]:
@@ -23,3 +35,11 @@ def released_interfaces(release: Path) -> dict[str, Any]:
 def released_set(release: Path) -> dict[str, Any]:
     about: dict[str, Any] = json.loads((release / "set.json").read_text())
     return about
+
+
+def released_formats(release: Path) -> dict[str, int]:
+    """Return the format number of each database in the release's data."""
+    keys = parse_keys(released_set(release)["secrets"]["BACKUP_KEYS"])
+    with (release / "data.kindhours").open("rb") as file:
+        manifest, _ = read(decrypt_blocks(file, keys))
+    return dict(manifest.formats)

@@ -1,4 +1,4 @@
-"""The whole system starts on the latest release's data, as it does for an operator.
+"""The whole system starts on the latest data that needs migrating, as it does for an operator.
 
 test_data.py checks every release's data in detail. These tests add what needs separate processes:
 the start itself, nginx, and workers that are killed.
@@ -6,6 +6,7 @@ the start itself, nginx, and workers that are killed.
 
 from collections.abc import Iterator, Mapping
 from functools import partial
+from importlib import import_module
 from pathlib import Path
 from typing import Any
 
@@ -20,10 +21,11 @@ from deploy.local.nginx import RELAXED_RATE_LIMITS
 from deploy.local.stack import Stack
 from deploy.verify.idle import verify_when_idle
 from deploy.verify.verifier import Evidence
+from shared.contracts.catalogue import SERVICES
 from shared.settings import parse_keys
 from tests.faults.injection import kill
 from tests.releases.credentials import SHIFT_TITLE
-from tests.releases.earlier import EARLIER, released_set
+from tests.releases.earlier import EARLIER, released_formats, released_set
 from tests.releases.erasure import check_download_and_erasure
 from tests.releases.installation import Installation, Reply, load_release, prepare_folder
 
@@ -52,10 +54,20 @@ class Running(Installation):
         return verify_when_idle(self.databases, self.amqp_uri, evidence, patience=20)[0].findings
 
 
+def find_release_to_migrate() -> Path:
+    """Return the latest release with older formats. One that was just recorded has today's."""
+    current = {
+        f"kindhours_{service}": import_module(f"services.{service}.store.format").FORMAT.version
+        for service in SERVICES
+    }
+    return next(release for release in reversed(EARLIER) if released_formats(release) != current)
+
+
 @pytest.fixture(scope="module")
 def old(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Running]:
     """The start itself migrates the data."""
-    release, folder = EARLIER[-1], tmp_path_factory.mktemp("old")
+    release = find_release_to_migrate()
+    folder = tmp_path_factory.mktemp("old")
     settings = prepare_folder(release, folder) | RELAXED_RATE_LIMITS
     restore = partial(load_release, release)
     with Stack(folder, environment=settings, before_services=restore, backs_up=True) as stack:
@@ -70,12 +82,9 @@ def test_all_hours_survive_the_start(old: Running) -> None:
 def test_the_start_backed_up_the_data_as_it_was(old: Running) -> None:
     pending = upgrade_backup.read_pending(old.stack.folder / upgrade_backup.FOLDER)
     keys = parse_keys(released_set(old.release)["secrets"]["BACKUP_KEYS"])
-    manifests = []
-    for path in (old.release / "data.kindhours", Path(pending["backup"])):
-        with path.open("rb") as file:
-            manifests.append(read(decrypt_blocks(file, keys))[0])
-    released, written = manifests
-    assert written.formats == released.formats == pending["formats"]
+    with Path(pending["backup"]).open("rb") as file:
+        written, _ = read(decrypt_blocks(file, keys))
+    assert written.formats == released_formats(old.release) == pending["formats"]
 
 
 def test_an_existing_calendar_link_and_kiosk_code_work(old: Running) -> None:

@@ -3,7 +3,7 @@
 import pytest
 
 from deploy.local import upgrade_backup
-from tests.releases.earlier import EARLIER
+from tests.releases.earlier import EARLIER, released_formats
 
 
 def notice_for(folder, activities_format):
@@ -30,7 +30,16 @@ def test_notice_gives_the_way_back_and_appears_once(tmp_path):
 
 
 def test_every_release_has_its_format():
-    assert list(upgrade_backup.ACTIVITIES_FORMATS) == [release.name for release in EARLIER]
+    """The first release stored no format number."""
+    recorded = {
+        release.name: released_formats(release).get("kindhours_activities", 1)
+        for release in EARLIER
+    }
+    assert recorded.items() <= upgrade_backup.ACTIVITIES_FORMATS.items()
+
+
+def test_notice_omits_the_actions_of_the_release_that_stored_the_data(tmp_path):
+    assert "Upgrade actions for 0.6:" not in notice_for(tmp_path, 15)
 
 
 @pytest.mark.parametrize(("release", "is_warned"), [("0.5", False), ("0.4", True)])
