@@ -227,9 +227,15 @@ class Crawler:
         return [{"duty_id": duty["_id"], "month": max(duty["months"])} for duty in duties]
 
     def _custom_register_records(self, names: list[str]) -> list[Plain]:
-        """Return the rows of custom registers, each with its register."""
-        if "job_id" in names or "attachment_id" in names:
-            return []  # no release has an import into such a register, or a file in a row
+        """Return the rows or imports of custom registers, each with its register."""
+        if "attachment_id" in names:
+            return []  # no release has a file in a row
+        if "job_id" in names:
+            jobs = self._old.databases.registers["imports"].find({"name": {"$regex": "^register-"}})
+            return [
+                {"custom_register_id": job["name"].removeprefix("register-"), "job_id": job["_id"]}
+                for job in jobs.limit(_TRIED)
+            ]
         rows = self._old.databases.registers["custom_rows"].find().limit(_TRIED)
         return [
             {"custom_register_id": row["register_id"], "custom_row_id": row["_id"]} for row in rows
@@ -257,6 +263,8 @@ def _fault(answers: ResponseChecker, operation: Plain, answer: Reply) -> str | N
 
 def _value(record: Plain, part: re.Match[str]) -> str:
     name = part[1] or part[2]
+    if name == "number" and "/photos/" in part.string:
+        return "1"
     if "/freezes/" in part.string:
         name = "volunteer_id"
     return _WORDS.get(name) or str(record[name] if name in record else record["_id"])

@@ -8,6 +8,7 @@ from bs4 import BeautifulSoup
 
 from deploy.county.waiting import wait_for
 from tests.browser.sample_office import Person, SampleOffice
+from tests.releases.accounts import INVITED_NAME, AccountInvitation, invite_to_sign_in
 
 _CALENDAR = "/my/shifts/calendar"
 SHIFT_TITLE = "妇女之家值班"
@@ -28,6 +29,7 @@ class Credentials(TypedDict):
     replaced_calendar_link: str
     organiser_calendar_link: str
     staff_invitation_link: str
+    account_invitation: AccountInvitation  # from 0.6 on
     coordinator_refresh_token: str
     volunteer_refresh_token: str
 
@@ -57,6 +59,7 @@ def add_credentials(office: SampleOffice) -> Credentials:
         "replaced_calendar_link": replaced_link,
         "organiser_calendar_link": _calendar_link(office, office.organiser),
         "staff_invitation_link": _invite_organiser(office),
+        "account_invitation": invite_to_sign_in(office, INVITED_NAME),
         "coordinator_refresh_token": _sign_in(office, office.coordinator),
         "volunteer_refresh_token": _sign_in(office, expected),
     }

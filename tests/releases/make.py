@@ -22,13 +22,22 @@ from deploy.verify.verifier import Evidence
 from shared.settings import parse_keys
 from tests.browser.sample_history import add_history
 from tests.browser.sample_office import SampleOffice
+from tests.releases.accounts import add_changed_number, add_noted_people
+from tests.releases.activity_details import (
+    add_issued_bulletin,
+    add_self_recorded_hours,
+    add_sign_up_details,
+)
 from tests.releases.casework import add_casework
 from tests.releases.credentials import Credentials, add_credentials
 from tests.releases.duties import add_staffed_duty
+from tests.releases.handovers import add_handover_changes
+from tests.releases.imports import add_earlier_hours, add_imports
 from tests.releases.interfaces import current_interfaces
 from tests.releases.listed_people import add_listed_people
-from tests.releases.local_settings import add_local_settings
+from tests.releases.local_settings import add_day_off, add_local_settings
 from tests.releases.office_work import add_claims, add_plan_text, answer_return
+from tests.releases.rotas import add_rota_duty
 
 _VOLUNTEERS = 120
 _STRICT_DETECTORS = '{"night_from": 0, "night_until": 23, "night_minutes": 1}'
@@ -44,6 +53,7 @@ def make(release: Path, console: Console) -> None:
         amqp_uri = live_system.stack.run.amqp_uri
         play_season(live_system.county)
         office = SampleOffice(live_system)
+        add_rota_duty(office)  # first, because it advances the clock by hours
         add_history(office)
         add_casework(office)
         add_claims(office)
@@ -52,6 +62,15 @@ def make(release: Path, console: Console) -> None:
         add_listed_people(office)
         add_staffed_duty(office)
         add_local_settings(office)
+        add_day_off(office)
+        add_imports(office)
+        add_earlier_hours(office)
+        add_noted_people(office)
+        add_changed_number(office)
+        add_issued_bulletin(office)
+        add_sign_up_details(office)
+        add_handover_changes(office)
+        add_self_recorded_hours(office)
         credentials = add_credentials(office)
         verdict, _ = verify_when_idle(live_system.county.databases, amqp_uri, Evidence())
         if not verdict.exact:

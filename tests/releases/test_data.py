@@ -21,15 +21,19 @@ from deploy.verify.verifier import Evidence
 from services.hours.certificates.views.signatures import read_key, verify_file, verify_text
 from services.volunteers.people.domain.volunteers import awaits_confirmation, is_listed
 from shared.contracts.catalogue import SERVICES
+from tests.releases.accounts import INVITED_NAME, NOTE
+from tests.releases.activity_details import CO_HOST
 from tests.releases.crawl import Crawler
 from tests.releases.credentials import SHIFT_TITLE
 from tests.releases.duties import DUTY_TITLE
-from tests.releases.earlier import EARLIER, released_interfaces, released_set
+from tests.releases.earlier import EARLIER, parse_version, released_interfaces, released_set
 from tests.releases.erasure import check_download_and_erasure, sign_in_as
+from tests.releases.imports import UNDOABLE_FILE
 from tests.releases.in_process import InProcess, open_in_process
 from tests.releases.installation import ROLES
 from tests.releases.listed_people import CONFIRMED_NAME, IMPORTED_NAMES, UNCONFIRMED_NAME
 from tests.releases.local_settings import LOCAL_SETTINGS
+from tests.releases.rotas import ROTA_DUTY_TITLE
 
 pytestmark = pytest.mark.timeout(600)
 NEWEST_FIRST = EARLIER[::-1]
@@ -40,8 +44,9 @@ def since(name: str) -> pytest.MarkDecorator:
 
     A release has the same position here as in NEWEST_FIRST, so pytest opens it only once.
     """
-    position = [release.name for release in NEWEST_FIRST].index(name)
-    releases = NEWEST_FIRST[: position + 1]
+    releases = [
+        release for release in NEWEST_FIRST if parse_version(release.name) >= parse_version(name)
+    ]
     return pytest.mark.parametrize("old", releases, ids=attrgetter("name"), indirect=True)
 
 
@@ -241,8 +246,9 @@ def test_a_custom_register_keeps_its_columns_and_rows(old: InProcess) -> None:
     [register] = old.call("GET", "custom-registers", token)["items"]
     assert [column["name"] for column in register["columns"]] == ["Name", "Members"]
     path = f"custom-registers/{register['custom_register_id']}/rows"
-    [row] = old.call("GET", path, token)["items"]
-    assert row["values"] == {"c1": "Riverside readers", "c2": "14"}
+    rows = [row["values"] for row in old.call("GET", path, token)["items"]]
+    assert {"c1": "Riverside readers", "c2": "14"} in rows
+    assert len(rows) == (1 if old.release.name == "0.5" else 2)  # later releases import a row
 
 
 @since("0.5")
@@ -252,6 +258,58 @@ def test_a_county_keeps_its_local_settings(old: InProcess) -> None:
     assert county["own"].items() >= LOCAL_SETTINGS.items()
     assert county["effective"]["logo_version"]
     assert LOCAL_SETTINGS["name"] in old.get("/activities", "volunteer").text
+
+
+@since("0.6")
+def test_an_invited_woman_gets_her_account_and_the_office_keeps_its_note(old: InProcess) -> None:
+    invitation = released_set(old.release)["credentials"]["account_invitation"]
+    password = "xi-nan-2026-yun"
+    body = invitation | {"new_password": password}
+    assert old.send("POST", "/api/v1/volunteers/invitations/accept", body=body).ok
+    person = old.databases.volunteers["people"].find_one({"name": INVITED_NAME})
+    session = old.call("POST", "sessions", phone=person["phone"], password=password)
+    path = f"volunteers/{session['volunteer_id']}/note"
+    assert old.call("GET", path, old.token("coordinator"))["note"] == NOTE
+
+
+@since("0.6")
+def test_an_earlier_import_can_be_undone(old: InProcess) -> None:
+    query = {"name": "volunteers", "file_name": UNDOABLE_FILE}
+    path = f"imports/volunteers/{old.databases.volunteers['imports'].find_one(query)['_id']}/undo"
+    token = old.token("administrator")
+    preview = old.call("POST", f"{path}/preview", token)
+    old.wait_for(lambda: old.call("GET", path, token)["state"] == "previewed", "the preview")
+    old.call("POST", path, token, preview_id=preview["id"])
+    old.wait_for(lambda: old.call("GET", path, token)["state"] == "done", "the undo")
+    [count] = old.call("GET", path, token)["counts"]
+    assert (count["undone"], count["staying"]) == (1, 0)
+
+
+@since("0.6")
+def test_a_duty_keeps_its_earlier_settings_and_its_closure(old: InProcess) -> None:
+    stored = old.databases.activities["duties"].find_one({"title": ROTA_DUTY_TITLE})
+    duty = old.call("GET", f"schedule/duties/{stored['_id']}", old.token("organiser"))
+    [earlier] = duty["earlier"]
+    assert earlier["settings"]["address"] != duty["address"]
+    assert [closure["first_day"] for closure in duty["closures"]] == [duty["ends_on"]]
+
+
+@since("0.6")
+def test_a_hand_over_keeps_its_one_unsettled_correction(old: InProcess) -> None:
+    [template_id] = old.databases.hours["handover_templates"].distinct("_id")
+    path = f"records/templates/{template_id}/corrections"
+    corrections = old.call("GET", path, old.token("coordinator"))["items"]
+    assert [correction["activity_title"] for correction in corrections] == [ROTA_DUTY_TITLE]
+
+
+@since("0.6")
+def test_an_issued_bulletin_names_its_co_host(old: InProcess) -> None:
+    bulletins = [
+        old.call("GET", f"activities/bulletins/{bulletin_id}", old.token("coordinator"))
+        for bulletin_id in old.databases.activities["bulletins"].distinct("_id")
+    ]
+    [text] = [bulletin["text"] for bulletin in bulletins if bulletin["issued"]]
+    assert CO_HOST in text
 
 
 @pytest.mark.parametrize("service", SERVICES)
