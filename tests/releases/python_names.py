@@ -1,7 +1,8 @@
 """Describe the interface of a Python name, to compare it with the one a release offered.
 
 ``python -m tests.releases.python_names MODULE:NAME...`` prints a release's ``python_names.json``:
-everything in an ``__all__``, plus the given names that its documentation mentions.
+everything in an ``__all__``, plus the given names. documented_names.txt lists those to give, which
+the manual mentions.
 """
 
 import dis
