@@ -185,6 +185,7 @@ INVENTORY = Inventory(
     reports=(Report("duty_rotas", ("turns", "file_name")),),
     office=("cases", "duty_rotas", "kiosks", "looks", "news"),
     exempt=(
+        "published_calendar",
         *("series", "shift_turnout"),
         "counting_rules",
         "duty_locks",
@@ -207,6 +208,7 @@ INVENTORY = Inventory(
     ),
     move_steps=(search_index.move_entries,),
     unlocated=(
+        "published_calendar",
         *("attendance_marks", "duty_entries", "duty_locks", "left_off_names"),
         "duty_rotas",
         "identity_rule",
@@ -217,6 +219,7 @@ INVENTORY = Inventory(
     ),
     moved_out=("activities", "duties"),
     left_behind=(
+        "published_calendar",
         *("attendance_batches", "attendance_marks", "duty_entries", "left_off_names"),
         *("series", "shift_turnout"),
         "counting_rules",

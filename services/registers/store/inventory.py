@@ -195,6 +195,7 @@ INVENTORY = Inventory(
     ),
     # Erasure never reads these.
     exempt=(
+        "published_calendar",
         "award_objections",  # encrypted, and linked to no account
         *("case_accesses", "case_counters", "case_releases"),
         *("case_files.chunks", "case_files.files", "case_files.pending"),
@@ -230,6 +231,7 @@ INVENTORY = Inventory(
         *located("stay", "activities", "case_accesses", "case_history", "case_releases", "honours"),
     ),
     unlocated=(
+        "published_calendar",
         *("alert_deliveries", "case_counters", "committee_contacts", "custom_reads", "throttles"),
         *("case_files.chunks", "case_files.files", "case_files.pending"),
     ),
@@ -242,6 +244,7 @@ INVENTORY = Inventory(
         *("office_notices", "places", "plans", "reported", "returns", "tasks"),
     ),
     left_behind=(
+        "published_calendar",
         *("custom_reads", "custom_registers", "custom_sums"),
         "published_powers",
         *("activities", "alert_deliveries", "applications", "award_objections", "awards"),
