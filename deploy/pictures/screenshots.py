@@ -24,7 +24,7 @@ from deploy.county.users import Api, User
 from deploy.example import programme, tour
 from deploy.example.duty import month_to_confirm, month_to_fill
 from deploy.example.language import Language
-from deploy.example.lifecycle import ExampleLifecycle
+from deploy.example.lifecycle import CLOCK_FILE, ExampleLifecycle
 from deploy.local.chromium import find_chromium
 from deploy.local.first_people import ensure_initial_accounts
 from deploy.local.stack import Stack
@@ -32,6 +32,8 @@ from deploy.pictures.catalogue import HOW_TOS, PRODUCT, REFERENCE, Shot
 from deploy.pictures.images import compose_overview, crop_bottom, small_png
 from deploy.pictures.tour import record_tour
 
+# A Wednesday morning late in a month and a year, so that the pages have figures and a day shift.
+_TAKEN_AT = datetime(2026, 11, 25, 10, tzinfo=local_zone())
 _PHONE = (390, 844)
 _DESKTOP = (1280, 860)
 _HOW_TO_PHONE = (390, 620)
@@ -63,7 +65,7 @@ def capture_pages(names: Collection[str] = ()) -> Iterator[tuple[str, bytes]]:
 def _prepare(users: dict[str, User]) -> None:
     """Give the volunteer a shift to check in to, the duty a proposal, and the office a notice."""
     volunteer = users["volunteer"]
-    today = datetime.now(local_zone()).date()
+    today = _TAKEN_AT.date()
     shift_id = _record_ids(volunteer)["shift"]
     entry = {"people": [{"volunteer_id": volunteer.volunteer_id}], "word": "当面同意"}
     users["organiser"].post(f"shifts/{shift_id}/entries", entry)
@@ -115,8 +117,7 @@ def capture_certificate() -> dict[str, bytes]:
     """Return pictures of a certificate and of its verification page on a phone, by file name."""
     with _run_example(PUBLIC_URL=_PRINTED_URL) as (url, users), _launch_chromium() as browser:
         volunteer = users["volunteer"]
-        now = datetime.now(local_zone())
-        first, last = (now - timedelta(days=days) for days in _CERTIFIED_DAYS_AGO)
+        first, last = (_TAKEN_AT - timedelta(days=days) for days in _CERTIFIED_DAYS_AGO)
         [certificate] = actions.issue_certificates(volunteer, first, last, "zh")
         pdf = pypdfium2.PdfDocument(actions.download_certificate(volunteer, certificate))
         path = certificate["check_url"].removeprefix(_PRINTED_URL)
@@ -142,7 +143,8 @@ def _run_example(
 ) -> Iterator[tuple[str, dict[str, User]]]:
     """Run the example, stored in Chinese; yield its URL and its initial accounts by role."""
     with tempfile.TemporaryDirectory(prefix="kindhours-") as name:
-        lifecycle = ExampleLifecycle(Path(name), wanted=True, language="zh")
+        lifecycle = ExampleLifecycle(Path(name), wanted=True, language="zh", at=_TAKEN_AT)
+        settings["KINDHOURS_CLOCK_FILE"] = str(Path(name) / CLOCK_FILE)
         with Stack(Path(name), environment=settings, prepare=lifecycle.prepare) as stack:
             accounts = ensure_initial_accounts(stack)
             lifecycle.complete(stack, accounts, lambda _: None)
@@ -170,7 +172,7 @@ def _record_ids(volunteer: User) -> dict[str, str]:
 
 
 def _office_ids(coordinator: User) -> dict[str, str]:
-    today = datetime.now(local_zone()).date()
+    today = _TAKEN_AT.date()
     return {
         "duty": coordinator.get("schedule/duties")["items"][0]["duty_id"],
         "month": month_to_fill(today),
