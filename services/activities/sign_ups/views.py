@@ -149,6 +149,8 @@ def get_activity_details(
         sign_up["shift_id"]: {**sign_up, "again": _can_sign_up_again(sign_up)}
         for sign_up in own_sign_ups
     }
+    # A new learner joins all upcoming lessons or none, so show her the free places of the fullest
+    # lesson. One who is already in the course sees each lesson's own.
     if not enrolment.count_accepted_lessons(
         row for row in rows.values() if get_credit_type(row) == TRAINING
     ):
@@ -242,6 +244,7 @@ def list_signers(
         return []
     store = context.store
     now = context.clock()
+    # BOUND_STATUSES are those that need the agreement: pending, accepted, waitlisted and no-show.
     signed_up = {
         *store.sign_ups.list_volunteer_ids(
             activity["_id"], agreements.BOUND_STATUSES, volunteer_ids
@@ -260,6 +263,7 @@ def list_signers(
         name = other["name"] if other else None
         is_valid = consents.is_valid(row)
         view = AcceptanceView(row["_id"], row["version"], row["method"], name, row["at"], is_valid)
+        # List a merged duplicate's acceptance under the profile that it was merged into.
         accepted.setdefault(consents.holder_id(row["volunteer_id"]), []).append(view)
     signers = [
         Signer(

@@ -5,12 +5,17 @@ leaves the place with the giver, and of two takers one gets it.
 
 The *giver* is the volunteer who cannot come, and the *taker* replaces her. The first people on the
 waitlist (the *claimants*) become entitled to the place one after another; from ``open_at`` anyone
-may take it. With two claimants, an offer at 9:00 and ``open_at`` at 10:00, the first may take it
-from 9:00 and the second from 9:30.
+may take it. With two claimants, an offer at 9:00 and ``open_at`` at 9:30, the first may take it
+from 9:00 and the second from 9:15.
 
 An offer is tied to the *generation* of the giver's account, a number that rises to revoke all her
 links (shared/security/generations.py). ``list_party`` returns a sign-up followed by those of its
 family, so ``list_party(...)[1:]`` asks whether family members come too.
+
+The offer is stored on the giver's sign-up, with a copy of its ``bound_at``: the time when she got
+the place or was last notified of a change. The offer is valid only while the two match, so
+rescheduling the shift closes it. ``is_open`` also requires that the shift has not started and that
+the generation is current, which ``is_offered`` does not.
 """
 
 import secrets
@@ -82,6 +87,7 @@ def offer_place(sign_up_id: str, caller: Identity, *, context: Context) -> SignU
         activity = store.activities.require(row["activity_id"], session)
         _check_offerable(row, activity, transaction)
         waiting = _list_claimants(row, activity, transaction)
+        # The offer identifies its claimants by their waitlist numbers.
         queues = [required(other["queue"]) for other in waiting]
         offer = stand_ins.build_offer(row, secrets.token_hex(12), generation, queues, now)
         offered: SignUp = {**row, "stand_in_offer": offer}
@@ -181,6 +187,8 @@ def take_place(offer_id: str, message: SignUpRequest, *, context: Context) -> Si
             raise stand_ins.OfferClosed()
         _check_taker(giver, own, transaction)
         activity = store.activities.require(activity_id, session)
+        # If the organiser must approve the taker, the giver keeps her place for now. Otherwise
+        # ``hand_over`` ends her sign-up, which frees the place for the taker's below.
         if needs_approval(activity, own):
             handovers.notify_organiser(giver, activity, "applied", transaction)
         else:

@@ -5,6 +5,11 @@ A task is one row, such as "王芳 applied for River clean-up", with a link and 
 reached ``_MAX_COUNT``, so there may be more than were counted.
 
 Closing an activity is listed by the hours service, which knows its legal deadline.
+
+``KIND.task(subject id, title, *details, ...)`` builds a task. ``KIND.shorten`` keeps the most
+urgent ones and adds a row such as "12 more". ``Action`` takes a label and a URL, and then any
+fields to post and a question to confirm. ``Namesakes`` labels people so that equal names can be
+told apart.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -111,6 +116,7 @@ def _group_by_decision(rows: Iterable[SignUp]) -> Iterable[list[SignUp]]:
 def _application_tasks(rows: Sequence[SignUp], by_activity: bool) -> list[Task]:
     """Build the first ``MAX_PER_KIND`` tasks and count the rest. ``rows`` come soonest first."""
     namesakes = Namesakes(rows)
+    # Each value becomes one task. It lists decisions, each with the sign-ups that it covers.
     lines: dict[str, list[list[SignUp]]] = {}
     for group in _group_by_decision(rows):
         key = group[0]["activity_id"] if by_activity else group[0]["_id"]
@@ -167,6 +173,8 @@ def _application_task(group: Sequence[SignUp], namesakes: Namesakes) -> Task:
         {**chosen, "verdict": "decline"},
         t(f"确定不通过{names}的报名？系统会通知本人。", f"Decline {names}? They will be notified."),
     )
+    # ``unmet`` lists the requirements that an applicant no longer meets. Her task then gets only
+    # the default button, which opens the activity.
     is_eligible = not any(member.get("unmet") for member in group)
     return APPLICATION.task(
         row["_id"],
@@ -221,6 +229,7 @@ def _stand_in_tasks(rows: Sequence[SignUp], context: Context) -> Iterator[Task]:
         href = f"/organise/{row['activity_id']}?tab=people"
         if series_id := activities[row["activity_id"]].get("series"):
             month = f"{row['start'].astimezone(context.zone):%Y-%m}"
+            # Open the schedule's editor on this role and person. Series share the duties' URL.
             seat = (
                 f"cell={counter_id(row['shift_id'], row['role_id'])}&person={row['volunteer_id']}"
             )

@@ -48,10 +48,19 @@ class CountedShift(TypedDict):
 def count_shifts(
     activity: Activity, holders: Holders, day_of: DayOf, locate: Locate
 ) -> Iterator[CountedShift]:
-    """Count the activity's shifts that were open for sign-up."""
+    """Count the activity's shifts that were open for sign-up.
+
+    A role *needs* its minimum if it has one, and otherwise all its places, or nobody if it is for
+    learners. ``filled`` counts holders up to that need, and ``expected`` counts all of them. A role
+    that needs 3 and has 5 holders gives 3 needed, 3 filled and 5 expected.
+
+    ``day_of`` returns a shift's local date, "2026-03-05". ``locate`` turns a year and today's path
+    into that year's place.
+    """
     for shift in (shift for shift in activity["shifts"] if _was_offered(activity, shift)):
         key = shift["shift_id"]
         day = day_of(shift)
+        # The zeros only complete the type: none of the counts below depends on them.
         roles: list[RoleView] = [
             {
                 **role,
@@ -95,6 +104,7 @@ def add_shifts(tally: Tally, shifts: Iterable[CountedShift], sign: int = 1) -> N
     """Add (1) or subtract (-1) the shifts' counts."""
     for shift in shifts:
         slot = slot_of(shift["day"])
+        # A target is a series' id with "subtree", or with "own" for the host's own share.
         for target in targets_of(shift["place"]):
             for name, amount in shift["counts"].items():
                 tally[target, name, slot] += sign * amount

@@ -3,6 +3,11 @@
 A voided activity is a cancelled one of which not even the past shifts count. Nothing is deleted:
 the activity and its sign-ups store their previous state in ``voided``, and each attendance gets a
 new revision.
+
+A sign-up's ``intervals`` are its completed attendances, and ``open`` is a check-in without a
+check-out. ``checked_in_by`` is a method, not a person; BACK_ENTRY means hours that were entered
+afterwards and approved in the hours service. ``is_reversed`` means that the ledger has taken back
+an attendance's credit.
 """
 
 from dataclasses import dataclass
@@ -110,6 +115,8 @@ def void_sign_up(row: SignUp, activity: Activity, now: datetime) -> SignUpUpdate
         for interval in intervals
         if not interval["void"] and interval["checked_in_by"] != BACK_ENTRY
     ]
+    # A sign-up is voided again if attendance arrives after the first time. Keep the state that was
+    # saved then, or a restore would bring back "cancelled".
     previous: VoidedSignUp = row.get("voided") or {
         "status": row["status"],
         "reason": row.get("reason"),
@@ -126,6 +133,7 @@ def void_sign_up(row: SignUp, activity: Activity, now: datetime) -> SignUpUpdate
     }
     if row["status"] not in _ENDED_STATUSES:
         fields |= {"status": "cancelled", "reason": decision["reason"]}
+    # Leaving out ``first_in_at`` makes the caller remove it from the sign-up.
     return SignUpUpdate(fields)
 
 
@@ -165,8 +173,10 @@ def _with_void(
         if is_void and not is_reversed(interval):
             # The number of the ledger's reversal that this voiding will cause.
             revised["ending"]["voiding_journal"] = journal_number(interval) + 1
+    # Keep the name of the API key that recorded the attendance, if one did.
     return {**revised, **key_used(interval.get("api_key"))}
 
 
 def _replace_intervals(intervals: list[Interval], changed: list[Interval]) -> list[Interval]:
+    """Replace each interval by the changed one with the same id, keeping the order."""
     return list({interval["attendance_id"]: interval for interval in intervals + changed}.values())

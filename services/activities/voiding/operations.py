@@ -2,6 +2,9 @@
 
 Sign-ups, hours and registers follow through the activity's event. Its handler compares only the
 current state, so interrupted runs resume and redelivery changes nothing.
+
+To *void* is to annul an activity that was recorded twice or never held. Its status becomes
+"cancelled", its earlier state is saved in ``voided``, and its attendance no longer counts.
 """
 
 from collections.abc import Sequence
@@ -34,7 +37,8 @@ from shared.storage.repeats import is_retry
 class VoidActivity:
     """A request to void an activity or, with ``undo``, to restore it.
 
-    ``consent`` is the caller's confirmation of the *impact*: the people and hours affected.
+    ``consent`` is the caller's confirmation of the *impact*: the people and hours affected. The
+    default accepts any impact; otherwise ImpactNotConfirmed is raised if it is not the one shown.
     """
 
     activity_id: str
@@ -66,6 +70,8 @@ def void_activity(message: VoidActivity, *, context: Context) -> Activity:
     message.consent.check(Impact if message.undo else partial(measure_voiding, activity, context))
     voided = {"voided": not message.undo}
     announcement = Announcement(ActivityChanged, {**voided, "changes": ["status"]})
+    # This is true for every voiding, and for restoring an activity that had been cancelled before
+    # it was voided. Consumers tell the two apart by ``voided``.
     if changes["status"] == "cancelled":
         since = payloads.format_timestamp(changes["cancelled_at"] or now)
         details = {**voided, "reason": changes["reason"], "cancelled_at": since}
@@ -98,6 +104,7 @@ def apply_voiding(events: Sequence[Event], *, context: Context) -> None:
 
 
 def _apply_batch(activity_id: str, context: Context, session: ClientSession) -> int:
+    """Void or restore the next sign-ups to match the activity; return how many were saved."""
     store = context.store
     now = context.clock()
     activity = store.activities.require(activity_id, session)

@@ -21,6 +21,10 @@ _id        the attendance id
 device     keyed hash of the device id, if the phone sent one
 distance   metres from the activity's location, for check-ins by location
 at         the check-in time
+
+A *finding* is a stored anomaly. Its *subject* is its kind with what it is about, such as one device
+on one day, so every scan arrives at the same ``base`` for it. ``asked_at`` is when somebody last
+requested a scan.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -77,6 +81,7 @@ class Findings:
     def latest_by_base(self, bases: Iterable[str]) -> dict[str, Document]:
         """Return the latest finding for each base id."""
         rows = self._rows.find({"base": {"$in": list(bases)}}).sort("found_at", ASCENDING)
+        # The rows come oldest first, so the latest overwrites the others.
         return {row["base"]: row for row in rows}
 
     def save(self, new: Sequence[Document], grown: Sequence[Document]) -> None:
@@ -188,6 +193,7 @@ class DetectorQueries:
         ``traces`` holds each check-in's device and distance, by attendance id.
         """
         journals = {row["_id"]: row for row in self._recent_journals(at)}
+        # A back-entry can be approved long after its check-in time, which the first query misses.
         journals |= {row["_id"]: row for row in self._back_entry_journals(at)}
         reversed_ids = {row.get("reverses") for row in journals.values()}
         rows = [

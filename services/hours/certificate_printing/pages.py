@@ -1,4 +1,10 @@
-"""The office pages that print certificates for one volunteer or a selection."""
+"""The office pages that print certificates for one volunteer or a selection.
+
+A *print* is one batch of issued certificates. The form posts a ``step``: "preview" shows the
+drafts, "edit" returns from there to the form, and "issue", the default, issues them. A ``period``
+is [from, to] as entered, where "" leaves that end open. *Signatories* are the staff named on a
+certificate; an organisation without its own uses those of the nearest one above.
+"""
 
 from contextlib import suppress
 from datetime import date
@@ -137,6 +143,8 @@ def pages(context: Context) -> Pages:
             back=(OFFICE_HREF, t("服务证明", "Certificates")),
             summary=summarise_print(record, by=current(), context=context),
             reasons=_REASONS,
+            # The URL that issues a ticket for printing ID numbers, which this service does not
+            # store. The page posts that ticket to the PDF's route.
             release_url=RELEASE_URL if current().has("administrator") else "",
         )
 
@@ -175,7 +183,9 @@ def _minutes_within(volunteer_id: str, period: list[str], context: Context) -> i
     with suppress(ValueError, Refusal):
         last = date.fromisoformat(period[1]) if period[1] else context.today
         first = date.fromisoformat(period[0]) if period[0] else None
+        # As in issuing, the office always gets the longer period that imported hours allow.
         DateRange(first or last, last).must_be_certifiable(context.today, has_imports=True)
+        # The language and the gender do not affect the minutes.
         wanted = CertificateRequest(first or date.min, last, "zh", show_sex=False)
         parts = gather_services(wanted, volunteer_id, context=context).values()
         recorded = sum(int(line["minutes"]) for part in parts for line in part.lines)

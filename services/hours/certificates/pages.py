@@ -54,6 +54,7 @@ from shared.web.revisions import lock_for_edit
 from shared.web.schemas import Id, Text
 
 VOLUNTEER_HREF = "/my/certificates"
+# With more activities than this, the form has no tick boxes and certifies all of them.
 _MAX_CHOICES = 200
 # Form fields that the preview does not copy into its own form.
 _NOT_KEPT = ("csrf", "command", "step", "fingerprint")
@@ -72,6 +73,8 @@ _HEADERS = {
 }
 
 OFFICE_HREF = "/office/hours/certificates"
+# The issuer's printed name, its two *signatories* (the person responsible and the person handling)
+# and its contact details.
 _FIELDS = ("name", "responsible", "handler", "contact")
 
 
@@ -110,6 +113,7 @@ def volunteer_pages(context: Context) -> Pages:
         form = Form({"from": first, "to": last, "language": language(), "show_sex": True})
         activities = _certifiable_activities(form, (first, last), context)
 
+        # "preview", "issue", or "edit", which returns from the preview to the form.
         step = request.form.get("step", "issue") if form.sent and not form.errors else None
 
         def act() -> list[Certificate]:
@@ -134,6 +138,7 @@ def volunteer_pages(context: Context) -> Pages:
                 f"已开具 {count} 份证明，请下载。",
                 agree(f"{count} certificate[s] [is|are] ready to download.", count),
             )
+        # ``first`` holds the form's initial values: every activity starts ticked.
         form.first["activity_ids"] = [activity["activity_id"] for activity in activities]
         return show(
             "certificates/new.html",
@@ -274,6 +279,12 @@ def verification_pages(context: Context) -> Pages:
 
 
 def _render(result: Mapping[str, Any], zone: ZoneInfo) -> Response:
+    """Render the verification page.
+
+    ``result["state"]`` is None for the empty form, "stands" (valid), "superseded", "revoked",
+    "unknown" or "too_many". ``since`` is when the certificate became invalid, and ``seconds`` is
+    the wait after too many attempts.
+    """
     lang = language()
     labels = PAGE_LABELS[lang]
     state = result["state"]
@@ -326,6 +337,7 @@ def office_pages(context: OfficeContext) -> Pages:
         units, organisation_id = context.select_organisation(current(), "coordinator", requested_id)
         lock_for_edit(organisation_id)
         issuer, inherited_from = _load_signatories(organisation_id, context)
+        # If none are set here or above, suggest the caller and the site's contact in the form.
         if needs_signatories := not issuer["responsible"]:
             caller = context.store.copies.person(current().volunteer_id) or {}
             path = (context.store.copies.organisation(organisation_id) or {}).get("path", "")

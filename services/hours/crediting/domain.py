@@ -7,6 +7,10 @@ the ledger has revision 1 of attendance A, from 09:00 to 11:00:
 - Revision 2 of A arrives, or attendance B from 10:00 to 12:00. Each *interacts* with A's journal,
   so the caller must load the volunteer's journals in full and count them together.
 - Attendance C arrives, at another shift on the next day. It can be credited on its own.
+
+A *window* is the part of an attendance that is eligible for credit. A claim's ``start`` and ``end``
+are its window in minutes since 1970. ``origin_of`` is the volunteer's profile before any merge, so
+a merge does not look like a change of volunteer.
 """
 
 from collections import defaultdict
@@ -84,7 +88,12 @@ def _interacts(claim: TimeClaim, journal: Journal) -> bool:
 def _may_exceed_daily_limit(
     claims: Sequence[TimeClaim], journals: Iterable[Journal], days: DailyLimits
 ) -> bool:
-    """Return whether the claims and journals together may exceed a daily limit."""
+    """Return whether the claims and journals together may exceed a daily limit.
+
+    ``may_pass(minutes, number of attendances)`` asks whether these could exceed the lowest limit,
+    allowing for rounding and travel time. A wrong True only costs the caller more reads, whereas a
+    wrong False would credit too much. So reversed journals are counted too.
+    """
     # A credit and its reversal share a window; any corrected window may be the active one.
     others = {
         (journal["attendance_id"], *journal["window"].values()): journal for journal in journals

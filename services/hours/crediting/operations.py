@@ -15,6 +15,11 @@ attendance that its own volunteer recorded is held until a revision names anothe
 Voiding an activity reverses its back-entries and evaluations, and a restore reinstates them. Such a
 back-entry is flagged ``voided``, so a restore leaves other reversals alone. Checked-in hours need
 nothing: the activities service publishes a revision of each attendance.
+
+A *witness* is a member of staff who recorded an attendance. Despite its name,
+``store.unidentified`` has all held attendances, including those that wait for another witness.
+``origin_of`` is the volunteer's profile before any merge. An event's outcome is ``Done``, also if
+it is held, or ``Poison``, which makes it a dead letter.
 """
 
 from collections import defaultdict
@@ -72,6 +77,7 @@ def credit_attendance(events: Sequence[Event], *, context: Context) -> list[Outc
         data = event["data"]
         if event.get("type") == VisitHoursDecided.type:  # a held attendance has no type
             data = visit_attendance(data)
+        # ``gives`` is what the volunteer's role earns. Only "service" earns hours.
         if data.get("gives", "service") != "service":
             outcomes.append(_DONE)
             continue
@@ -239,6 +245,7 @@ def _drop_superseded(credited: Sequence[Event], held: Sequence[Event], context: 
         revisions = {key: journal["attendance_revision"] for key, journal in last.items()}
     for event in credited:
         key = event["data"].get("attendance_id")  # a visit has none
+        # The default of 1 skips first revisions, which cannot supersede anything.
         if key and event["data"]["revision"] > revisions.get(key, 1):
             revisions[key] = event["data"]["revision"]
     context.store.unidentified.drop_superseded(revisions)
@@ -277,6 +284,7 @@ def release_held_hours(*, context: Context) -> None:
         organisations=book.own_values(RULE_ID, context.today),
     )
     store.identity_rule.publish(state, context.clock())
+    # One row for each pair of a volunteer and a host organisation with held hours.
     hosts = store.unidentified.list_hosts()
     reasons = list_hold_reasons(hosts, context)
     ids = [*{row["volunteer_id"] for row, reason in zip(hosts, reasons, strict=True) if not reason}]
@@ -294,6 +302,10 @@ def apply_voiding(events: Sequence[Event], *, context: Context) -> None:
 
 
 def _update_back_entry(entry_id: str, context: Context, session: ClientSession) -> None:
+    """Reverse a voided activity's back-entry, or credit it again after a restore.
+
+    ``reason`` is None unless the activity is voided, and may then be "".
+    """
     store = context.store
     now = context.clock()
     entry = store.back_entries.get(entry_id, session)

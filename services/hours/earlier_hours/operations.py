@@ -3,6 +3,11 @@
 Each spreadsheet row becomes a journal: one entry in the hours ledger. Journal ids derive from the
 import, the volunteer and the row, so a duplicate event changes nothing. If a reversal arrives
 before its approval, both the credit and the reversal are written.
+
+An event's data (a *decision*) has one volunteer's ``rows`` of one import. A journal's ``kind`` is
+IMPORT for a credit, and its two ``lines`` are for the volunteer's and the organisation's accounts.
+*Time credits* are a currency that hours can earn, kept in a separate ledger. ``pace`` slows the
+import while people are using the system, which it calls *giving way*.
 """
 
 from collections import defaultdict
@@ -78,6 +83,7 @@ def move_imported_hours(
     active = store.imported.unreversed(volunteer_ids, session)
     origins = set(map(origin_of, active))
     people = store.copies.people(origins, session)
+    # For each profile that rows were imported for: those that it is merged into, the kept one last.
     chains = {key: people.get(key, {}).get("merge_chain", ()) for key in origins}
     groups: defaultdict[tuple[str, ...], list[ImportedJournal]] = defaultdict(list)
     for journal in plan_import_moves(active, chains, at):
@@ -113,6 +119,8 @@ def _apply_decisions(events: Sequence[Event], context: Context, session: ClientS
     """Credit the rows that are not in the ledger yet, and reverse those of reversed imports."""
     at = context.clock()
     postings = []
+    # Each row's latest journal. The loop updates it, as a batch may hold both an approval and its
+    # reversal.
     last = context.store.imported.last_of(
         (entry_id_of(event["data"], row) for event in events for row in event["data"]["rows"]),
         session,
@@ -121,6 +129,7 @@ def _apply_decisions(events: Sequence[Event], context: Context, session: ClientS
         decision = event["data"]
         credited = []
         reversals = []
+        # Honorary rows with the day and activity of an ordinary row add minutes but no attendance.
         supplementary_keys = find_supplementary_keys(decision["rows"])
         for row in decision["rows"]:
             entry_id = entry_id_of(decision, row)
@@ -140,6 +149,7 @@ def _apply_decisions(events: Sequence[Event], context: Context, session: ClientS
         ]
     if postings:
         _write(postings, context, session, at)
+    # An import may also bring a balance of time credits from an earlier time bank.
     post_balances(events, context, session, at)
 
 
@@ -161,6 +171,7 @@ def _write(
     accounts = store.accounts.get_many(list(changes), session)
     thresholds = star_thresholds(people, context.settings.stars, context.today, store, session)
     new_stars: dict[str, int] = {}
+    # The thresholds are empty where stars are awarded only on application.
     for person in filter(thresholds.get, people):
         account = accounts.get(volunteer_account(person), {})
         change = changes[volunteer_account(person)]
@@ -211,6 +222,7 @@ def _build_event(posting: ImportPosting, new_stars: Mapping[str, int], at: datet
         "minutes": abs(sum(map(imported_minutes, posting.journals))),
         "entries": [_build_entry(journal) for journal in posting.journals],
     }
+    # Only a profile merge sets this. It lists the profiles whose certificates stay valid.
     if "merged_ids" in first:
         data["merged_ids"] = first["merged_ids"]
     if first["kind"] == IMPORT:
@@ -229,6 +241,7 @@ def _build_entry(journal: ImportedJournal) -> dict[str, object]:
         "journal_id": journal["_id"],
         "date": journal["date"],
         "title": journal["title"],
+        # The minutes that the row counts from now on, which are 0 after a reversal.
         "minutes": max(0, imported_minutes(journal)),
     }
     if journal.get("supplementary"):

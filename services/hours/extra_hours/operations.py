@@ -89,10 +89,13 @@ def decide_long_day(
             **decide_alone(waiver, "extra_hours", f"{volunteer_id}/{day}", session),
         }
         if not decision.approve:
+            # A rejection only takes the day off the queue. Its minutes stay held, so it can still
+            # be approved later.
             context.store.approvals.decide(key, decision_record, {}, session)
             return context.store.approvals.set_pending(key, False, session)
         person = kept_profile(context.store.copies, volunteer_id, session)
         require(hours_conditions(person, row["date"]))
+        # Store the new limit first, because the recount reads it from the database.
         context.store.approvals.decide(key, decision_record, {"limit": limit}, session)
         entry = _recount_day(volunteer_id, day, decision.reason, context, session)
         post_journals([entry], context=context, session=session, at=at)
@@ -158,7 +161,12 @@ def _approved_limit(row: Approval, decision: Decision) -> int:
 def _recount_day(
     volunteer_id: str, day: date, reason: str, context: Context, session: ClientSession
 ) -> Entry:
-    """Reallocate the day's held claims under the newly approved limit."""
+    """Reallocate the day's held claims under the newly approved limit.
+
+    A *claim* is an attendance's time. It can affect others up to REACH minutes away, which depend
+    on their own neighbours, so twice that margin is loaded. No claim is added or removed, so the
+    changes passed to ``allocate_all`` are empty.
+    """
     days = DailyLimits(context.store.rules.book(), context.zone)
     midnight = datetime.combine(day, datetime.min.time(), context.zone)
     reach = timedelta(minutes=2 * REACH)

@@ -7,6 +7,10 @@ A row's ``occurrence`` numbers a person's identical records (1, 2, …), so that
 for duplicates. The *named* id is the profile that the row refers to, which may be a merged
 duplicate. An uploader may import a row about herself only if she has no colleague to do it, and
 gives a reason (``ALONE_REASON``).
+
+In a record, ``unit`` is the awarding body or the training's provider. The column ``lessons`` is a
+duration in class hours (学时), whose length the uploader is asked for. ``Content`` is the part of a
+record that is compared: (title, unit, date, level, minutes, content).
 """
 
 import json
@@ -73,6 +77,7 @@ class _RecordImporter(BaseImporter):
         super().__init__(KeyRing("HOURS_KEYS_MASTER", context.settings.master_keys))
         self._context = context
         self._records = context.store.honours if self.name == "honours" else context.store.trainings
+        # Stored records by (named id, title), for the people in ``_loaded_ids``.
         self._stored = defaultdict[tuple[str, str], list[Document]](list)
         self._people: PeopleOfImport | None = None
         self._loaded_ids: set[str] = set()
@@ -106,6 +111,8 @@ class _RecordImporter(BaseImporter):
             record |= {"content": values["content"] or "", "minutes": _read_minutes(rows[0])}
         # ``describe`` reads this, so it must be called before the next row's ``entry``.
         self._subject = f"{person['name']} {person['number']}"
+        # A numbered row, as in our own exports, is compared exactly by ``known``. Only a row
+        # without a number leads to a question about similar records.
         if not values["occurrence"] and self._is_left_out(record, rows[0]):
             return None
         key = json.dumps([record["volunteer_id"], values["occurrence"], *content_of(record)])
@@ -136,6 +143,7 @@ class _RecordImporter(BaseImporter):
             by = replace(uploader_of(job), alone_reason=record.get(ALONE_REASON))
             if not by.alone_reason or self._is_still_alone(record, case_id, job, session):
                 cases.create(values, by=by, case_id=case_id, check_people=False)
+                # The change log lets the import be undone.
                 log.add(reverser.kind, case_id, NEW_CASE)
         log.save()
 
@@ -155,7 +163,11 @@ class _RecordImporter(BaseImporter):
         return True
 
     def known(self, keys: Sequence[str]) -> set[str]:
-        """Return the keys of the rows that are stored already."""
+        """Return the keys of the rows that are stored already.
+
+        A key is the JSON list that ``entry`` builds: [named id, occurrence, title, unit, ...]. So
+        ``row[0]`` is the named id, and ``content[0]`` the title.
+        """
         parsed = ((key, json.loads(key)) for key in keys)
         # A job that an earlier release staged has shorter keys, and was checked by it.
         rows = {key: row for key, row in parsed if len(row) > len(Content._fields)}
@@ -184,7 +196,9 @@ class _RecordImporter(BaseImporter):
             self._stored |= self._load_records({named_id})
         stored = self._stored[named_id, content.title]
         key = f"differs: {row.reference}"
-        if is_stored(content, stored):  # no later row of the file is that record
+        if is_stored(content, stored):
+            # Keep the row, so that ``known`` reports it as stored. Drop its record from the cache,
+            # so that a later, similar row is not taken for the same one.
             stored[:] = [old for old in stored if content_of(old) != content]
             return False
         try:
@@ -220,6 +234,8 @@ class _RecordImporter(BaseImporter):
         forms = number_variants(number or "")
         for profile in (person, *duplicates):
             if profile["number"] in forms:
+                # Merged profiles may have swapped numbers. ``number_from`` is then the profile to
+                # which this one was first issued.
                 return str(profile.get("number_from") or profile["_id"])
         return str(person["_id"])
 

@@ -63,6 +63,7 @@ def build_seal(
 
 def seal_digest(seal: Mapping[str, Any]) -> bytes:
     """Return the SHA-256 of the seal's fields, which is the value that gets signed."""
+    # Stored seals were signed over exactly this text. Any change makes them fail verification.
     lines = (
         "kindhours ledger seal 1",
         seal["chain"],
@@ -77,7 +78,11 @@ def seal_digest(seal: Mapping[str, Any]) -> bytes:
 
 @dataclass(slots=True)
 class _Chain:
-    """A chain's last linked block (``head``) and blocks awaiting a predecessor (``unlinked``)."""
+    """A chain's last linked block (``head``) and blocks awaiting a predecessor (``unlinked``).
+
+    A ``Head`` is a block's number and digest. ``unlinked`` maps a block's number to the digest that
+    its predecessor should have, and its own ``Head``.
+    """
 
     head: Head = field(default_factory=Head)
     unlinked: dict[int, tuple[bytes, Head]] = field(default_factory=dict)
@@ -87,6 +92,7 @@ class LedgerVerifier:
     """A streaming verifier for one ledger.
 
     ``expected`` maps (chain, number) to the block digests recorded in seals and chain heads.
+    Each is a (source, digest) pair, whose source names the seal or head in a problem's text.
     ``start`` holds the heads from which to continue, if earlier blocks were verified before.
     """
 
@@ -151,6 +157,12 @@ class LedgerVerifier:
         }
 
     def _check_journals(self, block: Block, names: Sequence[str]) -> Iterator[str]:
+        """Yield the problems of a block's journals, and remove them from ``_loose``.
+
+        If the recomputed digest ``fits``, the journals are intact, so a wrong mark means that the
+        block was changed. If it does not fit, the marks show which journals were changed. If no
+        journal is missing or changed, the block itself is reported.
+        """
         loaded = [self._loose.pop(name, None) for name in names]
         digests = [digest for digest in loaded if digest is not None]
         fits = block_digest(block, "\n".join(names), digests) == block["digest"]

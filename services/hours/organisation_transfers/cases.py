@@ -3,6 +3,11 @@
 A volunteer requests a transfer, which is the consent the 2012 practice requires, and the receiving
 organisation decides. After a merger or dissolution, the successor certifies
 (民发〔2015〕149号). Journals are unchanged and still name the recording organisation.
+
+Both are *case types*, from which shared/cases builds the routes and pages. They share the
+collection "custody", where ``discriminator`` tells them apart, and start in the first of their
+``states``. The ``on_create`` hook completes ``change.record``, or returns an existing case to
+respond with instead. Records use a field's ``stored_as`` name, and errors its ``name``.
 """
 
 from collections.abc import Iterator
@@ -108,6 +113,8 @@ _REASON = CaseField(
     maximum=500,
     hint=("志愿者会看到您填写的内容。", "The volunteer will see this."),
 )
+# Accepting and declining share the API route "decide", and store their actor, time and reason under
+# ``decision``. ``barred`` raises the error if the caller is the person in that field.
 _DECISION_OPTIONS: dict[str, Any] = {
     "route": "decide",
     "stored_as": "decision",
@@ -214,6 +221,7 @@ def _prepare_merger(change: CaseChange) -> None:
         raise HasSuccessor
     if final_successor(to_id, successors) == from_id:
         raise InACircle
+    # ``organisation`` is the successor from here on, because the loop above ends with it.
     change.record |= {"to_path": organisation["path"]}
     change.record["decision"] |= {"by": change.by.volunteer_id, "at": change.at}
     predecessor = store.copies.known_organisation(from_id)
@@ -224,6 +232,7 @@ def _prepare_merger(change: CaseChange) -> None:
 
 def _can_merge_into(successor: Record, predecessor: Record) -> bool:
     """Check that the successor can take the predecessor's place in the tree."""
+    # LEVELS runs from the city downwards, so a greater index is a lower level.
     is_lower = LEVELS.index(successor["level"]) > LEVELS.index(predecessor["level"])
     return not is_lower and not successor["path"].startswith(predecessor["path"])
 

@@ -7,6 +7,10 @@ stored state and is safe to rerun.
 If A is merged into B and B into C, A's *chain* is [B, C] and its holder is C. After an undo the
 chain is empty. A *witness* is a member of staff who recorded an attendance. If a merge shows that
 she is its volunteer, the credit is *withheld*: reversed, and given to no profile.
+
+``merge.holders``, in the plural, lists every profile that may still have some of the origin's data,
+including the origin. A *journal* is a ledger entry, and a *claim* is an attendance's time. *Time
+credits* are a currency that hours earn, kept in *wallets*.
 """
 
 from collections import defaultdict
@@ -127,6 +131,8 @@ def _move_credits(origin: str, context: Context, session: ClientSession) -> bool
     allocations = allocate_all(changes, credited, days, store=store, session=session)
 
     last = merges.last_journals(journals)
+    # Mark the new journals as a merge's, so that certificates, public notices and time credits do
+    # not take the move for a correction.
     fields = merges.merge_fields(
         [posting for allocation in allocations.values() for posting in allocation.postings],
         last,
@@ -182,7 +188,12 @@ def _move_imported(origin: str, context: Context, session: ClientSession) -> Non
 
 
 def _move_wallet(origin: str, context: Context, session: ClientSession) -> None:
-    """Transfer the duplicate's time credits. A frozen wallet waits until it is unfrozen."""
+    """Transfer the duplicate's time credits. A frozen wallet waits until it is unfrozen.
+
+    A line names its wallet in ``purse``, and a merge's journal names in ``refers`` the wallet whose
+    balance it moved. Say that A's 60 minutes went to B. A rerun takes back 60 and transfers 60, so
+    it posts nothing. After an undo it only takes them back.
+    """
     store = context.store
     at = context.clock()
     merge = store.merges.lock(origin, session)
@@ -205,6 +216,7 @@ def _move_wallet(origin: str, context: Context, session: ClientSession) -> None:
     if is_carried:
         lines[name] -= own_minutes
         lines[target] += own_minutes
+    # Later changes to the duplicate's wallet, such as a refund, are passed on to this target.
     store.wallets.forward(name, target if is_carried else None, session)
     if any(lines.values()):
         journal = build_time_credit_journal(f"{MERGE}:{new_id()}", MERGE, lines, at=at, refers=name)

@@ -5,6 +5,11 @@ become final.
 
 ``notices.hold(journal_id, 1)`` adds to the entry's count of open objections, and -1 subtracts from
 it. An entry is *held* while that count is above zero.
+
+Objections are a *case type*, from which shared/cases builds the routes and pages. In a record,
+``by`` is the objector, ``volunteer_id`` is the person whose hours are disputed, and ``journal_id``
+is the ledger entry. That entry's first line has her minutes, and it has ``evidence`` only if it is
+a back-entry.
 """
 
 from typing import Any
@@ -67,6 +72,7 @@ def _open_objection(change: CaseChange) -> Record | None:
     if store.notices.hold(key, 1, change.session) is None:
         raise NotInNotice
     subject = {name: journal[name] for name in ("volunteer_id", "activity_id", "activity_title")}
+    # Add ``merged_from`` if the hours came from a merged duplicate profile.
     subject |= origin_field(journal)
     organisation = {name: journal[name] for name in ("organisation_id", "organisation_path")}
     change.record |= subject | organisation
@@ -77,7 +83,11 @@ def _open_objection(change: CaseChange) -> Record | None:
 
 
 def _must_not_have_recorded(record: Record, by: Identity, context: Any) -> Waiver | None:
-    """Raise NeedsAnotherPerson if the caller recorded or approved the disputed entry."""
+    """Raise NeedsAnotherPerson if the caller recorded or approved the disputed entry.
+
+    If no colleague could decide instead, return a waiver, with which she may decide by giving a
+    reason.
+    """
     journal: Journal | None = context.store.journals.find(record["journal_id"])
     if journal is None:
         return None
@@ -149,6 +159,8 @@ _REASON = CaseField(
         "The volunteer and the objector will see this.",
     ),
 )
+# Both verdicts share the API route "decide", and store their actor, time and reason under
+# ``decision``. ``barred`` refuses the people in those fields, unless nobody else can decide.
 _DECISION_OPTIONS: dict[str, Any] = {
     "route": "decide",
     "stored_as": "decision",

@@ -59,7 +59,11 @@ class NeedsAnotherPerson(Forbidden):
 
 
 class Deadline(TypedDict):
-    """The end of a notice, with the length and the calendar fingerprint it was computed from."""
+    """The end of a notice, with the length and the calendar fingerprint it was computed from.
+
+    If the calendar of working days changes, its fingerprint no longer matches, and a job computes
+    ``due`` again.
+    """
 
     due: datetime
     notice_days: int
@@ -74,9 +78,11 @@ def build_batches(
     zone: tzinfo,
 ) -> list[Batch]:
     """Return one batch per organisation for a block's credits, skipping zero-minute credits."""
+    # Keyed by (organisation id, whether these are visits to families).
     lines_by_organisation: defaultdict[tuple[str, bool], list[dict[str, Any]]] = defaultdict(list)
     paths = {}  # if the organisation has moved, its credits differ in path: the last one counts
     for journal in journals:
+        # A journal's first line has the volunteer's minutes.
         if journal["kind"] == "credit" and journal["lines"][0]["minutes"] > 0:
             line = {
                 "journal_id": journal["_id"],
@@ -115,7 +121,8 @@ def compute_deadline(batch: Batch, rules: Source, days: WorkingDays, zone: tzinf
 def weighted_minutes(credit: Journal, rules: Source, zone: tzinfo) -> int:
     """Return the time credits earned by a final credit, rounded down to whole minutes.
 
-    The weight of the activity kind on the date of the shift applies.
+    The weight of the activity kind on the date of the shift applies. It is a percentage: at 150,
+    an hour earns 90 minutes of time credits, the currency for rewards.
     """
     day = credit["shift_start"].astimezone(zone).date()
     weights = rules.rules_for(credit["organisation_path"], day).weights

@@ -10,6 +10,10 @@ the pool of the owner's organisation in the same batch.
 A *block* is a group of ledger entries (journals) written together, and a *batch* is the notice for
 one organisation's credits in it. A profile merge moves a credit by a reversal marked ``continued``
 and a new credit that ``continues`` the old one. That pair keeps the old notice and time credits.
+
+A journal's id is "<attendance id>-<number>", and the reversal of "abc-000" is "abc-001".
+``noticed_id`` is a credit's id before any merge, under which its notice and time credits are
+stored. A batch has a line for each credit, whose ``held`` counts the open objections.
 """
 
 from collections.abc import Iterator
@@ -48,6 +52,7 @@ _DEADLINES_PER_WRITE = 500
 
 def open_new_notices(*, context: Context) -> int:
     """Open notices for the next blocks of each chain; return the number of blocks processed."""
+    # Blocks are linked in hash chains. RECORD selects those of hours, not of time credits.
     chains = [name for name in context.store.seals.heads() if name.startswith(f"{RECORD.name}:")]
     return sum(_process_chain(chain, context) for chain in chains)
 
@@ -90,6 +95,7 @@ def _process_blocks(blocks: list[Block], context: Context) -> None:
     # Hours may be credited to a duplicate after its merge. Skip the journals that merges wrote.
     late = {origin_of(journal) for journal in journals if "merged_ids" not in journal}
     follow_merges(late, context=context)
+    # Save the position last, so that a crash repeats these blocks instead of skipping them.
     notices.mark_processed(blocks[-1])
 
 
@@ -135,6 +141,7 @@ def _recompute_deadlines(context: Context) -> None:
 
 
 def _finalise_batch(batch_id: str, context: Context, now: datetime, session: ClientSession) -> None:
+    """Award time credits for the undisputed lines, and keep only the held ones in the batch."""
     batch = context.store.notices.find(batch_id, session)
     if batch is None:
         return
@@ -166,7 +173,10 @@ def _unreversed_credits(keys: list[str], store: Store, session: ClientSession) -
 
 
 def _is_final(reversal: Journal, store: Store, session: ClientSession) -> bool:
-    """Return whether the hours are really reversed, and not merely moved by a profile merge."""
+    """Return whether the hours are really reversed, and not merely moved by a profile merge.
+
+    If a merge wrote "abc-001", the hours went on as "abc-002", so the answer depends on "abc-003".
+    """
     if not reversal.get("continued"):
         return True
     later = store.notices.journals([next_reversal_id(reversal["_id"])], session)

@@ -2,6 +2,10 @@
 
 Members may object to credited hours during their public notice (公示). A credit is *held* while an
 objection is open. Notices are stored in *batches*, with a *line* for each credit.
+
+A line is {journal_id, volunteer_id, held}, where ``held`` counts the open objections. A *journal*
+is the ledger entry itself, whose own first line has the volunteer's minutes. A final credit earns
+*time credits*, a currency for rewards, under the id "earn:<journal id>".
 """
 
 from collections.abc import Mapping, Sequence
@@ -67,6 +71,7 @@ def public_notice(
     before = first["batch"]
     skip = max(0, first["offset"])
     items: list[dict[str, Any]] = []
+    # The batches start with ``before`` itself. The line after a full page becomes the cursor.
     for batch in context.store.notices.within(path, before, limit + 1):
         lines = batch["lines"][skip if batch["_id"] == before else 0 :]
         for offset, line in enumerate(lines, len(batch["lines"]) - len(lines)):
@@ -135,6 +140,7 @@ def _with_details(items: list[dict[str, Any]], by: Identity, context: Context) -
         person = people.get(item["volunteer_id"])
         entry = _serialise_entry(item, journals[item["journal_id"]], person or {}, context.zone)
         is_own = item["volunteer_id"] == by.volunteer_id
+        # Hide possible minors, and people whose names are kept off shared lists.
         if person and not is_own and not may_be_named(person, left_off_ids, context.today):
             # Her number or id would identify her as well as her name does.
             entry.update({"name": ANONYMOUS_NAME, "number": "", "volunteer_id": ""})

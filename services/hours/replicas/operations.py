@@ -1,6 +1,10 @@
 """Replicate volunteers with their membership history, activities and course training from events.
 
 Training from courses is stored alongside manual training records (order 67, article 8).
+
+``store.copies.kept[name]`` is a collection of replicas, and its ``keep`` stores a state unless a
+later revision is there. ``with_current_paths`` corrects the paths of organisations that have moved
+since the event.
 """
 
 from collections.abc import Mapping, Sequence
@@ -28,6 +32,12 @@ def replicate_activities(events: Sequence[Event], *, store: Store) -> None:
 
 
 def _to_replica(data: Mapping[str, Any]) -> dict[str, Any]:
+    """Convert an activity's event data to its replica.
+
+    ``gives`` lists what a shift's roles earn, such as "service". If the event lacks it, it must
+    stay absent: readers then assume that everything but a course earns hours. ``place`` has the
+    coordinates and the check-in radius, and ``duty_id`` is set on a day of a standing duty.
+    """
     shifts = [
         {
             "shift_id": shift["shift_id"],
@@ -62,6 +72,7 @@ def _to_training_record(event: Event) -> Mapping[str, Any]:
     """
     data = event["data"]
     at = datetime.fromisoformat(event["time"])
+    # The stored text is Chinese: "attended 5/6 lessons, obtained <qualification>".
     lessons = f"到课{data['attended']}/{data['lessons']}节"
     qualification = f"，获得{data['qualification']}" if data["qualification"] else ""
     return {

@@ -5,6 +5,11 @@ automatic if the reward is not collected in time.
 
 In code a reward is an *offer*, and its price in time credits is ``minutes``. A *waiver* lets a
 coordinator who has no colleague process her own reservation.
+
+*Time credits* are a currency that hours earn. A payment moves them from the volunteer's wallet to
+the organisation's *shop* wallet, and leaves her hours unchanged. A reservation must be collected
+before ``until``, which follows from the offer's ``keep_days``. ``handed`` and ``back`` record its
+collection and its refund.
 """
 
 from collections.abc import Iterable, Iterator
@@ -152,6 +157,7 @@ def reserve_offer(
 
 
 def _must_be_eligible(offer: Document, person: Document, store: Store) -> None:
+    """Require a member of the offering organisation's subtree or, if merged, its successor's."""
     if not person["organisation_path"].startswith(store.copies.successor_path(offer)):
         raise OfferNotForVolunteer
 
@@ -185,6 +191,7 @@ def _build_reservation(
         "reservation_id": key,
         **shared,
         "code": code,
+        # ``until`` is the midnight after the last day for collecting.
         "last_day": (until - timedelta(days=1)).date().isoformat(),
     }
     return {
@@ -231,6 +238,7 @@ def collection_conditions(
     wallet = store.wallets.find(volunteer_wallet(person["_id"]), session)
     if wallet.get("frozen"):
         yield Unmet(PayerFrozen())
+    # A wallet goes negative if time credits are taken back after they were spent.
     if wallet["minutes"] < 0:
         yield Unmet(PaymentReclaimed(minutes=-wallet["minutes"]))
     path = person.get("organisation_path") or row["organisation_path"]
@@ -304,6 +312,8 @@ def refund_reservation(
             by.must_reach("coordinator", context.store.copies.path_of(row))
         if is_retry(row):
             return row
+        # ``waive`` raises the error for an ordinary volunteer, who cannot refund what she has
+        # collected.
         if is_owner and row["status"] == HANDED_OVER:
             waiver = waive(OwnReservation(), by, context.store.copies.path_of(row), context)
             decide_alone(waiver, "reservation", reservation_id, session)

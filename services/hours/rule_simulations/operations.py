@@ -7,6 +7,11 @@ Each step takes the next volunteers in id order. ``cursor`` is the last one fini
 that finds nobody ends the run. If one volunteer needs several steps, ``carried`` holds her net
 change so far. A *claim* is an attendance's time, and an *allocation* is the reversals and credits
 that a volunteer's claims need.
+
+A trial's ``state`` goes from COUNTING (simulating) through COUNTED and APPLYING to APPLIED, and
+``working`` queues it for the job. ``done`` of ``total`` volunteers are processed. ``people`` counts
+those affected, and ``gained`` and ``lost`` are minutes; ``applied`` has the same figures for the
+real run. ``tries`` counts the attempts at the current step. A *line* is one volunteer's result.
 """
 
 import time
@@ -153,6 +158,9 @@ def authorise_apply(trial: Document, by: Identity, context: Context) -> Waiver |
     """Check that the caller may apply the simulation.
 
     Raises SamePersonTwice, TrialNotCounted, ApproverWouldGain.
+
+    A coordinator with no colleague gets a *waiver* in place of the first and last of these errors.
+    She may then apply it by giving a reason, which ``decide_alone`` logs.
     """
     path = (context.store.copies.organisation(trial["organisation_id"]) or trial)["path"]
     waiver = None
@@ -213,6 +221,7 @@ def _simulate_volunteer(
         days.source, claims, _scope(trial), days.zone, len(claims)
     )
     allocation = allocate(changes, claims, days, recount_ids)
+    # Some days exceed the ordinary daily limit. Count again with any higher, approved limits.
     if allocation.long_days:
         approved = store.approvals.approved_limits([(person, day) for day in allocation.long_days])
         if limits := approved.get(person):
@@ -264,6 +273,8 @@ def _apply_step(trial: Document, context: Context, at: datetime) -> None:
                 provenance = (trial["request_id"], trial["applied"]["reason"])
                 entries.append(Entry(person, allocation, {}, *provenance))
             carried += _net_minutes(allocation)
+            # Leave the cursor before this volunteer. The next step finds only her remaining claims
+            # to change, because the others already follow the new rules.
             if not complete:
                 break
             differences.append(carried)
@@ -342,6 +353,7 @@ def _load_claims(
 ) -> dict[str, dict[str, TimeClaim]]:
     """Load the volunteers' active claims in the period, plus a margin for nearby claims."""
     scope = _scope(trial)
+    # A claim affects others up to REACH minutes away, and those depend on their own neighbours.
     reach = timedelta(minutes=2 * REACH) + timedelta(days=2)
     first = datetime.combine(scope.first, datetime.min.time(), context.zone) - reach
     last = datetime.combine(scope.last, datetime.min.time(), context.zone) + reach

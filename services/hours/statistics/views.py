@@ -2,6 +2,11 @@
 
 The public figures name no individual, because that needs consent (order 685, article 20), which is
 not recorded.
+
+``back_minutes`` (entered afterwards) and ``imported_minutes`` (absent if 0) are parts of
+``minutes``. ``issued_totals`` sums the organisations' monthly accounts, grouped by its last
+argument, whose value becomes each row's ``_id``. Each year is counted by that year's tree of
+organisations.
 """
 
 from collections.abc import Iterable, Mapping
@@ -152,6 +157,9 @@ def year_totals(organisation_id: str, year: int, by: Identity, *, store: Store) 
     home = get_authorised_organisation(organisation_id, READER, by, store=store)
     ids, former_ids = (store.copies.ids_in_year(home["path"], each) for each in (year, year - 1))
     with one_snapshot(store.database):
+        # The stored running totals (*series*) lag behind the ledger. ``latest`` is what they still
+        # lack, and one snapshot keeps an entry from counting twice. ``()`` asks for no breakdown by
+        # organisation.
         latest = store.counts.tally_latest([*{*ids, *former_ids}])
         series = store.counts.series.of_units(year, organisation_id, (), latest)
         earlier = store.counts.series.of_units(year - 1, organisation_id, (), latest)
@@ -171,6 +179,7 @@ def year_totals(organisation_id: str, year: int, by: Identity, *, store: Store) 
         "honours": store.honours.count(ids, *days),
         "evaluations": store.evaluations.score_summary(ids, *days),
         "by_month": [
+            # Hours imported with only a year have the month "", and are listed as "2026".
             {"month": f"{year}-{month}".rstrip("-"), **_sums([row])}
             for month, row in counts.by_month.items()
         ],

@@ -4,6 +4,11 @@ The mode decides how it is allocated: "first_come" (accept, or waitlist if full)
 "organiser_chooses" (pending approval), "walk_in" (on site, ahead of the waitlist) or "over_places"
 (a walk-in who may exceed the capacity). "stand_in" fills the place that its giver has just left,
 and "stand_in_applies" asks for that.
+
+Each role of a shift has a *counter*: ``places`` is its capacity, and ``taken``, ``waiting`` and
+``applied`` count its accepted, waitlisted and pending sign-ups. ``queued`` is the last waitlist
+number given out. Changes to ``counters`` stay in memory until the caller flushes them, so the
+caller must discard them after an error.
 """
 
 from dataclasses import dataclass
@@ -67,6 +72,8 @@ def allocate_place(
             counters.adjust_counts(place_id, applied=1)
             return Placement("applied")
         case "first_come" | "waitlist":
+            # ``claim`` gives a place only if one is free and nobody is waiting. Otherwise it adds
+            # the person to the end of the waitlist.
             counter = counters.claim(place_id, allow_accept=mode == "first_come")
             if counter["claimed"]:
                 return Placement("accepted")
@@ -107,6 +114,10 @@ def build_sign_up(
     """Build a sign-up without its status, keeping any attendance from the earlier one.
 
     ``by`` is the id of the organiser who adds the person, or None if no organiser is involved.
+
+    ``unmet`` lists requirements that the volunteer stops meeting later. ``bound_at`` is when she
+    got the place, which starts a grace period for cancelling. ``open`` is a check-in without a
+    check-out, and ``intervals`` are the completed attendances.
     """
     carried = _kept_fields(old, is_own=by is None) if old else {}
     reminder = settings.remind_at(shift["start"], activity["withdrawal_minutes"])
@@ -138,12 +149,20 @@ def _kept_fields(old: SignUp, *, is_own: bool) -> SignUpChanges:
     """
     if old["status"] in rules.ACTIVE_STATUSES:
         return carried_fields(old)
+    # After a merge of duplicate profiles, ``old`` may combine the responses of several.
+    # ``separate`` splits them by profile id. ``carried_fields({})`` blanks the family's fields.
     own: SignUp = {} if is_own else originals.separate(old).get(old["volunteer_id"], {})
     return {**carried_fields({}), **questions.get_responses(own), "left_course": False}
 
 
 def carried_fields(source: SignUp) -> SignUpChanges:
-    """Return the family and form responses for a sign-up that continues ``source``."""
+    """Return the family and form responses for a sign-up that continues ``source``.
+
+    ``guardian_id`` is on every sign-up of a family, and ``guardian_origin`` is the guardian's
+    profile before a merge. ``answered_by`` is the guardian who filled in a child's form, and
+    ``own_response_keys`` are the responses that the child changed last. ``children_along`` counts
+    children who come without taking a place.
+    """
     return {
         "guardian_id": source.get("guardian_id"),
         "guardian_origin": source.get("guardian_origin"),

@@ -7,6 +7,15 @@ A sign-up holds copies of its shift's details, and its *target* is the values th
 now. A *date* is one activity of a weekly series. *Busy times* are the times of a volunteer's
 accepted shifts, kept on her replica. Moving a shift from 9:00 to 10:00 first moves the busy times,
 and then updates each sign-up and notifies its volunteer.
+
+A learner has a sign-up for each *lesson* of a course, but gets one message. So
+``lessons_per_notification`` maps the id of her first sign-up to the number of lessons, and the
+other ids to 0, which means no message. An event marked ``summarised`` is published without a
+message, because another message covers it. A *duty* is a standing rota, whose days are activities.
+
+A cancelled sign-up keeps its previous status in ``ended["was"]``. ``bound_at`` is when the
+volunteer got her place or was last notified of a change; setting it restarts her grace period for
+cancelling.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -128,6 +137,11 @@ def _update_series(dates: Sequence[Activity], context: Context) -> int:
 def _build_changes(
     rows: Sequence[SignUp], activity: Activity, people: People, context: Context
 ) -> list[Change]:
+    """Build the changes that cancel, restore or update one activity's sign-ups.
+
+    A fourth outcome, ``RETRY_LATER``, gets no change: a concurrent write kept the volunteer's busy
+    times from moving. That sign-up stays outdated, so the next round reads it again.
+    """
     now = context.clock()
     by_outcome: dict[str, list[tuple[SignUp, SignUpChanges]]] = {}
     for row in rows:
@@ -226,7 +240,9 @@ def _restore_rows(
     """Yield changes that restore active volunteers' sign-ups after a cancellation is undone.
 
     A volunteer who has since taken a clashing shift keeps both and is asked to choose. A family
-    stays cancelled if one of its members is no longer active, and a child who would be alone.
+    stays cancelled if one of its members is no longer active. So does a child who would be alone.
+    ``final_fields`` records that cause (FAMILY, or LEAVING for an inactive volunteer), after which
+    nothing restores the sign-up.
     """
     restorable: list[tuple[SignUp, SignUpChanges]] = []
     for row, target in rows:
@@ -255,6 +271,8 @@ def _restore_rows(
             continue
         previous_status = required(row["ended"])["was"]
         fields: SignUpChanges = {**target, **restored_fields(row), "bound_at": now}
+        # A new ``bound_at`` would close her offer of the place to a stand-in. Keep that offer open
+        # if the shift's times are the same.
         fields |= renewed_offer(row, fields)
         after: SignUp = {**row, **fields}
         extra: dict[str, Any] = {
@@ -274,7 +292,10 @@ def _restore_rows(
 
 
 def _find_guardian(row: SignUp, store: Store) -> SignUpChanges | None:
-    """Apply the guardian rule to a cancelled sign-up; only a young child's needs a transaction."""
+    """Return the guardian's fields to save, or None if a restored child would be alone.
+
+    An empty result allows the restoration and changes no guardian.
+    """
     if not families.needs_guardian(row):
         return {}
     status = required(row["ended"])["was"]
@@ -321,5 +342,7 @@ def _update_row(
         notice = placement_notice(
             SignUpRescheduled, after, activity, settings, busy, changes=names, **extra
         )
+    # If the shift's end moves while she is checked in, record the old end on the check-in. It
+    # limits her automatic check-out.
     open_until = None if interval else edit_effects.original_end(row, target)
     return Change(row, fields, now, notice, interval, open_until=open_until)

@@ -2,6 +2,10 @@
 
 A placement is the status that a sign-up gets back: accepted, pending, or waitlisted with a position
 if the role has filled up meanwhile.
+
+An ended sign-up keeps its previous status in ``ended["was"]``, where "applied" means pending. A
+sign-up whose credit type is TRAINING is for one lesson of a course. ``busy`` holds the times of a
+volunteer's accepted shifts.
 """
 
 from collections.abc import Iterable
@@ -34,6 +38,8 @@ def restore_sign_ups(sign_up_ids: Iterable[str], transaction: TransactionContext
     """
     rows = transaction.store.sign_ups.list_by_ids(sign_up_ids, transaction.session)
     bookings = Bookings(transaction.store, transaction.session)
+    # ``find_guardian`` returns None if a young child would be alone. Otherwise it returns the
+    # guardian's fields to save, which are usually empty.
     rows = [
         {**row, **guardian}
         for row in rows
@@ -57,6 +63,8 @@ def restore_sign_ups(sign_up_ids: Iterable[str], transaction: TransactionContext
             )
         )
     ]
+    # For each status, a course's first sign-up maps to the number of lessons and carries the
+    # message. The others map to 0 and send none.
     lessons = enrolment.lessons_per_notification(
         ({**row, "status": placement.status} for row, placement in placements), by_status=True
     )
@@ -66,7 +74,9 @@ def restore_sign_ups(sign_up_ids: Iterable[str], transaction: TransactionContext
         position = placement.position
         extra: dict[str, Any] = {"restored": True} | ({"position": position} if position else {})
         extra |= {"lessons": lesson_count} if lesson_count > 1 else {}
-        if ending_cause(row) == "death":  # the inbox may not know yet that her account is open
+        if ending_cause(row) == "death":
+            # The notifications service sends nothing to a closed account. This revision lets it
+            # see that its copy of her account is older than the reopening.
             person = transaction.store.people.require(row["volunteer_id"], transaction.session)
             extra["reopened_revision"] = person["revision"]
         fields: SignUpChanges = {
@@ -110,11 +120,13 @@ def _try_restore(
         return None
     if rules.find_clash(person["busy"], row):
         return None
+    # A volunteer who no longer meets the requirements is restored, but is not given a place.
     is_eligible = load_requirements(activity, transaction).are_met(person, row)
     placement = _reclaim_place(row, transaction, allow_accept=allow_accept and is_eligible)
     busy = person["busy"]
     if placement.status == "accepted":
         busy = rules.add_busy_time(busy, row, now)
+    # Write even if nothing changed: this locks the volunteer against a concurrent sign-up.
     store.people.set_busy(person["_id"], busy, session)
     return placement
 
@@ -122,7 +134,11 @@ def _try_restore(
 def _reclaim_place(
     row: SignUp, transaction: TransactionContext, *, allow_accept: bool
 ) -> Placement:
-    """Reclaim a place, waitlist position or application."""
+    """Make an application pending again, or else take a place or join the end of the waitlist.
+
+    A place is given only if one is free and nobody is waiting. The counter's ``queued`` is the new
+    waitlist sort key, and ``waiting`` is the waitlist's length, which is her position.
+    """
     place_id = records.counter_id(row["shift_id"], row["role_id"])
     if required(row["ended"])["was"] == "applied":
         transaction.store.places.adjust_counts(place_id, transaction.session, applied=1)

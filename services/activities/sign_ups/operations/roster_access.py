@@ -2,6 +2,10 @@
 
 People in charge, team leaders and organisers may read the rosters in their scope. A team's roster
 spans other people's activities, so its coming shifts are limited by ``whereabouts``.
+
+``identity.reaches(role, path)`` asks whether the caller has at least that role in the organisation
+or above it. ``identity.key`` is set if a program calls with an API key. A roster's ``scope`` is
+only the path under which the access is logged: the query alone limits the rows.
 """
 
 from collections.abc import Callable
@@ -70,6 +74,7 @@ def authorise_roster(
 
     Raises NoSuchRoster, ChooseRoster, OutOfScope, TailTooLong, ClosedToKeys.
     """
+    # Refuse a session that may not open other people's data, such as one without a password.
     identity.require_powers()
     store = context.store
     criteria = _limit_for_key(criteria, identity)
@@ -135,6 +140,7 @@ def _team_scope(team_id: str, identity: Identity, store: Store, is_manager: bool
     if team is None:
         raise NoSuchRoster(field="team_id")
     path: str = team["organisation_path"]
+    # ``holds`` is true if the caller is one of these people and her session may use that power.
     is_leader = team["status"] == "active" and identity.holds(*team["leader_ids"])
     manages_team = is_leader or identity.reaches("organiser", path)
     if not manages_team and not is_manager:
@@ -160,6 +166,7 @@ def _own_subtrees(identity: Identity, store: Store) -> tuple[tuple[str, ...], st
         raise OutOfScope
     if "" in ids:
         raise ChooseRoster(field="organisation_id")
+    # The roster covers all these organisations, but the access is logged under the first.
     return ids, paths[0]
 
 

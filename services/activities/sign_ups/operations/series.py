@@ -4,6 +4,11 @@ Each date has its own outcome. A person gets one notification per resulting stat
 
 A *date* is the same shift in one week of the series. If one of four dates clashes with another
 shift, its error is remembered, the transaction is aborted, and a new one books the other three.
+
+A sign-up's id is ``id_from(shift id, volunteer id)``. ``is_retry`` is true for one that an earlier
+attempt of the same request wrote. A sign-up is *restorable* if it has ended but could come back, as
+when a cancelled shift is reinstated; to *give it up* is to rule that out. A *party* is a volunteer
+with the family members whose sign-ups end with hers.
 """
 
 from collections import Counter
@@ -122,12 +127,14 @@ def sign_up_for_series(
     version = message.agreement_version
     accepted_text = None if version is None else agreements.require_current(activity, version).text
     dates = _choose_dates(activity, shift, shift_ids, context)
+    # By shift id, like ``dates``. It is outside ``work`` so that it survives an aborted round.
     refusals: dict[str, Refusal] = {}
 
     def work(session: ClientSession) -> list[SignUp]:
         sign_up_ids = [id_from(key, message.volunteer_id) for key in dates]
         rows = [*filter(is_retry, context.store.sign_ups.list_by_ids(sign_up_ids, session))]
         skipped = {*refusals, *(row["shift_id"] for row in rows)}
+        # Create the profiles of newly named children only if a date is left to book.
         family = add_new_children(message, context, session) if dates.keys() - skipped else message
         unsaved: list[UnsavedSignUp] = []
         bookings = Bookings(context.store, session)
@@ -208,6 +215,7 @@ def _save_dates(
         dates = counts.pop(key, 0)  # 0 after the first, which sends no message
         if dates > 1:
             pending.extra["dates"] = dates
+        # The second argument counts a course's lessons. Here it is 1 for a message and 0 for none.
         rows.append(save_prepared(pending, min(dates, 1), context, bookings))
     return rows
 
@@ -245,6 +253,7 @@ def leave_series(shift_id: str, volunteer_id: str, *, context: Context) -> list[
         ]
         counts = Counter(parties)  # one notification for all dates with the same people
         for row, party in zip(cancellable, parties, strict=True):
+            # ``pop`` gives the party's first date the full count, and later ones 0 for no message.
             termination = Termination("withdrawn", VOLUNTEER, dates=counts.pop(party, 0))
             [ended[row["_id"]]] = release([row], termination, transaction)
         return [

@@ -6,6 +6,11 @@ booking and overbooking. Concurrent requests for a shift share a transaction, in
 
 ``Bookings`` buffers a transaction's writes. The order is ``prepare_sign_ups`` (check and allocate),
 ``save_prepared`` for each result, and then ``Bookings.flush``.
+
+A person has at most one sign-up for a shift, with the id ``id_from(shift id, volunteer id)``. A new
+one replaces the earlier one, called ``old``. If ``is_retry(old)``, an earlier attempt of this same
+request wrote it. The stored status "applied" means pending. A *stand-in* takes a place that another
+volunteer has offered.
 """
 
 from collections.abc import Sequence
@@ -105,8 +110,8 @@ class SignUpRequest:
     entered: str | None = None
     remark: str = ""  # what the volunteer wrote beside her name on the organiser's list
     responses: questions.Responses = field(default_factory=questions.Responses)
-    children: dict[str, str] = field(default_factory=dict)  # from choose_children
-    new_children: tuple[families.NewChild, ...] = ()  # from read_new_children
+    children: dict[str, str] = field(default_factory=dict)  # names by volunteer id
+    new_children: tuple[families.NewChild, ...] = ()  # named on the form, without an id
     previewed_ids: frozenset[str] = frozenset()
     agreement_version: int | None = None  # accepted by the volunteer, also for the children
     stands_in_for: str | None = None  # an offer's id; see stand_ins.py
@@ -218,6 +223,8 @@ def _book(message: SignUpRequest, context: Context, bookings: Bookings) -> SignU
         return old
     unsaved = prepare_sign_ups(message, context, bookings)
     rows = sorted((pending.row for pending in unsaved), key=itemgetter("start"))
+    # A course sends one message for each status. Its earliest lesson maps to the number of lessons,
+    # and the others to 0.
     lessons = enrolment.lessons_per_notification(rows, by_status=True)
     first, *_ = [
         save_prepared(pending, lessons[pending.row["_id"]], context, bookings)
@@ -261,12 +268,15 @@ def prepare_sign_ups(
         fields |= {"guardian_id": message.volunteer_id, "signed_up_by": message.volunteer_id}
     for pending in unsaved:
         row = pending.row
+        # If the form was left blank, keep the responses that were carried over from ``old``.
         if any(fields.values()):
             row.update(fields)
         if row["volunteer_id"] in children:
             _check_link_replicated(row["volunteer_id"], message.volunteer_id, bookings)
             row["answered_by"] = message.volunteer_id
         row.update(_guardian_fields(row, message, bookings))
+        # If ``old`` combined the sign-ups of merged profiles, keep what each brought, so that the
+        # merge can still be undone.
         row.update(originals.succession_fields(row, pending.old))
     return unsaved
 
@@ -297,7 +307,12 @@ def _accept_agreement(
 
 
 def _check_link_replicated(child_id: str, guardian_id: str, bookings: Bookings) -> None:
-    """Raise PersonNotYet while the child's replica contradicts the guardian's access token."""
+    """Raise PersonNotYet while the child's replica contradicts the guardian's access token.
+
+    The token says that this is her child, so a ``guardian_ids`` without her is taken to be out of
+    date. A child with merged duplicates (``merged_ids``) passes, as the link may be on one of
+    those.
+    """
     child = bookings.get_person(child_id) or {}
     guardian = bookings.get_person(guardian_id) or {}
     profile_ids = {guardian_id, *guardian.get("merged_ids", ())}
@@ -311,6 +326,8 @@ def _guardian_fields(row: SignUp, message: SignUpRequest, bookings: Bookings) ->
 
     Raises GuardianNotSignedUp if the child would be alone, except for attendance recorded later.
     """
+    # The people who get the same status in this request, and so can accompany the child although
+    # their sign-ups are not saved yet.
     together = {message.volunteer_id} if message.children else message.previewed_ids
     if message.came_at is None:
         return require_guardian(row, row["status"], bookings, together)
@@ -394,6 +411,7 @@ def _prepare_sign_up(
     bookings.set_busy(person["_id"], busy)  # even if unchanged, because this locks the person
     row |= {"status": placement.status, "queue": placement.queue}
     if message.entered:
+        # ``word`` is the stored name for how the volunteer confirmed.
         row["word"] = message.entered
     if message.remark:
         row |= questions.with_remark(row, message.remark)
@@ -464,7 +482,13 @@ def needs_approval(activity: Activity, own: SignUp | None) -> bool:
 def _choose_placement_mode(
     activity: Activity, requests: list[SignUpRequest], bookings: Bookings
 ) -> PlacementMode:
-    """Decide how places are given. A course or a family that does not fit waits as a whole."""
+    """Decide how places are given. A course or a family that does not fit waits as a whole.
+
+    "first_come" accepts or waitlists each request by itself, and "waitlist" always waitlists.
+    "walk_in" takes a free place ahead of the waitlist, and "over_places" may exceed the capacity.
+    "stand_in" takes the offered place. "organiser_chooses" and "stand_in_applies" leave the sign-up
+    pending.
+    """
     message = requests[0]
     if message.walk_in or message.entered:
         return "over_places" if message.over_places else "walk_in"

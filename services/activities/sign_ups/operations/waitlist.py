@@ -4,6 +4,12 @@ A volunteer who has a clash or is ineligible is skipped but keeps their position
 checks again. A course is joined for all its remaining lessons or not at all.
 A family is skipped in the same way until there is room for all of it, and a young child until a
 guardian has a place.
+
+A ``place_id`` names the *counter* of one role in one shift. Its ``places`` is the capacity,
+``taken`` and ``waiting`` count the accepted and the waitlisted, and ``queued`` is the last waitlist
+number given out. A person's ``busy`` holds the times of her accepted shifts. A sign-up's
+``bound_at`` is when she got the place or was last notified of a change, and ``unmet`` lists the
+requirements that she no longer meets.
 """
 
 from collections.abc import Iterator, Sequence
@@ -56,6 +62,7 @@ def promote_next(place_id: str, transaction: TransactionContext) -> bool:
         return False
     shift = find_shift(activity, counter["shift_id"])
     if shift["start"] <= now:
+        # Nobody is promoted after the start, so take this counter out of the periodic sweep.
         store.places.mark_started(place_id, session)
         return False
     if activity["status"] != "published" or shift["cancelled"] is not None:
@@ -68,10 +75,12 @@ def _promote_first_eligible(
 ) -> bool:
     """Go down the role's waitlist until somebody is promoted; return whether anybody was."""
     other_lessons = _list_other_lesson_counters(counter, shift, activity, transaction)
+    # Each lesson has role ids of its own, so a role id also identifies the lesson.
     is_free = {lesson["role_id"]: _can_promote(lesson) for lesson in (counter, *other_lessons)}
     requirements = load_requirements(activity, transaction)
     for person, rows in _candidates(counter, transaction):
         is_single_shift = not other_lessons and len(rows) == 1
+        # Every sign-up of a family has ``guardian_id``, including the guardian's own.
         if is_single_shift and rows[0].get("guardian_id"):
             if _promote_family(rows[0], counter, activity, transaction):
                 return True
@@ -175,7 +184,11 @@ def _promote(
     activity: Activity,
     transaction: TransactionContext,
 ) -> None:
-    """Accept the rows, with one notice for the first. ``held``: other places in the course."""
+    """Accept one person's sign-ups, with a notice for the first only.
+
+    ``held`` is the number of the course's lessons in which she already has a place. If she still
+    lacks some, the notice says how many she has and how many she needs to pass.
+    """
     store = transaction.store
     session = transaction.session
     busy = person["busy"]
@@ -228,7 +241,11 @@ def placement_notice(
     busy: Sequence[BusyTime] = (),
     **extra: Any,
 ) -> Notice:
-    """Build a notice with the cancellation deadline of ``row``, the sign-up about to be saved."""
+    """Build a notice with the cancellation deadline of ``row``, the sign-up about to be saved.
+
+    A deadline that had passed by ``bound_at`` is left out. A clash in ``busy`` extends the deadline
+    to the shift's start. ``extra`` is added to the event's data.
+    """
     until = rules.withdraw_until(activity, row, settings.withdrawal_grace, busy)
     if until and until > row["bound_at"]:
         extra["withdraw_until"] = payloads.format_timestamp(until)

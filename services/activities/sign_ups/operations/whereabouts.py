@@ -40,6 +40,9 @@ def can_see_shift(
         return True
     if caller.reaches("coordinator", person["organisation_path"]):
         return True
+    # ``opens_powers`` is false for a session that may not open other people's data, such as one
+    # without a password. ``child_ids`` come from the token and say nothing of age, so the child
+    # must also be in ``list_children``.
     is_linked = caller.opens_powers and person["_id"] in caller.child_ids
     return is_linked and any(
         child["volunteer_id"] == person["_id"] for child in list_children(caller, context)
@@ -81,6 +84,7 @@ def limit_to_visible(query: RosterQuery, caller: Identity, context: Context) -> 
         and (activity := activities.get(row["activity_id"]))
         and can_see_shift(caller, person, activity, context)
     )
+    # Shifts that are over by ``now`` stay visible. Of the others, only these sign-ups do.
     return replace(query, visible=VisibleRows(now, sign_up_ids))
 
 
@@ -133,7 +137,8 @@ def log_look_up(
 ) -> None:
     """Log a look-up in the roster access log and in each person's own. Call it before responding.
 
-    ``form`` and ``filters`` are as in the roster access log.
+    ``form`` names the kind of look-up, and ``filters`` holds what was searched for. In the entry,
+    ``number`` is the caller's volunteer number, and ``whole_phones`` counts unmasked phone numbers.
     """
     at = context.clock()
     key = {"api_key": caller.key_name} if caller.key else {}
@@ -148,5 +153,6 @@ def log_look_up(
     }
     if volunteer_ids:
         data = {"reader_id": caller.volunteer_id, "volunteer_ids": sorted({*volunteer_ids}), **key}
+        # ``FIELD`` is the entry's outbox. This event carries the look-up to each person's own log.
         entry[FIELD] = [outbox_entry(PeopleSearched, caller.volunteer_id, data, at=at)]
     context.store.access_log.append(caller.volunteer_id, at, entry)

@@ -5,6 +5,11 @@ the same transaction.
 
 To *release* is to end an active sign-up and free its place. To *give up* is to make an ended one
 final: a learner who leaves a course must not get a cancelled lesson back when it is reinstated.
+
+``Termination(status, by, reason, name)`` holds the new status, who or what ended the sign-up, and
+the organiser's reason and name. ``by`` decides whether it is *restorable*: a sign-up ended by
+SUSPENSION or with its shift can come back, but one ended by VOLUNTEER or FAMILY cannot. ``dates``
+is the number of a series' dates that the message covers; 0 sends none.
 """
 
 from collections.abc import Sequence
@@ -131,6 +136,7 @@ def leave_course(activity_id: str, volunteer_id: str, *, context: Context) -> li
             and any(get_credit_type(role) == TRAINING for role in shift["roles"])
         ]
         rows = store.sign_ups.list_by_ids(sign_up_ids, session)
+        # An earlier attempt of this same request has written these rows, so repeat its response.
         if done := [row for row in rows if is_retry(row)]:
             withdrawn = [row for row in done if row["status"] == "withdrawn"]
             return withdrawn or done
@@ -151,6 +157,8 @@ def leave_course(activity_id: str, volunteer_id: str, *, context: Context) -> li
         restorable = [row for row in rows if is_restorable(row)]
         if not cancellable and (deadline_error or not restorable):
             raise deadline_error or NotLearning()
+        # These lessons stay booked. ``left_course`` keeps them from counting as an enrolment when
+        # lessons are added to the course.
         for row in kept:
             store.sign_ups.apply(Change(row, {"left_course": True}, transaction.now), session)
         given_up = give_up(restorable, VOLUNTEER, transaction)
@@ -191,13 +199,17 @@ def release(
     for row in rows:
         # Undoing a suspension or a death must not bring back one member of a family alone.
         can_be_undone = termination.by == SUSPENSION or termination.cause == "death"
+        # Every sign-up of a family has ``guardian_id``, including the guardian's own.
         is_final = row.get("guardian_id") and can_be_undone
         endings[row["_id"]] = row, for_family if is_final else termination
     for row in rows:
         for member in filter(rules.may_be_released, list_party(row, store, session)[1:]):
+            # A relative with another status, such as a child who is still waitlisted, ends with the
+            # cause FAMILY even if an organiser decided.
             cause = for_relatives if member["status"] == row["status"] else for_family
             endings.setdefault(member["_id"], (member, cause))
     ending_rows = [row for row, _ in endings.values()]
+    # A learner's earliest lesson maps to the number of her lessons, and the others to 0.
     lessons = enrolment.lessons_per_notification(sorted(ending_rows, key=itemgetter("start")))
     changes = [
         end_sign_up(row, cause, transaction.now, lessons=lessons[key])
@@ -207,6 +219,7 @@ def release(
     for row in ending_rows:
         if row["status"] == "accepted":
             promote_next(records.counter_id(row["shift_id"], row["role_id"]), transaction)
+    # ``rows`` were entered in ``endings`` first, so this leaves out the relatives.
     return ended_rows[: len(rows)]
 
 

@@ -1,4 +1,10 @@
-"""A volunteer's full sign-up form (dates, children, questions) and later changes to it."""
+"""A volunteer's full sign-up form (dates, children, questions) and later changes to it.
+
+The sign-up form reads three query parameters: ``role_id`` limits it to one role, ``series`` offers
+the shift's later weekly dates, and ``child`` opens the fields for naming a new child. An answer's
+field is named ``answers.<question id>``. ``form.attempt`` runs an action, and either stores its
+result in ``form.result`` or puts its errors on the form and returns False.
+"""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -82,6 +88,7 @@ def pages(context: Context) -> Pages:
             dates=dates,
             booked=booked,
             children=[] if is_course else list_serving_children(current(), activity, context),
+            # True if this session may not list the caller's children, as without a password.
             may_hide_children=not is_course and may_hide_children(current(), activity),
             sign_up_form=questions.get_form(activity),
             agreement=agreements.get_agreement(activity),
@@ -101,6 +108,7 @@ def pages(context: Context) -> Pages:
         row = get_own_sign_up(sign_up_id, volunteer_id, store=context.store)
         activity = context.store.activities.require(row["activity_id"])
         asked = questions.get_form(activity)
+        # Add the questions and options that she answered but that the form no longer has.
         sign_up_form = questions.form_for_editing(asked, row)
         answers = {
             question["question_id"]: questions.current_wording(stored[0], question)
@@ -129,6 +137,7 @@ def pages(context: Context) -> Pages:
                 key: "" for key in answers.keys() - conflicts if f"answers.{key}" in form.submitted
             }
             body["answers"] = answers | cleared | body["answers"]
+            # Only the posted sections, such as "answers" or "emergency_contact", are replaced.
             parts = {name.partition(".")[0] for name in form.submitted}
             responses = replace(
                 schemas.to_responses(body),
@@ -149,6 +158,7 @@ def pages(context: Context) -> Pages:
             asked=asked["questions"],
             answered=row.get("answers", []),
             conflicts=conflicts,
+            # The emergency contacts of her merged profiles, which she may remove.
             other_contacts=originals.other_contacts(row),
         )
 
@@ -163,6 +173,7 @@ def pages(context: Context) -> Pages:
 
 
 def load_responses(form: Form, schema: Schema) -> JsonDict:
+    """Validate the posted form, leaving out blank answers. Raises ValidationError."""
     answers = {
         name.removeprefix("answers."): text
         for name, text in form.submitted.items()

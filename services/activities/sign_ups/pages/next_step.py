@@ -1,4 +1,9 @@
-"""The one thing that a volunteer has to do next, for the card at the top of the front page."""
+"""The one thing that a volunteer has to do next, for the card at the top of the front page.
+
+A sign-up's ``open`` is its check-in that has no check-out yet, and ``intervals`` are its completed
+attendances, of which the ``void`` ones were struck out. ``has_attended`` means that the volunteer
+has checked out at least once.
+"""
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
@@ -77,11 +82,14 @@ def _note(row: SignUp, now: datetime) -> str:
     if row["status"] == "accepted" and row["start"] <= now:
         return t("已开始", "started")
     if row["status"] == "accepted" and row["start"] - now <= _COUNTDOWN:
+        # Negating before and after the floor division rounds up: 61 seconds are 2 minutes.
         return t("还有 %s", "in %s") % minutes(-((now - row["start"]) // timedelta(minutes=1)))
+    # ``state`` returns the status's label and its badge colour.
     return str(state(row)[0])
 
 
 def _link(stage: Stage, row: SignUp) -> tuple[str, str]:
+    """Return the button's URL and label. "/c" is the page for checking in and out."""
     if stage == "check_out":
         return "/c", t("去签退", "Check out")
     if stage == "check_in":

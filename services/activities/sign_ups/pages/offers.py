@@ -26,8 +26,12 @@ class Offer(NamedTuple):
 class Offers:
     """The buttons for one caller.
 
-    ``lesson_counts`` has the number of lessons that a learner's role signs up for, and ``refusals``
-    the reason why the caller cannot take a shift, both by id.
+    ``lesson_counts`` maps a learner's role id to the number of lessons that its button signs up
+    for. In a course of six, the first upcoming lesson has 6 and the others have 0, so they get no
+    button. A role that is not listed signs up for its own shift only.
+
+    ``refusals`` maps a shift id to the reason why the caller cannot take it. ``can_name_children``
+    means that she may add a new child on the form.
     """
 
     activity: ActivityDetails
@@ -68,6 +72,7 @@ class Offers:
         """Return the form for naming a first child, or "" if the caller cannot use it."""
         if self.has_children or not (self.can_name_children and self._is_open(shift)):
             return ""
+        # A guardian and a child need two places in one role, and families cannot join a course.
         fits = any(get_credit_type(row) != TRAINING and row["places"] > 1 for row in shift["roles"])
         return f"/activities/shifts/{shift['shift_id']}/form?child=1" if fits else ""
 

@@ -5,6 +5,9 @@ is not theirs to decide: it follows from comparing the sign-up before and after.
 
 For example, a new ``status`` raises the revision and publishes an event even without a notice,
 whereas new ``answers`` do neither. A *copy* is what a consumer of these events stores.
+
+A sign-up's ``open`` is its check-in that has no check-out yet. Its ``intervals`` are the completed
+attendances, each with a revision of its own.
 """
 
 from collections.abc import Iterator, Mapping
@@ -31,6 +34,7 @@ PUBLISHED_FIELDS = (
     *("activity_title", "address", "organisation_id"),
 )
 """The fields that webhooks and calendars depend on."""
+# SignUpChanged has ``same_place`` set if none of these changed. A venue is not meant.
 _PLACE_FIELDS = frozenset({"status", "role_id", "organisation_id"})
 
 
@@ -58,10 +62,15 @@ class Change:
 
     @property
     def is_new(self) -> bool:
+        """Whether ``row`` comes from ``blank_sign_up``, which has no status."""
         return "status" not in self.row
 
     def with_first_check_in(self, moment: datetime | None) -> "Change":
-        """Also set ``first_in_at``, or remove it: a null would win the next check-in's $min."""
+        """Also set ``first_in_at``, or remove it if ``moment`` is None.
+
+        A check-in updates the field with MongoDB's ``$min``. Null sorts before every date, so a
+        stored null would never be replaced.
+        """
         if moment:
             return replace(self, fields={**self.fields, "first_in_at": moment})
         return replace(self, unset=(*self.unset, "first_in_at"))
@@ -118,6 +127,8 @@ class Change:
         """Yield an event for each new, revised or reassigned interval."""
         after = self.after
         source = self.source or self.row
+        # Revisions by attendance id before the change: on this sign-up, and on the one from which a
+        # merge brings attendance. Without a merge the two are the same.
         own = _revisions(self.row)
         brought = _revisions(source)
         for interval in after["intervals"]:
@@ -131,6 +142,7 @@ class Change:
                 continue
             # A merge of profiles, or its undo, moved the interval here unchanged.
             state = {"attendance_id": key, "void": interval["void"], "revision": revision}
+            # ``reassignments`` counts how often merges have moved each attendance.
             data = {**reference_data(after), **state, "reassignments": after["reassignments"][key]}
             yield outbox_entry(AttendanceReassigned, after["_id"], data, at=self.at)
 

@@ -3,6 +3,11 @@
 To *lead* an activity is to be its person in charge. ``holder_id`` is the caller's volunteer id, or
 None if she cannot act as one, as with an API key. Each day of a standing duty is an activity. All
 but one are *folded*, so that lists show the duty once.
+
+On a sign-up, ``open`` is a check-in without a check-out, ``intervals`` are the completed
+attendances, and ``closes_at`` is when check-out closes. ``marks`` are roster flags: FORGOTTEN for
+an automatic check-out, and "corrected" once the times were edited. ``unrecorded`` says why missing
+attendance is no absence, for example that nobody has recorded the shift yet.
 """
 
 from collections.abc import Iterable, Sequence
@@ -117,6 +122,7 @@ class OrganiserQueries:
         """
         if paths is not None:
             return in_subtrees("organisation_path", paths)
+        # The empty id matches nobody, whereas None would match activities without a creator.
         created = {"created_by": holder_id or "", "person_in_charge_id": {"$ne": holder_id}}
         return {"$or": [led_by(holder_id), created]}
 
@@ -169,7 +175,11 @@ class OrganiserQueries:
         *,
         linked: bool,
     ) -> list[Activity]:
-        """Return the period's activities linked to any, or to none, of the items, latest first."""
+        """Return the period's activities linked to any, or to none, of the items, latest first.
+
+        ``period`` is (start, exclusive end). An activity's ``belongs_to`` lists the ids of the plan
+        items and projects that it counts towards.
+        """
         query = {
             "status": _COUNTED,
             "duty_id": None,
@@ -240,6 +250,7 @@ class OrganiserQueries:
         return {row["_id"]: row["rows"] for row in aggregate_in_memory(self._rows, pipeline)}
 
     def _count_by_activity(self, match: Document, hint: str) -> dict[str, int]:
+        """Count the matching sign-ups by activity id. ``hint`` names the index to use."""
         pipeline: list[Document] = [
             {"$match": match},
             {"$group": {"_id": "$activity_id", "rows": {"$sum": 1}}},
@@ -293,6 +304,7 @@ class OrganiserQueries:
         }
 
     def count_shifts(self, volunteer_id: str, now: datetime) -> ShiftTotals:
+        # In an aggregation, "greater than null" means that the field is present and not null.
         attended = {"$or": [{"$gt": [{"$size": _VALID_INTERVALS}, 0]}, {"$gt": ["$open", None]}]}
         is_upcoming = {"$and": [{"$eq": ["$status", "accepted"]}, {"$gt": ["$end", now]}]}
         is_expected = {"$or": [is_upcoming, _IS_NO_SHOW]}

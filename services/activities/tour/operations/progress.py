@@ -3,6 +3,10 @@
 In the tour, a visitor plays an example organiser and an example volunteer, from starting an
 activity to reading its roster. Hours count in whole clock minutes, so some steps wait: after a
 check-in at 15:12:40, the check-out waits 20 seconds and earns one minute.
+
+The stages follow the order of ``Stage``. "crediting" waits for the hours service to report the
+minutes, "credited" has them, and "roster" follows once the activity is closed. "stopped" is the
+exception: the activity was cancelled, or ended without a credit.
 """
 
 from dataclasses import dataclass
@@ -90,6 +94,11 @@ def are_all_credited(progress: Progress, *, context: Context) -> bool:
 
 
 def _attendance_progress(activity: Activity, sign_up: SignUp, now: datetime) -> Progress | None:
+    """Return the stage from the check-in on, or None if no attendance counts.
+
+    ``open`` is a check-in without a check-out. An attendance that earned 0 minutes gives None, so
+    the visitor can check in again while the shift lasts.
+    """
     if activity["status"] == "cancelled":
         return None
     if sign_up["open"]:
@@ -105,7 +114,10 @@ def _attendance_progress(activity: Activity, sign_up: SignUp, now: datetime) -> 
 
 
 def _list_credits(row: SignUp) -> list[int | None]:
-    """Return the credit of each attendance that reached a new minute, or None while it is due."""
+    """Return each attendance's credited minutes, or None where they are not reported yet.
+
+    An attendance that began and ended within one clock minute is left out.
+    """
     return [each.get("credited") for each in valid_intervals(row) if interval_minutes(each)]
 
 

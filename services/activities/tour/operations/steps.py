@@ -41,7 +41,11 @@ _OLDEST_UNFINISHED = timedelta(days=30)
 
 @dataclass(frozen=True, slots=True)
 class Script:
-    """The tour's texts, as the example stores them. The volunteer is the first of ``names``."""
+    """The tour's texts, as the example stores them. The volunteer is the first of ``names``.
+
+    ``fields`` are the new activity's values, such as its title. ``consent`` says how the listed
+    people confirmed, and ``leaving_reason`` is the reason given for cancelling or voiding.
+    """
 
     fields: dict[str, str]
     names: list[str]
@@ -64,6 +68,8 @@ def begin_visit(
             continue
         published_at = required(activity["published_at"])
         if activity["status"] == "published" and visit.started - published_at < _ABANDONED_AFTER:
+            # A visit follows the first activity published since its start, so this earlier start
+            # joins the tour that is under way.
             return published_at
         _end(activity, script, by, context)
         _free_people(activity, context)
@@ -86,6 +92,7 @@ def take_step(
         _sign_up(build_list(progress.shift["shift_id"], visit, script, by), context)
     elif progress.stage in ("check_in", "check_out"):
         codes = get_check_in_codes(context.settings)
+        # ``shared_day`` would mean that the activity has another shift today. The tour has one.
         code = codes.at(progress.shift["shift_id"], context.clock(), shared_day=False)
         scan = check_in if progress.stage == "check_in" else check_out
         scan(PresenceClaim(by.volunteer_id, token=codes.token(code), by=by), context=context)
@@ -119,7 +126,10 @@ def _sign_up(message: AddPastedList, context: Context) -> None:
 
 
 def _end(activity: Activity, script: Script, by: Identity, context: Context) -> None:
-    """End on the whole minute, at which the next tour may start. Cancel what earned nothing."""
+    """End on the whole minute, at which the next tour may start. Cancel what earned nothing.
+
+    If nothing was earned and the shift is already over, the activity is voided instead.
+    """
     if activity["status"] not in ("published", "ended"):
         return
     now = context.clock()

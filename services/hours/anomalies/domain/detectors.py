@@ -3,6 +3,15 @@
 Each detector takes ``lines``, the credited attendances, and ``limits``, the thresholds. Bulk
 back-entries can indicate that hours are being sold; an activity with only back-entries may be
 fabricated; one device may be checking in people who are absent.
+
+A *back-entry* is an attendance that staff entered afterwards. On a line, ``checked_in_by`` and
+``checked_out_by`` are methods, ``recorded_by`` is the member of staff or None, and ``at`` is when
+it was credited. ``place`` is the activity's location, and ``distance`` the phone's metres from it.
+``group_by`` skips the lines whose key is None.
+
+In ``build_anomaly(kind, about, lines, **facts)``, the kind and the ``about`` tuple form the stored
+finding's id. Changing either raises findings again that were already dismissed. ``facts`` fill in
+the kind's message in explanations.py.
 """
 
 from collections import Counter

@@ -60,6 +60,7 @@ def print_certificates(request: PrintRequest, *, by: Identity, context: Context)
     request = _close_period(request, context.today)
     count_attempt(ISSUE_LIMIT, by.volunteer_id, store=store, at=at)
     drafts, skipped = draft_print(request, people, by=by, context=context)
+    # If the request comes from a preview, refuse it when the drafts have changed since.
     must_match_preview(drafts, request.fingerprint)
     certificates = [
         sign_certificate(draft, id_from(print_id, draft["volunteer_id"]), store) for draft in drafts
@@ -81,6 +82,8 @@ def draft_print(
 def _close_period(request: PrintRequest, today: date) -> PrintRequest:
     """Validate the period, and end it today if it has no end. Raises CertificatePeriodInvalid."""
     last = request.last or today
+    # ``has_imports`` selects the longer of two limits on the period's length. The office gets it
+    # whether or not these people have imported hours.
     DateRange(request.first or last, last).must_be_certifiable(today, has_imports=True)
     return request._replace(last=last)
 
@@ -126,6 +129,7 @@ def _draft_for(person: Document, request: PrintRequest, context: Context) -> lis
     if request.first:
         return drafts
     imports = context.store.imported.active([person["_id"]])
+    # Replace the placeholder ``date.min``. ISO dates compare correctly as strings.
     for draft in drafts:
         listed = {line["journal_id"] for line in draft.get("imported", ())}
         days = [first_imported_day(row).isoformat() for row in imports if row["_id"] in listed]
@@ -138,6 +142,7 @@ def _save(record: Print, certificates: Sequence[Certificate], context: Context) 
     store = context.store
     holder_ids = sorted({certificate["volunteer_id"] for certificate in certificates})
     data = {"reader_id": record["by"], "volunteer_ids": holder_ids, "action": "certificate"}
+    # This event makes the entry in each holder's access log.
     event = outbox_entry(HoursViewed, record["_id"], data, at=record["at"])
 
     def write(session: ClientSession) -> None:

@@ -1,4 +1,9 @@
-"""Word a certificate's annex, which lists every service, for both its PDF and its preview."""
+"""Word a certificate's annex, which lists every service, for both its PDF and its preview.
+
+The lines are described in lines.py. ``back_entry`` marks a service that was entered afterwards, and
+``in_notice`` one that was still open to objections. ``unit`` is the recording organisation's name,
+and ``spans`` are [start, end] pairs. Imported lines come from a spreadsheet of earlier hours.
+"""
 
 from collections.abc import Mapping, Sequence
 from datetime import tzinfo
@@ -8,6 +13,8 @@ from services.hours.certificates.domain.labels import LABELS, format_duration, f
 from services.hours.certificates.domain.lines import ImportedLine, ServiceLine
 
 SectionKind = Literal["checked_in", "back_entries", "imported"]
+# Keys of ``LABELS``. After "serial", their order must match the cells that ``_word_service`` and
+# ``_word_import`` return.
 _SERVICE_HEADINGS = ("serial", "date", "activity", "role", "place", "in_charge", "time")
 _IMPORTED_HEADINGS = ("serial", "period_of_service", "activity_title", "source", "time")
 

@@ -1,4 +1,9 @@
-"""Word a certificate's first page, for both its PDF and its preview."""
+"""Word a certificate's first page, for both its PDF and its preview.
+
+The certificate's keys are listed in certificate.py. ``back_minutes`` were entered afterwards, and
+``left_out`` counts services omitted because of an open objection. A service is ``in_notice`` if it
+was still open to objections when the certificate was issued.
+"""
 
 from collections.abc import Container, Mapping
 from dataclasses import dataclass, field
@@ -28,7 +33,11 @@ class HolderDocument:
 
 
 class Front(NamedTuple):
-    """The texts of the first page, from top to bottom, except the number and the QR code."""
+    """The texts of the first page, from top to bottom, except the number and the QR code.
+
+    ``total`` has figures with their units: [(2, "hours"), (28, "minutes")]. Each of ``rows`` is
+    [title, times served, duration], without the times if ``headings`` has no such column.
+    """
 
     issuer: str
     title: str
@@ -57,6 +66,8 @@ def word_front(
     language = certificate["language"]
     labels = LABELS[language]
     issuer = certificate["issuer"]
+    # None if some hours have no count, such as an imported yearly total. The page then states no
+    # number of times at all.
     times = stated_times(certificate)
     headings = [labels["role"], *([labels["times"]] if times else []), labels["time"]]
     return Front(

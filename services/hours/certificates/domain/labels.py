@@ -1,4 +1,13 @@
-"""Chinese and English labels, durations and dates for a certificate and its verification page."""
+"""Chinese and English labels, durations and dates for a certificate and its verification page.
+
+``LABELS`` word the certificate, and ``PAGE_LABELS`` the verification page. That page reads both,
+and ``PAGE_LABELS`` wins where they share a key. Some keys are built at run time: each result
+("stands" for valid, "superseded", "revoked", "unknown", "too_many") has a heading under its name
+and an explanation under "<name>_more". Both languages need the same keys.
+
+A *stated period* is [first, last] or empty. Each end is a day, a month or a year in ISO form, such
+as ["2019", "2026-05-03"].
+"""
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime, tzinfo

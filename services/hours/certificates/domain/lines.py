@@ -12,6 +12,10 @@ A stored line:
     minutes      credited minutes; 0 if the volunteer attended but no time counted
     back_entry   whether it was back-entered with proof instead of recorded by check-in
     in_notice    whether it was still on public notice, and open to objection, when certified
+
+A *journal* is a ledger entry: a credit, or the reversal of one. Its ``day`` is not a date, but the
+shift's start on the day attended, in minutes since 1970. Its ``window`` is the part of the
+attendance that is eligible for credit, and ``checked_in_by`` is a method, not a person.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -114,6 +118,7 @@ def _new_line(
         "unit": units.get(credit["organisation_id"], ""),
         "minutes": 0,
         "back_entry": is_back_entry,
+        # Issuing sets this afterwards, when it has read the public notices.
         "in_notice": False,
     }
 
@@ -163,7 +168,11 @@ def certifiable_imports(
 
 
 def first_imported_day(credit: ImportedJournal) -> date:
-    """Return a first day from which a certificate covers these imported hours."""
+    """Return a first day from which a certificate covers these imported hours.
+
+    Undated hours need only a start before the year of their import. They get one that is
+    ``MAX_YEARS`` earlier.
+    """
     year = int(credit["date"][:4]) if credit["date"] else credit["imported_at"].year - MAX_YEARS
     return date(year, 1, 1)
 

@@ -23,6 +23,8 @@ from services.hours.certificates.domain.lines import (
     sum_uncounted_minutes,
 )
 
+# The groups are the signed message (up to the space after the key id), the key id and the
+# signature.
 _SIGNED = re.compile(r"(.+\nEd25519 ([0-9a-f]{16}) )([A-Za-z0-9_-]{86})", re.DOTALL)
 _TITLES = {"zh": "志愿服务记录证明", "en": "Certificate of volunteer service"}
 _IMPORTED = {"zh": "，导入 {} 分钟", "en": ", imported: {} min"}
@@ -85,6 +87,7 @@ def text_to_sign(certificate: Mapping[str, Any], key_id: str) -> str:
 
 
 def _describe_imported(certificate: Mapping[str, Any]) -> str:
+    """Word the imported minutes, and the part of them that adds nothing to the times served."""
     if not (minutes := certificate.get("imported_minutes")):
         return ""
     text = _IMPORTED[certificate["language"]].format(minutes)
@@ -118,4 +121,5 @@ def parse_signed_text(text: str) -> SignedText:
 
 
 def _on_one_line(text: str) -> str:
+    """Collapse white space, so that a name cannot add a line to the signed text."""
     return " ".join(text.split())

@@ -4,6 +4,10 @@ Under order 67, articles 14 and 15, certificates are free, printable by the volu
 state the time, content and recording organisation. Under 民发〔2015〕149号 that organisation
 certifies, so there is one certificate for each organisation that recorded, or now holds,
 any of the services.
+
+A *credit* is a ledger entry that gives minutes. It is *on notice* during the days in which members
+may object to it, and can be certified then unless somebody has. A *draft* is a certificate without
+a number or signature. A request's ``fingerprint`` identifies the drafts that its preview showed.
 """
 
 from collections import defaultdict
@@ -119,11 +123,13 @@ def draft_certificates(
         if (count := len(services.lines) + len(services.imported)) > MAX_SERVICES:
             raise TooManyServices(field="from", found=count, most=MAX_SERVICES)
         if services.imported or any(line["minutes"] for line in services.lines):
+            # ``*services`` passes the fields of ``CertifiableServices`` in their declared order.
             draft = draft_certificate(request, person, issuer, *services, issued_on=today, at=at)
             journal_ids = certified_journal_ids(draft)
             # Note the merged duplicate profiles that supplied hours or the volunteer number. If
             # such a merge is undone, verification withholds the certificate's details.
             origins = set(context.store.certificates.credits.merged_origins(journal_ids))
+            # ``number_from`` is the merged profile to which her number was first issued.
             if lender_id := person.get("number_from"):
                 origins.add(lender_id)
             if origins:
@@ -140,6 +146,7 @@ def sign_certificate(content: Certificate, command: str, store: Store) -> Certif
     issued_on = date.fromisoformat(content["issued_on"])
     certificate = {
         "_id": certificate_number(issued_on, f"{command}\x1f{content['issuer_id']}"),
+        # Each base-32 character holds five bits.
         "code": encode_base32(randbits(5 * CODE_LENGTH), CODE_LENGTH),
         "command": command,
         **content,
@@ -220,6 +227,7 @@ def gather_services(
 def _group_by_issuer(
     credits_: Iterable[Credit], volunteer_id: str, store: Store
 ) -> Mapping[Issuer, list[Credit]]:
+    """Group credits by who certifies them, which a transfer or a merger may have changed."""
     by_issuer: defaultdict[Issuer, list[Credit]] = defaultdict(list)
     issuers: dict[str, Issuer] = {}
     for credit in credits_:

@@ -57,6 +57,7 @@ def revoke_certificate(number: str, reason: str, *, by: Identity, context: Conte
 
 def supersede_certificates(events: Sequence[Event], *, store: Store) -> None:
     """Supersede each affected certificate once, at the first reversal received. Idempotent."""
+    # By attendance id: each journal's sequence number (3 for "abc-003") with its event.
     corrections: defaultdict[str, list[tuple[int, Event]]] = defaultdict(list)
     for event in events:
         # An event describes either one journal or, in ``entries``, several.
@@ -66,6 +67,7 @@ def supersede_certificates(events: Sequence[Event], *, store: Store) -> None:
     for certificate in store.certificates.issued.list_for_attendances(corrections):
         if later := _later_corrections(certificate, corrections):
             first = min(later, key=lambda event: event["time"])
+            # Trace the new event to the request that made the correction.
             request_id.set(first["requestid"])
             since = datetime.fromisoformat(first["time"])
             reason = first["data"]["reason"]
@@ -82,7 +84,9 @@ def _later_corrections(
     "abc-002", but "abc-001" does not.
 
     Events can arrive late, so corrections that the certificate already reflects are ignored.
-    So are merges that leave the service with the certificate's holder.
+    So are profile merges that leave the service with the certificate's holder: a merge's event
+    lists in ``merged_ids`` the profiles whose certificates stay valid, and ``origin_of`` is the
+    profile to which this one was issued.
     """
     return [
         event

@@ -1,6 +1,9 @@
 """Verify a certificate, and authorise the download of a valid one.
 
 Anyone who has its number and code may verify it (order 67, article 16).
+
+A certificate is *revoked* by its issuer, and *superseded* when one of the ledger entries (journals)
+that it certifies is reversed.
 """
 
 import hmac
@@ -44,6 +47,7 @@ def check_certificate(number: str, code: str, *, address: str, context: Context)
     parsed_number = parse_number(number)
     certificate = context.store.certificates.issued.find(parsed_number) if parsed_number else None
     if certificate is None or not _code_matches(certificate["code"], parse_code(code)):
+        # A wrong guess uses up more of the rate limit than a correct one.
         count_wrong_guess(VERIFY_LIMIT, address, store=context.store, at=at)
         return _UNKNOWN
     state, since = current_state(certificate, store=context.store)
@@ -61,6 +65,7 @@ def withhold_shelters(certificates: Sequence[Certificate], store: Store) -> None
     The given dicts are changed in place; the stored certificates are not.
     """
     lines = [line for certificate in certificates for line in certificate["services"]]
+    # A line's journals all belong to one shift, so the first id is enough to find its venue.
     hidden = store.certificates.names.served_at_shelters(line["journals"][0] for line in lines)
     for line in lines:
         if line["journals"][0] in hidden:
@@ -68,6 +73,7 @@ def withhold_shelters(certificates: Sequence[Certificate], store: Store) -> None
 
 
 def _is_withheld(certificate: Certificate, store: Store) -> bool:
+    """Return whether it has hours or a number from a profile merge that was since undone."""
     return lists_other_people(certificate, store.copies.profile_ids(certificate["volunteer_id"]))
 
 
@@ -83,6 +89,8 @@ def current_state(certificate: Certificate, *, store: Store) -> tuple[str, datet
     Reads the journals directly, so a reversal takes effect immediately.
     """
     reversals = reversal_ids_for(certified_journal_ids(certificate))
+    # A profile merge also reverses credits, to move them. Given the profile that the certificate
+    # was issued to, the query ignores those that left the hours with the same person.
     reversed_at = store.certificates.credits.earliest_written_at(reversals, origin_of(certificate))
     state = certificate_state(certificate, reversed_at)
     if state == "revoked":
@@ -104,6 +112,7 @@ def prepare_download(number: str, *, by: Identity, context: Context) -> Certific
     certificate = context.store.certificates.issued.find(number)
     if certificate is None or certificate["volunteer_id"] != by.volunteer_id:
         raise NoSuchCertificate
+    # Downloading and issuing share one rate limit.
     count_attempt(ISSUE_LIMIT, by.volunteer_id, store=context.store, at=context.clock())
     if not is_valid(certificate, context.store):
         raise CertificateNoLongerValid

@@ -7,6 +7,10 @@ Each journal records the submitter, the approver and the proof's hash, so it can
 own. People are identified by number, because journals are permanent and names are not.
 
 A *claim* is an attendance's time, submitted for crediting; a *journal* is a ledger entry.
+
+``activity`` is this service's replica, and ``record`` has the keys that ``attendance_fields``
+returns. A stored back-entry (``entry``) adds its submitter (``filed_by``, ``filed_number``), its
+``decision`` and its ``proof``. ``source`` looks up an organisation's hour rules.
 """
 
 from collections.abc import Collection, Mapping
@@ -106,6 +110,9 @@ def must_be_within_shift(
     """Check the record's times against its shift. The ``original_times`` may lie outside it.
 
     Raises IntervalBackwards, IntervalAhead, IntervalOutside.
+
+    A correction passes the attendance's present times as ``original_times``. A volunteer who
+    checked in too early can then correct her check-out without also moving her check-in.
     """
     check_in = record["check_in_at"]
     check_out = record["check_out_at"]
@@ -140,6 +147,7 @@ def build_back_entry_claim(entry: Mapping[str, Any], source: Source, zone: tzinf
     """
     data = {name: entry[name] for name in _COPIED_FIELDS} | {
         "attendance_id": entry["_id"],
+        # A correction replaces a back-entry with a new one, so there is no second revision.
         "revision": 1,
         "kind": entry["activity_kind"],
         **{name: entry[name].isoformat() for name in _TIME_FIELDS},
@@ -149,6 +157,7 @@ def build_back_entry_claim(entry: Mapping[str, Any], source: Source, zone: tzinf
         "reason": None,
         "void": False,
     }
+    # The duplicate profile for which it was submitted, to which an undone merge returns the hours.
     if "merged_from" in entry:
         data["merged_from"] = entry["merged_from"]
     claim = build_claim(data, source, zone)

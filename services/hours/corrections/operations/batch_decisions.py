@@ -6,6 +6,14 @@ volunteer needs an ID number waits for that.
 
 To *strike* a line is to reject it while approving the rest. A *waiver* lets a coordinator who has
 no colleague decide a line that would need a second person, by giving a reason.
+
+A line is a back-entry, except that the submitter's own hours are a correction request
+(``is_request``), which is first *checked* and then decided. The status "filed" means waiting.
+``OpenLine`` wraps a waiting line with its ``unmet`` conditions, any ``denial`` (the error that says
+why somebody else must decide it) and any ``waiver``.
+
+``refresh_batch`` derives the batch's status from its lines, so it comes last.
+``allow_resubmission`` frees a line's uniqueness key, so that the same hours can be submitted again.
 """
 
 from collections.abc import Collection, Sequence
@@ -119,6 +127,7 @@ def _review(
     """Return the lines that wait. Raises Settled, naming whoever was first, if there are none."""
     waiting = BatchReview(by, context, session).list_open(lines)
     if not waiting:
+        # This raises the more helpful error, with the reviewer's name, if the batch was decided.
         must_await_review({**batch}, "filed", context)
         raise Settled
     return waiting
@@ -148,6 +157,7 @@ def _approve_lines(
 ) -> None:
     context, at, session = transaction
     entries = []
+    # Two bulk writes, because only the lines that needed a waiver are marked ``decided_alone``.
     for is_alone in (False, True):
         decision = step | {"decided_alone": True} if is_alone else step
         changes = {"status": "approved", "decision": decision}
@@ -174,6 +184,7 @@ def _decline_lines(
         ids = [entry["_id"] for entry in entries]
         store.back_entries.update_many(ids, changes, session, allow_resubmission=True)
         event = declined_event(entries[0], reason, at, store, count=len(entries))
+        # The first line is written again only to put the event in its outbox.
         store.back_entries.save(ids[0], changes, session, events=[event])
     for row in rows:
         if batches.is_request(row.line):
@@ -226,6 +237,8 @@ def decline_batch(key: str, reason: str, *, by: Identity, context: Context) -> B
         if all(row.denial or row.waiver for row in waiting):
             waiver = next(row.waiver for row in waiting if row.waiver)
             step = {**step, **decide_alone(waiver, SOLE_DECISION, key, session)}
+        # Clear each line's conditions, denial and waiver: once the caller may decide any line, all
+        # the waiting ones are rejected.
         rows = [OpenLine(row.line, [], None, None) for row in waiting]
         _decline_lines(rows, step, by, transaction)
         return refresh_batch(key, context, session, {"decision": batch["decision"] or step})
@@ -255,6 +268,7 @@ def withdraw_batch(key: str, *, by: Identity, context: Context) -> Batch:
 def _withdraw_waiting(lines: Sequence[Document], context: Context, session: ClientSession) -> bool:
     """Return whether any line was waiting."""
     ids = [line["_id"] for line in lines if batches.status_of(line) == "filed"]
+    # Each id is in only one of the two collections, and matches nothing in the other.
     for repository in (context.store.back_entries, context.store.corrections):
         repository.update_many(ids, {"status": "withdrawn"}, session, allow_resubmission=True)
     return bool(ids)

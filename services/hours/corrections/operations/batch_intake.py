@@ -64,9 +64,11 @@ def _store(event: Event, context: Context, session: ClientSession) -> None:
     data = event["data"]
     if store.batches.find(data["batch_id"], session):
         return
+    # An organisation may have moved in the tree since the event was published.
     attendances = with_current_paths(store.database, map(_parse_line, data["lines"]))
     batch = _build_batch(event, attendances, context, session)
     sole_decider = _find_sole_decider(batch, context) if data["decides_alone"] else None
+    # Hours under any of the submitter's merged profiles count as her own.
     submitter_id = kept_profile(store.copies, batch["filed_by"])["_id"]
     own_ids = {*store.copies.profile_ids(submitter_id)}
     entries = []
@@ -82,6 +84,7 @@ def _store(event: Event, context: Context, session: ClientSession) -> None:
     store.batches.add(batch, session)
     store.back_entries.add_many(entries, session)
     store.corrections.add_many(requests, session)
+    # Derive ``status`` and ``waiting`` from the stored lines, and publish them.
     batch = refresh_batch(batch["_id"], context, session)
     if sole_decider:
         waiting = BatchReview(sole_decider, context, session).list_open(entries)
@@ -115,6 +118,7 @@ def _build_batch(
         "photos": take_photos(data["photo_ids"], data["filed_by"], context, session),
         "line_count": len(lines),
         "minutes": sum(map(batches.minutes_of, lines)),
+        # The number of people whom the sheet marks absent.
         "absent": data["absent"],
         "status": "filed",
         "waiting": None,
@@ -130,6 +134,8 @@ def _find_sole_decider(batch: Batch, context: Context) -> Identity | None:
     The activities service has checked her session. Her role and her colleagues are checked here.
     """
     path = batch["organisation_path"]
+    # An event has no signed-in caller, so build one. ``waive`` raises the error that it is given
+    # unless she may decide alone.
     grants = (Grant("coordinator", path),)
     by = Identity(batch["filed_by"], batch["filed_number"], grants, alone_reason=batch["reason"])
     try:
@@ -159,7 +165,11 @@ def _as_back_entry(line: Document, batch: Batch) -> Document:
 
 
 def _as_request(line: Document, batch: Batch) -> Document:
-    """Build the request with which a member of staff asks for her own hours."""
+    """Build the request with which a member of staff asks for her own hours.
+
+    The two ids are None because there is no ledger entry to correct. The key ``check`` must be
+    present: it is how a request is told from a back-entry.
+    """
     return line | {
         "text": batch["reason"] or FROM_PAPER_SHEET,
         "journal_id": None,

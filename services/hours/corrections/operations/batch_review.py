@@ -3,6 +3,10 @@
 A line can have *unmet* conditions, such as a missing proof, which either block its approval or only
 warn. It can also need somebody else to decide it, for example because these are the coordinator's
 own hours.
+
+The submitter's own line is a correction request (``is_request``), which one person *checks* and
+another decides. A *waiver* lifts the need for a second person where the coordinator has no
+colleague. The status "filed" means waiting.
 """
 
 from collections.abc import Iterator, Sequence
@@ -71,7 +75,9 @@ class BatchReview:
             return []
         activity_ids = {line["activity_id"] for line in waiting}
         activities = self._context.store.copies.kept["activities"].get_many(activity_ids)
+        # The host organisations whose rules require an ID number before hours are credited.
         requiring_ids = find_requiring_hosts(waiting, self._context)
+        # The (shift id, volunteer id) pairs that also have a pending back-entry outside any batch.
         repeated = self._context.store.back_entries.find_other_places(waiting, self._session)
         reviewed = []
         for line in waiting:
@@ -128,6 +134,7 @@ class BatchReview:
         return self._authority[key]
 
     def _get_profile(self, volunteer_id: str) -> Document:
+        """Return the volunteer's profile or, for a duplicate, the one that it was merged into."""
         if volunteer_id not in self._profiles:
             copies = self._context.store.copies
             self._profiles[volunteer_id] = kept_profile(copies, volunteer_id, self._session)

@@ -3,6 +3,11 @@
 Each ``…_conditions`` function yields the conditions that are *unmet*. Most block an approval, such
 as a voided activity; with ``blocks=False`` they only warn. ``kept_profile`` follows merges of
 duplicate profiles to the one that remains.
+
+A back-entry goes from "filed" to "approved". A correction request goes from "filed" through
+"checked" to "accepted". Either can be "declined". ``check`` and ``decision`` record who took those
+steps and when. An attendance's *chain* is its ledger entries (journals), of which the last is the
+current one.
 """
 
 from collections.abc import Iterator
@@ -120,6 +125,7 @@ def correction_conditions(
             yield Unmet(ShiftAlreadyCredited())
         return
     last = max(journals.chains([request["attendance_id"]], session), key=entry_number)
+    # Warn if the ledger entry has changed since the volunteer asked for its correction.
     if last["at"] >= request["filed_at"] and last["_id"] != request["journal_id"]:
         is_reversed = last["kind"] != "credit" or last["void"]
         yield Unmet(EntryReversedSince() if is_reversed else EntryCorrectedSince(), blocks=False)
@@ -136,6 +142,7 @@ def _overlaps_another(
     journals = store.journals.at_shift(
         {**request, "volunteer_id": corrected["volunteer_id"]}, session
     )
+    # Later journals overwrite earlier ones. ``origin_of`` is the profile before any merge.
     latest = {row["attendance_id"]: row for row in sorted(journals, key=entry_number)}
     return any(
         row["check_in_at"] < request["check_out_at"]
@@ -177,6 +184,8 @@ def attendance_conditions(
     if witness is None:
         return
     if witness["_id"] == person["_id"]:
+        # Witnessing one's own hours is allowed only as a recorded sole decision. A request has that
+        # mark on its check, and a back-entry on the record itself.
         if not (record.get("check") or record).get("decided_alone"):
             yield Unmet(WitnessIsVolunteer())
     elif witness.get("status") == "suspended":

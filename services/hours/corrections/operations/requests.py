@@ -9,6 +9,10 @@ request's file, or else the checker's written statement.
 ``standing`` is a uniqueness key, which allows one pending request for each entry or missing shift.
 A *waiver* lets a coordinator who has no colleague take a step that needs a second person; ``alone``
 holds the fields that record this.
+
+A request goes from "filed" through "checked" to "accepted" or "declined". A *journal* is a ledger
+entry: a credit or its reversal. ``allow_resubmission`` frees the uniqueness key, and ``FIELD`` is
+the key of a document's outbox.
 """
 
 from datetime import datetime
@@ -142,6 +146,7 @@ def _record_for_entry(
     now: datetime,
     session: ClientSession,
 ) -> Document:
+    """Validate new times for an existing ledger entry, and return the request's fields."""
     journal = context.store.journals.find(correction.journal_id or "", session)
     if journal is None or journal["volunteer_id"] != by.volunteer_id:
         raise NoSuchJournal(field="journal_id")
@@ -171,6 +176,7 @@ def _record_for_shift(
     now: datetime,
     session: ClientSession,
 ) -> Document:
+    """Validate the times for a shift that has no credit, and return the request's fields."""
     activity = context.store.copies.activity_for_shift(correction.shift_id or "")
     if activity is None:
         raise NoSuchShift(field="shift_id")
@@ -217,6 +223,8 @@ def check_correction(key: str, finding: str, *, by: Identity, context: Context) 
     def write(session: ClientSession) -> Document:
         request = context.store.corrections.get(key, session)
         by.must_reach("organiser", context.store.copies.path_of(request))
+        # Nobody has acted before the checker, hence None. A check grants no hours, so merged
+        # profiles are compared only at the decision.
         waiver = must_be_uninvolved(by, request, None, context, follows_merges=False)
         if is_retry(request):
             return request
@@ -267,6 +275,7 @@ def decide_correction(key: str, verdict: Verdict, *, by: Identity, context: Cont
         transaction = DecisionTransaction(context, context.clock(), session)
         alone = decide_alone(waiver, "correction", key, session)
         decided = record_decision(request, verdict, by, alone, transaction)
+        # If the request is a line of a batch of back-entries, update that batch's status.
         follow_line(decided, context, session)
         return decided
 
@@ -294,6 +303,7 @@ def record_decision(
     decided: Document = {"status": status, "decision": decision}
     events = []
     if verdict.accepted:
+        # The decider may approve other times than those requested, which are then overwritten.
         decided["check_in_at"] = verdict.check_in_at or request["check_in_at"]
         decided["check_out_at"] = verdict.check_out_at or request["check_out_at"]
         request = {**request, **decided}
@@ -318,6 +328,7 @@ def _apply_correction(request: Document, transaction: DecisionTransaction) -> Do
     """Create and return the back-entry, or None if the activities service makes the correction."""
     context = transaction.context
     session = transaction.session
+    # Refuse a voided activity, and keep it from being voided before this transaction commits.
     if context.store.copies.lock_void_reason(request["activity_id"], session) is not None:
         raise NotTakenPlace
     key = request["attendance_id"]

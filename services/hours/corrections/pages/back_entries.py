@@ -1,4 +1,10 @@
-"""Office pages to list back-entries and their batches, and to review a single back-entry."""
+"""Office pages to list back-entries and their batches, and to review a single back-entry.
+
+A *back-entry* is an attendance entered afterwards with proof, and a *batch* is several with one
+proof. The list has a table for each, so ``with_batches=False`` keeps a batch's lines out of the
+table of single entries. The status "filed" means undecided; the filter "waiting" narrows that to
+what the caller may decide.
+"""
 
 from typing import Any
 from urllib.parse import urlencode
@@ -64,6 +70,7 @@ def pages(context: OfficeContext) -> Pages:
     def list_back_entries() -> Response:
         by = current()
         args = load_query(ListArgs())
+        # An organiser decides nothing, so show her all undecided entries instead.
         if args["state"] == WAITING and not by.has("coordinator"):
             args["state"] = "filed"
         query = _build_query(args)
@@ -103,6 +110,7 @@ def pages(context: OfficeContext) -> Pages:
         entry = read_submission(key, by=by, repository=back_entries, context=context)
         forms = {name: Form(name=name) for name in ("approve", "decline")}
         if _submit_decision(forms, key, context):
+            # Read a short first page (no cursor, two rows) to find the next entry to review.
             remaining = list_submissions(
                 SubmissionFilter(None, "filed", waiting=True, with_batches=False),
                 None,
@@ -154,6 +162,8 @@ def _is_callers_turn(batch: Document, context: OfficeContext) -> bool:
     by = current()
     if batch["filed_by"] != by.volunteer_id:
         return by.reaches("coordinator", batch["organisation_path"])
+    # This id is set if all the waiting lines are one person's. She cannot decide her own hours, so
+    # she does not count as a colleague who could.
     excluded_id = batch["waiting"]["volunteer_id"] or ""
     return is_alone(by, batch["organisation_path"], context, [excluded_id])
 

@@ -1,4 +1,9 @@
-"""List and read batches of back-entries, and their photos."""
+"""List and read batches of back-entries, and their photos.
+
+A *back-entry* is an attendance entered afterwards. A *batch* submits several (its *lines*) with
+photos of one paper sheet. A line's ``minutes`` are as submitted, and ``credited`` is what the
+ledger gave under the hour rules. ``READER`` is the role "organiser".
+"""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -86,6 +91,7 @@ def read_batch(key: str, *, by: Identity, context: Context) -> BatchView:
     names = {key: namesakes.label(person) for key, person in people.items()}
     approved = [line for line in lines if batches.status_of(line) == "approved"]
     attendance_ids = [batches.attendance_id_of(line) for line in approved]
+    # The latest ledger entry of each approved line, by attendance id: a credit or its reversal.
     journals = last_journals(store.journals.chains(attendance_ids)) if approved else {}
     views = []
     for line in lines:

@@ -1,4 +1,9 @@
-"""List and read back-entries and correction requests, their proofs and the entries concerned."""
+"""List and read back-entries and correction requests, their proofs and the entries concerned.
+
+A *submission* is either of the two, and ``repository`` decides which. ``filed_by`` is its
+submitter: staff for a back-entry, and the volunteer herself for a request. A *journal* is a ledger
+entry.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, NamedTuple
@@ -21,7 +26,11 @@ READER = "organiser"
 
 
 class SubmissionFilter(NamedTuple):
-    """A filter on organisation subtree, status and whether the caller can decide the request."""
+    """A filter on organisation subtree, status and whether the caller can decide the request.
+
+    ``waiting`` leaves out the caller's own hours and whatever she submitted or checked.
+    ``with_batches`` includes the lines of batches, which are submitted and decided together.
+    """
 
     organisation_id: str | None = None
     status: str | None = None
@@ -87,6 +96,8 @@ def read_proof(key: str, *, by: Identity, repository: Submissions, store: Store)
     Raises NoSuchBackEntry, NoSuchCorrection, OutOfScope, NoProof.
     """
     record = repository.get(key)
+    # A volunteer may always read the proof that she submitted for her own hours. Proof about
+    # somebody else needs ``holds``, which also requires a session that may open others' data.
     is_own = record["volunteer_id"] == record["filed_by"] == by.volunteer_id
     if not (is_own or by.holds(record["filed_by"])):
         by.must_reach(READER, store.copies.path_of(record))
@@ -115,6 +126,7 @@ def _paths_in_scope(filters: SubmissionFilter, by: Identity, store: Store) -> Se
 
 
 def _with_names(rows: Sequence[Document], store: Store) -> Iterator[dict[str, Any]]:
+    """Add ``names`` of everyone involved, and ``people`` with the volunteer's profile, by id."""
     people = store.copies.people({person_id for row in rows for person_id in _involved_ids(row)})
     for row in rows:
         names = {

@@ -50,6 +50,9 @@ _WHAT = "(?:志愿)?(?:服务|活动|项目|service)?"
 _LENGTH = (
     f"(?:本[次月期]|认定|录入)?{_WHAT}总?(?:时长|时数|工时|小时数?|分钟数?)|hours|minutes|duration"
 )
+# The keys are stored in templates, and operations/cells.py supplies values under the same keys. If
+# several patterns match a heading, the first wins. "minutes", "start_time" and "end_time" need
+# none: they are derived from a match of "hours", "start" and "end".
 CONTENTS = {
     EMPTY: Content("不填", "Leave empty"),
     FIXED: Content("固定文字", "Fixed text"),
@@ -94,6 +97,7 @@ CONTENTS = {
     "times": Content("服务次数", "Times served", f"(?:参加|参与)?{_WHAT}次数|times(?:served)?"),
 }
 _PERSONAL = {"name", IDENTITY_NUMBER, "phone"}
+# A valid template has a column from ``_WHO`` and one from ``_HOW_LONG``.
 _WHO = {"name", "number", IDENTITY_NUMBER}
 _HOW_LONG = {"hours", "minutes", "end", "end_time"}
 _OF_ONE_SERVICE = {"date", "start", "end", "start_time", "end_time"}
@@ -109,6 +113,9 @@ def recognise(heading: str) -> str | None:
     """Return the content that a heading names: "*服务时长（分钟）" holds minutes.
 
     In a heading of several rows, the lowest counts first: "服务时间 / 开始" holds the start.
+
+    The rows are joined by " / ". Next the whole heading is tried, and then its Chinese part alone,
+    so "姓名 Name" holds the name. None means that the column is proposed as empty.
     """
     if _SOMEBODY_ELSE.search(heading):
         return None
@@ -117,6 +124,7 @@ def recognise(heading: str) -> str | None:
     for text in (parts[-1], "".join(parts), chinese):
         for name, content in CONTENTS.items():
             if content.headings and re.fullmatch(content.headings, text):
+                # Search the original heading, because normalising has dropped a unit in brackets.
                 is_minutes = name == "hours" and re.search(
                     r"分钟|[(（]分[)）]|\bmin", heading, re.I
                 )

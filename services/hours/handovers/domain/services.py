@@ -76,6 +76,11 @@ class Correction(NamedTuple):
 
 
 def service_of(credit: Journal, zone: tzinfo) -> Service:
+    """Convert a ledger entry to a service.
+
+    The entry's id is "<attendance id>-<number>". Its ``day`` is the shift's start on the day
+    attended, in minutes since 1970.
+    """
     return Service(
         attendance_id=credit["_id"].rpartition("-")[0],
         volunteer_id=credit["volunteer_id"],
@@ -120,7 +125,11 @@ def last_settled(line: Line) -> Correction | None:
 
 
 def group_rows(services: Iterable[Service], row_unit: str) -> list[list[Service]]:
-    """Group the services into rows, in time order. Two check-ins at one shift are one service."""
+    """Group the services into rows, in time order. Two check-ins at one shift are one service.
+
+    ``row_unit`` is "person" for one row with all of a person's services, or "service" for a row for
+    each person, shift and day.
+    """
     rows: dict[tuple[str, ...], list[Service]] = {}
     for service in sorted(services, key=_time_order):
         key = (service["volunteer_id"],) if row_unit == "person" else _turnout(service)

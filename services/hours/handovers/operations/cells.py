@@ -2,6 +2,9 @@
 
 A *hand-over* reports hours to another platform in that platform's spreadsheet, the *template*. A
 row covers one person's services: either one shift or all of them.
+
+A ``Moment`` pairs a date or time with its text in the template's style. A content that is missing
+from a row leaves its cell empty.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -20,6 +23,7 @@ from shared.spreadsheets.templates.values import Moment, Value
 from shared.storage.mongo import Document
 from shared.time.births import is_full_date
 
+# The contents that files.py adds up for the template's totals.
 SUMMED = ("hours", "minutes", "times")
 
 
@@ -27,7 +31,8 @@ SUMMED = ("hours", "minutes", "times")
 class CellSource:
     """The records that rows are built from, by id, and the template's language and date style.
 
-    ``people`` of another organisation have only their name and number.
+    ``people`` of another organisation have only their name and volunteer number. ``numbers``
+    holds the ID documents to print, by volunteer id.
     """
 
     people: Mapping[str, Document]
@@ -67,6 +72,7 @@ class CellSource:
         }
         if document := self.numbers.get(volunteer_id):
             cells[IDENTITY_NUMBER] = document.number
+            # The labels are a (Chinese, English) pair, so False selects the first.
             cells["identity_kind"] = DOCUMENT_KINDS[document.kind][self.language != "zh"]
         return cells
 
@@ -91,6 +97,7 @@ class CellSource:
             local = moment.astimezone(self.zone)
             day = DATE_STYLES[self.date_style].format(local)
             cells[name] = Moment(local, f"{day} {local:%H:%M}")
+            # A time without its date is given only if all the row's services have one date.
             if first == last:
                 cells[f"{name}_time"] = Moment(local.time(), f"{local:%H:%M}")
         return cells

@@ -98,6 +98,13 @@ def _load_source(
 
 
 def _fill_one(template: Template, services: Sequence[Service], source: CellSource) -> bytes:
+    """Return one copy of the template, filled with these services.
+
+    ``layout["columns"]`` says where each column is in the sheet, and ``template["columns"]`` says,
+    in the same order, what it ``holds``: nothing (EMPTY), the same ``text`` in every row (FIXED),
+    or a named value such as "hours". ``row_unit`` chooses a row for each "person" or each
+    "service". A row maps column positions to values.
+    """
     layout = template["layout"]
     columns = {
         place["position"]: choice

@@ -76,11 +76,14 @@ def hand_over(
     if existing := context.store.handovers.find(handover_id):
         return existing
     pending = preview(template, compare(template, context), request.last, by=by, context=context)
+    # With nothing ready, skip this check so that ``check_size`` raises NothingToHandOver.
     if pending.ready and request.fingerprint not in (None, pending.fingerprint):
         raise PendingHoursChanged
     services = pending.ready
     if pending.needs_ticket:
         numbers = _require(request.numbers)
+        # People whose ID number is not in the ticket are left out. Their services stay new, and
+        # they are added to ``waiting_people`` below.
         if not template["includes_unidentified"]:
             services = [service for service in services if service["volunteer_id"] in numbers]
     check_size(template, services)
@@ -112,6 +115,12 @@ def check_size(template: Template, services: Sequence[Service]) -> None:
 def _save(
     handover: Handover, template: Template, services: Sequence[Service], context: Context
 ) -> Handover:
+    """Store the hand-over with its lines. Raises PendingHoursChanged.
+
+    A line's id derives from the template and the attendance, so the insert fails if a colleague has
+    just handed over the same service. ``lock`` fails if the template was edited. ``settled`` will
+    list the later corrections that were entered on the other platform.
+    """
     store = context.store
     lines: list[Line] = [
         {
@@ -193,6 +202,7 @@ def download(
             "to": handover["last_date"],
             "format": file.extension,
             "rows": len(lines),
+            # The file is complete. Other exports log False here while they are being built.
             "made": True,
             "template": template["name"],
         }

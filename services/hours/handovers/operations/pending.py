@@ -141,6 +141,11 @@ def needs_ticket(template: Template, people: Iterable[Document], by: Identity) -
 def _find_reason(
     person: Document | None, template: Template, left_off_ids: Set[str], by: Identity, today: date
 ) -> Reason | None:
+    """Return the first reason why the person's hours must wait, or None if they are ready.
+
+    ``left_off_ids`` are the people whose names are kept off shared lists. A template with
+    ``includes_unidentified`` takes people without an ID number too.
+    """
     if person is None or person.get("closed") == "erased":
         return "deleted"
     if is_left_off(person, left_off_ids):
@@ -149,12 +154,14 @@ def _find_reason(
     requires_number = requires_number and not template["includes_unidentified"]
     if requires_number and (reason := _find_missing_number(person, by)):
         return reason
+    # Left-off names were handled above, so ``may_be_named`` fails here only for a possible minor.
     if not (template["includes_minors"] or may_be_named(person, left_off_ids, today)):
         return "may_be_minor"
     return None
 
 
 def _find_missing_number(person: Document, by: Identity) -> Reason | None:
+    """Return why the caller cannot get this person's ID number, or None if she can."""
     if not by.reaches("coordinator", person["organisation_path"]):
         return "other_organisation"
     return "no_id_number" if person.get("identified") is False else None
@@ -167,6 +174,7 @@ def _load_services(template: Template, context: Context) -> dict[str, Service]:
     host_ids = [organisation["_id"] for organisation in store.copies.within([path])]
     days = DateRange(date.fromisoformat(template["since"]), context.today)
     services: dict[str, Service] = {}
+    # A volume is one UTC month of the ledger, such as 202605.
     for volume in volumes(*days.around(context.zone)):
         services |= _index_services(
             store.services.journals_in_month(volume, host_ids), days, context

@@ -1,6 +1,10 @@
 """Export hours, training and honours as tables that another installation can import.
 
 Imports use the same spreadsheet columns.
+
+A *journal* is a ledger entry, whose first line has the volunteer's minutes. Its ``day`` is the
+shift's start on the day attended, in minutes since 1970. A row (``Cells``) maps column names to
+values.
 """
 
 from collections import Counter
@@ -104,6 +108,7 @@ def _hours(people: dict[str, Cells], scope: ExportScope, context: Context) -> li
         rows.append(
             {
                 **people[journal["volunteer_id"]],
+                # More than 24 hours do not fit one day, so such a row is dated by its month.
                 "date": f"{day:%Y-%m}" if minutes > _MINUTES_PER_DAY else day.date(),
                 "title": journal["activity_title"],
                 "service": _duration(minutes),
@@ -142,6 +147,7 @@ def _records(records: Records, scope: ExportScope, context: Context) -> Iterator
             counts[origin_of(record), content] += 1
             unique[record["volunteer_id"], content, counts[origin_of(record), content]] = record
         for (volunteer_id, _, occurrence), record in unique.items():
+            # Despite its key, the column "minutes" is written in hours.
             cells = {"minutes": _duration(record.get("minutes", 0)), "occurrence": occurrence}
             yield {**record, **people[volunteer_id], **cells}
 

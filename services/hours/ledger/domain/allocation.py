@@ -68,7 +68,11 @@ class Posting(NamedTuple):
 
 
 class Allocation(NamedTuple):
-    """The ledger changes for one volunteer, and the over-limit days that they affect."""
+    """The ledger changes for one volunteer, and the over-limit days that they affect.
+
+    A *session* is one shift on one day, however often the volunteer checked in. A *long day*
+    exceeds the daily limit, and the minutes over it are ``held`` for approval.
+    """
 
     postings: list[Posting]
     attendance_deltas: dict[Session, int]
@@ -91,6 +95,8 @@ def allocate(
     if not standing and len(changes) == 1:
         [new] = changes.values()
         # The usual check-out stands alone, is long enough to count and is within the daily limit.
+        # ``needed`` is 0 if the claim alone meets the shift's minimum attendance. ``may_pass`` asks
+        # whether these minutes, in one claim, could exceed a daily limit.
         if new and not new.needed and not days.source.may_pass(new.end - new.start, 1):
             return _allocate_single(new)
 
@@ -143,6 +149,8 @@ def _count_attendance_changes(
 
 def _allocate_single(new: TimeClaim) -> Allocation:
     """Allocate a claim with no other claims nearby (the common fast path)."""
+    # ``plain`` means that no rounding, break or travel rule applies. Otherwise count the claim with
+    # no overlap (0) and with its travel time not yet given.
     plain = new.terms.plain
     count = Count(new.end - new.start) if plain else count_one(new, 0, travelled=False)
     posting = Posting(new.attendance_id, new, count, None, True)

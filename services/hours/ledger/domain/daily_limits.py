@@ -80,7 +80,15 @@ def group_long_days(
 def build_approval_request(
     volunteer_id: str, day: date, long_day: LongDay, days: DailyLimits
 ) -> ApprovalRequest:
-    """Build the day's approval document: a summary and the next approval stage required."""
+    """Build the day's approval document: a summary and the next approval stage required.
+
+    At ``stage`` 1 the parent organisation may approve a total of up to ``day_limit_parent``, and at
+    stage 2 the level above it up to 24 hours. ``ceiling`` is that maximum in minutes, and ``path``
+    the approving organisation. Several held claims give the highest stage, the lowest ceiling and
+    the approvers' common ancestor. All three are None if nothing is held.
+
+    ``recorded_by`` is stored so that staff do not approve hours that they recorded.
+    """
     needs = [
         required_approval(
             claim.record["organisation_path"], count.limit, days.rules_of(claim).day_limit_parent
@@ -110,6 +118,7 @@ def build_approval_request(
 
 def _recorders(claim: TimeClaim) -> list[str | None]:
     """Return the ids of the staff who recorded or approved the attendance."""
+    # Only a back-entry, which staff entered afterwards, has ``evidence``.
     evidence = claim.record.get("evidence")
     approver_id = evidence["approved_by"] if evidence else None
     return [claim.record["recorded_by"], *claim.record.get("also_recorded_by", ()), approver_id]

@@ -2,6 +2,11 @@
 
 Attended 09:02–11:47 (shift 09:00–11:30), 148 minutes credited
 09:00–11:30 的场次，09:02 签到、11:47 签退，计 148 分钟
+
+The opening sentence is followed by *notes*, which are keys of ``_NOTES``. A journal (ledger entry)
+has a ``window``: the attendance clipped to the shift and its grace periods. ``overlap``, ``rest``,
+``travel`` and ``held`` are minutes, and ``short`` is a flag; the note of the same name says what
+each means. Only a back-entry has ``evidence``. Times that are integers are minutes since 1970.
 """
 
 from datetime import tzinfo
@@ -96,6 +101,7 @@ def explain_in_all_languages(journal: Journal, zone: tzinfo) -> dict[str, str]:
     if start < end and not journal["void"]:
         if start > check_in:
             notes.append("from")
+        # The opening sentence shows the check-out and the shift's end. Name any other cut-off.
         if end not in (check_out, shift_end):
             notes.append("until")
         if end == shift_end <= check_out - _LATE_CHECK_OUT_MINUTES:
@@ -111,7 +117,10 @@ def explain_in_all_languages(journal: Journal, zone: tzinfo) -> dict[str, str]:
 def _summaries(
     times: tuple[int, int, int, int], minutes: int, zone: tzinfo, visit: bool, back_entry: bool
 ) -> tuple[str, str]:
-    """Return the opening sentence in Chinese and English. Many people at a shift share it."""
+    """Return the opening sentence in Chinese and English. Many people at a shift share it.
+
+    ``times`` are the check-in, the check-out, and the shift's start and end.
+    """
     check_in, check_out, starts, ends = _format_times(times, zone, "zh")
     attended = (
         f"补录 {check_in}–{check_out}" if back_entry else f"{check_in} 签到、{check_out} 签退"
@@ -133,6 +142,7 @@ def _render_notes(
     held = journal.get("held", 0)
     limit = journal.get("limit", 0)
     values = {
+        # The rules as they were when it was credited, which supply {step} and {needed}.
         **journal["rules"],
         "start": first,
         "end": last,
@@ -167,7 +177,7 @@ def _format_times(times: tuple[int, ...], zone: tzinfo, language: str) -> list[s
 
 
 def _note_keys(credit: Journal, minutes: int, inside: int) -> list[str]:
-    """Return the keys of the notes to append. ``inside`` is the minutes within the shift."""
+    """Return the keys of the notes to append. ``inside`` is the window's length in minutes."""
     if credit["void"]:
         return ["void"]
     notes = [] if inside else ["outside"]
@@ -182,6 +192,8 @@ def _note_keys(credit: Journal, minutes: int, inside: int) -> list[str]:
     if ended:
         notes.append("ended")
     elif credit["checked_out_by"] == "system":
+        # An automatic check-out is normally at the shift's end. An earlier one is explained by the
+        # end having moved after the check-in.
         early = credit["check_out_at"] < credit["shift_end"]
         notes.append("moved" if early else "forgotten")
     if "evidence" in credit:

@@ -3,6 +3,9 @@
 They count towards a volunteer's minutes and star rating, and a row with a full date also as an
 attendance (人次). They have no check-in, so no daily limit or objection period applies. Each
 imported row has a chain of journals numbered from 0: a credit, then perhaps its reversal.
+
+A journal has two ``lines`` that sum to 0: first the volunteer's account, then the organisation's.
+*Time credits* are a currency that hours can earn, kept in a separate ledger.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -57,6 +60,7 @@ def build_import(
     entry_id: str, decision: Mapping[str, Any], row: Mapping[str, Any], at: datetime
 ) -> ImportedJournal:
     """Build the credit for one row of an ``earlier_hours_decided`` event."""
+    # The account ends in "2019-03", "2019" or "undated", which also has seven characters.
     issuer = f"issued:{decision['organisation_id']}:{(row['date'] or 'undated')[:7]}"
     credit: ImportedJournal = {
         "_id": journal_id(entry_id, 0),
@@ -110,6 +114,8 @@ def build_import_reversal(credit: ImportedJournal, reason: str, at: datetime) ->
         "reason": reason,
         "at": at,
     }
+    # If a merge wrote the credit, its ``merged_ids`` would keep certificates valid despite this
+    # reversal.
     reversal.pop("merged_ids", None)
     return reversal
 
@@ -126,6 +132,7 @@ def plan_import_moves(
     A row counts 0 minutes if the holder already has the same row, or if the merge shows that its
     approver approved her own hours without being entitled to decide alone.
     """
+    # The (holder, row fingerprint) pairs that already count.
     held: set[tuple[str, str]] = set()
     # Shortest chain first, so that of two equal rows the holder's own keeps its minutes.
     for credit in sorted(active, key=lambda row: (len(chains[origin_of(row)]), row["_id"])):
@@ -141,6 +148,7 @@ def plan_import_moves(
             continue
         reason = UNMERGED if holder == origin else MERGED
         reversal = build_import_reversal(credit, reason, at)
+        # An empty list invalidates every certificate that has these self-approved hours.
         yield {**reversal, "merged_ids": [] if is_own else ids}
         moved: ImportedJournal = {
             **credit,

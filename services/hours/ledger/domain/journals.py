@@ -6,6 +6,10 @@ the last can be an active (unreversed) credit, so an attendance never counts twi
 A *journal* is one ledger entry, and a *claim* is an attendance's time, submitted for crediting. A
 *posting* is the change that one attendance needs. Correcting "abc-000" from 120 to 90 minutes is
 one posting with two journals: "abc-001" (-120) and "abc-002" (+90).
+
+A journal has two ``lines`` that sum to 0. The first is for "volunteer:<id>", and the second for
+"issued:<organisation id>:<month>". ``overlap`` is the minutes already credited to another
+attendance, and ``short`` means that too little of the shift was attended.
 """
 
 from collections.abc import Iterable, Mapping
@@ -25,6 +29,7 @@ from shared.hour_counting import Count, Terms
 from shared.language.stored_texts import CORRECTED_REASON, OVERLAP_REASON
 
 _JOURNAL_ONLY_FIELDS = Journal.__annotations__.keys() - AttendanceSnapshot.__annotations__.keys()
+# Minutes deducted for breaks, added for travel and held over the daily limit, and that limit.
 _OPTIONAL_FIELDS: Final = ("rest", "travel", "held", "limit")
 
 OPTIONAL_COUNTERS = ("back_minutes", "imported_minutes")
@@ -103,7 +108,10 @@ def journals_for_posting(
 
 
 def reversal_reason(posting: Posting) -> str:
-    """Return the default reason for a posting's reversal."""
+    """Return the default reason for a posting's reversal.
+
+    A posting that was not ``requested`` is a side effect of a change to another attendance.
+    """
     if not posting.requested or posting.credited is None:
         return OVERLAP_REASON
     return posting.credited.record["reason"] or CORRECTED_REASON
@@ -123,7 +131,12 @@ def unreversed_claims(journals: Iterable[Journal]) -> list[TimeClaim]:
 
 
 def claim_from_journal(journal: Journal) -> TimeClaim:
-    """Rebuild a credit's claim, with the rules that applied when it was posted."""
+    """Rebuild a credit's claim, with the rules that applied when it was posted.
+
+    The arguments follow the order of the fields of ``TimeClaim`` and ``Count``. ``window`` is the
+    part of the attendance that is eligible for credit, ``day`` is the shift's start in minutes
+    since 1970, and ``needed`` is the minimum attendance in minutes.
+    """
     source = journal["lines"][1]["account"]
     window = journal["window"]
     attendance = {key: value for key, value in journal.items() if key not in _JOURNAL_ONLY_FIELDS}

@@ -7,6 +7,10 @@ A credit moves by a reversal for one profile and a new credit for the other. If 
 same, the new credit *continues* the old one: it inherits its public notice (the period for
 objections), objections and time credits. A credit that no profile may hold is *withheld*: it is
 reversed, and credited again once a profile may.
+
+A *journal* is a ledger entry, and a *claim* is an attendance's time, submitted for crediting. Every
+journal that a merge writes has ``merged_ids``: the profiles whose certificates stay valid. The key
+marks a merge even if its list is empty.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -49,6 +53,7 @@ def reassign(claim: TimeClaim, volunteer_id: str) -> TimeClaim:
     record["merged_from"] = origin
     if origin == volunteer_id:
         del record["merged_from"]
+    # An ``entry`` of -1 means that the claim has no credit yet.
     return replace(claim, volunteer_id=volunteer_id, record=record, entry=-1, count=ZERO_COUNT)
 
 
@@ -78,6 +83,9 @@ def plan_moves(
     ``chain`` lists the records that ``origin`` is merged into. Nobody gains hours that they
     recorded or approved themselves, under any of the profiles in ``people``, and the holder gets
     none that ``is_held`` for her.
+
+    With the origin A and the chain [B, C], the holder is C; with an empty chain it is A again.
+    ``is_held`` says whether a credit must wait for the holder's confirmation or ID number.
     """
     moves = []
     for last in last_journals(journals).values():
@@ -131,6 +139,7 @@ def merge_fields(
     for key in {posting.attendance_id for posting in postings}:
         old = last[key]
         entry = next_credit_entry(last[key])
+        # A withheld attendance gets no new credit, so no certificate that lists it stays valid.
         ids = merged_ids[origin_of(old)] if key in minutes else []
         reversal: OptionalFields = {"merged_ids": ids}
         credit: OptionalFields = {"merged_ids": ids}
@@ -145,6 +154,8 @@ def active_successor(key: str, chain: Iterable[Journal]) -> Journal | None:
     """Return the credit with id ``key`` or, if a merge moved it, its replacement.
 
     Return None if it has been corrected or reversed.
+
+    Here ``chain`` is all the journals of the credit's attendance.
     """
     ordered = sorted((journal for journal in chain if journal["_id"] >= key), key=entry_number)
     is_corrected = any("merged_ids" not in journal for journal in ordered[1:])

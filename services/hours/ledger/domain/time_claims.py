@@ -1,6 +1,11 @@
 """Build claims, the input of the hours calculation, from attendance events.
 
 Each is clipped to its shift and paired with the hour rules that apply.
+
+The clipped time is the *window*. With 15 minutes of grace before a shift from 09:00 to 11:00 and
+none after it, an attendance from 08:30 to 11:20 has the window 08:45 to 11:00. A ``void``
+attendance was struck out, and gets an empty window. ``terms`` are the rounding, break and travel
+rules, and a *journal* is a ledger entry.
 """
 
 from collections.abc import Iterable, Mapping
@@ -94,6 +99,7 @@ def build_claim(data: Mapping[str, Any], source: Source, zone: tzinfo) -> TimeCl
     day = session_start(check_in, begins)
     account = f"issued:{data['organisation_id']}:{to_local_month(day, zone)}"
     needed = rules.required_minutes(begins, ends) if rules.minimum_share and not void else 0
+    # The snapshot's ``needed`` becomes 0 if this window alone is long enough.
     rules_snapshot = rules.to_snapshot(end - start, needed)
     record: AttendanceSnapshot = {
         "attendance_id": data["attendance_id"],
@@ -116,6 +122,7 @@ def build_claim(data: Mapping[str, Any], source: Source, zone: tzinfo) -> TimeCl
         "void": data["void"],
         "reason": data["reason"] and data["reason"][:_MAX_REASON_LENGTH],
         "window": {"start": from_epoch_minute(start), "end": from_epoch_minute(end)},
+        # The UTC month of the check-in (202605), by which journals are indexed.
         "volume": volume_of(check_in),
         "day": day,
         "rules": rules_snapshot,
@@ -150,7 +157,10 @@ def group_claims(claims: Iterable[TimeClaim]) -> dict[str, dict[str, TimeClaim]]
 
 
 def rules_for_record(record: Mapping[str, Any], begins: int, source: Source, zone: tzinfo) -> Rules:
-    """Return the rules for an attendance or journal whose shift starts at minute ``begins``."""
+    """Return the rules for an attendance or journal whose shift starts at minute ``begins``.
+
+    A back-entry gets no grace periods, travel time or rounding up, so it cannot exceed its shift.
+    """
     rules = source.rules_for(record["organisation_path"], to_local_time(begins, zone)[0])
     return rules.for_back_entries() if record["checked_in_by"] == BACK_ENTRY else rules
 

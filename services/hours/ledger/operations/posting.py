@@ -6,6 +6,10 @@ the balances and stores their events in the outbox.
 
 For example, a credit of two hours is one journal with two lines: +120 on ``volunteer:<id>`` and
 -120 on ``issued:<organisation id>:2026-05``. Its event is ``hours_credited``.
+
+A *claim* is an attendance's time, submitted for crediting. A *posting* is one attendance's
+reversal, new credit or both, and an *allocation* is one volunteer's postings. A *long day* exceeds
+the daily limit. A *star* is a rating reached by total hours.
 """
 
 from collections import defaultdict
@@ -96,6 +100,8 @@ def _approved_limits(
     over_limit: Mapping[str, Mapping[date, LongDay]], store: Store, session: ClientSession
 ) -> dict[str, dict[date, int]]:
     """Return the highest limit approved for each day, also under records merged since."""
+    # ``record_id`` is a profile under which the day may have been approved: the volunteer's own, or
+    # a duplicate that earned one of its claims. The query takes (profile id, day).
     sources = {
         (person, record_id, day)
         for person, long_days in over_limit.items()
@@ -162,7 +168,9 @@ def post_journals(
     accounts = store.accounts.get_many(list(changes), session)
     today = at.astimezone(zone).date()
     thresholds = star_thresholds(people, context.settings.stars, today, store, session, book)
+    # This also writes new stars into ``changes``, so it must precede the accounts' update.
     stars = _star_events(entries, changes, accounts, thresholds, at)
+    # ``batch.block`` links these journals into the ledger's hash chain.
     batch = store.journals.encode(journals, accounts, at)
     update_accounts = partial(store.accounts.add, changes, accounts, batch.block, session)
     with _meanwhile(update_accounts, in_thread=len(journals) >= _LARGE_BATCH):
@@ -220,6 +228,7 @@ def _sum_by_account(entries: Sequence[Entry], journals: Sequence[Journal]) -> di
             change.back_minutes += back_minutes_of(journal, line["minutes"])
             change.journals += 1
     for entry in entries:
+        # This ``session`` is one shift on one day, and its ``account`` is the organisation's.
         for session, delta in entry.allocation.attendance_deltas.items():
             changes[session.account].attendances += delta
             changes[volunteer_account(entry.volunteer_id)].attendances += delta

@@ -2,6 +2,11 @@
 
 MongoDB does the sorting, on disk if necessary, so memory holds only one volunteer's journals and
 the totals per organisation and month.
+
+A *journal* is a ledger entry whose ``lines`` sum to 0. An *account* holds a volunteer's or an
+organisation's hours. A *wallet* holds time credits, which have their own journals; a line names its
+wallet in ``purse``. Both journal collections also store the *blocks* of a hash chain, which the
+queries leave out.
 """
 
 from collections import defaultdict
@@ -59,6 +64,7 @@ def compare(
 
     Both inputs must be sorted by key, because they are merged as streams.
     """
+    # Tag each item with its side: 0 is stored and 1 is recomputed.
     left = ((key, 0, row) for key, row in stored)
     right = ((key, 1, numbers) for key, numbers in counted)
     zeros: Numbers = dict.fromkeys(fields, 0)
@@ -145,6 +151,7 @@ class Reconciler:
         )
         for row in rows.sort("_id", ASCENDING):
             self.accounts += 1
+            # A damaged balance must not stop the audit, so only integers are added up.
             self.minutes += row["minutes"] if isinstance(row["minutes"], int) else 0
             yield row["_id"], row
 

@@ -15,6 +15,7 @@ EARLIEST = date(1950, 1, 1)
 LATEST = date(2099, 12, 31)
 _LAST_DAY_FOR_LAST_MONTH = 15
 _MONTHS_IN = {"": 1, "Q": 3, "H": 6}
+# The groups are the year, the unit ("" for a month, "Q" or "H") and its number within the year.
 _KEY = re.compile(r"(\d{4})(?:-([QH]?)(\d\d?))?", re.ASCII)
 _DAY = timedelta(days=1)
 

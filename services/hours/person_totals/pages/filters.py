@@ -39,7 +39,11 @@ class _Args(TableChoices):
 
 @dataclass(frozen=True, slots=True)
 class Filters:
-    """The chosen filters and their tables, which are None after a form error or an obstacle."""
+    """The chosen filters and their tables, which are None after a form error or an obstacle.
+
+    ``obstacle`` is the message for a table that is too long, or "". ``query`` has the parameters
+    that links keep. ``Options`` are (value, label) pairs for a drop-down list.
+    """
 
     form: Form
     tables: Tables | None
@@ -58,7 +62,11 @@ class Filters:
 
     @property
     def scopes(self) -> Options:
-        """The scopes, if they can differ. The empty value is the organisation's default."""
+        """The choices of whose hours count. The top organisation has none.
+
+        Until the user chooses, the scope in use has the value "". Switching to another organisation
+        then applies that one's default.
+        """
         if not (self.tables and self.tables.tree.root.get("parent_id")):
             return []
         labels = {
@@ -98,6 +106,8 @@ def load_filters(
     tables = None
     obstacle = ""
     if is_strict or form.attempt(_read_period):
+        # The dates are valid, so empty their fields. They come back as the chosen ``period``, and
+        # would otherwise override the next choice from that list.
         form = Form()
         days = _read_period()
         try:
@@ -113,6 +123,7 @@ def load_filters(
         "scope": args["scope"] or "",
         "group_by": args["group_by"] or "",
     }
+    # ``first`` holds the form's initial values.
     form.first |= query
     return Filters(
         form=form,

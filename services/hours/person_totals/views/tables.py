@@ -60,7 +60,11 @@ class _Unit:
 
 @dataclass
 class Tables:
-    """An organisation's hours by person in a period."""
+    """An organisation's hours by person in a period.
+
+    ``waiting_minutes`` are not credited yet: held attendances, undecided back-entries and hours
+    over a daily limit. ``undated_minutes`` were imported without a date. Neither is in the rows.
+    """
 
     days: DateRange
     scope: Scope
@@ -150,6 +154,7 @@ def _first_month(days: DateRange) -> str:
 
 
 def _read_months(hosts: Sequence[str], days: DateRange, context: Context) -> list[IssuedTotal]:
+    """Return the hosts' totals for each month. A row's ``_id`` is its month, "2026-05"."""
     accounts = context.store.accounts
     return list(accounts.issued_totals(hosts, _first_month(days), f"{days.last:%Y-%m}", "month"))
 
@@ -211,11 +216,17 @@ class _Reader:
         return Tree(self._organisation["_id"], rows)
 
     def _tree_for(self, days: DateRange) -> Tree:
+        """Return the organisations as they were arranged in the year of ``days``.
+
+        The scope "members" uses the last year's tree throughout, as it takes the members from that
+        year.
+        """
         if self._scope == "members" or days.last == self._days.last:
             return self._tree
         return self._load_tree(days.last.year)
 
     def _load_members(self) -> dict[str, str]:
+        """Map each member's id to her organisation's id, as of the period's last year."""
         ids = [*self._tree.organisations]
         if self._days.last.year < self._context.today.year:
             return self._queries.members_of(ids, self._days.last.year)
@@ -228,6 +239,12 @@ class _Reader:
         return Selection("organisation_id", [*tree.organisations], paths)
 
     def _list_parts(self, selection: Selection, days: DateRange) -> Iterator[Part]:
+        """Yield sums by volunteer and host for ``days``, which lie within one year.
+
+        ``amounts`` maps a *place* (a year and a host's path, "2026/county/town/") to the
+        volunteer's running counts there. The parts from ``on_notice`` add no minutes: they only say
+        until when a credit is open to objections.
+        """
         zone = self._context.zone
         summer = EntrySums(days, zone, is_last_year=days.last == self._days.last)
         hosts = set(selection.ids) if selection.is_of_hosts else None
@@ -287,6 +304,8 @@ def _build_person(
     replica: Document, home_id: str, teams: Mapping[str, Team], left_off_ids: Set[str], today: date
 ) -> Person:
     is_erased = replica.get("closed") == "erased"
+    # A name may leave the office only if the person is certainly an adult and is not among
+    # ``left_off_ids``, the people whose names are kept off shared lists.
     is_named = not is_erased and may_be_named(replica, left_off_ids, today)
     is_hidden = is_erased or is_left_off(replica, left_off_ids)
     return Person(

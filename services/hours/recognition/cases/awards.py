@@ -1,4 +1,7 @@
-"""Handle events about awards: send a nominee's hours and training, or record a winner's honour."""
+"""Handle events about awards: send a nominee's hours and training, or record a winner's honour.
+
+The registers service runs the award rounds and publishes both events.
+"""
 
 from collections.abc import Sequence
 from contextlib import suppress
@@ -33,6 +36,7 @@ def _record_honour(event: Event, context: Context) -> None:
     values = {field.name: data[field.name] for field in HONOURS.fields}
     # A revocation's event repeats the honour, so it can be handled before the award's.
     honours.create(values, by=SYSTEM, case_id=data["honour_id"])
+    # If the winner's profile is a merged duplicate, move the new honour to the kept profile.
     follow_merges([data["volunteer_id"]], context=context)
     if reason := data["revocation_reason"]:
         with suppress(AlreadyRevoked):
@@ -47,12 +51,15 @@ def _summarise(event: Event, context: Context) -> None:
     ids = {Merge.from_person(_get_person(key, context)).holder for key in request["volunteer_ids"]}
     balances = [get_balance(key, context.today, store=store) for key in ids]
     trainings = [row for row in store.trainings.of_volunteers(ids) if not row.get("revoked")]
+    # Only a single nominee has a star rating, a gender and a date of birth.
     person = _get_person(min(ids), context) if len(ids) == 1 else {}
     summary = {
         "nomination_id": request["nomination_id"],
+        # The request's sequence number, by which the registers service ignores an outdated reply.
         "request": request["request"],
         "minutes": sum(balance["minutes"] for balance in balances),
         "training_minutes": sum(row["minutes"] for row in trainings),
+        # The last distinct titles. ``training_minutes`` covers all the records.
         "trainings": [*dict.fromkeys(row["title"] for row in trainings)][-_LISTED_TRAININGS:],
         "star": balances[0]["star"] if person else None,
         "sex": person.get("sex") or None,

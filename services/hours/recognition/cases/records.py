@@ -6,6 +6,11 @@ A training record is either entered by staff or created by passing a course, in 
 ``by`` is "". A course's record has *lapsed* if the attendance no longer suffices to pass. That
 counts as revoked, with an empty ``revoked.by``, and the office cannot reinstate it. The stored
 status "stands" means valid.
+
+Both are *case types*, from which shared/cases builds the routes and pages. Its hooks edit
+``change.record``, which is then saved; ``change.values`` is the validated input. A transition's
+``barred`` refuses the person in that field. ``by=SYSTEM`` skips the permission checks. ``unit`` is
+the name of the awarding body or the training's provider.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -197,6 +202,7 @@ def _reinstate_training(change: CaseChange) -> None:
 
 
 def _check_revoked_by_office(record: Record, _by: Identity, _context: Context) -> None:
+    """Raise NotRevoked unless staff revoked the record, or this request already reinstated it."""
     if not (record.get("revoked") or {}).get("by") and not is_retry(record):
         raise NotRevoked()
 
@@ -335,6 +341,7 @@ def record_training(
         by.must_reach("organiser", people[volunteer_id]["organisation_path"])
     waiver = None
     if by.volunteer_id in people:
+        # ``waive`` raises this error unless the caller is a coordinator with no colleague to do it.
         waiver = waive(AboutOneself(field="volunteer_ids"), by, organisation["path"], context)
     validate_record_date(first_day(values["date"]), context.today)
     for person in people.values():

@@ -1,4 +1,9 @@
-"""Hours › Totals (/office/reports): hours by person, then a year's statistics."""
+"""Hours › Totals (/office/reports): hours by person, then a year's statistics.
+
+``statistics`` is the dict that ``year_totals`` builds in statistics/views.py. Its ``back_minutes``
+(entered afterwards) and ``imported_minutes`` (absent if 0) are parts of ``minutes``. ``active``
+counts the volunteers who served in the year, and ``registered`` all members.
+"""
 
 from collections.abc import Mapping
 from datetime import date
@@ -52,6 +57,7 @@ class Totals(NamedTuple):
 
     @property
     def kind_bars(self) -> list[tuple[str, int, str]]:
+        """The label, the value and the value's text for each bar of the chart."""
         return [(row.label, row.minutes, _format_hours(row.minutes)) for row in self.kinds]
 
 
@@ -68,6 +74,8 @@ def pages(context: OfficeContext) -> Pages:
         filters = None
         section = None
         if organisation and by.reaches("coordinator", organisation["path"]):
+            # Only coordinators get the table by person. "organiser" selects the organisations to
+            # choose from, which must be the same as for the rest of the page.
             filters = load_filters(context, "organiser")
             section = filters.tables and build_section(filters.tables, filters, context)
         year = args["year"] or year_in_review(context.today)
@@ -80,6 +88,7 @@ def pages(context: OfficeContext) -> Pages:
             filters=filters,
             by_person=section,
             hours=format_hours,
+            # Falsy if the caller has no organisation to show, or the year was not requested.
             totals=key and shows_year and _load_totals(key, year, context),
             year=year,
             can_export=by.has("coordinator"),
@@ -146,6 +155,7 @@ def _kind_rows(statistics: Statistics) -> list[KindRow]:
 
 
 def _stats(statistics: Statistics, last_year: Statistics, overview_url: str) -> list[Stat]:
+    """Build the headline figures. Each has a label, a value, a note and perhaps a link."""
     year = statistics["year"] - 1
     registered = statistics["registered"]
     hours = attendances = t(f"{year}年无数据", f"No figure for {year}")

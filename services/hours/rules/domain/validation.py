@@ -1,4 +1,9 @@
-"""Validate the values of hour rules."""
+"""Validate the values of hour rules.
+
+The keys are the fields of ``Rules`` in values.py, which documents each. ``minimum_share`` is a
+percentage, and ``notice_days`` and ``recording_days`` are working days. An error's ``wanted`` and
+``wanted_zh`` describe a valid value in English and Chinese.
+"""
 
 from collections.abc import Mapping
 from itertools import pairwise
@@ -45,6 +50,8 @@ def validate_rules(values: Mapping[str, Any]) -> dict[str, Any]:
     if not values:
         raise RulesEmpty(field="values")
     validated = {key: _validate_value(key, value) for key, value in values.items()}
+    # The parent organisation may approve a day's minutes from ``day_limit`` up to
+    # ``day_limit_parent``. The two are compared here only if this change sets both.
     low = validated.get("day_limit")
     high = validated.get("day_limit_parent")
     if low and high and low > high:
@@ -104,6 +111,7 @@ def _validate_weights(value: Any) -> dict[str, int]:
         isinstance(value, Mapping)
         and len(value) <= _MAX_WEIGHTS
         and all(isinstance(kind, str) and 1 <= len(kind) <= _MAX_KIND_LENGTH for kind in value)
+        # The kinds become keys in MongoDB, where these two characters have a meaning.
         and not any("." in kind or "$" in kind for kind in value)
         and all(_is_int_between(weight, 0, _MAX_WEIGHT) for weight in value.values())
     )

@@ -1,4 +1,12 @@
-"""The rules, their changes and their form inputs as the pages show them."""
+"""The rules, their changes and their form inputs as the pages show them.
+
+A ``rule`` in force is {key, value, source}. ``source`` is None for a default, and otherwise has the
+``name`` of the organisation that set it, ``inherited``, ``since`` and ``until``.
+
+A ``change`` applies ``from`` an ISO date. Only a retroactive one, applied after a simulation, has
+``to``. Any other has ``confirmed``, which is None until a second person confirms it; that must
+happen before its first day. ``taken_back`` is set if it was withdrawn.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -25,6 +33,7 @@ _UNIT_NOTES = {
         "（%，每行一类，如“助老 = 150”）", " (one per line, such as elderly = 150)"
     ),
 }
+# The texts shown in place of 0, for the rules that 0 switches off.
 _OFF = {
     "grace_before": Bilingual("不计入", "None"),
     "grace_after": Bilingual("不计入", "None"),

@@ -1,4 +1,9 @@
-"""Parse rule form input into stored rule values."""
+"""Parse rule form input into stored rule values.
+
+A rule's *unit* says how it is entered. HOURS are stored as minutes. STARS is a list of the hours
+needed for each star rating, so "100, 300" becomes [6000, 18000]. WEIGHTS are the percentages at
+which kinds of activity earn time credits. A blank field leaves its rule unchanged.
+"""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -25,6 +30,7 @@ from shared.parsing.cells import read_pasted
 _PAIR = re.compile(r"([^=:：＝]+?) ?[=:：＝ ] ?(\d{1,6}) ?[%％]?")
 # Detects two pairs on one line: "elderly 150, youth 120" would give the kind "elderly 150, youth".
 _SECOND_WEIGHT = re.compile(r"\d[ %％,，;；、]| \d+$")
+# Patterns of the unit words that may follow a number, as in "3个工作日" (3 working days).
 _UNITS = {
     MINUTES: numbers.MINUTES,
     PERCENT: numbers.PERCENT,

@@ -1,4 +1,11 @@
-"""Office pages to view hour rules, and to propose, confirm or withdraw a change."""
+"""Office pages to view hour rules, and to propose, confirm or withdraw a change.
+
+A stored change (``row``) has ``values`` by rule key, where None returns a rule to its inherited
+value. ``by`` is its author, ``path`` its organisation's path and ``from`` its first day as an ISO
+date. ``taken_back`` is set once it is withdrawn. A second coordinator must confirm it before that
+day, unless the author has no colleague (``is_alone``). The *example* shows what a sample attendance
+would earn under the rules.
+"""
 
 from datetime import date, timedelta
 from typing import Any
@@ -140,6 +147,8 @@ def pages(context: OfficeContext) -> Pages:
             back=(f"{HREF}?organisation_id={selected_id}", t("计时规则", "Hour rules")),
         )
 
+    # An upgraded installation goes on holding the hours of people without an ID number. This
+    # records the office's choice to stay with that. No rule changes, so nobody has to confirm it.
     @routes.post("/keep-identity-rule")
     @allow("coordinator")
     def keep_identity_rule() -> Response:
@@ -228,6 +237,7 @@ def _add_review_routes(routes: Pages, context: OfficeContext) -> None:
         in_force = rules_in_force(row["organisation_id"], context.today, store=context.store)[
             "items"
         ]
+        # Today's values by rule key, to show beside the proposed ones.
         now = {rule["key"]: rule["value"] for rule in in_force}
         proposed = {name: value for name, value in row["values"].items() if value is not None}
         example = None

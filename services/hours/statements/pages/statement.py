@@ -2,6 +2,10 @@
 
 "My hours" (/hours) also shows each entry's history. Coordinators see the statement at
 /hours/people/<volunteer>.
+
+A *statement* lists a volunteer's ledger entries (journals): credits and their reversals. Imported
+hours are listed apart, and paged by ``?imported=``. ``holds`` are notices about hours that are not
+credited yet, such as those that wait for an ID number; ``can_release`` adds a link to resolve each.
 """
 
 from dataclasses import dataclass
@@ -40,6 +44,9 @@ class Summary:
     """The figures around the first page of a volunteer's own statement.
 
     ``totals`` describe the parts of the balance, and ``earlier`` and ``later`` page the chart.
+
+    ``credits`` is her balance of time credits, the currency for rewards, in minutes.
+    ``frozen_reason`` is set while she may not spend them. A *long day* exceeded the daily limit.
     """
 
     organisation: str
@@ -69,6 +76,7 @@ def volunteer_pages(context: Context) -> Pages:
             volunteer_id, cursor(), PAGE_SIZE, context=context, language=language()
         )
         summary = None if cursor() else _summarise(volunteer_id, context)
+        # Hide reversals of 0 minutes. A credit of 0 stays, because it explains why nothing counted.
         shown = [line for line in lines["items"] if line["minutes"] or line["kind"] != "reversal"]
         unfolded = _LATEST_LINES if summary else PAGE_SIZE
         return show(
@@ -124,6 +132,7 @@ def _summarise(volunteer_id: str, context: Context) -> Summary:
     person = copies.person(volunteer_id)
     organisation = copies.organisation(person["organisation_id"]) if person else None
     usage = load_usage(context.store.database, [person["organisation_path"]] if person else [])
+    # Whether her own organisation, or one above it, has rewards.
     has_rewards = usage.has("rewards", "above")
     long_days, _ = context.store.approvals.list_for_volunteer(volunteer_id, None, 1)
     return Summary(

@@ -68,6 +68,7 @@ def read_counts(series: Series) -> YearCounts:
 
 
 def _with_journals(groups: Mapping[str, Counter[str]]) -> dict[str, Counter[str]]:
+    """Sort the groups, and drop those that have no journals, such as a slot of head counts only."""
     return {key: groups[key] for key in sorted(groups) if groups[key]["journals"]}
 
 
@@ -86,6 +87,12 @@ def count_journals(journals: Iterable[CountedJournal], locate: Locate) -> Subjec
 
 
 def _list_entries(journal: CountedJournal, month: str) -> Iterator[tuple[str, str, int]]:
+    """Yield (subject without its year, entry, amount) for all that a journal adds.
+
+    The first line has the volunteer's minutes, which are negative in a reversal. A ``void`` journal
+    is for an attendance that was struck out. Visits to families share one placeholder activity id,
+    and count as no activity.
+    """
     minutes = journal["lines"][0]["minutes"]
     is_imported = journal["kind"] in IMPORTED_KINDS
     kind = "" if is_imported else ":" + journal["activity_kind"].encode().hex()
@@ -109,6 +116,7 @@ def _list_entries(journal: CountedJournal, month: str) -> Iterator[tuple[str, st
         yield issuer, f"back_minutes|{slot}|", minutes
         yield volunteer, f"{DATED}|back_minutes|{journal['day']}", minutes
     if journal["activity_id"] != VISIT_ACTIVITY_ID:
+        # This entry has a thing, so the activity counts once while its net minutes are positive.
         yield f"activity|{journal['activity_id']}", f"activities|{_NO_MONTH}{kind}|self", minutes
     if not journal["void"]:
         sign = 1 if journal["kind"] == "credit" else -1
@@ -134,8 +142,13 @@ def _add(amounts: Amounts, place: str, entry: str, amount: int) -> None:
 
 
 def tally_changes(changes: Iterable[tuple[Amounts, Amounts]]) -> Tally:
-    """Return what the series gain when subjects go from their old to their new amounts."""
+    """Return what the series gain when subjects go from their old to their new amounts.
+
+    The result is keyed by (target, name, slot). A *target* is a series' id with "subtree" or "own".
+    A place counts in the subtree of every organisation on its path, and in the host's own share.
+    """
     tally = Tally()
+    # Sum by (place, name, slot) first, so that each sum is spread over its targets only once.
     local = Counter[tuple[str, str, str]]()
     for old, new in changes:
         for sign, entry, places in _list_differences(old, new):

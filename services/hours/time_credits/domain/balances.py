@@ -3,6 +3,9 @@
 A *journal* moves time credits between wallets; each of its lines names one in ``purse``. A
 *minting* wallet issues an organisation's credits, so its balance is negative. A *carry* imports the
 balance of an earlier time bank.
+
+*Time credits* are a currency that hours earn, counted in minutes. ``wallets`` holds the stored
+wallets by name; one that is missing has a balance of 0.
 """
 
 from collections import defaultdict
@@ -30,6 +33,7 @@ from services.hours.time_credits.domain.refusals import (
     WalletFrozen,
 )
 
+# A frozen wallet refuses only these debits. Expiry, reversals and merges still apply.
 _OWNER_INITIATED_KINDS = {DONATE, TRANSFER, REDEEM}
 _TEAM_DEBIT_KINDS = {DONATE, EXPIRE}
 _RETURNING_KINDS = {REFUND, CARRY_REVERSAL}
@@ -66,7 +70,12 @@ class WalletDelta:
 def forwarding_journals(
     journals: Iterable[TimeCreditJournal], wallets: Mapping[str, Mapping[str, Any]]
 ) -> list[TimeCreditJournal]:
-    """Build the journals that pass changes to merged volunteers' wallets on to the survivors."""
+    """Build the journals that pass changes to merged volunteers' wallets on to the survivors.
+
+    A duplicate profile's wallet names the kept one in ``forward_to``. A refund of 30 to the
+    duplicate is followed by a journal that moves 30 on. ``refers`` records the duplicate's wallet,
+    so that undoing the merge can take the amount back.
+    """
     return [
         build_time_credit_journal(
             f"{MERGE}:{journal['_id']}:{index}",
